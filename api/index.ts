@@ -21,12 +21,12 @@ export { region } from "../sim/systems/dynamodb/hardware.ts";
 
 export { cassandra } from "../scenarios/systems/cassandra.ts";
 export { dynamo } from "../scenarios/systems/dynamo.ts";
-export { dynamodb, fleet } from "../scenarios/systems/dynamodb.ts";
-export type { Options as MongodbOptions } from "../sim/systems/mongodb/system.ts";
-export type { Options as RelationalOptions } from "../sim/systems/relational/system.ts";
 export type { DynamoOptions, FleetOptions } from "../scenarios/systems/dynamodb.ts";
+export { dynamodb, fleet } from "../scenarios/systems/dynamodb.ts";
 export { mongodb } from "../scenarios/systems/mongodb.ts";
 export { relational } from "../scenarios/systems/relational.ts";
+export type { Options as MongodbOptions } from "../sim/systems/mongodb/system.ts";
+export type { Options as RelationalOptions } from "../sim/systems/relational/system.ts";
 
 // Workloads
 

@@ -3314,7 +3314,8 @@ sim/systems/mongodb/sharding/receiving:
 sim/systems/mongodb/sharding/router:
   sim/systems/mongodb/sharding/router.ts: router
 sim/systems/mongodb/state:
-  sim/systems/mongodb/state.ts: buggy, type Cluster, type ClusterState, type Confirmation, type CountingWaiter, type OutgoingMigration as Donation, type FlowControl, isAwaited, isCatchingUp, isUp, type Journal, type WaitingRequest as KeptWrite, type PrimaryState as Leading, type ShardPrimaryState as LeadingShard, type OrphanedRange as Leftover, type MemberSetup, type MemberSpec, type MemberState, type OpenTransaction, listOtherMembers as otherMembers, type ParkedRead, type Peer, getPrimarySighting as primarySeenBy, type ShardSpec, type CandidateState as Standing, type Tailer, type Waiter
+  sim/systems/mongodb/state.ts: buggy, type ClusterState, type Confirmation, type CountingWaiter, type OutgoingMigration as Donation, type FlowControl, isAwaited, isCatchingUp, isUp, type Journal, type WaitingRequest as KeptWrite, type PrimaryState as Leading, type ShardPrimaryState as LeadingShard, type OrphanedRange as Leftover, type MemberState, type OpenTransaction, listOtherMembers as otherMembers, type ParkedRead, type Peer, getPrimarySighting as primarySeenBy, type CandidateState as Standing, type Tailer, type Waiter
+  sim/systems/mongodb/member-setup.ts: type Cluster, type MemberSetup, type MemberSpec, type ShardSpec
 sim/systems/mongodb/system:
   sim/systems/mongodb/system.ts: type Members, mongodb, type Options
 sim/systems/mongodb/tailing:
@@ -3399,7 +3400,8 @@ sim/systems/relational/settings:
 sim/systems/relational/state:
   sim/systems/relational/state.ts: buggy, type PendingCommit as Committing, isFenced, isServing, type Job, type LeaderLock as KeptLock, type PrimaryState as Leading, listOtherServers as others, type SemiSync, type ServerSetup, type ServerSpec, type ServerState, type Standby
 sim/systems/relational/statements:
-  sim/systems/relational/statements.ts: type AllRows, executeStatement as carryOut, hasFailed, lockForUpdate, read, readAll, type StatementResult as Result, getVisibleRow as seen, write, writeAll
+  sim/systems/relational/statements.ts: type AllRows, executeStatement as carryOut, hasFailed, lockForUpdate, read, readAll, type StatementResult as Result, write, writeAll
+  sim/systems/relational/row-visibility.ts: getVisibleRow as seen
 sim/systems/relational/system:
   sim/systems/relational/system.ts: type Layout, type Options, relational
 sim/systems/relational/vacuum:

@@ -8,7 +8,9 @@ export class BareHeap {
   private size = 0;
   private pushed = 0;
   private readonly times: Float64Array;
+  /** The sequence number of each entry, which breaks ties between equal times. */
   private readonly orders: Float64Array;
+  /** The caller's ID for each entry. */
   private readonly slots: Int32Array;
 
   constructor(capacity: number) {
@@ -33,7 +35,7 @@ export class BareHeap {
     slots[at] = slot;
   }
 
-  /** The heap must not be empty. */
+  /** Removes the earliest entry and returns its slot. The heap must not be empty. */
   pop(): number {
     const { times, orders, slots } = this;
     const top = slots[0]!;

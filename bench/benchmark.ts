@@ -5,6 +5,7 @@
  * machines.
  */
 export interface Goal {
+  /** The field of the result that the target applies to. */
   readonly of: "value" | "ratio";
   readonly atLeast?: number;
   readonly atMost?: number;
@@ -27,6 +28,7 @@ export interface BenchmarkResult {
   readonly notes?: readonly string[];
 }
 
+/** How much work a benchmark does. */
 export interface Effort {
   /** The number of measurements after warm-up. */
   readonly repetitions: number;
@@ -47,13 +49,14 @@ export interface Benchmark {
 }
 
 /**
- * The speed of the reference machine (an idle AMD EPYC Zen 3 with Node.js 20.20), in bare-heap
- * holds per CPU second with 100 events pending. Scaling by it is approximate, because programs slow
- * down differently, but on a slow or busy machine it is more useful than the raw value.
+ * The speed of the reference machine (an idle AMD EPYC Zen 3 with Node.js 20.20), in holds per CPU
+ * second. A hold is one pop and one push on a bare binary heap with 100 events pending. Scaling by
+ * this speed is approximate, because programs slow down differently, but on a slow or busy machine
+ * the scaled value is more useful than the raw one.
  */
 export const referenceHolds = 11_300_000;
 
-/** Returns undefined if the result has no goal. */
+/** Whether the result meets its goal. Returns undefined if it has no goal. */
 export function isReached({ value, ratio, goal }: BenchmarkResult): boolean | undefined {
   if (goal === undefined) return undefined;
   const actual = goal.of === "value" ? value : (ratio ?? Number.NaN);

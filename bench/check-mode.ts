@@ -1,11 +1,14 @@
-/** Measures the event rate when an entire run is in check mode. */
+/**
+ * Measures the event rate when an entire run is in check mode, which runs every event twice to find
+ * handlers with hidden state.
+ */
 
 import { type Benchmark, scaled } from "./benchmark.ts";
 import { measureEventRate } from "./healthy-run.ts";
 import { compareWithBaseline, measureBaseline } from "./hold-model.ts";
 import { measureInterleaved, median } from "./measure.ts";
 
-/** About 50,000 events. */
+/** The simulated duration, which gives about 50,000 events. */
 const virtualSeconds = 10;
 
 export const checkMode: Benchmark = {

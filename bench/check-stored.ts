@@ -74,8 +74,8 @@ function measureTextHistories(effort: Effort): () => number {
   );
   return () =>
     measureCheckRate(() => {
-      const found = texts.map((text) => checkText(text, {})[0]!.outcome.verdict);
-      return found.find((verdict) => verdict !== "holds") ?? "holds";
+      const verdicts = texts.map((text) => checkText(text, {})[0]!.outcome.verdict);
+      return verdicts.find((verdict) => verdict !== "holds") ?? "holds";
     });
 }
 
@@ -106,21 +106,21 @@ function generateCalls(
   values: Values,
   random: RandomStream,
 ): readonly (TimedCall<RegisterCall> & { readonly object: number })[] {
-  const free = new Float64Array(clients);
+  const clientIdleAt = new Float64Array(clients);
   const calls = Array.from({ length: count }, () => {
     const client = random.below(clients);
-    const invoked = free[client]! + 1 + random.below(100);
+    const invoked = clientIdleAt[client]! + 1 + random.below(100);
     const returned = invoked + 1 + random.below(1_000);
-    free[client] = returned;
+    clientIdleAt[client] = returned;
     const point = invoked + random.below(returned - invoked);
     return { invoked, returned, point, object: random.below(objects) };
   });
   calls.sort((one, two) => one.point - two.point || one.invoked - two.invoked);
   const registers: (number | undefined)[] = Array.from({ length: objects });
-  let last = 0;
+  let lastValue = 0;
   return calls.map(({ invoked, returned, object }) => {
     const kind = random.below(2) === 0 ? "write" : "read";
-    if (kind === "write") registers[object] = values === "few" ? 1 + random.below(5) : ++last;
+    if (kind === "write") registers[object] = values === "few" ? 1 + random.below(5) : ++lastValue;
     return { call: { kind, value: registers[object] }, invoked, returned, object };
   });
 }

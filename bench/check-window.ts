@@ -1,6 +1,7 @@
 /**
  * Measures a window of check mode inside a long fast-mode run, and whether the run is slower
- * afterward.
+ * afterward. Check mode runs every event twice to find handlers with hidden state. The "yardstick"
+ * is a baseline measurement of the machine's speed.
  */
 
 import type { Simulation } from "../sim/kernel/simulation.ts";
@@ -61,18 +62,18 @@ function measureRates(effort: Effort) {
 type WindowRates = Readonly<Record<"before" | "inside" | "after", number>>;
 
 function measureAroundWindow(effort: Effort): WindowRates {
-  const first = scaled(interval.before, effort);
+  const eventsBefore = scaled(interval.before, effort);
   const inside = scaled(interval.window, effort);
-  const last = scaled(interval.after, effort);
-  const checkUntil = first + inside;
+  const eventsAfter = scaled(interval.after, effort);
+  const checkUntil = eventsBefore + inside;
   // The workload is longer than necessary, so that it cannot end during the measurement.
-  const load = seconds((checkUntil + last) / 1_000);
-  const mode = { checkFrom: first, checkUntil };
+  const load = seconds((checkUntil + eventsAfter) / 1_000);
+  const mode = { checkFrom: eventsBefore, checkUntil };
   const { simulation } = createHealthyRun(load, { mode, invariants: true });
   return {
-    before: first / measureCpuSeconds(() => stepTo(simulation, first)),
+    before: eventsBefore / measureCpuSeconds(() => stepTo(simulation, eventsBefore)),
     inside: inside / measureCpuSeconds(() => stepTo(simulation, checkUntil)),
-    after: last / measureCpuSeconds(() => stepTo(simulation, checkUntil + last)),
+    after: eventsAfter / measureCpuSeconds(() => stepTo(simulation, checkUntil + eventsAfter)),
   };
 }
 

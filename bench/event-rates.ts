@@ -1,4 +1,7 @@
-/** Measures the events per CPU second of healthy-day with different levels of checking. */
+/**
+ * Measures the events per CPU second of the healthy-day scenario with different levels of checking.
+ * The "yardstick" is a baseline measurement of the machine's speed.
+ */
 
 import { at, seconds } from "../sim/kernel/time.ts";
 import {
@@ -12,7 +15,7 @@ import { createHealthyRun, type HealthyRunOptions, measureEventRate } from "./he
 import { compareWithBaseline, measureBaseline } from "./hold-model.ts";
 import { measureInterleaved, median } from "./measure.ts";
 
-/** About a million events. */
+/** The simulated duration, which gives about a million events. */
 const virtualSeconds = 200;
 
 export const bare: Benchmark = {
@@ -41,7 +44,8 @@ export const invariants: Benchmark = {
       const scaled = { value: value * perEvent, atReference: atReference * perEvent };
       return { name: `${name}, invariants on`, unit, ...scaled, repetitions };
     };
-    // This runs after the measurements, because the history that it records would slow them.
+    // Measure the density last, because the history that it records would slow the other
+    // measurements.
     const { operations, virtual } = measureDensity(scaled(virtualSeconds, effort));
     return [
       events,

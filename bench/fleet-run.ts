@@ -1,6 +1,6 @@
 /**
- * Builds the simulation for the scale benchmarks: a fleet with one table under a uniform workload,
- * with seed 1.
+ * Builds the simulation for the scale benchmarks: a DynamoDB cluster (fleet) with one table under a
+ * uniform workload, with seed 1.
  */
 
 import { prepare } from "../scenarios/engine/runner/prepare.ts";

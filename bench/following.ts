@@ -1,7 +1,7 @@
 /**
- * Measures the cost of GSIs and streams. They add messages, but each message should cost the same
- * as any other. Also measures the memory per change in a GSI backlog, which should be small because
- * the log already holds the change.
+ * Measures the cost of GSIs and streams, which follow a table's log. They add messages, but each
+ * message should cost the same as any other. Also measures the memory per change in a GSI backlog,
+ * which should be small because the log already holds the change.
  */
 
 import { prefixed, uniformKeys } from "../sim/client/workload/keys.ts";
@@ -62,7 +62,7 @@ export const following: Benchmark = {
       stream: measure("stream"),
     });
     const requests = 200 * load;
-    const figure = (kind: "one" | "five" | "stream", label: string): BenchmarkResult => ({
+    const createResult = (kind: "one" | "five" | "stream", label: string): BenchmarkResult => ({
       name: `events with ${label}`,
       value: median(rates[kind]),
       unit: "events per CPU second",
@@ -75,7 +75,11 @@ export const following: Benchmark = {
         `${Math.round((median(rates[kind]) * requests) / events[kind])} requests per CPU second, ${Math.round((median(rates.none) * requests) / events.none)} on a plain table`,
       ],
     });
-    return [figure("one", "one GSI"), figure("five", "five GSIs"), figure("stream", "a stream")];
+    return [
+      createResult("one", "one GSI"),
+      createResult("five", "five GSIs"),
+      createResult("stream", "a stream"),
+    ];
   },
 };
 
@@ -98,12 +102,12 @@ export const backlog: Benchmark = {
         },
       ],
     };
-    const [, without] = measureBacklogHeap({}, load);
+    const [, baselineHeapBytes] = measureBacklogHeap({}, load);
     const [waiting, heapBytes] = measureBacklogHeap(stuck, load);
     return [
       {
         name: "one change in a GSI backlog",
-        value: (heapBytes - without) / Math.max(1, waiting),
+        value: (heapBytes - baselineHeapBytes) / Math.max(1, waiting),
         unit: "bytes of heap",
         goal: { of: "value", atMost: 200 },
         repetitions: 1,

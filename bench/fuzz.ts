@@ -14,7 +14,10 @@ import { didYouMean } from "../sim/parts/nearest.ts";
 
 const cpuSecondsPerBug = 30;
 
-/** Reports CPU time on exit, and makes `--time` count CPU time, so a busy machine gives the same result. */
+/**
+ * A module that is preloaded into the child process. It reports CPU time on exit, and makes
+ * `--time` count CPU time, so a busy machine gives the same result.
+ */
 const useCpuClock = `data:text/javascript,
 const cpuMs = () => (process.cpuUsage().user + process.cpuUsage().system) / 1e3;
 const start = Date.now();
@@ -26,22 +29,29 @@ globalThis.Date = class extends Date {
 };
 process.on("exit", () => console.error("cpu", cpuMs() / 1e3));`;
 
-function measure(words: readonly string[]): { readonly output: string; readonly cpu: number } {
-  const { stdout, stderr } = spawnSync(process.execPath, ["--import", useCpuClock, ...words], {
-    encoding: "utf8",
-  });
+function measure(commandArgs: readonly string[]): {
+  readonly output: string;
+  readonly cpu: number;
+} {
+  const { stdout, stderr } = spawnSync(
+    process.execPath,
+    ["--import", useCpuClock, ...commandArgs],
+    {
+      encoding: "utf8",
+    },
+  );
   const cpu = /^cpu (\S+)$/m.exec(stderr)?.[1];
-  if (cpu === undefined) throw new Error(`node ${words.join(" ")} failed: ${stderr}`);
+  if (cpu === undefined) throw new Error(`node ${commandArgs.join(" ")} failed: ${stderr}`);
   return { output: stdout, cpu: Number(cpu) };
 }
 
-function runFuzz(...words: readonly string[]): Summary & { readonly cpu: number } {
+function runFuzz(...commandArgs: readonly string[]): Summary & { readonly cpu: number } {
   const out = mkdtempSync(join(tmpdir(), "quorate-fuzz-"));
   try {
     const { output, cpu } = measure([
       "dist/cli/main.js",
       "fuzz",
-      ...words,
+      ...commandArgs,
       "--jobs",
       "1",
       "--no-shrink",
@@ -55,6 +65,7 @@ function runFuzz(...words: readonly string[]): Summary & { readonly cpu: number 
   }
 }
 
+/** The CPU time of an empty Node.js process, as the median of five. */
 const baseline = Array.from({ length: 5 }, () => measure(["-e", "0"]).cpu).sort(
   (one, other) => one - other,
 )[2]!;

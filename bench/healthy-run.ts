@@ -60,6 +60,7 @@ export function createHealthyRun(load: Duration, options: HealthyRunOptions): He
     ],
   });
   const assertSound = (world: World): void => {
+    // An unknown verdict counts too, unless the invariant applies only to some runs (`onOccasion`).
     const violation = watch
       .findings(world)
       .find(

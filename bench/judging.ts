@@ -12,7 +12,10 @@ import { measureCpuSeconds, measureInterleaved, median } from "./measure.ts";
 /** The duration of the healthy-day scenario. */
 const virtualSeconds = 60;
 
-/** One log-order check takes a few milliseconds, which is too short to measure on its own. */
+/**
+ * The log-order check is repeated this many times, because one check takes only a few milliseconds,
+ * which is too short to measure.
+ */
 const passes = 10;
 
 export const judging: Benchmark = {

@@ -29,7 +29,7 @@ export const longLog: Benchmark = {
   slow: true,
   run(effort) {
     const [long, short] = [measureReplay(requests, effort), measureReplay(requests / 10, effort)];
-    const figure = (
+    const createResult = (
       name: string,
       unit: string,
       of: (usage: ResourceUsage) => number,
@@ -40,11 +40,11 @@ export const longLog: Benchmark = {
     });
     return [
       {
-        ...figure("peak memory for a long log", "MB", ({ memory }) => memory),
+        ...createResult("peak memory for a long log", "MB", ({ memory }) => memory),
         goal: { of: "value", atMost: 500 },
       },
       {
-        ...figure("CPU time for a long log", "CPU s", ({ cpu }) => cpu),
+        ...createResult("CPU time for a long log", "CPU s", ({ cpu }) => cpu),
         goal: { of: "ratio", atMost: 11 },
       },
     ];
@@ -96,7 +96,7 @@ const reportUsageHook = `data:text/javascript,process.on("exit", () => {
 })`;
 
 function run(args: readonly string[]): ResourceUsage {
-  // Run from its sources, this file still starts the program as it was built.
+  // Always start the compiled CLI, even when this file runs from source.
   const main = extname(import.meta.url) === ".ts" ? "../dist/cli/main.js" : "../cli/main.js";
   const program = fileURLToPath(new URL(main, import.meta.url));
   const { stderr, status } = spawnSync(
@@ -107,8 +107,8 @@ function run(args: readonly string[]): ResourceUsage {
       stdio: ["ignore", "ignore", "pipe"],
     },
   );
-  const found = /taken (\{.*\})$/.exec(stderr)?.[1];
-  if (status === null || status > exitCode.unknown || found === undefined)
+  const usageJson = /taken (\{.*\})$/.exec(stderr)?.[1];
+  if (status === null || status > exitCode.unknown || usageJson === undefined)
     throw new Error(`the run failed: ${stderr}`);
-  return JSON.parse(found) as ResourceUsage;
+  return JSON.parse(usageJson) as ResourceUsage;
 }

@@ -31,19 +31,19 @@ if (values.help) {
   process.stdout.write(help);
 } else {
   const repetitions = parseRepetitions(values.repetitions);
-  const figures: BenchmarkResult[] = [];
-  const all = selectBenchmarks(values.only, values.full);
-  for (const benchmark of all) {
+  const results: BenchmarkResult[] = [];
+  const selected = selectBenchmarks(values.only, values.full);
+  for (const benchmark of selected) {
     if (!values.json) process.stderr.write(`${benchmark.name}: ${benchmark.about}\n`);
-    const alone = all.length === 1;
-    figures.push(
-      ...(alone
+    const isOnlyBenchmark = selected.length === 1;
+    results.push(
+      ...(isOnlyBenchmark
         ? benchmark.run({ repetitions, share: 1 })
         : measureInChildProcess(benchmark, repetitions)),
     );
   }
   process.stdout.write(
-    values.json ? formatResultsJson(readMachineInfo(), figures) : renderResults(figures),
+    values.json ? formatResultsJson(readMachineInfo(), results) : renderResults(results),
   );
 }
 
@@ -81,7 +81,7 @@ function parseRepetitions(text: string): number {
   return fail(`invalid --repetitions "${text}": expected an integer of at least 1`);
 }
 
-function renderResults(figures: readonly BenchmarkResult[]): string {
+function renderResults(results: readonly BenchmarkResult[]): string {
   const { stdout, env } = process;
   const screen = {
     write: (text: string) => void stdout.write(text),
@@ -91,7 +91,7 @@ function renderResults(figures: readonly BenchmarkResult[]): string {
   const paint = createPaint(screen, { environment: env });
   return formatResultsTable(
     readMachineInfo(),
-    figures,
+    results,
     paint,
     Math.max(120, getOutputWidth(screen)),
   );

@@ -33,8 +33,9 @@ export function measureCpuSeconds(work: () => void): number {
 export type Measurement = () => number;
 
 /**
- * Warm-up limits, in rounds. Warm-up tracks the best rate, because a busy machine can only make a
- * round slower.
+ * Warm-up takes `atLeast` to `atMost` rounds. It ends once the last `calm` rounds have not beaten
+ * the best earlier rate by more than the factor `betterBy`. It tracks the best rate, because a busy
+ * machine can only make a round slower.
  */
 const warmUp = { atLeast: 4, atMost: 10, calm: 2, betterBy: 1.05 };
 

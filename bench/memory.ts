@@ -58,8 +58,9 @@ function collectSamples(effort: Effort): Sample[] {
   const samples: Sample[] = [];
   for (let sample = 1; sample <= sampleCount; sample += 1) {
     const readings = Array.from({ length: readingsPerSample }, (_, reading) => {
-      const left = scaled(betweenCheckpoints, effort) * (1 - (reading + 1) / readingsPerSample);
-      simulation.runUntil(at(seconds(step * sample - left)));
+      const secondsBeforeSample =
+        scaled(betweenCheckpoints, effort) * (1 - (reading + 1) / readingsPerSample);
+      simulation.runUntil(at(seconds(step * sample - secondsBeforeSample)));
       collectGarbage();
       return process.memoryUsage();
     });

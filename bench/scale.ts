@@ -64,7 +64,7 @@ function measureIdleReplica(effort: Effort): BenchmarkResult {
     const simulation = createFleetSimulation(size(count, 1));
     collectGarbage();
     const heapBytes = process.memoryUsage().heapUsed - before;
-    // This use keeps the simulation reachable until the heap has been measured.
+    // Use the simulation here, so that it stays reachable until the heap has been measured.
     if (simulation.events > 0) throw new Error("expected a simulation that has not started");
     return heapBytes;
   };
@@ -86,13 +86,13 @@ export const terabyte: Benchmark = {
   run(effort) {
     const hour = scaled(3_600, effort);
     const table = { ...size(100, hour, 1e12), nodesPerZone: 3, requestsPerSecond: 100 };
-    const built = measureCpuSeconds(() => void createFleetSimulation(table));
+    const buildSeconds = measureCpuSeconds(() => void createFleetSimulation(table));
     const simulation = createFleetSimulation(table);
     const cpuSeconds = measureCpuSeconds(() => simulation.runUntil(at(seconds(hour))));
     return [
       {
         name: "building a table of 1 TB",
-        value: built,
+        value: buildSeconds,
         unit: "CPU seconds",
         goal: { of: "value", atMost: 1 },
         repetitions: 1,

@@ -30,21 +30,25 @@ export const sdk: Benchmark = {
   run(effort) {
     const { repetitions } = effort;
     const { handler, heap, ...rates } = measureSdkRates(scaled(defaultCalls, effort), repetitions);
-    const figure = (name: string, of: readonly number[], atLeast: number): BenchmarkResult => ({
+    const createResult = (
+      name: string,
+      callRates: readonly number[],
+      atLeast: number,
+    ): BenchmarkResult => ({
       name,
-      value: median(of),
+      value: median(callRates),
       unit: "calls per CPU second",
-      ratio: medianRatio(of, handler),
+      ratio: medianRatio(callRates, handler),
       ratioTo: "the SDK with an empty handler",
       goal: { of: "ratio", atLeast },
       repetitions,
     });
     return [
-      figure("reads through the SDK", rates.sdkReads, 0.7),
-      figure("writes through the SDK", rates.sdkWrites, 0.7),
-      figure("reads without the SDK", rates.reads, 5),
+      createResult("reads through the SDK", rates.sdkReads, 0.7),
+      createResult("writes through the SDK", rates.sdkWrites, 0.7),
+      createResult("reads without the SDK", rates.reads, 5),
       {
-        ...figure("writes without the SDK", rates.writes, 5),
+        ...createResult("writes without the SDK", rates.writes, 5),
         notes: [`heap after each round: ${heap.map((size) => size.toFixed(0)).join(", ")} MB`],
       },
     ];

@@ -27,17 +27,17 @@ export function formatResultsJson(
   machine: MachineInfo,
   figures: readonly BenchmarkResult[],
 ): string {
-  const all = figures.map((figure) => ({
-    name: figure.name,
-    value: figure.value,
-    unit: figure.unit,
-    goal: figure.goal ?? null,
-    ratio: figure.ratio ?? null,
-    ratioTo: figure.ratioTo ?? null,
-    atReference: figure.atReference ?? null,
-    repetitions: figure.repetitions,
-    reached: isReached(figure) ?? null,
-    notes: figure.notes ?? [],
+  const all = figures.map((result) => ({
+    name: result.name,
+    value: result.value,
+    unit: result.unit,
+    goal: result.goal ?? null,
+    ratio: result.ratio ?? null,
+    ratioTo: result.ratioTo ?? null,
+    atReference: result.atReference ?? null,
+    repetitions: result.repetitions,
+    reached: isReached(result) ?? null,
+    notes: result.notes ?? [],
   }));
   return `${JSON.stringify({ machine, figures: all }, undefined, 2)}\n`;
 }
@@ -45,8 +45,8 @@ export function formatResultsJson(
 /** Parses the output of `formatResultsJson`. */
 export function parseResultsJson(json: string): BenchmarkResult[] {
   const { figures } = JSON.parse(json) as { readonly figures: readonly object[] };
-  return figures.map((figure) => {
-    const present = Object.entries(figure).filter(([, value]) => value !== null);
+  return figures.map((result) => {
+    const present = Object.entries(result).filter(([, value]) => value !== null);
     return Object.fromEntries(present) as unknown as BenchmarkResult;
   });
 }
@@ -58,15 +58,15 @@ export function formatResultsTable(
   width: number,
 ): string {
   const head = ["figure", "value", "unit", "ratio", "to", "at reference", "goal", ""];
-  const rows = figures.map((figure) => [
-    { text: figure.name },
-    { text: plainText(figure.value) },
-    { text: figure.unit },
-    { text: figure.ratio?.toFixed(3) ?? "" },
-    { text: figure.ratioTo ?? "" },
-    { text: figure.atReference === undefined ? "" : plainText(figure.atReference) },
-    { text: figure.goal === undefined ? "" : formatGoal(figure.goal) },
-    reachedCell(figure, paint),
+  const rows = figures.map((result) => [
+    { text: result.name },
+    { text: plainText(result.value) },
+    { text: result.unit },
+    { text: result.ratio?.toFixed(3) ?? "" },
+    { text: result.ratioTo ?? "" },
+    { text: result.atReference === undefined ? "" : plainText(result.atReference) },
+    { text: result.goal === undefined ? "" : formatGoal(result.goal) },
+    reachedCell(result, paint),
   ]);
   const notes = figures.flatMap(({ name, notes = [] }) =>
     notes.map((note): [string, string] => [name, note]),
@@ -85,12 +85,12 @@ function formatGoal({ of, atLeast, atMost }: Goal): string {
   return `${prefix}≤ ${plainText(atMost ?? Number.NaN)}`;
 }
 
-function reachedCell(figure: BenchmarkResult, paint: Paint) {
-  const reached = isReached(figure);
+function reachedCell(result: BenchmarkResult, paint: Paint) {
+  const reached = isReached(result);
   if (reached === undefined) return { text: "" };
   if (reached) return { text: "reached", paint: paint.verdict.holds };
-  const { atReference = Number.NaN } = figure;
-  return isReached({ ...figure, value: atReference })
+  const { atReference = Number.NaN } = result;
+  return isReached({ ...result, value: atReference })
     ? { text: "missed; reached at reference speed", paint: paint.verdict.unknown }
     : { text: "missed", paint: paint.verdict.broken };
 }

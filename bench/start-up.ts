@@ -21,6 +21,10 @@ const reportCpuHook = `process.on("exit", () => {
   process.stderr.write("cpu " + (user + system) / 1000 + "\\n");
 })`;
 
+/**
+ * Each command may take twice the CPU time of an empty Node.js process, plus `more` milliseconds.
+ * `words` holds its arguments.
+ */
 const commands = [
   { name: "quorate --version", words: ["--version"], more: 60 },
   { name: "quorate list", words: ["list"], more: 150 },
@@ -57,8 +61,8 @@ function measureCpuMs(words: readonly string[]): number {
     ["--import", `data:text/javascript,${encodeURIComponent(reportCpuHook)}`, ...words],
     { encoding: "utf8" },
   );
-  const [, found] = /^cpu ([\d.]+)$/m.exec(stderr) ?? [];
-  if (found === undefined)
+  const [, cpuMsText] = /^cpu ([\d.]+)$/m.exec(stderr) ?? [];
+  if (cpuMsText === undefined)
     throw new Error(`the child process did not report its CPU time: ${stderr}`);
-  return Number(found);
+  return Number(cpuMsText);
 }

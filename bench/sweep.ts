@@ -29,16 +29,20 @@ export const sweep: Benchmark = {
   run(effort) {
     const runs = scaled(defaultRuns, effort);
     const pairs = Array.from({ length: effort.repetitions }, () => {
-      const inLine = measureSweep(runs, 1);
-      const byTwo = measureSweep(runs, 2);
-      if (inLine.events !== byTwo.events)
+      const oneThread = measureSweep(runs, 1);
+      const twoThreads = measureSweep(runs, 2);
+      if (oneThread.events !== twoThreads.events)
         throw new Error("the sweeps on one and two threads ran different numbers of events");
-      return { inLine, byTwo };
+      return { inLine: oneThread, byTwo: twoThreads };
     });
     const rate = ({ cpu }: SweepTiming): number => runs / cpu;
-    const rates = pairs.map(({ byTwo }) => rate(byTwo));
-    const efficiencies = pairs.map(({ inLine, byTwo }) => inLine.cpu / (2 * byTwo.wall));
-    const extra = pairs.map(({ inLine, byTwo }) => byTwo.cpu - inLine.cpu);
+    const rates = pairs.map(({ byTwo: twoThreads }) => rate(twoThreads));
+    const efficiencies = pairs.map(
+      ({ inLine: oneThread, byTwo: twoThreads }) => oneThread.cpu / (2 * twoThreads.wall),
+    );
+    const extra = pairs.map(
+      ({ inLine: oneThread, byTwo: twoThreads }) => twoThreads.cpu - oneThread.cpu,
+    );
     return [
       {
         name: "a sweep on two threads",
@@ -46,7 +50,7 @@ export const sweep: Benchmark = {
         unit: "runs per CPU second",
         ratio: medianRatio(
           rates,
-          pairs.map(({ inLine }) => rate(inLine)),
+          pairs.map(({ inLine: oneThread }) => rate(oneThread)),
         ),
         ratioTo: "one thread",
         goal: { of: "ratio", atLeast: 0.85 },

@@ -1,6 +1,6 @@
 /**
- * Runs the healthy-day workload on other databases and compares their event rates with DynamoDB's.
- * Each benchmark runs in its own process.
+ * Runs the workload of the `healthy-day` scenario on other databases and compares their event rates
+ * with DynamoDB's. Each benchmark runs in its own process.
  */
 
 import { cassandra } from "../scenarios/systems/cassandra.ts";
@@ -19,10 +19,10 @@ const createComparison = (name: string, title: string, system: System): Benchmar
   name,
   about: `event rate of healthy-day on ${title}, compared with DynamoDB`,
   run(effort) {
-    const load = scaled(virtualSeconds, effort);
+    const duration = scaled(virtualSeconds, effort);
     const rates = measureInterleaved(effort, {
-      dynamodb: () => measureEventRate(load, {}),
-      other: () => measureEventRate(load, { system }),
+      dynamodb: () => measureEventRate(duration, {}),
+      other: () => measureEventRate(duration, { system }),
     });
     return [
       {

@@ -14,10 +14,10 @@ export const traceCost: Benchmark = {
   about: "event rate of healthy-day with a trace, and the overhead of the trace",
   run(effort) {
     const { repetitions } = effort;
-    const load = scaled(virtualSeconds, effort);
+    const duration = scaled(virtualSeconds, effort);
     const rates = measureInterleaved(effort, {
-      bare: () => measureEventRate(load, {}),
-      trace: () => measureEventRate(load, { trace: true }),
+      bare: () => measureEventRate(duration, {}),
+      trace: () => measureEventRate(duration, { trace: true }),
     });
     return [
       {

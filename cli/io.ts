@@ -23,6 +23,7 @@ export interface Io {
   askedToEnd(): Promise<void>;
 }
 
+/** An output stream: standard output or standard error. */
 export interface Screen {
   write(text: string): void;
   /** True once the reader has closed the pipe, as `head` does. Further output is discarded. */

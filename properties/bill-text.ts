@@ -6,7 +6,9 @@ import { bytesText, countOf, countText, dollarText, plainText } from "./number-t
 
 export const billHeads = ["", "this run", "per month", "on demand", "provisioned"] as const;
 
-/** Each row has one cell per entry of `billHeads`. */
+/**
+ * Returns the rows of the bill's table. Each row has one cell per column heading in `billHeads`.
+ */
 export const billRows = ({
   lines,
   unused,
@@ -26,6 +28,7 @@ export const billRows = ({
   ["total for this run", "", "", dollarText(run.onDemand), dollarText(run.provisioned)],
 ];
 
+/** Names a line by its usage category (`what`), or by the index (`of`) if it refers to one. */
 function formatLineName({ what, of }: MonthlyLine): string {
   if (of === undefined) return what;
   return what === "reads" ? `reads from ${of}` : `writes to ${of}`;
@@ -39,7 +42,10 @@ const committedRow = ({ what, onDemand, provisioned }: CommitmentCost): readonly
   provisioned === undefined ? "–" : dollarText(provisioned),
 ];
 
-/** Formats the amounts for the run and the month. Storage is a level, so it has only one amount. */
+/**
+ * Formats the amounts for the run and the month. Storage does not accumulate over time, so it has
+ * only one amount.
+ */
 const formatAmounts = ({ unit, run, month }: MonthlyLine): readonly string[] =>
   unit === "GB"
     ? [bytesText(run * binaryGigabyte), ""]
@@ -48,6 +54,10 @@ const formatAmounts = ({ unit, run, month }: MonthlyLine): readonly string[] =>
 const formatLargeCount = (count: number): string =>
   count >= 1_000_000 ? `${plainText(count / 1_000_000)} million` : plainText(count);
 
+/**
+ * Returns sentences about provisioned capacity, utilization, throttling and the charges that cannot
+ * be estimated from the run (`untold`).
+ */
 export function describeBillCapacity(bill: CaseBill): readonly string[] {
   const { capacity, use, throttled, attempts, untold } = bill;
   const units = `${plainText(capacity.write)} WCU and ${plainText(capacity.read)} RCU`;
@@ -72,14 +82,14 @@ const capacityBasisText = {
 export function describeBillPrices(bills: Bills): readonly string[] {
   const { region, pricesFrom, pricesTo, free, notIncluded, cases } = bills;
   const priceDates = pricesFrom === pricesTo ? pricesTo : `${pricesFrom} to ${pricesTo}`;
-  const has = (what: string): boolean =>
+  const hasLine = (what: string): boolean =>
     cases.some(({ lines }) => lines.some((line) => line.what === what));
   const freeTier = [
     ...(free["storage-gigabyte-month"] ? [`${free["storage-gigabyte-month"]} GB of storage`] : []),
     ...(free["streams-read"] ? [`${countText(free["streams-read"])} stream reads`] : []),
   ];
   return [
-    `Monthly costs extrapolate this run to 730 hours${has("storage") ? ", with the storage size at the end of the run" : ""}.`,
+    `Monthly costs extrapolate this run to 730 hours${hasLine("storage") ? ", with the storage size at the end of the run" : ""}.`,
     `Prices are for ${region}, as of ${priceDates}.`,
     ...(cases.some(({ committed }) => committed.length > 0)
       ? [`Commitment discounts are the maximum that AWS advertises (${formatDates(commitments)}).`]
@@ -87,7 +97,7 @@ export function describeBillPrices(bills: Bills): readonly string[] {
     ...(freeTier.length === 0
       ? []
       : [`The account's monthly free tier is deducted: ${freeTier.join(", ")}.`]),
-    ...(has("stream reads") ? ["Stream reads by a Lambda function are free."] : []),
+    ...(hasLine("stream reads") ? ["Stream reads by a Lambda function are free."] : []),
     `Not included: ${notIncluded.join(", ")}.`,
   ];
 }

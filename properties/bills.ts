@@ -1,4 +1,7 @@
-/** The bills for all cases of a run, as plain data. `--json` prints this structure. */
+/**
+ * Defines the bills for all cases of a run as plain data, which `--json` prints. A case is one
+ * variant of a scenario.
+ */
 
 import type { Chargeable, PriceList } from "../sim/parts/prices.ts";
 
@@ -28,7 +31,7 @@ export interface MonthlyBill {
   readonly lines: readonly MonthlyLine[];
   /** The monthly cost of unused provisioned capacity, in dollars. */
   readonly unused: number;
-  /** $ */
+  /** The total cost per month, in dollars. */
   readonly month: CostByMode;
   /** The run's share of the monthly total, in dollars. */
   readonly run: CostByMode;
@@ -42,7 +45,9 @@ export interface MonthlyBill {
   readonly use: { readonly now: number; readonly breakEven: number };
 }
 
+/** The monthly cost in dollars under a commitment, such as a savings plan or reserved capacity. */
 export interface CommitmentCost {
+  /** The name of the commitment. */
   readonly what: string;
   /** Absent if the commitment does not apply to on-demand tables or saves nothing. */
   readonly onDemand?: number;
@@ -62,12 +67,16 @@ export interface MonthlyLine extends CostByMode {
   readonly unit: "write units" | "read units" | "GB" | "calls";
   /** The units consumed in the run. For storage, the size at the end of the run. */
   readonly run: number;
+  /** The amount in `run`, extrapolated to a month. Storage is not scaled. */
   readonly month: number;
   /** The names of the prices that the line uses. */
   readonly pricedBy: readonly Chargeable[];
 }
 
-/** What one run has used of what is paid for, as plain data: `dynamodb/billing/monthly-bill.ts` says what it costs. */
+/**
+ * The billable usage of one run, as plain data. `dynamodb/billing/monthly-bill.ts` converts it to a
+ * cost.
+ */
 export interface Usage {
   /** The duration of the workload, in µs. */
   readonly length: number;
@@ -78,7 +87,10 @@ export interface Usage {
   /** The number of read requests to streams. */
   readonly streamReads: number;
   readonly capacity: BilledCapacity;
-  /** Units per second in the busiest minute, for each table and index that received requests. */
+  /**
+   * Units per second in the busiest minute, for each table and index that received requests. `of`
+   * is the name of the table or index.
+   */
   readonly busiest: readonly {
     readonly of: string;
     readonly read: number;

@@ -26,8 +26,8 @@ export interface Comparison {
 export interface ComparedRequests {
   readonly count: number;
   /**
-   * The hash is the same for all systems. It is absent for a closed-loop workload, whose clients
-   * send requests sooner to a faster system.
+   * A hash of the requests, which is the same for all systems. It is absent for a closed-loop
+   * workload, whose clients send requests sooner to a faster system.
    */
   readonly hash?: string;
 }
@@ -35,6 +35,7 @@ export interface ComparedRequests {
 export interface ComparedSystem {
   /** "dynamodb", or "cassandra:ONE" if a consistency level was selected. */
   readonly name: string;
+  /** The system's metrics by name. */
   readonly figures: Measures;
   readonly linearizable: LinearizabilityResult;
   /**
@@ -77,7 +78,9 @@ export interface OutcomeSeries {
 
 /** Request counts by send time. Requests that are neither fresh nor stale were not served. */
 export interface OutcomeWindow {
+  /** The number of requests sent in the window. */
   readonly asked: number;
+  /** The number of requests that were served and were not stale. */
   readonly fresh: number;
   /** Reads that missed an acknowledged write. */
   readonly stale: number;
@@ -116,6 +119,7 @@ export interface SystemOverSeeds {
   readonly name: string;
   /** The number of seeds with each verdict. */
   readonly linearizable: Readonly<Record<Verdict, number>>;
+  /** The mean and confidence interval of each metric, by name. */
   readonly figures: Readonly<Record<string, Interval>>;
   /** The difference from the first system, paired by seed. Absent for the first system. */
   readonly differences?: Readonly<Record<string, Interval>>;
@@ -134,13 +138,16 @@ export interface Interval {
 /** The results of the same requests with one zone isolated and with no faults. */
 export interface TradeOffs
   extends Pick<Comparison, "tool" | "version" | "scenario" | "seed" | "requests" | "deadline"> {
+  /** The network partition that isolates the zone. */
   readonly cut: FaultBand;
   readonly systems: readonly TradeOff[];
 }
 
 export interface TradeOff {
   readonly name: string;
+  /** The results with the zone isolated. */
   readonly inCut: ComparedSystem;
+  /** The results with no faults. */
   readonly otherwise: ComparedSystem;
   /** The system's published PACELC classification and its source, if there is one. */
   readonly classified?: string;

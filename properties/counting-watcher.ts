@@ -1,6 +1,9 @@
 import type { Step, Watcher } from "./property.ts";
 
-/** A watcher whose `check` calls `count` once for each comparison that it makes. */
+/**
+ * Builds an invariant's watcher from `check`, which runs after each step. `check` calls `count`
+ * once per comparison that it makes, and returns a description of the violation, or undefined.
+ */
 export function countingWatcher(
   check: (step: Step, count: () => void) => string | undefined,
 ): Watcher {

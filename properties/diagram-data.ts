@@ -10,12 +10,13 @@ export interface StatusInterval {
   readonly until: number;
   /** The status in the system's own terms. "down" and "paused" apply to every system. */
   readonly as: string;
+  /** The style in which the strip is drawn. */
   readonly look: StatusStyle;
   /** The legend text. Defaults to `as`. */
   readonly meaning?: string;
   /**
-   * A phrase for what the role does in this status, to follow its name. Absent if the system
-   * defines none.
+   * A phrase that describes the role's activity in this status, printed after the role's name.
+   * Absent if the system defines none.
    */
   readonly does?: string;
   /**
@@ -64,6 +65,7 @@ export interface DrawnMessage {
   readonly partition?: string;
   /** Set if the message belongs to the request that the window was chosen for. */
   readonly isChosen?: true;
+  /** What happened to the message. "copy" means that the network duplicated it. */
   readonly fate: "delivered" | "dropped" | "copy" | "in-flight";
   /** The number of the event that handled the message, or undefined if it was never handled. */
   readonly event: number | undefined;
@@ -91,8 +93,8 @@ export interface Window {
   readonly messages: readonly DrawnMessage[];
   readonly marks: readonly DrawnMark[];
   /**
-   * If several partitions were active: the partition that the window focuses on, and the partition
-   * of each replica.
+   * Set if several partitions were active. `about` is the partition that the window focuses on, and
+   * `replicas` gives the partition of each replica.
    */
   readonly partitions?: {
     readonly about: string;

@@ -1,4 +1,7 @@
-/** A slow disk keeps working through its queue after the fault has ended, which delays recovery. */
+/**
+ * Tracks the writes queued on slow disks. A slow disk keeps working through its queue after the
+ * fault has ended, which delays recovery.
+ */
 
 import type { Address, AnyRole } from "../sim/kernel/role.ts";
 import { ms } from "../sim/kernel/time.ts";
@@ -9,13 +12,16 @@ import type { Recorder } from "./system-checks.ts";
 interface Backlog {
   /** The last record that each role queued while a disk was slow, until it is flushed. */
   readonly waiting: Map<Address, unknown>;
+  /** The last time at which a role's backlog was flushed, or was discarded by a restart. */
   drainedAt: number;
 }
 
 const backlogs = new WeakMap<World, Backlog>();
 
-/** Recovery times leave this much margin. */
-const tolerated = ms(100);
+/**
+ * A backlog may outlast the workload by this long, because recovery times include this much margin.
+ */
+const toleratedDelay = ms(100);
 
 export function recordDiskBacklog(role: AnyRole): Recorder {
   const backlog: Backlog = { waiting: new Map(), drainedAt: 0 };
@@ -51,10 +57,14 @@ export function recordDiskBacklog(role: AnyRole): Recorder {
   };
 }
 
-/** An exemption for systems that use `recordDiskBacklog`. */
+/**
+ * Returns a reason to skip a guarantee if a disk backlog outlasted the workload, or undefined. The
+ * system must use `recordDiskBacklog`.
+ */
 export function explainDiskBacklog({ world, loadEnds }: RunConditions): string | undefined {
   const backlog = backlogs.get(world);
   const isLate =
-    backlog !== undefined && (backlog.waiting.size > 0 || backlog.drainedAt > loadEnds + tolerated);
+    backlog !== undefined &&
+    (backlog.waiting.size > 0 || backlog.drainedAt > loadEnds + toleratedDelay);
   return isLate ? "a slow disk still had a backlog after the workload ended" : undefined;
 }

@@ -1,7 +1,11 @@
 import { ms } from "../sim/kernel/time.ts";
 import type { RunConditions } from "./guarantee.ts";
 
-/** An exemption for protocols that trust a completed flush. */
+/**
+ * Returns a reason to skip a guarantee if a machine crashed while its disk could lose writes that
+ * it had reported as flushed (`confirmedToo`). This applies to protocols that trust a completed
+ * flush.
+ */
 export function explainLyingDisk({ faults, machines }: RunConditions): string | undefined {
   for (const disk of faults) {
     if (disk.kind !== "lost-unsynced-writes" || !disk.confirmedToo) continue;
@@ -23,7 +27,11 @@ export function explainLyingDisk({ faults, machines }: RunConditions): string | 
 /** Few flushes take longer than this on a healthy disk. */
 const slowestFlush = ms(3);
 
-/** A flush that begins on a slow disk stays slow after the fault has ended. Overlapping slowdowns multiply. */
+/**
+ * Returns a reason to skip a guarantee if a slow flush can outlast the run, which ends `settle`
+ * after the workload. A flush that begins on a slow disk stays slow after the fault has ended.
+ * Overlapping slowdowns multiply.
+ */
 export function explainUnfinishedFlush({
   faults,
   loadEnds,

@@ -1,4 +1,7 @@
-/** Detects restarts that lost flushed records (a wipe or a lying disk), for roles whose disks only grow. */
+/**
+ * Detects restarts that lost flushed records, because the disk was wiped or had falsely reported a
+ * flush. It works only for roles that never delete records from disk.
+ */
 
 import type { Address } from "../sim/kernel/role.ts";
 import type { Move } from "./property.ts";
@@ -15,7 +18,10 @@ export class DiskLosses {
     return this.flushed.get(address) ?? 0;
   }
 
-  /** Call with every step. Returns true if this step is a restart that lost records. */
+  /**
+   * Call with every step. Returns true if this step is a restart that lost records. A step without
+   * an event is a start or restart.
+   */
   observe({ event, who }: Move<unknown, unknown, unknown>): boolean {
     if (event !== undefined && event.kind !== "persisted") return false;
     const flushed = this.countFlushed(who.address);

@@ -97,8 +97,9 @@ const sortByKey = <Value>(map: ReadonlyMap<string, Value>): [string, Value][] =>
   [...map].sort(([one], [other]) => (one < other ? -1 : 1));
 
 /**
- * Faults may block the whole workload of one seed. If that happens on every seed, the search has tested
- * nothing: this returns the reason.
+ * Returns a message if a search with faults acknowledged no write in any run, or undefined
+ * otherwise. Faults may block the whole workload of one seed, but if that happens on every seed,
+ * the search has tested nothing.
  */
 export function explainEmptySearch(evidence: SearchEvidence): string | undefined {
   if (evidence.runsWithFaults === 0) return undefined;

@@ -1,12 +1,15 @@
 /**
- * A run summarized in a few named steps, as plain data for its animation. Times are simulated, in
- * microseconds.
+ * The data for a run's animation (its "film"), which summarizes the run in a few named steps. Times
+ * are simulated, in microseconds.
  */
 
 import type { DrawnMessage, StatusInterval } from "./diagram-data.ts";
 
 export interface Film {
-  /** The kind of event that the animation shows. */
+  /**
+   * The kind of event that the animation shows. "old value" is a stale read, and "refusal" is a
+   * rejected request.
+   */
   readonly about:
     | "violation"
     | "expected violation"
@@ -35,6 +38,10 @@ export interface FilmRole {
   readonly role: string;
   readonly machine: string;
   readonly zone: string;
+  /**
+   * The role's place in the animation. "keeper" is a replica or another role with a status.
+   * "between" is any other role that is not a client, such as a router.
+   */
   readonly part: "keeper" | "between" | "client";
 }
 
@@ -61,6 +68,7 @@ export interface ReplicaValueChange {
 export interface LeaseChange {
   readonly at: number;
   readonly role: string;
+  /** The lease's new expiration time. */
   readonly until: number;
 }
 

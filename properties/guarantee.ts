@@ -18,14 +18,15 @@ export const guaranteeKinds = [
 
 export interface Guarantee {
   /**
-   * "convergence" and "recovery" are checked only if the run gives the system its recovery time.
-   * "consistency" is any guarantee that has no kind of its own, such as monotonic reads.
+   * The type of guarantee. "convergence" and "recovery" are checked only if the run gives the
+   * system its recovery time. "consistency" is any guarantee that has no kind of its own, such as
+   * monotonic reads.
    */
   readonly kind: (typeof guaranteeKinds)[number];
   readonly property: HistoryProperty | FinalProperty;
   /** The same check with hints from the final state, such as the order of the log. Default: `property`. */
   withHints?(run: RunConditions): HistoryProperty;
-  /** The consistency levels and faults for which it holds, as the manual prints them. */
+  /** The consistency levels and faults for which the guarantee holds, as the manual prints them. */
   readonly scope: string;
   /** False if the run does not use the feature, such as a GSI. The result then does not mention the check. */
   isRelevant?(run: RunConditions): boolean;
@@ -41,13 +42,21 @@ export interface RunConditions {
   /** The faults that started before the workload ended. */
   readonly faults: readonly FaultSpec[];
   readonly machines: readonly MachineSpec[];
-  /** A shrunk run has recorded workloads, so `history` is the better source for request types. */
+  /**
+   * The run's workloads. A shrunk run replays recorded requests instead, so `history` is the better
+   * source for request types.
+   */
   readonly workloads: readonly Workload[];
   readonly history: History;
   readonly world: World;
+  /** How many times each coverage mark (a named point in the code) was reached. */
   readonly marks: ReadonlyMap<string, number>;
-  /** When each coverage point was last reached, in µs. It shows whether background work was still running. */
+  /**
+   * When each coverage mark was last reached, in µs. This shows whether background work was still
+   * running.
+   */
   readonly lastMarked: ReadonlyMap<string, number>;
+  /** The time at which the workload ends. */
   readonly loadEnds: Duration;
   /** The idle time between the workload and the final reads. */
   readonly settle: Duration;

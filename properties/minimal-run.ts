@@ -32,11 +32,16 @@ export interface MinimalRun {
 
 /** The passing run that matches the failing run for the longest time. */
 export interface NearestPass {
-  /** The one thing that it lacks: a changed setting, an injected bug or a fault. */
+  /**
+   * The one element of the failing run that this run omits: a changed setting, an injected bug or a
+   * fault.
+   */
   readonly without: string;
+  /** The number of initial events that are the same in both runs. */
   readonly same: number;
-  /** The first differing event in each run, or undefined for a run that had already ended. */
+  /** The first differing event in the failing run, or undefined if that run had already ended. */
   readonly broken: DivergentEvent | undefined;
+  /** The first differing event in the passing run, or undefined if that run had already ended. */
   readonly passing: DivergentEvent | undefined;
 }
 

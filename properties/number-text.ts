@@ -52,7 +52,7 @@ export function linkText(micros: number): string {
 export function shareText(share: number): string {
   if (share >= 1) return `100${noBreak}%`;
   if (share <= 0) return `0${noBreak}%`;
-  const percent = Math.floor(share * 10_000 + rounding) / 100;
+  const percent = Math.floor(share * 10_000 + epsilon) / 100;
   if (percent === 0) return `<${noBreak}0.01${noBreak}%`;
   return `${percent >= 99 ? percent : Number(formatThreeDigits(percent))}${noBreak}%`;
 }
@@ -60,7 +60,7 @@ export function shareText(share: number): string {
 /**
  * Compensates for floating-point error: 0.29 times 10,000 is 2,899.99…, but must be shown as 29 %.
  */
-const rounding = 1e-6;
+const epsilon = 1e-6;
 
 /**
  * Formats dollars with cents, or with three significant digits below $1: $1,204.50, $0.125,
@@ -118,7 +118,7 @@ const byteUnits = ["B", "KB", "MB", "GB", "TB"] as const;
 
 /** Formats a size such as "21.5 GB", in powers of 1,024 as AWS does. */
 export function bytesText(bytes: number): string {
-  let [amount, step] = [bytes, 0];
-  for (; amount >= 1_024 && step < byteUnits.length - 1; step += 1) amount /= 1_024;
-  return `${plainText(amount)} ${byteUnits[step]}`;
+  let [amount, unitIndex] = [bytes, 0];
+  for (; amount >= 1_024 && unitIndex < byteUnits.length - 1; unitIndex += 1) amount /= 1_024;
+  return `${plainText(amount)} ${byteUnits[unitIndex]}`;
 }

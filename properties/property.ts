@@ -28,7 +28,10 @@ export interface Watcher {
   atEnd?(): string | undefined;
   /** The number of checks performed. If it is 0, the verdict is unknown. */
   readonly checked: number;
-  /** Why it could not check part of the run. This makes the verdict unknown, unless it found a violation. */
+  /**
+   * Why the watcher could not check part of the run. This makes the verdict unknown, unless the
+   * watcher found a violation.
+   */
   readonly stoppedBecause?: string | undefined;
 }
 
@@ -39,6 +42,7 @@ export interface Invariant {
   readonly name: string;
   /** The sentence that reports print. */
   readonly statement: string;
+  /** The paper or documentation that the property comes from. */
   readonly source: string;
   /** The roles whose steps the watcher receives. Defaults to all. */
   readonly watches?: readonly AnyRole[];
@@ -87,7 +91,10 @@ export interface HistoryProperty {
   readonly kind: "history";
   /** Set if the check needs the final audit, which reads every key after all faults have healed. */
   readonly needsAudit?: true;
-  /** It bounds a time or a count, so it applies only under the scenario's own faults and workload. */
+  /**
+   * Set if the check bounds a time or a count. Such a check applies only under the scenario's own
+   * faults and workload.
+   */
   readonly isNumeric?: true;
   readonly name: string;
   readonly statement: string;
@@ -103,7 +110,10 @@ export interface FinalProperty {
   readonly kind: "final";
   /** @deprecated Has no effect: every check that is not numeric applies to any workload. */
   readonly isOfAnyLoad?: true;
-  /** It bounds a time or a count, so it applies only under the scenario's own faults and workload. */
+  /**
+   * Set if the check bounds a time or a count. Such a check applies only under the scenario's own
+   * faults and workload.
+   */
   readonly isNumeric?: true;
   readonly name: string;
   readonly statement: string;
@@ -112,8 +122,8 @@ export interface FinalProperty {
 }
 
 /**
- * Requires a coverage mark to be reached at least `times` times. It guards against runs that pass
- * because nothing happened.
+ * Requires a coverage mark (a named point in the code) to be reached at least `times` times. It
+ * guards against runs that pass because nothing happened.
  */
 export interface Sometimes {
   readonly kind: "sometimes";
@@ -135,8 +145,8 @@ export interface Measure {
 export type Measures = Readonly<Record<string, Measure>>;
 
 /**
- * A property that is checked on the metrics of a case and of the scenario's earlier cases, keyed by
- * case name.
+ * A property that is checked on the metrics of a case (one variant of a scenario). It also receives
+ * the metrics of the scenario's earlier cases, keyed by case name.
  */
 export interface Figure {
   readonly kind: "figure";

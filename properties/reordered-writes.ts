@@ -16,13 +16,19 @@ export function boundClockSkew(faults: readonly FaultSpec[]): number {
   return skew;
 }
 
-/** A write whose timestamp is ahead by `skew` behaves as if it had completed that much later. */
+/**
+ * Returns the write with its completion delayed by `skew`. A write whose timestamp is ahead by
+ * `skew` behaves as if it had completed that much later.
+ */
 export const delayCompletion = (write: Operation, skew: number): Operation =>
   write.completed === undefined
     ? write
     : { ...write, completed: (write.completed + skew) as SimTime };
 
-/** Whether writes are lost in the history, but none after `relax` has allowed for documented behavior. */
+/**
+ * Whether the history has lost writes, but has none once `relax` has adjusted each write to allow
+ * for documented behavior.
+ */
 export const isLossExplainedBy = (
   history: History,
   relax: (write: Operation) => Operation,

@@ -32,6 +32,10 @@ export type { Measure } from "./property.ts";
 
 export interface PropertyResult {
   readonly name: string;
+  /**
+   * The kind of property (see `property.ts`). "figure" checks metrics, and "sometimes" requires a
+   * coverage mark to be reached.
+   */
   readonly kind: "invariant" | "history" | "final" | "figure" | "sometimes";
   readonly statement: string;
   readonly source: string;
@@ -40,13 +44,16 @@ export interface PropertyResult {
   readonly expected: "holds" | "broken";
   /** The scenario's reason for expecting that verdict, if it gives one. */
   readonly because: string | undefined;
+  /** The number of operations, replicas or instants that were checked. */
   readonly checked: number;
   readonly reason: string;
   /** The verdict is unknown because the check gave up, not because there was nothing to check. */
   readonly isIncomplete?: true;
   /** The time of the first violation, in microseconds. */
   readonly at: number | undefined;
+  /** The request numbers of the operations that show the violation. */
   readonly operations: readonly number[];
+  /** The longest valid order of the operations that was found, by request number. */
   readonly order: readonly number[];
 }
 
@@ -103,6 +110,7 @@ export interface RunEvidence {
   readonly skipped: readonly SkippedCheck[];
 }
 
+/** The result of one case, which is one variant of a scenario. */
 export interface CaseResult {
   /**
    * The system name, followed by the case name if there is one: "dynamodb" or "dynamodb, asking
@@ -111,6 +119,7 @@ export interface CaseResult {
   readonly name: string;
   readonly system: string;
   readonly verdict: Verdict;
+  /** A one-sentence summary of the result. */
   readonly sentence: string;
   readonly fingerprint: string;
   readonly events: number;
@@ -120,7 +129,7 @@ export interface CaseResult {
   readonly properties: readonly PropertyResult[];
   /** Absent in results stored by version 0.1.0. */
   readonly evidence?: RunEvidence;
-  /** Keys in a fixed order; see `properties/metrics/measures.ts` for the list. */
+  /** The metrics by name, in a fixed order. See `properties/metrics/measures.ts` for the list. */
   readonly measures: Readonly<Record<string, Measure>>;
   readonly faults: readonly FaultBand[];
   readonly settings: readonly SettingUsed[];
@@ -158,7 +167,9 @@ export interface IndexTimeline {
 export interface CaseRecording {
   readonly result: CaseResult;
   readonly operations: readonly Operation[];
+  /** The status of each role over time. */
   readonly postures: readonly StatusInterval[];
+  /** Short time windows of the run in full detail. */
   readonly windows: readonly Window[];
   /** An animation of the run's key steps. Absent if there is nothing to animate. */
   readonly film?: Film;
@@ -220,6 +231,7 @@ export interface RunResult {
   readonly cause?: string;
   readonly events: number;
   readonly virtualTime: number;
+  /** The command that reproduces this run. */
   readonly replay: string;
   /** How the run differs from the unmodified scenario. Absent if only the seed differs. */
   readonly changes?: readonly RunChange[];
@@ -274,6 +286,7 @@ export interface TokenTimeline {
 export interface BucketLevels {
   /** The name of a table, such as "orders", or of one of its partitions. */
   readonly name: string;
+  /** Whether the bucket belongs to a table or to a partition. */
   readonly of: "table" | "partition";
   readonly side: "read" | "write";
   /** The refill rate in units per second, which is the sustainable throughput. */

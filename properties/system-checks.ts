@@ -45,8 +45,8 @@ export interface SystemChecks {
    */
   messageGroup?(kind: string): MessageGroup | undefined;
   /**
-   * Coverage marks that deserve a close-up view once faults have begun, most informative first.
-   * Defaults to none.
+   * Coverage marks (named points in the code) that deserve a close-up view once faults have begun,
+   * most informative first. Defaults to none.
    */
   readonly highlights?: readonly Highlight[];
   /**
@@ -57,7 +57,10 @@ export interface SystemChecks {
   readonly guarantees?: readonly Guarantee[];
   /** The system's timeouts at these settings. Missing fields come from `defaultTiming`. */
   timing?(settings: SettingValues): Partial<Timing>;
-  /** Creates the recorders of system-specific metrics and curves for one run. */
+  /**
+   * Creates the recorders of system-specific metrics and curves for one run. `loadEnds` is the time
+   * at which the workload ends.
+   */
   recorders?(loadEnds: SimTime): readonly Recorder[];
   /** Creates the recorders of system-specific report data for one visualized run. */
   drawn?(loadEnds: SimTime): readonly VisualRecorder[];

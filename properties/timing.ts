@@ -15,8 +15,9 @@ export interface Timing {
 }
 
 /**
- * Assumes a 2 s lease with a 50 ms margin: two clocks that drift by 1% in opposite directions diverge by
- * 40 ms in one lease. Rebuilding a log replica takes a few seconds (USENIX ATC '22, §3).
+ * The defaults assume a 2 s lease with a 50 ms margin: two clocks that drift by 1% in opposite
+ * directions diverge by 40 ms in one lease. Rebuilding a log replica takes a few seconds (USENIX
+ * ATC '22, §3).
  */
 export const defaultTiming: Timing = {
   failover: seconds(2),

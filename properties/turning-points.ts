@@ -6,17 +6,20 @@ import type { TurningPoint } from "./result.ts";
  */
 const mergeWindow = 100_000;
 
-/** Converts coverage marks into the labeled events that charts show. */
+/**
+ * Converts coverage marks (named points in the code that the run reached) into the labeled events
+ * that charts show. Marks without a label are ignored.
+ */
 export function findTurningPoints(
   marks: readonly { readonly name: string; readonly at: number }[],
   labels: Readonly<Record<string, string>> = {},
 ): readonly TurningPoint[] {
-  const last = new Map<string, number>();
+  const lastTimes = new Map<string, number>();
   return marks.flatMap(({ name, at }) => {
     const text = labels[name];
     if (text === undefined) return [];
-    const before = last.get(name) ?? Number.NEGATIVE_INFINITY;
-    last.set(name, at);
-    return at - before < mergeWindow ? [] : [{ at, text }];
+    const previousTime = lastTimes.get(name) ?? Number.NEGATIVE_INFINITY;
+    lastTimes.set(name, at);
+    return at - previousTime < mergeWindow ? [] : [{ at, text }];
   });
 }

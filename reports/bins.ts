@@ -51,17 +51,20 @@ export function groupIntoBins<Item extends TimedOutcome>(
   width: number,
   getTime: (operation: Item) => number = ({ invoked }) => invoked,
 ): readonly Bin[] {
-  const first = Math.floor(span.from / width);
-  const count = Math.max(Math.ceil(span.until / width) - first, 1);
+  const firstBinIndex = Math.floor(span.from / width);
+  const count = Math.max(Math.ceil(span.until / width) - firstBinIndex, 1);
   const members = Array.from({ length: count }, (): Item[] => []);
   for (const operation of operations) {
-    members[Math.floor(getTime(operation) / width) - first]?.push(operation);
+    members[Math.floor(getTime(operation) / width) - firstBinIndex]?.push(operation);
   }
-  return members.map((inside, index) => summarizeBin(inside, (first + index) * width, width));
+  return members.map((inside, index) =>
+    summarizeBin(inside, (firstBinIndex + index) * width, width),
+  );
 }
 
 function summarizeBin(operations: readonly TimedOutcome[], from: number, width: number): Bin {
   const ok = operations.filter(({ outcome }) => outcome === "ok");
+  // The outcome "info" means that the result is unknown.
   const unknown = operations.filter(({ outcome }) => outcome === "info").length;
   return {
     from,

@@ -22,6 +22,7 @@ export interface TimeView {
   readonly name: "whole" | "close";
   readonly span: Span;
   readonly binWidth: number;
+  /** The attempts of all request classes, binned by start time. */
   readonly all: readonly Bin[];
   readonly byClass: readonly {
     readonly name: RequestClass;
@@ -48,6 +49,7 @@ export interface CaseView {
   readonly summary: Summary;
   readonly violations: readonly Violation[];
   readonly ballots: readonly number[];
+  /** The interval shown as a close-up, if any. */
   readonly highlight: Highlight | undefined;
   /** The operations that are drawn individually. */
   readonly window: OperationsWindow | undefined;
@@ -97,8 +99,8 @@ export function createCaseView(
 }
 
 /**
- * Limits on the number of bins. Fewer bins are used when they would be nearly empty, because lines
- * through noise are misleading.
+ * The maximum (`most`) and minimum (`least`) of the bin count limit. Between them, the limit allows
+ * about `attempts` attempts per bin, because lines through nearly empty bins show only noise.
  */
 const binLimits = { most: 150, least: 20, attempts: 30 };
 
@@ -107,11 +109,14 @@ function createTimeView(
   span: Span,
   workload: readonly Operation[],
 ): TimeView {
-  const inside = workload.filter(
+  const attemptCount = workload.filter(
     ({ invoked }) => invoked >= span.from && invoked < span.until,
   ).length;
-  const filled = Math.floor(inside / binLimits.attempts);
-  const width = chooseBinWidth(span, Math.min(binLimits.most, Math.max(binLimits.least, filled)));
+  const affordableBins = Math.floor(attemptCount / binLimits.attempts);
+  const width = chooseBinWidth(
+    span,
+    Math.min(binLimits.most, Math.max(binLimits.least, affordableBins)),
+  );
   const classes = new Map(requestClasses.map((each): [RequestClass, Operation[]] => [each, []]));
   for (const operation of workload) classes.get(classifyRequest(operation))?.push(operation);
   return {

@@ -31,8 +31,8 @@ export function selectNearest<T>(
 }
 
 /**
- * The total limit (`room`), how values are grouped (`groupOf`), and how a group is sampled
- * (`pick`).
+ * The maximum number of values to keep (`room`), how values are grouped (`groupOf`), and how a
+ * group is sampled (`pick`).
  */
 export interface GroupSampling<T> {
   readonly room: number;

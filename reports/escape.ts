@@ -69,7 +69,7 @@ export function join(parts: readonly MarkupPart[], separator = ""): Markup {
   return { markup: parts.map(render).join(separator) };
 }
 
-/** Rounds a coordinate to 0.1. */
+/** Rounds a coordinate to 0.1. Adding 0 turns -0 into 0. */
 export const round = (coordinate: number): number => Math.round(coordinate * 10) / 10 + 0;
 
 function render(part: MarkupPart): string {

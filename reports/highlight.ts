@@ -43,9 +43,9 @@ export function chooseHighlight(
   if (violation !== undefined) {
     const { at, name } = violation;
     const why = `around ${violation.meant ? "the expected violation" : "the violation"}: ${name}`;
-    const whole = findViolationSpan(violation, recording, writeOutage);
+    const violationSpan = findViolationSpan(violation, recording, writeOutage);
     return (
-      roundCloseUp(result.virtualTime, { ...padSpan(whole), why }) ??
+      roundCloseUp(result.virtualTime, { ...padSpan(violationSpan), why }) ??
       roundCloseUp(result.virtualTime, { ...padSpan({ from: at, until: at }), why })
     );
   }
@@ -56,7 +56,10 @@ export function chooseHighlight(
   return chosen && roundCloseUp(result.virtualTime, chosen);
 }
 
-/** Rounds the interval outward. Returns undefined if it would cover most of the run. */
+/**
+ * Rounds the interval outward to multiples of 100 ms. Returns undefined if it would cover more than
+ * half of the run.
+ */
 function roundCloseUp(virtualTime: number, { from, until, why }: Highlight): Highlight | undefined {
   const start = Math.max(0, floorTo(from, 100_000));
   const end = Math.min(virtualTime, -floorTo(-until, 100_000));
@@ -86,6 +89,7 @@ function findViolationSpan(
   return { from: Math.min(...all), until: Math.max(...all) };
 }
 
+/** Adds 2 s before the span and 1 s after it. */
 const padSpan = ({ from, until }: Span): Span => ({
   from: from - 2_000_000,
   until: until + 1_000_000,

@@ -1,6 +1,6 @@
 /**
- * Selects the roles and messages of a recorded window to draw in the sequence diagram, and lays out
- * its rows.
+ * Selects the roles and messages of a recorded window (a time interval of the run) to draw in the
+ * sequence diagram, and lays out its rows. A mark is a notable event at one role.
  */
 
 import type { DrawnMark, DrawnMessage, Window } from "../properties/result.ts";
@@ -120,6 +120,10 @@ export function layOutRows({ messages, marks }: MessageWindow): readonly Diagram
     });
 }
 
+/**
+ * Returns the distance between two rows in pixels: 9 to 26 depending on the pause, or 46 for a
+ * compressed pause.
+ */
 function computeRowSpacing(pause: number): number {
   if (pause > longPause) return 46;
   return 9 + Math.min(pause / 150, 17);

@@ -14,7 +14,8 @@ export interface OperationsWindow {
   readonly why: string;
   readonly operations: readonly Operation[];
   /**
-   * The operations that prove a violation, in the order that the check reports them. At most 12.
+   * The operations that prove a violation, which the chart circles. They are in the order that the
+   * check reports them. At most 12.
    */
   readonly ringed: readonly Operation[];
   /** The check that those operations violate. */
@@ -108,13 +109,16 @@ function selectViolationWindow(
  */
 const maxNearViolation = 90;
 
-/** A failed operation had no effect, and a read without a response carries no information. */
+/**
+ * True for a successful operation, or a write whose outcome is unknown ("info"). A failed operation
+ * had no effect, and a read without a response carries no information.
+ */
 const isRelevant = ({ outcome, kind }: Operation): boolean =>
   outcome === "ok" || (outcome === "info" && consumesWriteUnits({ kind }));
 
 /**
- * An operation that its client gave up on may still take effect, so checkers treat it as open until
- * the end.
+ * Removes the end time of an operation whose outcome is unknown. It may still take effect, so
+ * checkers treat it as open until the end.
  */
 const leaveOpenIfUnknown = (operation: Operation): Operation =>
   operation.outcome === "info" ? { ...operation, completed: undefined } : operation;
@@ -122,6 +126,10 @@ const leaveOpenIfUnknown = (operation: Operation): Operation =>
 const contains = ({ from, until }: Span, instant: number | undefined): boolean =>
   instant !== undefined && instant >= from && instant < until;
 
+/**
+ * Returns the interval of the operations, with a margin on each side of 35% of its length and at
+ * least 20 ms.
+ */
 function spanAround(operations: readonly Operation[], end: number): Span {
   const from = Math.min(...operations.map(({ invoked }) => invoked));
   const until = Math.max(...operations.map(({ completed, invoked }) => completed ?? invoked));
@@ -188,6 +196,7 @@ function chooseLinearizationPoints(order: readonly Operation[]): ReadonlyMap<num
   return new Map(
     order.map(({ request }, index) => {
       const first = earliest[index] ?? 0;
+      // Limit the range to 1 s, because an operation that never completed has no latest time.
       const last = Math.min(latest[index] ?? first, first + 1_000_000);
       return [request, (first + Math.max(first, last)) / 2];
     }),

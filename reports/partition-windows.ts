@@ -20,6 +20,7 @@ export function splitWindowByPartition(window: Window): {
 } {
   const { partitions, messages } = window;
   if (partitions === undefined) return { main: window, others: [] };
+  // `replicas` maps each replica's role to its partition.
   const { about: mainPartition, replicas } = partitions;
   const names = new Set(messages.flatMap(({ partition }) => partition ?? []));
   names.delete(mainPartition);

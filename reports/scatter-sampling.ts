@@ -37,8 +37,8 @@ export function selectDots(operations: readonly TimedOutcome[], span: Span, limi
   const dotsWithOutcome = (outcome: TimedOutcome["outcome"]): Dot[] =>
     inside.flatMap((operation) => {
       const latency = getOperationLatency(operation);
-      const counts = operation.outcome === outcome && latency !== undefined;
-      return counts ? [{ at: operation.invoked, latency: Math.max(latency, 1) }] : [];
+      const isIncluded = operation.outcome === outcome && latency !== undefined;
+      return isIncluded ? [{ at: operation.invoked, latency: Math.max(latency, 1) }] : [];
     });
   const all = {
     ok: dotsWithOutcome("ok"),

@@ -17,16 +17,20 @@ export interface VisiblePoint {
 export const minItemsPerInterval = 20;
 
 /** The end of the last interval, in µs. */
-const end = 10_000_000;
+const lastIntervalEnd = 10_000_000;
 
+/**
+ * Converts a curve to points, merging intervals that have too few items. Each curve entry holds the
+ * interval's start, the number of items read, and how many of those were up to date.
+ */
 export function computeVisibilityPoints({ visibility }: StalenessCurve): readonly VisiblePoint[] {
   const points: VisiblePoint[] = [];
   for (const [index, [from, items, current]] of visibility.entries()) {
-    const until = visibility[index + 1]?.[0] ?? end;
+    const until = visibility[index + 1]?.[0] ?? lastIntervalEnd;
     const point = { from, until, items, share: current / items };
-    const before = points.at(-1);
-    if (before === undefined || before.items >= minItemsPerInterval) points.push(point);
-    else points[points.length - 1] = mergePoints(before, point);
+    const previous = points.at(-1);
+    if (previous === undefined || previous.items >= minItemsPerInterval) points.push(point);
+    else points[points.length - 1] = mergePoints(previous, point);
   }
   const [last, before] = [points.at(-1), points.at(-2)];
   if (last === undefined || before === undefined || last.items >= minItemsPerInterval)

@@ -34,6 +34,7 @@ export function findNumberError(text: string): string | undefined {
   const { digits, exponent } = decimal;
   if (digits.length > 38)
     return `a number can have at most 38 significant digits, got ${digits.length}`;
+  // Empty `digits` means zero, which has no magnitude limit.
   if (digits !== "" && exponent > 126) return `${text} exceeds the maximum magnitude of 9.99E+125`;
   if (digits !== "" && exponent < -129) return `${text} is below the minimum magnitude of 1E-130`;
   return undefined;
@@ -49,7 +50,10 @@ export function itemSize(item: Item): number {
   return bytes;
 }
 
-/** Returns the size of a value in bytes, excluding its attribute name. */
+/**
+ * Returns the size of a value in bytes, excluding its attribute name. A list or map has an overhead
+ * of 3 bytes, plus 1 byte per element.
+ */
 export function valueSize(value: AttributeValue): number {
   switch (value.kind) {
     case "S":
@@ -82,8 +86,8 @@ export function valueSize(value: AttributeValue): number {
  */
 export function findItemError(item: Item): string | undefined {
   for (const [name, value] of Object.entries(item)) {
-    const why = findValueError(value, 1);
-    if (why !== undefined) return `attribute "${name}": ${why}`;
+    const error = findValueError(value, 1);
+    if (error !== undefined) return `attribute "${name}": ${error}`;
   }
   const size = itemSize(item);
   if (size <= itemSizeLimit) return undefined;
@@ -101,8 +105,8 @@ export function findKeyError(
   const { kind } = value;
   if (kind !== "S" && kind !== "N" && kind !== "B")
     return `a ${role} key must be of type S, N or B, got ${kind}`;
-  const why = findValueError(value, 1);
-  if (why !== undefined || kind === "N") return why;
+  const error = findValueError(value, 1);
+  if (error !== undefined || kind === "N") return error;
   const size = valueSize(value);
   if (size > 0 && size <= keyLimits[role]) return undefined;
   return `a ${role} key must be 1 to ${keyLimits[role]} bytes, got ${size}`;
@@ -140,12 +144,12 @@ const findBinaryError = (text: string): string | undefined =>
 
 function findSetError(
   values: readonly string[],
-  whyRefuse: (element: string) => string | undefined,
+  findElementError: (element: string) => string | undefined,
   canonical: (element: string) => string,
 ): string | undefined {
   if (values.length === 0) return "a set is never empty";
-  const why = findFirstDefined(values, whyRefuse);
-  if (why !== undefined || new Set(values.map(canonical)).size === values.length) return why;
+  const error = findFirstDefined(values, findElementError);
+  if (error !== undefined || new Set(values.map(canonical)).size === values.length) return error;
   return "a set cannot contain duplicates";
 }
 

@@ -1,6 +1,8 @@
 /**
  * Adapters for `quorate/scenarios/hunting/*`, the released interface of the bug search. The
- * exported names are kept for compatibility.
+ * exported names are kept for compatibility. In these names, a "mistake" is an injectable bug, its
+ * "ground" is the scenario that reproduces it, a "hunt" is one run of that scenario, and an
+ * "exhibit" is a bug report.
  */
 
 import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
@@ -24,10 +26,15 @@ import metadataBugs from "../../scenarios/systems/metadata-2015/bugs.ts";
 
 export interface Mistake {
   readonly name: string;
+  /** The component or system that contains the bug. */
   readonly where: string;
+  /** A description of the bug. */
   readonly mistake: string;
+  /** The name of the check that must catch the bug. */
   readonly caughtBy: string;
+  /** Builds the reproduction scenario, with the bug enabled if `on` is true. */
   readonly ground: (on: boolean) => Scenario;
+  /** Builds a scenario that exposes the bug under random faults, if there is one. */
   readonly swarm?: () => Scenario;
 }
 
@@ -51,6 +58,7 @@ const listedBugs: readonly ListedBug[] = [
   })),
 ];
 
+/** The catalog of injectable bugs. */
 export const gallery: readonly Mistake[] = listedBugs.map(({ system, name, bug }) => {
   const { underRandomFaults } = bug;
   return {
@@ -63,6 +71,7 @@ export const gallery: readonly Mistake[] = listedBugs.map(({ system, name, bug }
   };
 });
 
+/** A bug that the checks must catch on every seed. */
 export const canary: Mistake = gallery[0]!;
 
 function findBug(name: string): ListedBug {
@@ -72,10 +81,13 @@ function findBug(name: string): ListedBug {
 }
 
 export interface ExhibitOptions {
+  /** The max number of seeds for each search. */
   readonly most: number;
   readonly searches: number;
   readonly shrinkBudget: number;
+  /** Whether to also search with random faults. */
   readonly swarm: boolean;
+  /** Whether to also search all event orderings. */
   readonly explore: boolean;
 }
 
@@ -106,6 +118,7 @@ export const huntOn = (
   coverage = false,
 ): BugRun => runReproduction(ground, caughtBy, seed, { coverage });
 
+/** Searches all event orderings for the bug with the model checker. */
 export const exhaust = (bug: string): ReturnType<typeof modelCheckBug> =>
   modelCheckBug(leaderCrash, bug);
 

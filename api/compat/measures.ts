@@ -5,13 +5,13 @@ import {
 } from "../../properties/metrics/measures.ts";
 import type { Measures } from "../../properties/property.ts";
 
-type Told = Parameters<typeof computeDynamodbMetrics>[0];
+type DynamodbMetricsInput = Parameters<typeof computeDynamodbMetrics>[0];
 
 /**
  * @deprecated Kept for users of `quorate/properties/measures`. It assumes that the system is
  * DynamoDB.
  */
-export const measuresOf = (observed: Observed & Told): Measures => ({
+export const measuresOf = (observed: Observed & DynamodbMetricsInput): Measures => ({
   ...measuresOfAny(observed),
   ...computeDynamodbMetrics(observed),
 });

@@ -90,8 +90,8 @@ export const stand = (
   released: Ballot = noBallot,
 ): void => election.startElection(createGroupContext(state, at, effects), released);
 
-// These released functions had no time parameter. The code they call needs the time only on a
-// serving leader.
+// These released functions had no time parameter, so they pass `state.heard`, the time of the last
+// message from the leader. The code they call needs the time only on a serving leader.
 export const onCommitNotice = (
   state: ReplicaState,
   message: CommitNotice,

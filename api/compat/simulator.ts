@@ -35,8 +35,8 @@ export interface LineReader {
 
 /** @deprecated Use `readLog` from `sim/client/recorded-log`, which reads whole files. */
 export function readerFor(firstLines: readonly string[]): LineReader {
-  const objects = firstLines.filter((line) => line.trimStart().startsWith("{")).length;
-  if (objects * 2 > firstLines.length) return jsonReader();
+  const jsonLineCount = firstLines.filter((line) => line.trimStart().startsWith("{")).length;
+  if (jsonLineCount * 2 > firstLines.length) return jsonReader();
   const { format, remarks } = readTable(firstLines, []);
   return {
     format: format as "twitter" | "csv",
@@ -76,8 +76,8 @@ export function timesOutOfOrder(
   const outOfOrder = new Map<number, string>();
   let latest = Number.NEGATIVE_INFINITY;
   times.forEach((time, index) => {
-    const after = [times[index + 1] ?? time, times[index + 2] ?? Number.POSITIVE_INFINITY];
-    const [lowest, highest] = [Math.min(...after), Math.max(...after)];
+    const nextTwoTimes = [times[index + 1] ?? time, times[index + 2] ?? Number.POSITIVE_INFINITY];
+    const [lowest, highest] = [Math.min(...nextTwoTimes), Math.max(...nextTwoTimes)];
     if (time < latest - tolerance) {
       outOfOrder.set(
         index,

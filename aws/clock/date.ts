@@ -10,17 +10,17 @@ const realPerformanceNow = performance.now.bind(performance);
 const realHrtime = process.hrtime.bind(process);
 const realHrtimeBigint = process.hrtime.bigint;
 
-function DateHere(this: unknown, ...args: []): unknown {
+function SimulatedDate(this: unknown, ...args: []): unknown {
   if (new.target === undefined) return new RealDate(now()).toString();
   return Reflect.construct(RealDate, args.length === 0 ? [now()] : args, new.target);
 }
 
 const now = (): number => {
-  const site = currentProcessContext();
-  return site === undefined ? RealDate.now() : Math.floor(site.now());
+  const context = currentProcessContext();
+  return context === undefined ? RealDate.now() : Math.floor(context.now());
 };
 
-export const VirtualDate = Object.defineProperties(DateHere, {
+export const VirtualDate = Object.defineProperties(SimulatedDate, {
   ...Object.getOwnPropertyDescriptors(RealDate),
   now: { value: now, configurable: true, writable: true },
 }) as unknown as DateConstructor;
@@ -29,8 +29,8 @@ export const VirtualDate = Object.defineProperties(DateHere, {
 export const performanceNow = (): number => currentProcessContext()?.now() ?? realPerformanceNow();
 
 const simulatedNanoseconds = (): bigint | undefined => {
-  const site = currentProcessContext();
-  return site && BigInt(Math.round(site.now() * 1_000)) * 1_000n;
+  const context = currentProcessContext();
+  return context && BigInt(Math.round(context.now() * 1_000)) * 1_000n;
 };
 
 const billion = 1_000_000_000n;

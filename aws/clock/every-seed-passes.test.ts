@@ -32,7 +32,10 @@ test("a failing program is reported with its seed, reproducibly, and gets a repo
       instanceOf: FailedSeed,
     });
   const first = await fails();
-  t.regex(first!.message, /^the order is not there\n\nThe program fails on seed \d+, without any faults\n/);
+  t.regex(
+    first!.message,
+    /^the order is not there\n\nThe program fails on seed \d+, without any faults\n/,
+  );
   t.true(existsSync(page));
   t.regex(readFileSync(page, "utf8"), /the order is not there/);
   t.is((await fails())!.message, first!.message);

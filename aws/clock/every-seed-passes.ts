@@ -104,14 +104,14 @@ function listSeeds({ seeds = 100 }: SeedsOptions): readonly number[] {
 async function reportFailure(
   program: Program,
   runOptions: ProgramOptions,
-  first: ProgramRun,
+  failedRun: ProgramRun,
   { page = "quorate-failure.html" }: SeedsOptions,
 ): Promise<never> {
   const { seed } = runOptions;
-  const faults = await shrinkFaults(program, runOptions, first);
+  const faults = await shrinkFaults(program, runOptions, failedRun);
   const shrunk = { ...runOptions, faults };
   const run = await runProgram(program, { ...shrunk, record: true });
-  const { error } = run.failure ?? first.failure!;
+  const { error } = run.failure ?? failedRun.failure!;
   const message = error instanceof Error ? error.message : String(error);
   const lines = [
     `${message}`,
@@ -157,8 +157,8 @@ async function shrinkFaults(
 }
 
 /**
- * Shortens a fault to a quarter of its duration, in whole milliseconds. Returns undefined if that
- * is less than 1 ms.
+ * Shortens a fault to a quarter of its duration, rounded down to whole milliseconds. Returns
+ * undefined if the result is less than 1 ms.
  */
 function shortenFault(fault: FaultSpec): FaultSpec | undefined {
   const durationMs = Math.floor((getFaultEnd(fault) - fault.from) / 4_000);

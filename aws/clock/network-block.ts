@@ -20,9 +20,12 @@ import {
   runInProcessContext,
 } from "./process-context.ts";
 
-/** By run: the first blocked operation, and the number of attempts. */
+/** The first blocked operation and the number of blocked attempts, for each run. */
 const blocked = new WeakMap<object, { readonly error: Error; attempts: number }>();
-/** Further connections hang instead of failing, which stops a retry loop that has no limit. */
+/**
+ * After this many attempts, further connections hang instead of failing. This stops a retry loop
+ * that has no limit.
+ */
 const maxAttempts = 100;
 let isInstalled = false;
 
@@ -46,11 +49,11 @@ export function installNetworkBlock(): void {
 }
 
 function blockSockets(): void {
-  intercept<Socket>(Socket.prototype, "connect", (site, socket) => {
-    const error = recordAttempt(site, "open a network connection");
+  intercept<Socket>(Socket.prototype, "connect", (context, socket) => {
+    const error = recordAttempt(context, "open a network connection");
     // As in a real attempt, writes are buffered and the caller has time to add its listeners.
     Object.assign(socket, { connecting: true });
-    if (blocked.get(site.run)!.attempts <= maxAttempts) {
+    if (blocked.get(context.run)!.attempts <= maxAttempts) {
       process.nextTick(() => process.nextTick(abort, socket, error));
     }
     neverConnected.add(socket);
@@ -65,7 +68,10 @@ function blockSockets(): void {
 
 const neverConnected = new WeakSet<Socket>();
 
-/** HTTP/2 writes from native code. Node does not export its classes, so an unconnected session supplies them. */
+/**
+ * HTTP/2 writes from native code, so it needs its own patches. Node does not export the HTTP/2
+ * classes, so their prototypes are taken from a session that never connects.
+ */
 function blockHttp2(): void {
   const socket = Object.assign(new Socket(), { connecting: true });
   const session = http2.connect("http://localhost", { createConnection: () => socket });
@@ -76,20 +82,26 @@ function blockHttp2(): void {
   socket.destroy();
 }
 
-/** `fetch` may write a request from a callback of an older connection, which is outside the run. */
+/**
+ * Remembers which process created each `fetch` request, and blocks the request when it is sent.
+ * `fetch` may write a request from a callback of an older connection, which runs outside the run's
+ * context.
+ */
 function blockQueuedFetches(): void {
   const senders = new WeakMap<object, ProcessContext>();
   subscribe("undici:request:create", (message) => {
-    const site = currentProcessContext();
-    if (site === undefined) return;
-    senders.set((message as { request: object }).request, site);
-    recordAttempt(site, "send an HTTP request");
+    const context = currentProcessContext();
+    if (context === undefined) return;
+    senders.set((message as { request: object }).request, context);
+    recordAttempt(context, "send an HTTP request");
   });
   subscribe("undici:client:sendHeaders", (message) => {
     const { request, socket } = message as { request: object; socket: Socket };
-    const site = senders.get(request);
-    if (site !== undefined)
-      runInProcessContext(site, () => abort(socket, recordAttempt(site, "send an HTTP request")));
+    const context = senders.get(request);
+    if (context !== undefined)
+      runInProcessContext(context, () =>
+        abort(socket, recordAttempt(context, "send an HTTP request")),
+      );
   });
 }
 
@@ -98,8 +110,9 @@ function blockWrites<Stream extends Duplex>(
   isExempt?: (stream: Stream) => boolean,
 ): void {
   for (const name of ["write", "end"]) {
-    intercept<Stream>(prototype, name, (site, stream, original) => {
-      if (!isExempt?.(stream)) abort(stream, recordAttempt(site, "write to a network connection"));
+    intercept<Stream>(prototype, name, (context, stream, original) => {
+      if (!isExempt?.(stream))
+        abort(stream, recordAttempt(context, "write to a network connection"));
       // A destroyed stream sends nothing, and reports that to the callback.
       return original();
     });
@@ -108,28 +121,29 @@ function blockWrites<Stream extends Duplex>(
 
 function abort(stream: Duplex, error: Error): void {
   if (stream.destroyed) return;
-  // A client may reconnect and resend on "close". That must count as part of the run too.
+  // Event listeners are bound to the run's context, because a client may reconnect and resend on
+  // "close", and that attempt must be blocked too.
   stream.emit = AsyncResource.bind(stream.emit.bind(stream));
   stream.on("error", () => {}).destroy(error);
 }
 
 function forbid(owner: object, method: string, action: string): void {
-  intercept(owner, method, (site) => {
-    throw recordAttempt(site, action);
+  intercept(owner, method, (context) => {
+    throw recordAttempt(context, action);
   });
 }
 
 function intercept<Owner extends object>(
   owner: Owner,
   method: string,
-  duringRun: (site: ProcessContext, self: Owner, original: () => unknown) => unknown,
+  duringRun: (context: ProcessContext, self: Owner, original: () => unknown) => unknown,
 ): void {
   // A proxy keeps the properties that `util.promisify` reads.
   const patched = new Proxy(Reflect.get(owner, method) as () => unknown, {
     apply(target, self: Owner, args) {
-      const site = currentProcessContext();
+      const context = currentProcessContext();
       const original = (): unknown => Reflect.apply(target, self, args);
-      return site === undefined ? original() : duringRun(site, self, original);
+      return context === undefined ? original() : duringRun(context, self, original);
     },
   });
   Reflect.set(owner, method, patched);

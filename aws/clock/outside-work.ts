@@ -49,10 +49,11 @@ export function watchOutsideWork(run: object): OutsideWork {
   let escaped: string | undefined;
   let yields = 0;
   /**
-   * A yield ends with a tick, which fires once no promise can continue. Ticks of the processes may
-   * run just before it, and the work that they start completes one yield later.
+   * The number of yields that are still needed after a process scheduled a tick. A yield ends with
+   * a tick, which fires once no promise can continue. A process's own tick may run just before
+   * that, and the work that it starts completes one yield later, so two yields are needed.
    */
-  let unsettled = 0;
+  let yieldsUntilSettled = 0;
   const onEnd = (id: number): void => {
     if (pending.delete(id) && pending.size === 0) endHook.disable();
   };
@@ -62,7 +63,7 @@ export function watchOutsideWork(run: object): OutsideWork {
   const initHook = createHook({
     init(id, type) {
       if (type === "PROMISE" || currentProcessContext()?.run !== run) return;
-      if (type === "TickObject") unsettled = 2;
+      if (type === "TickObject") yieldsUntilSettled = 2;
       else if (selfCompletingTypes.test(type)) {
         pending.add(id);
         endHook.enable();
@@ -72,11 +73,11 @@ export function watchOutsideWork(run: object): OutsideWork {
   return {
     rest() {
       yields += 1;
-      if (unsettled > 0) unsettled -= 1;
+      if (yieldsUntilSettled > 0) yieldsUntilSettled -= 1;
       return pending.size > 0 || yields % yieldsPerLoopTurn === 0 ? nextLoopTurn() : nextTick();
     },
     get isUnderWay() {
-      return pending.size > 0 || unsettled > 0;
+      return pending.size > 0 || yieldsUntilSettled > 0;
     },
     get escape() {
       return escaped;

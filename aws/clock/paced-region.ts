@@ -21,6 +21,7 @@ export interface PacedRegion {
    * have to.
    */
   keepUp(): void;
+  /** The interface through which the API layer sends requests to the Region. */
   readonly front: Region<RegionRequest>;
 }
 
@@ -37,7 +38,7 @@ export function paceRegion(
   { asDue = false }: { readonly asDue?: boolean } = {},
 ): PacedRegion {
   const front = region.front(process);
-  const age = (): number => toMs(region.simulation.now);
+  const simulatedMs = (): number => toMs(region.simulation.now);
   let pendingCalls = 0;
   let isAdvancing = false;
   let lastRealTime = realNow();
@@ -46,7 +47,7 @@ export function paceRegion(
     const now = realNow();
     const elapsed = Math.min(now - lastRealTime, maxCatchUpMs);
     lastRealTime = now;
-    const until = age() + elapsed;
+    const until = simulatedMs() + elapsed;
     while (region.advance(until));
   };
 
@@ -57,7 +58,7 @@ export function paceRegion(
     for (;;) {
       await nextLoopTurn();
       if (pendingCalls === 0) break;
-      if (!asDue) region.advance(age() + 60_000);
+      if (!asDue) region.advance(simulatedMs() + 60_000);
       else {
         keepUp();
         await new Promise((resolve) => realSetTimeout(resolve, 1));

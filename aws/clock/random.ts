@@ -15,17 +15,18 @@ const originals = {
   getRandomValues: crypto.webcrypto.getRandomValues.bind(crypto.webcrypto),
 };
 
-function fill(site: ProcessContext, bytes: Uint8Array): void {
-  for (let index = 0; index < bytes.length; index += 1) bytes[index] = site.pick(256);
+function fill(context: ProcessContext, bytes: Uint8Array): void {
+  for (let index = 0; index < bytes.length; index += 1) bytes[index] = context.pick(256);
 }
 
 const toBytes = ({ buffer, byteOffset, byteLength }: NodeJS.ArrayBufferView): Uint8Array =>
   new Uint8Array(buffer, byteOffset, byteLength);
 
 /** Generates a version 4 UUID, as `crypto.randomUUID` does. */
-function generateUuid(site: ProcessContext): string {
+function generateUuid(context: ProcessContext): string {
   const bytes = new Uint8Array(16);
-  fill(site, bytes);
+  fill(context, bytes);
+  // Set the version (4) and variant bits.
   bytes[6] = (bytes[6]! & 0x0f) | 0x40;
   bytes[8] = (bytes[8]! & 0x3f) | 0x80;
   const hex = Buffer.from(bytes).toString("hex");
@@ -38,33 +39,34 @@ type Callback<Result> = (error: null, result: Result) => void;
 
 export const random = {
   random(): number {
-    const site = currentProcessContext();
-    return site === undefined ? originals.random() : site.pick(2 ** 32) / 2 ** 32;
+    const context = currentProcessContext();
+    return context === undefined ? originals.random() : context.pick(2 ** 32) / 2 ** 32;
   },
   randomUUID(options?: crypto.RandomUUIDOptions): string {
-    const site = currentProcessContext();
-    return site === undefined ? originals.randomUUID(options) : generateUuid(site);
+    const context = currentProcessContext();
+    return context === undefined ? originals.randomUUID(options) : generateUuid(context);
   },
   randomBytes(size: number, done?: Callback<Buffer>): Buffer | undefined {
-    const site = currentProcessContext();
-    if (site === undefined) {
+    const context = currentProcessContext();
+    if (context === undefined) {
       return done === undefined
         ? originals.randomBytes(size)
         : void originals.randomBytes(size, done as never);
     }
     const bytes = Buffer.alloc(size);
-    fill(site, bytes);
+    fill(context, bytes);
     if (done === undefined) return bytes;
     process.nextTick(done, null, bytes);
     return undefined;
   },
   randomInt(...args: readonly unknown[]): number | undefined {
-    const site = currentProcessContext();
-    if (site === undefined) return (originals.randomInt as (...args: unknown[]) => number)(...args);
+    const context = currentProcessContext();
+    if (context === undefined)
+      return (originals.randomInt as (...args: unknown[]) => number)(...args);
     const done = args.find((each): each is Callback<number> => typeof each === "function");
     const [one = 0, other] = args.filter((each) => typeof each === "number");
     const [min, end] = other === undefined ? [0, one] : [one, other];
-    const value = min + site.pick(end - min);
+    const value = min + context.pick(end - min);
     if (done === undefined) return value;
     process.nextTick(done, null, value);
     return undefined;
@@ -74,15 +76,15 @@ export const random = {
     offset = 0,
     size = view.byteLength - offset,
   ): View {
-    const site = currentProcessContext();
-    if (site === undefined) return originals.randomFillSync(view, offset, size);
-    fill(site, toBytes(view).subarray(offset, offset + size));
+    const context = currentProcessContext();
+    if (context === undefined) return originals.randomFillSync(view, offset, size);
+    fill(context, toBytes(view).subarray(offset, offset + size));
     return view;
   },
   getRandomValues<View extends NodeJS.ArrayBufferView>(view: View): View {
-    const site = currentProcessContext();
-    if (site === undefined) return originals.getRandomValues(view as never);
-    fill(site, toBytes(view));
+    const context = currentProcessContext();
+    if (context === undefined) return originals.getRandomValues(view as never);
+    fill(context, toBytes(view));
     return view;
   },
 };

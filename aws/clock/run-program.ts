@@ -76,20 +76,20 @@ export interface ProgramRun {
 export const mainMachine = "program";
 /** The number of processes that may start in addition to those known by name. */
 const spareMachines = 16;
-const began = Date.UTC(2026, 0, 1);
+const startTime = Date.UTC(2026, 0, 1);
 
 export async function runProgram(program: Program, options: ProgramOptions): Promise<ProgramRun> {
   const { seed, settings, faults, processes, atMost, calm = false, record = false } = options;
-  const { account, specs } = await createInitialTables(options.tables, began);
+  const { account, specs } = await createInitialTables(options.tables, startTime);
   const machines = [mainMachine, ...processes];
   for (let count = 1; count <= spareMachines; count += 1) machines.push(`process-${count}`);
   const lifecycles = new Map<string, ProcessLifecycle>();
   /** The number of crashed processes that will restart. */
-  let down = 0;
+  let crashedProcesses = 0;
   const region = openRegion(
     {
       seed,
-      began,
+      began: startTime,
       processes: machines,
       faults,
       system: { tables: specs, ...settings },
@@ -101,10 +101,10 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
       if (lifecycle === undefined) return;
       if (change === "ended") {
         lifecycle.end();
-        down += 1;
+        crashedProcesses += 1;
       } else {
         lifecycle.begin();
-        down -= 1;
+        crashedProcesses -= 1;
       }
     },
   );
@@ -193,7 +193,8 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
     await runToCompletion(region, outside, {
       atMost,
       isOver: () => isOver,
-      isWaiting: () => region.open + down > 0,
+      // `region.open` is the number of pending calls.
+      isWaiting: () => region.open + crashedProcesses > 0,
     });
   } catch (error) {
     failure = { error };
@@ -237,9 +238,9 @@ async function runToCompletion(
     isWaiting(): boolean;
   },
 ): Promise<void> {
-  let idle = 0;
+  let idleTurns = 0;
   for (;;) {
-    await (idle > 0 ? nextLoopTurn() : outside.rest());
+    await (idleTurns > 0 ? nextLoopTurn() : outside.rest());
     const blocked = findBlockedOperation(region);
     if (blocked !== undefined) throw blocked;
     if (outside.escape !== undefined) {
@@ -250,13 +251,13 @@ async function runToCompletion(
     if (isOver()) return;
     if (outside.isUnderWay) continue;
     if (isWaiting()) {
-      idle = 0;
+      idleTurns = 0;
       if (!region.advance(atMost)) {
         throw new Error(`the program did not finish within ${atMost / 1_000} s of simulated time`);
       }
     } else {
-      idle += 1;
-      if (idle > maxIdleTurns)
+      idleTurns += 1;
+      if (idleTurns > maxIdleTurns)
         throw new Error("the program is stuck: it is waiting for something that will never happen");
     }
   }

@@ -16,10 +16,14 @@ type Callback = (...args: unknown[]) => void;
  * keep the event loop alive.
  */
 class VirtualTimer {
+  /** Cancels the pending simulated timer. */
   private callOff: () => void = () => {};
   private isOver = false;
+  /** The simulated process that owns the timer. */
   private readonly site: ProcessContext;
+  /** The delay in milliseconds. */
   private readonly wait: number;
+  /** The callback, bound to the async context that set the timer. */
   private readonly ring: () => void;
   private readonly repeats: boolean;
 
@@ -87,7 +91,7 @@ const createClearFunction =
     else nodes(timer as never);
   };
 
-const nodes = {
+const native = {
   setTimeout: globalThis.setTimeout,
   setInterval: globalThis.setInterval,
   setImmediate: globalThis.setImmediate,
@@ -98,15 +102,15 @@ const nodes = {
 
 const immediate = (then: Callback, ...args: unknown[]): unknown => {
   const site = currentProcessContext();
-  if (site === undefined) return nodes.setImmediate(then, ...args);
+  if (site === undefined) return native.setImmediate(then, ...args);
   return new VirtualTimer(site, 0, () => then(...args), false);
 };
 
 export const timers = {
-  setTimeout: createTimerFunction(nodes.setTimeout, false),
-  setInterval: createTimerFunction(nodes.setInterval, true),
+  setTimeout: createTimerFunction(native.setTimeout, false),
+  setInterval: createTimerFunction(native.setInterval, true),
   setImmediate: immediate,
-  clearTimeout: createClearFunction(nodes.clearTimeout),
-  clearInterval: createClearFunction(nodes.clearInterval),
-  clearImmediate: createClearFunction(nodes.clearImmediate),
+  clearTimeout: createClearFunction(native.clearTimeout),
+  clearInterval: createClearFunction(native.clearInterval),
+  clearImmediate: createClearFunction(native.clearImmediate),
 };

@@ -33,25 +33,25 @@ const replacements: readonly (readonly [place: object, values: object])[] = [
 Object.assign(timers.setTimeout, { [promisify.custom]: timerPromises.setTimeout });
 Object.assign(timers.setImmediate, { [promisify.custom]: timerPromises.setImmediate });
 
-let users = 0;
-let undo: (() => void)[] = [];
+let activeUsers = 0;
+let restorers: (() => void)[] = [];
 
 /**
  * Installs the replacements and returns a function that releases them. The originals are restored
  * after the last release.
  */
 export function useVirtualGlobals(): () => void {
-  users += 1;
-  if (users === 1) {
-    undo = replacements.flatMap(([target, values]) =>
+  activeUsers += 1;
+  if (activeUsers === 1) {
+    restorers = replacements.flatMap(([target, values]) =>
       Object.entries(values).map(([name, value]) => replace(target, name, value)),
     );
     syncBuiltinESMExports();
   }
   return () => {
-    users -= 1;
-    if (users > 0) return;
-    for (const restore of undo) restore();
+    activeUsers -= 1;
+    if (activeUsers > 0) return;
+    for (const restore of restorers) restore();
     syncBuiltinESMExports();
   };
 }

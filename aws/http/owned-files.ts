@@ -1,4 +1,7 @@
-/** The files of a `--keep` folder that this server may replace or delete: those it loaded or wrote, while unchanged. */
+/**
+ * Tracks the files in a `--keep` folder that this server may replace or delete. The server owns a
+ * file that it loaded or wrote, for as long as the file's content is unchanged.
+ */
 
 import { createHash, randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
@@ -15,6 +18,7 @@ export class OwnedFiles {
     this.folder = folder;
   }
 
+  /** Marks the file as owned while it has this content. */
   adopt(name: string, text: string): void {
     this.hashes.set(name, hash(text));
   }

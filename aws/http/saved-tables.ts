@@ -43,11 +43,12 @@ export async function loadSavedTables(
         `${name}:1 is not a table description: repair the file or move it out of ${folder}`,
       );
     }
-    const ownName = `${table.TableName}${fileExtension}`;
-    // A server never saves a table under another name, so such a file is the user's copy.
-    if (name === ownName) files.adopt(name, text);
-    if (name === ownName || !names.includes(ownName)) saved.push({ table, items });
-    else warn?.(`${name} was not loaded, because ${ownName} contains the same table`);
+    const expectedName = `${table.TableName}${fileExtension}`;
+    // Take ownership only of a file that is named after its table. The server never saves a table
+    // under another name, so any other file is the user's copy.
+    if (name === expectedName) files.adopt(name, text);
+    if (name === expectedName || !names.includes(expectedName)) saved.push({ table, items });
+    else warn?.(`${name} was not loaded, because ${expectedName} contains the same table`);
   }
   return saved;
 }

@@ -38,6 +38,7 @@ export interface ServedOptions extends ConsistencyOptions {
 }
 
 export interface ServedRegion extends Omit<ApiBackend, "onError"> {
+  /** Advances the simulation to match real time. */
   keepUp(): void;
   /** Saves the tables, if there is a folder and there have been requests since the last save. */
   keep(): Promise<void>;
@@ -99,6 +100,7 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
     scheduleRandomFaults(0);
   }
   for (const { at, faults = [], skip, heal } of script) {
+    // `paced.front` is the Region's interface to the API, and its `wait` uses simulated time.
     void paced.front.wait(Math.max(0, toMs(at) - toMs(simulation.now))).then(() => {
       if (heal) simulation.endFaults();
       injectFaults(faults);
@@ -117,7 +119,7 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
     });
   };
 
-  const state = (): object => ({
+  const describeState = (): object => ({
     now: new Date(paced.front.now()).toISOString(),
     age: `${Math.round(toMs(simulation.now))}ms`,
     seed,
@@ -134,7 +136,7 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
     pick: paced.front.pick,
     keepUp: paced.keepUp,
     async control(method, path, body) {
-      if (method === "GET" && (path === "" || path === "/")) return state();
+      if (method === "GET" && (path === "" || path === "/")) return describeState();
       if (method !== "POST") return undefined;
       if (path === "/faults") {
         injectFaults(readSchedule(parseFaultsJson(body)));
@@ -143,7 +145,7 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
       } else if (path === "/clock") {
         await paced.skip(toMs(parseClockSkip(body)));
       } else return undefined;
-      return state();
+      return describeState();
     },
     keep() {
       // Saves run one at a time. Otherwise an older save could delete the file of a table that it

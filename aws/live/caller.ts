@@ -27,6 +27,7 @@ export interface CallerSetup {
    */
   readonly index: number;
   readonly clients: number;
+  /** The address to which the caller sends its requests. */
   readonly entry: Address;
   /** The stream servers. Empty if no table has a stream. */
   readonly streams: readonly Address[];
@@ -35,7 +36,10 @@ export interface CallerSetup {
   readonly timeout: Duration;
 }
 
-/** A command from the program, which numbers its calls. */
+/**
+ * A command from the program: send the request `wanted` ("ask"), read a stream, start a wait, or
+ * cancel a wait ("wait-no-more"). `call` is the number that the program gave to the call.
+ */
 export type CallerCommand =
   | { readonly kind: "ask"; readonly call: number; readonly wanted: RegionRequest }
   | { readonly kind: "read-stream"; readonly call: number; readonly question: StreamRequest }
@@ -62,7 +66,9 @@ interface CallerState {
   readonly setup: CallerSetup;
   /** The number of the next attempt. */
   count: number;
-  /** In deadline order, because every attempt has the same timeout. */
+  /**
+   * The attempts in flight. They are in deadline order, because every attempt has the same timeout.
+   */
   readonly pending: Map<RequestId, Attempt>;
   /** The waiting calls, indexed by timer slot. Slots are reused. */
   readonly waiting: (number | undefined)[];
@@ -79,8 +85,8 @@ export const caller: Role<CallerState, Message, never, CallerSetup> = {
     if (restarted) effects.note(restartNote);
     return {
       setup,
-      // Starting from the clock avoids reusing IDs after a restart, because there is less than one
-      // request per microsecond.
+      // Start the counter at the clock reading, so that IDs are not reused after a restart. This
+      // works because there is less than one request per microsecond.
       count: Math.max(0, at),
       pending: new Map(),
       waiting: [],
@@ -161,7 +167,10 @@ function onTimer(state: CallerState, timer: string, at: LocalTime, effects: Call
   emitResult(effects, { kind: "told", call });
 }
 
-/** An attempt that times out has an unknown outcome. */
+/**
+ * Fails every attempt whose deadline has passed, and sets the timer for the next deadline. An
+ * attempt that times out has an unknown outcome.
+ */
 function onTimeout(state: CallerState, at: LocalTime, effects: CallerEffects): void {
   for (const [request, { call, deadline }] of state.pending) {
     if (deadline > at) {

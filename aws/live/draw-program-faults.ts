@@ -15,8 +15,8 @@ import { type Duration, ms, us } from "../../sim/kernel/time.ts";
 import { zones } from "./open-region.ts";
 
 /**
- * A fault lasts 1 ms doubled up to 15 times, or about 30 s, which is longer than a typical lock
- * lease.
+ * A fault lasts 1 ms doubled up to this many times. The maximum is about 30 s, which is longer than
+ * a typical lock lease.
  */
 const maxDoublings = 15;
 /** A network partition lasts at most 8 s, so that the SDK's second or third attempt succeeds. */
@@ -56,15 +56,15 @@ function drawFault(
     ...(processes.length > 0 ? ["crash", "crash", "pause", "clock-offset"] : []),
     ...(isHard ? ["storage-crash"] : []),
   ]);
-  const connected = pick([program, ...processes]);
+  const networkTarget = pick([program, ...processes]);
   if (kind === "cut")
-    return cut({ groups: [[connected], zones], ...drawInterval(maxPartitionDoublings) });
+    return cut({ groups: [[networkTarget], zones], ...drawInterval(maxPartitionDoublings) });
   if (kind === "slow-link") {
     const delay = ms(1 + random.below(500));
     return slowLink({
       delay,
       jitter: us(0),
-      between: [[connected], zones],
+      between: [[networkTarget], zones],
       ...drawInterval(maxDoublings),
     });
   }

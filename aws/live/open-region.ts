@@ -61,6 +61,7 @@ export interface RegionOptions {
 export interface RegionProcess {
   /** Returns its machine's clock in Unix milliseconds. */
   now(): number;
+  /** Sends a request and calls `then` with the response. */
   ask(request: RegionRequest, then: (response: Response) => void): void;
   /** The callback receives undefined on timeout. */
   readStream(question: StreamRequest, then: (answer: StreamResponse | undefined) => void): void;
@@ -94,8 +95,8 @@ export interface OpenRegion {
 export const zones = ["a", "b", "c"];
 
 /**
- * Programs create and drop tables and may commit hundreds of transactions per second, so the ledger
- * must expire entries just as quickly.
+ * The cluster options for programs, which create and drop tables. They may also commit hundreds of
+ * transactions per second, so the transaction ledger must expire entries just as quickly.
  */
 const programFleetOptions = {
   transactions: true,
@@ -104,7 +105,11 @@ const programFleetOptions = {
   ledgerScanEntries: 10_000,
 } as const;
 
-/** @param onProcess called when a process's machine crashes and when it restarts */
+/**
+ * Opens a simulated Region with one caller role for each process.
+ *
+ * @param onProcess called when a process's machine crashes and when it restarts
+ */
 export function openRegion(
   options: RegionOptions,
   onProcess: (name: string, change: "ended" | "is back") => void = () => {},
@@ -240,6 +245,8 @@ export function openRegion(
       callers.map(({ machine: { name }, address }) => [name, createProcess(name, address)]),
     ),
     advance(until) {
+      // `tables.insist` sends pending table changes to the control plane, and `calls.hand` runs the
+      // callbacks of completed calls.
       const end = at(ms(until));
       tables.insist(simulation.now);
       while (!calls.areAnswered && simulation.next <= end) {
@@ -269,8 +276,8 @@ const sendWithMetadataRetry = (process: RegionProcess, request: RegionRequest): 
   new Promise((resolve) => {
     const ask = (tries: number): void =>
       process.ask(request, (answer) => {
-        const isKnown = answer.kind !== "rejected" || answer.reason !== "unsupported";
-        if (isKnown || tries >= maxTries) resolve(answer);
+        const isFinal = answer.kind !== "rejected" || answer.reason !== "unsupported";
+        if (isFinal || tries >= maxTries) resolve(answer);
         else process.after(retryDelayMs, () => ask(tries + 1));
       });
     ask(0);
@@ -281,7 +288,8 @@ const maxTries = 100;
 const retryDelayMs = 50;
 
 /**
- * Converts record times to Unix milliseconds. Server clocks are assumed to match the simulation's.
+ * Converts the record times (`came`) to Unix milliseconds. Server clocks are assumed to match the
+ * simulation's.
  */
 const toStreamResponse = (reply: StreamReply, began: number): StreamResponse =>
   reply.kind === "stream-records"

@@ -17,18 +17,22 @@ export class PendingCalls {
       if (then !== undefined) this.answered.push(() => then(fact));
     },
   };
+  /** The number of responses of each kind. */
   readonly answers = { done: 0, rejected: 0, failed: 0 };
   private count = 0;
+  /** The pending calls by number. `of` is the caller's address, and `then` is the callback. */
   private readonly waiting = new Map<
     number,
     { readonly of: Address; readonly then: CallCallback }
   >();
+  /** The callbacks that are ready to run. */
   private answered: (() => void)[] = [];
 
   get size(): number {
     return this.waiting.size;
   }
 
+  /** True if any callback is ready to run. */
   get areAnswered(): boolean {
     return this.answered.length > 0;
   }
@@ -38,6 +42,7 @@ export class PendingCalls {
     this.answered.push(callback);
   }
 
+  /** Runs the callbacks that are ready. */
   hand(): true {
     const { answered } = this;
     this.answered = [];
@@ -51,12 +56,14 @@ export class PendingCalls {
     return this.count;
   }
 
+  /** Removes a pending call and returns its callback. */
   take(call: number): CallCallback | undefined {
     const then = this.waiting.get(call)?.then;
     this.waiting.delete(call);
     return then;
   }
 
+  /** Drops all pending calls of one caller. */
   forget(of: Address): void {
     for (const [call, each] of this.waiting) if (each.of === of) this.waiting.delete(call);
   }

@@ -26,6 +26,11 @@ interface TableRecord {
   readonly count: number;
 }
 
+/**
+ * Creates, changes and deletes tables during a run by sending commands to the control plane. It
+ * also maps the table names that programs use to internal names. A table that is recreated gets a
+ * new internal name, such as "orders~2".
+ */
 export class RunTimeTables {
   readonly observer: Observer = {
     onNote: (_from, fact) => {
@@ -41,6 +46,7 @@ export class RunTimeTables {
   private open: readonly SetTable[] = [];
   /** When the first open command was last sent, or undefined if it has not been sent. */
   private last: SimTime | undefined;
+  /** The number of commands issued so far. */
   private orders = 0;
   /** The number of GSIs that have had each name, keyed by table and index name. */
   private readonly indexes = new Map<string, number>();
@@ -59,7 +65,11 @@ export class RunTimeTables {
     }
   }
 
-  /** @param spec the new definition, or undefined to delete the table */
+  /**
+   * Queues a command that creates, changes or deletes a table.
+   *
+   * @param spec the new definition, or undefined to delete the table
+   */
   set(name: string, spec: TableSpec | undefined): void {
     const before = this.known.get(name);
     const isNew = spec !== undefined && before?.spec === undefined;

@@ -28,7 +28,11 @@ export function computeTableStats(world: World, table: string, index?: IndexSpec
   return { items, bytes };
 }
 
-/** True once a GSI contains every item that the table had when the index was added. */
+/**
+ * True once a GSI contains every item that the table had when the index was added. Each partition
+ * records the end of its backfill as a marker in `followed`, which holds the progress of its log's
+ * consumers.
+ */
 export const isFilled = (world: World, table: string, indexTable: string): boolean =>
   findNewestReplicas(world, table).every(
     ({ followed }) => followed?.has(formatScannedMarker(indexTable)) === true,

@@ -43,7 +43,8 @@ export async function findScenario(
   const currentName = resolveScenarioAlias(name);
   const file = listScenarioFiles(io.scenarios).get(currentName);
   const scenario = file && (await load(file, currentName));
-  // An alias stays the run's name, because output folders, JSON fields and config hashes contain it.
+  // A run that was started by an alias keeps the alias as its name, because output folders, JSON
+  // fields and config hashes contain the name.
   if (scenario !== undefined) return currentName === name ? scenario : { ...scenario, name };
   if (/[/\\]/.test(name)) {
     throw new UsageError(
@@ -55,12 +56,14 @@ export async function findScenario(
       `"${name}" is a database, not a scenario: did you mean \`quorate fuzz ${name}\`?`,
     );
   }
-  const all = (await loadAllScenarios(io)).map((each) => each.name);
-  const near = findNearestName(name, all) ?? scenarioAliases.get(findNearestName(name, [...scenarioAliases.keys()]) ?? "");
+  const allNames = (await loadAllScenarios(io)).map((each) => each.name);
+  const nearestName =
+    findNearestName(name, allNames) ??
+    scenarioAliases.get(findNearestName(name, [...scenarioAliases.keys()]) ?? "");
   const hint =
-    near === undefined
-      ? `expected one of the ${counted(all.length, "scenario")} that \`quorate list\` shows`
-      : `did you mean ${near}? \`quorate list\` shows all ${all.length}`;
+    nearestName === undefined
+      ? `expected one of the ${counted(allNames.length, "scenario")} that \`quorate list\` shows`
+      : `did you mean ${nearestName}? \`quorate list\` shows all ${allNames.length}`;
   throw new UsageError(`unknown scenario "${name}": ${hint}`);
 }
 

@@ -5,7 +5,9 @@ export interface ListedScenario {
   readonly name: string;
   readonly topic: Topic | null;
   readonly question: string;
+  /** The IDs of the claims about the real system that the scenario tests. */
   readonly claims: readonly string[];
+  /** The names of the key metrics, by claim ID, or under "–" if there is no claim. */
   readonly figures: Readonly<Record<string, readonly string[]>>;
   readonly cases: readonly string[];
   /** The control runs: which check is expected to fail, in which case, and why. */

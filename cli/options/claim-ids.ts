@@ -1,3 +1,8 @@
+/**
+ * Parses `--claims`. A claim is a statement about a system that scenarios test. Its ID is a group
+ * letter followed by a number, such as W2.
+ */
+
 import { claimGroups, claims } from "../../scenarios/catalog/claims.ts";
 import { findNearestName } from "../../sim/parts/nearest.ts";
 import { UsageError } from "../usage-error.ts";
@@ -12,7 +17,7 @@ export interface SelectedClaim {
 }
 
 const ids = Object.keys(claims);
-const letters = Object.keys(claimGroups);
+const groupLetters = Object.keys(claimGroups);
 
 /**
  * Parses the values of `--claims`, such as "W2,F" or "all". Returns each selected claim once, in
@@ -22,17 +27,17 @@ const letters = Object.keys(claimGroups);
  */
 export function readClaimIds(texts: readonly string[]): readonly SelectedClaim[] {
   const typed = texts.flatMap((text) => text.split(",")).map((word) => word.trim());
-  const words = typed.flatMap((word) =>
-    word.toUpperCase() === "ALL" ? letters : [word.toUpperCase()],
+  const selectors = typed.flatMap((word) =>
+    word.toUpperCase() === "ALL" ? groupLetters : [word.toUpperCase()],
   );
   for (const word of typed) {
     const upper = word.toUpperCase();
-    if (upper === "ALL" || ids.includes(upper) || letters.includes(upper)) continue;
+    if (upper === "ALL" || ids.includes(upper) || groupLetters.includes(upper)) continue;
     throw new UsageError(`unknown claim "${word}": ${suggestClaim(upper)}`);
   }
   return ids
-    .filter((id) => words.includes(id) || words.includes(claimGroupLetter(id)))
-    .map((id) => ({ id, byId: words.includes(id) }));
+    .filter((id) => selectors.includes(id) || selectors.includes(claimGroupLetter(id)))
+    .map((id) => ({ id, byId: selectors.includes(id) }));
 }
 
 /** Returns the letter of a claim's group. */
@@ -42,13 +47,13 @@ export const claimGroupLetter = (id: string): string => id.charAt(0);
 function suggestClaim(word: string): string {
   const group = ids.filter((id) => claimGroupLetter(id) === claimGroupLetter(word));
   const number = /^[A-Z](\d+)$/.exec(word)?.[1];
-  const near =
+  const suggestion =
     group.length > 0 && number !== undefined
       ? group[Math.min(Math.max(Number(number), 1), group.length) - 1]
       : word === ""
         ? undefined
-        : findNearestName(word, [...ids, ...letters]);
-  return near === undefined
-    ? `expected an ID such as ${ids[0]}, a group (${letters.join(", ")}) or all`
-    : `did you mean ${near}? \`quorate list --claims\` shows all ${ids.length}`;
+        : findNearestName(word, [...ids, ...groupLetters]);
+  return suggestion === undefined
+    ? `expected an ID such as ${ids[0]}, a group (${groupLetters.join(", ")}) or all`
+    : `did you mean ${suggestion}? \`quorate list --claims\` shows all ${ids.length}`;
 }

@@ -13,6 +13,7 @@ import { describeSystemError, UsageError } from "../usage-error.ts";
 export interface FaultFlags {
   /** `random`, `random:<intensity>`, or the path of a fault schedule. */
   readonly faults?: string;
+  /** The intensity of random faults. `--weather` is an alias of `--faults random`. */
   readonly weather?: string;
 }
 
@@ -49,7 +50,8 @@ function readFaults(io: Io, from: string): readonly FaultSpec[] {
     );
   }
   const data = parseJson(text, from);
-  // A shrunk scenario is also accepted. It wraps each fault with a description.
+  // A shrunk scenario file (a minimal reproduction of a failure) is also accepted. It wraps each
+  // fault in an object with a description.
   const list = isObject(data) && Array.isArray(data.faults) ? data.faults : data;
   try {
     return readSchedule(Array.isArray(list) ? list.map(unwrapFault) : list);

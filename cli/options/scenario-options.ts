@@ -29,8 +29,9 @@ type ScenarioOptions = Partial<
 >;
 
 /**
- * Applies command-line options to a scenario. They can remove control runs, shorten the run, and
- * change the faults, table or workload.
+ * Applies command-line options to a scenario. They can remove control runs (`mainOnly`), shorten
+ * the run (`for`), add random faults (`weather`), replace the faults (`schedule`), give servers
+ * random priorities (`pct`), and change the table or workload.
  *
  * @throws UsageError if an option does not apply or no case remains
  */
@@ -57,14 +58,15 @@ function applyOptions(
   if (table !== undefined || hasAny(overrides.table))
     current = applyTableOptions(current, table, overrides.table);
   if (hasAny(overrides.load))
-    current = inSentences(() => applyWorkloadOverrides(current, overrides.load));
+    current = convertRangeError(() => applyWorkloadOverrides(current, overrides.load));
   if (workload !== undefined) current = prepareForOtherWorkload(current);
   if (schedule !== undefined) current = replaceFaults(current, schedule.faults);
   // Apply the duration first, because random faults are generated within it.
   if (length !== undefined) current = shortenScenario(current, parseLength(length));
   if (weather !== undefined) current = underRandomFaults(current, weather);
   if (pct !== undefined) current = withRandomPriorities(current, pct);
-  // The scenario's answer applies only to its original workload and faults.
+  // Drop the scenario's prepared answer to its question, because it applies only to the original
+  // workload and faults.
   const { answer: _, ...changed } = current;
   if (current.cases.length > 0) return current === base ? base : changed;
   throw new UsageError(
@@ -74,6 +76,10 @@ function applyOptions(
 
 const hasAny = (overrides: object): boolean => Object.keys(overrides).length > 0;
 
+/**
+ * Applies the user's table to the scenario. `about` rebuilds the scenario for a given table, and is
+ * undefined if the scenario needs its own tables.
+ */
 function applyTableOptions(
   current: Scenario,
   table: UserTable | undefined,
@@ -81,7 +87,7 @@ function applyTableOptions(
 ): Scenario {
   const { name, about } = current;
   if (about !== undefined) {
-    return inSentences(() => about(applyTableOverrides(table?.described ?? {}, quantities)));
+    return convertRangeError(() => about(applyTableOverrides(table?.described ?? {}, quantities)));
   }
   // A scenario with its own tables decides for itself whether they support transactions.
   if (table === undefined && Object.keys(quantities).join() === "transactions") return current;
@@ -90,7 +96,7 @@ function applyTableOptions(
 }
 
 /** Converts a RangeError, which describes invalid user input, into a UsageError. */
-function inSentences(work: () => Scenario): Scenario {
+function convertRangeError(work: () => Scenario): Scenario {
   try {
     return work();
   } catch (error) {

@@ -41,7 +41,10 @@ export interface SeedRange {
   readonly last: number;
 }
 
-/** About a day's work for many machines. The results of all seeds must fit in memory. */
+/**
+ * The maximum number of seeds in a range, which is about a day's work for many machines. The
+ * results of all seeds must fit in memory.
+ */
 const maxSeeds = 10_000_000;
 
 /** Parses an inclusive range such as "1..1000". */

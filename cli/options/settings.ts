@@ -61,8 +61,8 @@ export function checkChanges(scenario: Scenario, changes: Changes, workload?: Wo
 
 function rejectUnknownSettings(scenario: Scenario, changes: Changes): void {
   if (Object.keys(changes).every((name) => name === "bug")) return;
-  // Generated runs have different deployments and therefore different settings, so several are
-  // sampled.
+  // A scenario that generates its runs has a different deployment, and therefore different
+  // settings, for each seed. The setting names are collected from 20 seeds.
   const { generate } = scenario;
   const samples =
     generate === undefined

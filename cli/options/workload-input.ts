@@ -27,9 +27,10 @@ export interface WorkloadInput {
   readonly log?: RecordedLog;
 }
 
-/** Statistics on parsing a request log, for `--json`. */
+/** Statistics from parsing a request log, for `--json`. */
 export interface LogParseStats {
   readonly lines: number;
+  /** The number of lines that were parsed as requests. */
   readonly good: number;
   readonly rejected: number;
   /** The first few rejected lines, in log order. */
@@ -81,11 +82,14 @@ function readWorkload(
   const { log, kind } = readLog(io, from, flags, (bytes) => hash.update(bytes));
   if (log.times.length === 0) {
     if (kind !== undefined) throw new UsageError(`${from} is ${kind.is}: expected ${kind.instead}`);
-    const [first] = log.rejected;
+    const [firstRejectedLine] = log.rejected;
     const emptyReason = log.columns?.length
       ? "the file contains only a header"
       : "the file is empty";
-    const reason = first === undefined ? emptyReason : `in line ${first.line}, ${first.why}`;
+    const reason =
+      firstRejectedLine === undefined
+        ? emptyReason
+        : `in line ${firstRejectedLine.line}, ${firstRejectedLine.why}`;
     throw new UsageError(`${from} contains no valid requests: ${reason}`);
   }
   rejectLongLog(log, from, scale);
@@ -96,8 +100,8 @@ function readWorkload(
 const maxDays = 31;
 
 /**
- * The duration is capped because idle time is also slow to simulate: a year takes more than an
- * hour.
+ * Rejects a log that spans more than `maxDays` after scaling. Even idle time is slow to simulate: a
+ * year takes more than an hour.
  */
 function rejectLongLog({ times }: RecordedLog, from: string, scale: number): void {
   const days = (times.at(-1) ?? 0) / scale / 86_400_000_000;
@@ -119,8 +123,8 @@ export const getLogParseStats = ({ log }: WorkloadInput): LogParseStats | undefi
   };
 
 /**
- * Rejects workload flags. With `--workload`, they are allowed only for CloudWatch metrics, which
- * lack keys and item sizes.
+ * Throws a UsageError if any workload flag was given. With `--workload`, these flags are allowed
+ * only for CloudWatch metrics, which lack keys and item sizes.
  */
 function rejectWorkloadFlags(flags: WorkloadFlagValues, why: string): void {
   const [name] = Object.keys(withUsageErrors(() => parseWorkloadFlags(flags)).load);
@@ -132,7 +136,10 @@ function rejectWorkloadFlags(flags: WorkloadFlagValues, why: string): void {
 
 interface ParsedLog {
   readonly log: RecordedLog;
-  /** The detected file type, if the file looks like something other than a log. */
+  /**
+   * The detected file type, if the file looks like something other than a log. `is` describes the
+   * file, and `instead` describes what was expected.
+   */
   readonly kind: FileKind | undefined;
 }
 
@@ -162,9 +169,10 @@ function readLog(
     } else rejectWorkloadFlags(flags, `${from} defines its own keys and item sizes`);
     const log = readLogText(
       peekFirstChunk(pieces, (beginning) => {
-        const found = detectFileKind(beginning);
-        // The log reader reports its own errors for a file that is a valid kind of workload.
-        if (found?.flag !== "--workload") kind = found;
+        const detectedKind = detectFileKind(beginning);
+        // The detected type is kept only for files that `--workload` does not accept. The log
+        // reader reports its own errors for the other files.
+        if (detectedKind?.flag !== "--workload") kind = detectedKind;
       }),
       { scratch: scratchFile() },
     );

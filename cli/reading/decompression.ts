@@ -17,8 +17,9 @@ export function* decompress(chunks: Iterable<Uint8Array>): Generator<Uint8Array>
       yield chunk;
       continue;
     }
-    // A gzip file may have several members. pako handles that, except when a member ends exactly at
-    // a chunk boundary.
+    // A gzip file may be a concatenation of several members (compressed streams). The pako library
+    // continues with the next member by itself, unless a member ends exactly at a chunk boundary.
+    // In that case, a new decompressor is needed.
     if (member === undefined || member.ended) {
       if (member !== undefined && chunk[0] !== gzipMagic[0]) return;
       member = openGzipMember();
@@ -30,6 +31,7 @@ export function* decompress(chunks: Iterable<Uint8Array>): Generator<Uint8Array>
 
 interface GzipMember {
   readonly ended: boolean;
+  /** Consumes a chunk of compressed bytes and returns the decompressed chunks. */
   take(chunk: Uint8Array): readonly Uint8Array[];
 }
 

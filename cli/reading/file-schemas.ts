@@ -35,17 +35,17 @@ export function parseJson(content: string, where: string): unknown {
 }
 
 function describeIssue({ message, expected, input, path }: v.BaseIssue<unknown>): string {
-  let part = "";
+  let fieldPath = "";
   for (const { key } of path ?? []) {
-    part += typeof key === "number" ? `[${key}]` : `${part === "" ? "" : "."}${key}`;
+    fieldPath += typeof key === "number" ? `[${key}]` : `${fieldPath === "" ? "" : "."}${key}`;
   }
-  const subject = part === "" ? "it" : `"${part}"`;
-  const found = input === undefined ? "nothing" : JSON.stringify(input).slice(0, 60);
+  const subject = fieldPath === "" ? "it" : `"${fieldPath}"`;
+  const actual = input === undefined ? "nothing" : JSON.stringify(input).slice(0, 60);
   // If only certain names are allowed, the validation library lists them in quotes.
   const names = [...(expected ?? "").matchAll(/"([^"]*)"/g)].map(([, name = ""]) => name);
   return typeof input === "string" && names.length > 0
-    ? `${subject} is ${found}${didYouMean(input, names)}`
-    : `${subject} should be ${message}, found ${found}`;
+    ? `${subject} is ${actual}${didYouMean(input, names)}`
+    : `${subject} should be ${message}, found ${actual}`;
 }
 
 export const text = v.string("a string");

@@ -30,8 +30,8 @@ export function* decodeText(
     const text = decoder?.write(Buffer.from(piece)) ?? Buffer.from(piece).toString("latin1");
     if (text !== "") yield text;
   }
-  const rest = decoder?.end();
-  if (rest) yield rest;
+  const trailingText = decoder?.end();
+  if (trailingText) yield trailingText;
 }
 
 type Decoder = ReturnType<typeof iconv.getDecoder>;
@@ -50,13 +50,13 @@ const byteOrderMarks: readonly (readonly [mark: readonly number[], name: string]
 ];
 
 function detectFromFirstChunk(piece: Uint8Array): Encoding | undefined {
-  const found = byteOrderMarks.find(([mark]) => mark.every((byte, index) => piece[index] === byte));
-  return found === undefined ? detectUtf16WithoutBom(piece) : { name: found[1] };
+  const bom = byteOrderMarks.find(([mark]) => mark.every((byte, index) => piece[index] === byte));
+  return bom === undefined ? detectUtf16WithoutBom(piece) : { name: bom[1] };
 }
 
 /**
- * Detects UTF-16 without a BOM, in which every other byte of separators, digits and line ends is
- * zero.
+ * Detects UTF-16 without a BOM. In UTF-16, every other byte of separators, digits and line ends is
+ * zero, so the zero bytes are frequent and nearly all at even or at odd offsets.
  */
 function detectUtf16WithoutBom(piece: Uint8Array): Encoding | undefined {
   const zeros = [0, 0];
@@ -70,7 +70,7 @@ function detectUtf16WithoutBom(piece: Uint8Array): Encoding | undefined {
 /** Returns undefined if the chunk contains only ASCII. */
 function detectFromContent(piece: Uint8Array): Encoding | undefined {
   if (isAscii(piece)) return undefined;
-  // The chunk may end in the middle of a character.
+  // The chunk may end in the middle of a character, so up to three trailing bytes are ignored.
   for (let cut = 0; cut < 4; cut += 1) {
     if (isUtf8(piece.subarray(0, piece.length - cut))) return { name: "utf-8" };
   }

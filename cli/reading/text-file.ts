@@ -73,7 +73,10 @@ export function readInDetectedMode(
 /** The number of characters that is enough to detect any format. */
 const detectionLength = 20_000;
 
-/** A file that is read whole needs more than three times its size in memory while it is checked. */
+/**
+ * The max size of a file that is read whole. Such a file needs more than three times its size in
+ * memory while it is checked.
+ */
 const maxCharacters = 400_000_000;
 
 function joinWithLineFeeds(chunks: Iterable<string>): string {

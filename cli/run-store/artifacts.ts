@@ -48,7 +48,10 @@ export function createRunArtifacts(
   ];
 }
 
-/** Puts the verdict first, because that is what most readers of the file look for. */
+/**
+ * Puts the verdict and its summary `sentence` first, because they are what most readers of the file
+ * look for.
+ */
 function formatResults({ result }: RunRecording): string {
   const { verdict, sentence, ...rest } = result;
   return `${JSON.stringify({ verdict, sentence, ...rest }, undefined, 2)}\n`;

@@ -13,9 +13,10 @@ export function* historyTable(
   let width = 0;
   for (const { process } of operations) width = Math.max(width, process.length);
   for (const entry of historyEntries(caseName, operations, end)) {
+    // `f` is Jepsen's name for the kind of operation.
     const { time, type, client, f, key, value, request, error, consistency, page, throttle } =
       entry;
-    const parts = [
+    const columns = [
       (time / 1_000_000).toFixed(6).padStart(12),
       client.padEnd(width),
       type.padEnd(6),
@@ -27,7 +28,7 @@ export function* historyTable(
       ...(error === undefined ? [] : [error]),
       ...(throttle === undefined ? [] : [throttle.reason, printable(throttle.resource)]),
     ];
-    yield `${parts.join("  ")}\n`;
+    yield `${columns.join("  ")}\n`;
   }
 }
 

@@ -2,7 +2,11 @@ import type { SeedRange } from "../options/seed.ts";
 import { formatWorkloadArgs } from "../options/workload/load-flags.ts";
 import type { RunFile } from "./run-file.ts";
 
-/** The parameters that determine what happens in a run. */
+/**
+ * The parameters that determine what happens in a run. `weather` is the intensity of random faults,
+ * `pct` is the number of random server priority orders, `load` holds the table and workload flags,
+ * and `for` is the shortened workload duration.
+ */
 export type RunParameters = Pick<
   RunFile,
   | "scenario"
@@ -39,24 +43,24 @@ export const formatRunOptions = (options: RunOptions): string =>
 type RunOptions = ReplayOptions & Partial<Pick<RunParameters, "mode" | "workload">>;
 
 function listQuotedOptions({ mode, workload, ...options }: RunOptions): readonly string[] {
-  const words = [...settingArgs(options)];
-  if (workload !== undefined) words.push("--workload", workload.from);
-  if (workload !== undefined && workload.scale !== 1) words.push("--scale", String(workload.scale));
-  words.push(...optionArgs(options));
-  if (mode === "check") words.push("--check");
-  return words.map(shellQuote);
+  const args = [...settingArgs(options)];
+  if (workload !== undefined) args.push("--workload", workload.from);
+  if (workload !== undefined && workload.scale !== 1) args.push("--scale", String(workload.scale));
+  args.push(...optionArgs(options));
+  if (mode === "check") args.push("--check");
+  return args.map(shellQuote);
 }
 
 /**
- * Returns the command that repeats a guided search. The whole range is needed, because the last
- * run's faults depend on the earlier runs.
+ * Returns the command that repeats a guided search. The command includes the whole seed range,
+ * because the last run's faults depend on the earlier runs.
  */
 export function formatSearchCommand(
   scenarios: readonly string[],
   { first, last }: SeedRange,
   options: ReplayOptions,
 ): string {
-  const words = [
+  const args = [
     "npx",
     "quorate",
     "sweep",
@@ -65,24 +69,26 @@ export function formatSearchCommand(
     "--seeds",
     `${first}..${last}`,
   ];
-  return [...words, ...settingArgs(options), ...optionArgs(options)].map(shellQuote).join(" ");
+  return [...args, ...settingArgs(options), ...optionArgs(options)].map(shellQuote).join(" ");
 }
 
 /** The parameters of a sweep, excluding its output folder and number of jobs. */
 interface SweepParameters {
   readonly scenarios: readonly string[];
   readonly seeds: SeedRange;
+  /** The options that apply to every run of the sweep. */
   readonly manner: ReplayOptions;
   readonly coverage?: true;
   readonly untilPlateau?: number;
   readonly guided?: true;
+  /** Selects one of `of` shards of the sweep. */
   readonly shard?: { readonly index: number; readonly of: number };
 }
 
 /** Returns the command that repeats a sweep. */
 export function formatSweepCommand({ scenarios, seeds, manner, ...plan }: SweepParameters): string {
   const { coverage, untilPlateau, guided, shard } = plan;
-  const words = [
+  const args = [
     "npx",
     "quorate",
     "sweep",
@@ -90,11 +96,11 @@ export function formatSweepCommand({ scenarios, seeds, manner, ...plan }: SweepP
     "--seeds",
     `${seeds.first}..${seeds.last}`,
   ];
-  if (guided) words.push("--guided");
-  else if (untilPlateau === undefined && coverage) words.push("--coverage");
-  if (untilPlateau !== undefined) words.push("--until-plateau", String(untilPlateau));
-  if (shard !== undefined) words.push("--shard", `${shard.index}/${shard.of}`);
-  return [...words, ...settingArgs(manner), ...optionArgs(manner)].map(shellQuote).join(" ");
+  if (guided) args.push("--guided");
+  else if (untilPlateau === undefined && coverage) args.push("--coverage");
+  if (untilPlateau !== undefined) args.push("--until-plateau", String(untilPlateau));
+  if (shard !== undefined) args.push("--shard", `${shard.index}/${shard.of}`);
+  return [...args, ...settingArgs(manner), ...optionArgs(manner)].map(shellQuote).join(" ");
 }
 
 const settingArgs = ({ changes }: ReplayOptions): readonly string[] =>
@@ -110,17 +116,17 @@ function optionArgs({
   mainOnly,
   maxEvents,
 }: ReplayOptions): readonly string[] {
-  const words = [
+  const args = [
     ...(table === undefined ? [] : ["--table", table.from]),
     ...formatWorkloadArgs(load),
   ];
-  if (schedule !== undefined) words.push("--faults", schedule.from);
-  if (weather !== undefined) words.push("--weather", String(weather));
-  if (pct !== undefined) words.push("--pct", String(pct));
-  if (length !== undefined) words.push("--for", length);
-  if (mainOnly) words.push("--main-only");
-  if (maxEvents !== undefined) words.push("--max-events", String(maxEvents));
-  return words;
+  if (schedule !== undefined) args.push("--faults", schedule.from);
+  if (weather !== undefined) args.push("--weather", String(weather));
+  if (pct !== undefined) args.push("--pct", String(pct));
+  if (length !== undefined) args.push("--for", length);
+  if (mainOnly) args.push("--main-only");
+  if (maxEvents !== undefined) args.push("--max-events", String(maxEvents));
+  return args;
 }
 
 /** Quotes an argument for a POSIX shell, if necessary. */

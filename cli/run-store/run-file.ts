@@ -1,6 +1,6 @@
 /**
- * Reads and writes `config.json`, which holds everything needed to repeat a run, and its
- * fingerprints.
+ * Reads and writes `config.json`, which holds everything needed to repeat a run, and the
+ * fingerprints (hashes) that verify the repetition.
  */
 
 import { createHash } from "node:crypto";
@@ -33,6 +33,7 @@ export interface WorkloadSource {
   readonly from: string;
   /** The hexadecimal hash of the file's bytes. Absent for a preset. */
   readonly sha256?: string;
+  /** The factor by which the request rate is multiplied (`--scale`). */
   readonly scale: number;
 }
 
@@ -49,6 +50,7 @@ export interface RunFile {
   readonly scenario: string;
   readonly seed: number;
   readonly mode: "fast" | "check";
+  /** The settings that were overridden with `--set`, as text by name. */
   readonly changes: Readonly<Record<string, string>>;
   readonly workload?: WorkloadSource;
   /** The intensity of the random faults added to the scenario's own. Absent if there are none. */
@@ -79,7 +81,10 @@ export interface StoredCase {
   readonly name: string;
   readonly fingerprint: string;
   readonly events: number;
-  /** Absent in runs of version 0.1.0. */
+  /**
+   * Separate fingerprints of the events, the history and the storage. Absent in runs of version
+   * 0.1.0.
+   */
   readonly parts?: FingerprintParts;
 }
 

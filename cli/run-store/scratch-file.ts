@@ -52,9 +52,9 @@ export function scratchFile(): ScratchFile {
 }
 
 /**
- * By default, V8 lets the heap grow to a multiple of the live data before collecting, which also
- * fragments it. A run long enough to need this file would use twice the memory and be only slightly
- * faster.
+ * Makes V8 collect garbage earlier. By default, V8 lets the heap grow to a multiple of the live
+ * data, which also fragments it. With the default, a run that is long enough to need a scratch file
+ * would use twice the memory and be only slightly faster.
  */
 const optimizeForMemory = (): void => setFlagsFromString("--optimize-for-size");
 

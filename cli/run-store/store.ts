@@ -103,8 +103,8 @@ export function linkLatest(folder: string): void {
 
 /** Formats a path for display, relative to the working directory if it is inside it. */
 export function displayPath(io: Io, path: string): string {
-  const short = relative(io.directory, path);
-  return short === "" ? "." : short.startsWith("..") ? path : short;
+  const relativePath = relative(io.directory, path);
+  return relativePath === "" ? "." : relativePath.startsWith("..") ? path : relativePath;
 }
 
 function replaceFiles(tempFolder: string, folder: string): void {
@@ -115,15 +115,15 @@ function replaceFiles(tempFolder: string, folder: string): void {
   rmdirSync(tempFolder);
 }
 
-/** Files from an earlier run may be replaced, but other files must not be. */
+/** Throws a UsageError if the run would overwrite a file that no earlier run wrote. */
 function rejectForeignFiles(io: Io, folder: string): void {
-  const clash = readdirSync(folder).find((name) => fileNames.has(name));
-  if (clash === undefined || isRun(join(folder, completionMarker))) return;
+  const conflictingName = readdirSync(folder).find((name) => fileNames.has(name));
+  if (conflictingName === undefined || isRun(join(folder, completionMarker))) return;
   // A process that was killed while moving a run into place leaves config.json in its temporary
   // folder.
   if (findLeftovers(folder).some((tempFolder) => isRun(join(tempFolder, completionMarker)))) return;
   throw new UsageError(
-    `${displayPath(io, folder)} contains a ${clash} that was not written by a run: expected an empty or new folder`,
+    `${displayPath(io, folder)} contains a ${conflictingName} that was not written by a run: expected an empty or new folder`,
   );
 }
 
@@ -149,9 +149,9 @@ function isRun(file: string): boolean {
  * Adds a numeric suffix if the folder exists, because two runs may start in the same millisecond.
  */
 function findUnusedPath(folder: string): string {
-  for (let count = 2, free = folder; ; count += 1) {
-    if (!existsSync(free)) return free;
-    free = `${folder}-${count}`;
+  for (let count = 2, candidate = folder; ; count += 1) {
+    if (!existsSync(candidate)) return candidate;
+    candidate = `${folder}-${count}`;
   }
 }
 

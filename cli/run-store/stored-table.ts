@@ -9,6 +9,9 @@ import { listOf, objectSchema, oneOfThese, positive, text } from "../reading/fil
 
 const units = v.exactOptional(positive);
 
+/**
+ * An auto scaling policy: the min (`least`) and max (`most`) capacity, and the target utilization.
+ */
 const policy = v.exactOptional(
   objectSchema({ least: positive, most: positive, target: v.exactOptional(positive) }),
 );

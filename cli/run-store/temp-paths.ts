@@ -38,6 +38,7 @@ export function clearLeftovers(folder: string): void {
   }
 }
 
+/** Lists the temporary paths whose writer has exited or that are more than a day old. */
 export const findLeftovers = (folder: string): readonly string[] =>
   listFolder(folder).flatMap((name) => {
     const [whole, host, id] = tempNamePattern.exec(name) ?? [];
@@ -56,7 +57,10 @@ function listFolder(folder: string): readonly string[] {
   }
 }
 
-/** Always false for a process on another host, because its state is unknown. */
+/**
+ * Whether the process has exited. Always false for a process on another host, because its state is
+ * unknown.
+ */
 export function hasEnded({ host, pid: id }: WriterProcess): boolean {
   if (host !== currentProcess.host) return false;
   try {

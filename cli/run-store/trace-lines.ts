@@ -48,12 +48,13 @@ function selectRecords(
   { trace, windows }: CaseTrace,
   limit: number,
 ): Omit<TraceSelection, keyof CaseTrace> {
-  let within = 0;
+  // The first field of a trace row is its time.
+  let recordsInWindows = 0;
   for (let index = 0; index < trace.length; index += 1) {
-    if (isWithin(windows, trace.row(index)[0])) within += 1;
+    if (isWithin(windows, trace.row(index)[0])) recordsInWindows += 1;
   }
-  const close = Math.min(within, limit);
-  const early = Math.min(trace.length - within, limit - close);
+  const close = Math.min(recordsInWindows, limit);
+  const early = Math.min(trace.length - recordsInWindows, limit - close);
   return { shown: close + early, early, close };
 }
 

@@ -21,9 +21,9 @@ export function createPaint(
   allowColor = true,
 ): Paint {
   const isDisabledByEnv = io.environment.NO_COLOR || io.environment.TERM === "dumb";
-  const on = allowColor && screen.isTerminal && !isDisabledByEnv;
+  const useColor = allowColor && screen.isTerminal && !isDisabledByEnv;
   const code = (start: number, end: number) => (text: string) =>
-    on ? `\u001b[${start}m${text}\u001b[${end}m` : text;
+    useColor ? `\u001b[${start}m${text}\u001b[${end}m` : text;
   return {
     bold: code(1, 22),
     dim: code(2, 22),
@@ -51,8 +51,8 @@ export interface Cell {
 export function table(rows: readonly (readonly Cell[])[], width: number): string {
   const columns = rows[0]?.length ?? 0;
   const widths = Array.from({ length: columns }, (_, column) => widestCell(rows, column) + 2);
-  const before = widths.slice(0, -1).reduce((sum, each) => sum + each, 0);
-  const remainingWidth = width - before;
+  const leadingWidth = widths.slice(0, -1).reduce((sum, each) => sum + each, 0);
+  const remainingWidth = width - leadingWidth;
   if (columns > 2 && remainingWidth < Math.min(20, widths[columns - 1]!))
     return renderStacked(rows, widths, width);
   widths[columns - 1] = Math.max(20, remainingWidth);
@@ -65,12 +65,15 @@ function renderStacked(
   widths: readonly number[],
   width: number,
 ): string {
-  const others = widths.slice(0, -1);
-  const before = others.slice(0, -1).reduce((sum, each) => sum + each, 0);
-  const wide = others.with(-1, Math.max(others.at(-1)!, width - before));
+  const leadingColumns = widths.slice(0, -1);
+  const leadingWidth = leadingColumns.slice(0, -1).reduce((sum, each) => sum + each, 0);
+  const stackedWidths = leadingColumns.with(
+    -1,
+    Math.max(leadingColumns.at(-1)!, width - leadingWidth),
+  );
   return renderColumns(
     rows.flatMap((row) => [row.slice(0, -1), [row.at(-1)!]]),
-    wide,
+    stackedWidths,
   );
 }
 

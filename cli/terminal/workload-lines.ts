@@ -20,11 +20,11 @@ export function workloadLines(input: WorkloadInput | undefined): readonly Line[]
   const shown = rejectedLines
     .slice(0, 5)
     .map(({ line, why }) => ["", `line ${line}: ${why}`] as const);
-  const more = rejected - shown.length;
+  const hiddenCount = rejected - shown.length;
   return [
     ["workload", `${from}: ${counts}`],
     ...shown,
-    ...(more > 0 ? [["", `and ${countText(more)} more`] as const] : []),
+    ...(hiddenCount > 0 ? [["", `and ${countText(hiddenCount)} more`] as const] : []),
     ...remarks.map((remark) => ["", remark] as const),
     ["columns", describeColumns(columns)],
   ];
@@ -39,12 +39,12 @@ export const renderLogSummary = (input: WorkloadInput | undefined, width: number
  * key size".
  */
 function describeColumns(columns: readonly ColumnMapping[]): string {
-  const taken = columns.map(({ column, name }) => {
+  const labels = columns.map(({ column, name }) => {
     const label = columnLabels[column] ?? column;
     return name === label ? label : `${label} from ${name}`;
   });
   const hasSize = columns.some(({ column }) => column === "bytes" || column === "valueBytes");
-  return `${taken.join(", ")}${hasSize ? "" : "; no size column, so item size equals key size"}`;
+  return `${labels.join(", ")}${hasSize ? "" : "; no size column, so item size equals key size"}`;
 }
 
 const columnLabels: Partial<Record<ColumnMapping["column"], string>> = {

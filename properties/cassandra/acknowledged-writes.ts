@@ -13,7 +13,10 @@ export interface WrittenRow {
   readonly level: WriteLevel;
 }
 
-/** Call it with every step of a node. Most steps acknowledge nothing. */
+/**
+ * Returns the write that this step acknowledged, or undefined, as for most steps. It must be called
+ * with every step of a node.
+ */
 export type AcknowledgedReader = (step: Step) => WrittenRow | undefined;
 
 export function readAcknowledged(world: World): AcknowledgedReader {
@@ -29,8 +32,15 @@ export function readAcknowledged(world: World): AcknowledgedReader {
       },
     } of tracker.completed) {
       if (mutation === undefined || (request.kind !== "put" && request.kind !== "delete")) continue;
-      const at = mutation.removedAt - (request.kind === "put" ? state.setup.config.timeToLive : 0);
-      return { key, level, row: createRow(state, request, mutation.timestamp, at as LocalTime) };
+      // Recover the coordinator's time of the write. `removedAt` is the time of a delete, or the
+      // TTL expiry of a put.
+      const writeTime =
+        mutation.removedAt - (request.kind === "put" ? state.setup.config.timeToLive : 0);
+      return {
+        key,
+        level,
+        row: createRow(state, request, mutation.timestamp, writeTime as LocalTime),
+      };
     }
     return undefined;
   };

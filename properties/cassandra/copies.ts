@@ -27,20 +27,22 @@ export function describeCassandraCopies(
 
 /**
  * Counts the keys on which too few replicas agree. Replicas that applied the same write share one
- * row object, so few rows need to be compared as text.
+ * row object, so rows are first compared by identity. Only the keys that fail that test are
+ * compared as text.
  */
 export function countDivergent(views: readonly { readonly state: Readonly<NodeState> }[]): number {
   const expected = countExpectedReplicas(views);
-  const known = new Map<string, { readonly row: Row; alike: number }>();
+  // For each key, the first row seen and the number of replicas that share that object.
+  const firstRows = new Map<string, { readonly row: Row; alike: number }>();
   for (const { state } of views) {
     state.rows.forEach((row, key) => {
-      const first = known.get(key);
-      if (first === undefined) known.set(key, { row, alike: 1 });
+      const first = firstRows.get(key);
+      if (first === undefined) firstRows.set(key, { row, alike: 1 });
       else if (first.row === row) first.alike += 1;
     });
   }
   const suspectKeys = new Set<string>();
-  for (const [key, { alike }] of known) if (alike < expected) suspectKeys.add(key);
+  for (const [key, { alike }] of firstRows) if (alike < expected) suspectKeys.add(key);
   if (suspectKeys.size === 0) return 0;
   return [...describeCassandraCopies(views, suspectKeys).values()].filter(
     (rows) => !doReplicasAgree(rows, expected),

@@ -1,4 +1,12 @@
-/** Why Cassandra does not give a guarantee in a run. Each function returns undefined if its reason does not apply. */
+/**
+ * Why Cassandra does not give a guarantee in a run. Each `explain` function returns its reason, or
+ * undefined if the reason does not apply.
+ *
+ * A plain write is one that is not a lightweight transaction. `marks` holds the named events that
+ * occurred in the run. The mark "paxos-finished-for-another" means that a coordinator repeated
+ * another coordinator's unfinished Paxos proposal. `maxClock` is the latest time that any node's
+ * clock has shown.
+ */
 
 import type { Config } from "../../sim/systems/cassandra/settings.ts";
 import { explainDiskBacklog } from "../disk-backlog.ts";
@@ -45,9 +53,9 @@ export function explainUnsafePaxos(run: RunConditions): string | undefined {
 }
 
 export function explainPlainWrites({ history }: RunConditions): string | undefined {
-  const plain = findPlainKeys(history);
+  const plainWriteKeys = findPlainKeys(history);
   const hasSerialKey = history.operations.some(
-    (each) => isConditionalWrite(each) && !plain.has(each.key),
+    (each) => isConditionalWrite(each) && !plainWriteKeys.has(each.key),
   );
   return hasSerialKey
     ? undefined
@@ -90,7 +98,10 @@ export function explainWeakFinalReads(run: RunConditions): string | undefined {
   );
 }
 
-/** Deleted data returns if a tombstone is purged while an older write is still on a replica or in transit. */
+/**
+ * Applies if deleted data could return. That happens when a tombstone is purged while an older
+ * write is still on a replica or in transit.
+ */
 export function explainResurrection(run: RunConditions): string | undefined {
   const tracker = getTracker(run.world);
   const config = getConfig(run);
@@ -114,17 +125,18 @@ export function explainResurrection(run: RunConditions): string | undefined {
 
 /** Applies only if timestamp order explains every lost write. */
 export function explainTimestampOrder(run: RunConditions): string | undefined {
-  const plain = findPlainKeys(run.history);
+  const plainWriteKeys = findPlainKeys(run.history);
   const error = boundTimestampError(run);
   const deleted = findDeletedKeys(run.history);
   const isRestamped = run.marks.has("paxos-finished-for-another");
   const isPaxosSafe = explainUnsafePaxos(run) === undefined;
-  // Cassandra has no idempotency tokens: each attempt at a batch is a separate write.
+  // Drop the token, because Cassandra has no idempotency tokens and each attempt at a batch is a
+  // separate write.
   const isExplained = isLossExplainedBy(run.history, ({ token: _token, ...write }) => {
     const isDeletedCounter = write.kind === "update" && deleted.has(write.key);
     if (isDeletedCounter && write.outcome === "ok") return { ...write, outcome: "info" };
     if (!isConditionalWrite(write)) return delayCompletion(write, error);
-    if (isPaxosSafe && !plain.has(write.key)) return write;
+    if (isPaxosSafe && !plainWriteKeys.has(write.key)) return write;
     return isRestamped && write.outcome === "ok"
       ? { ...write, outcome: "info" }
       : delayCompletion(write, error);
@@ -151,7 +163,10 @@ export function explainStaleReads(run: RunConditions): string | undefined {
   return explainTtl(run) ?? explainResurrection(run);
 }
 
-/** A clock that jumps backward delays the timeout that creates a hint. */
+/**
+ * Returns the time within which hints must be delivered after the last fault. It includes clock
+ * skew, because a clock that jumps backward delays the timeout that creates a hint.
+ */
 function computeHintTime(run: RunConditions): number {
   const config = getConfig(run);
   return (
@@ -172,19 +187,20 @@ export function explainDivergence(run: RunConditions): string | undefined {
   if (!mayHaveMissedWrites && ring.changedAt === 0) return explainLocalCommit(run);
   const backlog = explainDiskBacklog(run);
   if (backlog !== undefined) return backlog;
-  const idle = Math.min(settle, loadEnds + settle - ring.changedAt);
+  const quietTime = Math.min(settle, loadEnds + settle - ring.changedAt);
   const hintTime = config.hints ? computeHintTime(run) : computeRecoveryTime(config);
-  if (idle < hintTime) return "the run ends before all hints must have been delivered";
-  if (marks.has("batch-replayed") && idle < computeReplayTime(config))
+  if (quietTime < hintTime) return "the run ends before all hints must have been delivered";
+  if (marks.has("batch-replayed") && quietTime < computeReplayTime(config))
     return "the run ends while batches are being replayed";
   const repairTime = hintTime + 2 * config.repairEvery;
   const isPurging =
     config.gcGrace < Math.min(maxClock, loadEnds + hintTime + 2 * config.repairEvery);
-  // Repair ignores purgeable tombstones, which still hide rows until they are compacted.
+  // Allow time for compaction. Repair ignores purgeable tombstones, which still hide rows until
+  // they are compacted.
   const purgeTime = isPurging
     ? config.timeToLive + config.gcGrace + config.compactEvery + boundClockSkew(faults)
     : 0;
-  if (config.repairEvery > 0 && idle >= repairTime + purgeTime) return undefined;
+  if (config.repairEvery > 0 && quietTime >= repairTime + purgeTime) return undefined;
   const cause =
     (!config.hints && "hinted handoff is off") ||
     ((marks.has("hint-dropped") || isPurging) && "hints expire") ||
@@ -214,7 +230,10 @@ export const explainPendingReplay = (run: RunConditions): string | undefined =>
     ? "the run ends before the batch log must have been replayed"
     : explainDiskBacklog(run);
 
-/** Timeouts use the wall clock here, so a clock that steps back postpones them. */
+/**
+ * Applies if timeouts may still be pending when the run ends. Timeouts use the wall clock in this
+ * model, so a clock that steps back postpones them.
+ */
 export const explainPendingTimeouts = (run: RunConditions): string | undefined =>
   boundClockSkew(run.faults) > run.settle
     ? "a clock step may postpone timeouts beyond the end of the run"

@@ -69,13 +69,13 @@ export const cassandraGuarantees: readonly Guarantee[] = [
     kind: "durability",
     property: cassandraKeepsAcknowledged,
     scope:
-      "Every level except ANY, under all faults. Each disk lost after a write began may cost it one copy; a ring change without streaming may cost all.",
+      "Applies to every level except ANY, under all faults. Each disk lost after a write began may cost the write one copy, and a ring change without streaming may cost all copies.",
   },
   {
     kind: "durability",
     property: acknowledgedWritesSurvive,
     scope:
-      "Rows without TTL, if the final reads overlap the surviving copies or replicas have converged. Writes closer together than the clock error may be reordered; deletes must reach all replicas within gc_grace_seconds.",
+      "Applies to rows without TTL, if the final reads overlap the surviving copies or replicas have converged. Writes closer together than the clock error may be reordered, and deletes must reach all replicas within gc_grace_seconds.",
     exemption: (run) =>
       explainWeakFinalReads(run) ?? explainResurrection(run) ?? explainTimestampOrder(run),
   },
@@ -83,7 +83,7 @@ export const cassandraGuarantees: readonly Guarantee[] = [
     kind: "durability",
     property: noLostUpdates,
     scope:
-      "Counters that are never deleted, if the final reads overlap the surviving copies or replicas have converged.",
+      "Applies to counters that are never deleted, if the final reads overlap the surviving copies or replicas have converged.",
     isRelevant: hasOnlyPlainIncrements,
     exemption: (run) =>
       explainWeakFinalReads(run) ??
@@ -92,7 +92,7 @@ export const cassandraGuarantees: readonly Guarantee[] = [
   {
     kind: "consistency",
     property: incrementsCountOnce,
-    scope: "Counters, under all faults, if clients do not retry increments.",
+    scope: "Applies to counters under all faults, if clients do not retry increments.",
     isRelevant: hasOnlyPlainIncrements,
     exemption: ({ history }) =>
       history.operations.some(({ kind, attempt }) => kind === "update" && attempt > 0)
@@ -103,7 +103,7 @@ export const cassandraGuarantees: readonly Guarantee[] = [
     kind: "consistency",
     property: noStaleRowsInQueries,
     scope:
-      "Index queries at levels that overlap the writes, with exact clocks and an unchanged ring.",
+      "Applies to index queries at levels that overlap the writes, if clocks are exact and the ring is unchanged.",
     isRelevant: hasOperation(({ kind }) => kind === "query"),
     exemption: explainStaleReads,
     covers: ["no-stale-reads"],
@@ -112,26 +112,26 @@ export const cassandraGuarantees: readonly Guarantee[] = [
     kind: "convergence",
     property: cassandraReplicasConverge,
     scope:
-      "All levels. With repair, under all faults. With hints alone, if no node crashes, no hint expires and the ring is unchanged.",
+      "Applies to all levels. It holds under all faults with repair, and with hints alone if no node crashes, no hint expires and the ring is unchanged.",
     exemption: explainDivergence,
   },
   {
     kind: "convergence",
     property: cassandraBatchLogDrains,
-    scope: "Logged batches, under all faults. Batches are atomic but not isolated.",
+    scope: "Applies to logged batches under all faults. Batches are atomic but not isolated.",
     isRelevant: hasOperation(({ kind }) => kind === "transact-write"),
     exemption: explainPendingReplay,
   },
   {
     kind: "recovery",
     property: cassandraNodesRecover,
-    scope: "All levels, under all faults.",
+    scope: "Applies to all levels under all faults.",
     exemption: explainPendingTimeouts,
   },
   {
     kind: "recovery",
     property: recoversAfterHealing,
-    scope: "Every level that the replication factor can satisfy, under all faults.",
+    scope: "Applies under all faults to every level that the replication factor can satisfy.",
     exemption: explainUnavailability,
   },
 ];

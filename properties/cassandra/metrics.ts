@@ -20,14 +20,14 @@ import { countDivergent } from "./copies.ts";
  */
 export function recordCassandra(): Recorder {
   let divergent = 0;
-  let next = seconds(1);
+  let nextSampleTime = seconds(1);
   let mostlyMissing: number | undefined;
   let lastPlacement = "";
   return {
     observer: {
       onStep(_step, world) {
-        if (world.now < next) return;
-        next = seconds(Math.floor(toSeconds(world.now)) + 1);
+        if (world.now < nextSampleTime) return;
+        nextSampleTime = seconds(Math.floor(toSeconds(world.now)) + 1);
         divergent = Math.max(divergent, countDivergent(world.playing(node)));
         const placement = summarizePlacement(world);
         if (placement === undefined || placement === lastPlacement) return;

@@ -6,15 +6,24 @@ import type { Config } from "../../sim/systems/cassandra/settings.ts";
 import type { SettingValues } from "../guarantee.ts";
 import type { Timing } from "../timing.ts";
 
-/** Drivers need two health checks to reconnect, and nodes need several gossip rounds. */
+/**
+ * Returns the time that the cluster needs to recover. Drivers need two health checks (1.1 s) to
+ * reconnect, and nodes need several gossip rounds.
+ */
 export const computeRecoveryTime = ({ gossipEvery }: Pick<Config, "gossipEvery">): Duration =>
   (ms(1_100) + 8 * gossipEvery) as Duration;
 
-/** The batch log is replayed every 10 s. */
+/**
+ * Returns the time within which unfinished batches must be replayed. The batch log is replayed
+ * every 10 s.
+ */
 export const computeReplayTime = (config: Config): Duration =>
   (seconds(10) + computeRecoveryTime(config) + 3 * config.writeTimeout) as Duration;
 
-/** There is no failover: a coordinator routes around a replica when its write times out. */
+/**
+ * Cassandra has no failover, so `failover` is the write timeout, after which a coordinator routes
+ * around a replica.
+ */
 export const cassandraTiming = ({ writeTimeout, gossipEvery }: SettingValues): Partial<Timing> => ({
   failover: parseDuration(writeTimeout!)!,
   recovery: computeRecoveryTime({ gossipEvery: parseDuration(gossipEvery!)! }),

@@ -10,7 +10,10 @@ import type { Highlight, RoleStatus } from "../system-checks.ts";
 export const status = (role: AnyRole): RoleStatus | undefined =>
   role === node ? { text: "serving", state: "serving" } : undefined;
 
-/** The value in the node's row, or "nothing" if the row has no value. */
+/**
+ * Returns the value in the node's row, or "nothing" if the row has no value. The value is stored in
+ * the column with the empty name.
+ */
 export function copyAt(world: World, at: Address, item: ItemKey): string | undefined {
   const row = world.at(at, node)?.state.rows.get(itemName(item));
   return row && String(row.cells.find(({ column }) => column === "")?.value ?? "nothing");

@@ -14,7 +14,7 @@ export interface CoverageRecorder {
   readonly observer: Observer;
   /**
    * Returns the sorted, distinct features: role transitions, replication group statuses, and
-   * coverage marks under faults.
+   * coverage marks (named events that the simulated code reports) with the faults that were active.
    */
   features(): readonly string[];
 }
@@ -38,50 +38,56 @@ export function recordCoverage(
   roles: readonly AnyRole[],
   member: GroupMember | undefined,
 ): CoverageRecorder {
-  const [moves, groups, marks] = [recordTransitions(), recordGroupStatuses(), recordMarks()];
+  const [transitions, groups, marks] = [recordTransitions(), recordGroupStatuses(), recordMarks()];
   const tracked = new Map<RoleView<unknown, unknown>, TrackedRole | undefined>();
   const track = (step: Step): TrackedRole | undefined => {
     const role = roles.find((each) => step.by(each) !== undefined);
     const group = role === member?.role ? (member?.group(step.who.state) ?? "") : "";
-    const watched = role && { role, group, status: "", staying: moves.way(role.name, "", "") };
-    tracked.set(step.who, watched);
-    return watched;
+    const trackedRole = role && {
+      role,
+      group,
+      status: "",
+      staying: transitions.way(role.name, "", ""),
+    };
+    tracked.set(step.who, trackedRole);
+    return trackedRole;
   };
   const setStatus = (
     who: RoleView<unknown, unknown>,
-    watched: TrackedRole,
+    trackedRole: TrackedRole,
     status: string,
   ): void => {
-    watched.status = status;
-    watched.staying = moves.way(watched.role.name, status, status);
-    groups.change(watched.group, who.address, status);
+    trackedRole.status = status;
+    trackedRole.staying = transitions.way(trackedRole.role.name, status, status);
+    groups.change(trackedRole.group, who.address, status);
   };
   return {
     observer: {
       onStep(step) {
         const { who } = step;
-        const watched = tracked.has(who) ? tracked.get(who) : track(step);
-        if (watched === undefined) return;
-        const { event } = step.by(watched.role)!;
-        const status = watched.role === member?.role ? (member?.status(who.state) ?? "") : "";
-        if (status === watched.status) {
-          watched.staying.add(event);
+        const trackedRole = tracked.has(who) ? tracked.get(who) : track(step);
+        if (trackedRole === undefined) return;
+        const { event } = step.by(trackedRole.role)!;
+        const status = trackedRole.role === member?.role ? (member?.status(who.state) ?? "") : "";
+        if (status === trackedRole.status) {
+          trackedRole.staying.add(event);
           return;
         }
-        moves.way(watched.role.name, watched.status, status).add(event);
-        setStatus(who, watched, status);
+        transitions.way(trackedRole.role.name, trackedRole.status, status).add(event);
+        setStatus(who, trackedRole, status);
       },
       onMark: (_, name) => marks.left(name),
       onFault: (fault, phase) => marks.fault(fault.name, phase === "begin"),
       onMachine(machine, change) {
         if (change !== "crash") return;
-        for (const [who, watched] of tracked) {
-          if (watched === undefined || watched.role !== member?.role) continue;
-          if (who.machine === machine) setStatus(who, watched, "down");
+        for (const [who, trackedRole] of tracked) {
+          if (trackedRole === undefined || trackedRole.role !== member?.role) continue;
+          if (who.machine === machine) setStatus(who, trackedRole, "down");
         }
       },
     },
-    features: () => sortFeatures([...moves.features(), ...groups.features(), ...marks.features()]),
+    features: () =>
+      sortFeatures([...transitions.features(), ...groups.features(), ...marks.features()]),
   };
 }
 

@@ -1,6 +1,8 @@
 /**
- * A coverage feature is a category followed by a description. Features describe protocol behavior
- * rather than lines of code, so `random-faults` still finds new ones after a hundred runs.
+ * A coverage feature is a category followed by a description. A "move" is a role's transition, a
+ * "group" is a change in a replication group's combined status, and a "mark" is a named event that
+ * the simulated code reports. Features describe protocol behavior rather than lines of code, so
+ * `random-faults` still finds new ones after a hundred runs.
  */
 
 type FeatureCategory = "move" | "group" | "mark";

@@ -1,8 +1,13 @@
 import { formatMarkFeature } from "./features.ts";
 
-/** Records each coverage mark with the kinds of fault that were active when it was emitted. */
+/**
+ * Records each coverage mark (a named event that the simulated code reports) with the kinds of
+ * fault that were active when it was emitted.
+ */
 export interface MarksUnderFaults {
+  /** Records that a mark was emitted. */
   left(mark: string): void;
+  /** Records that a fault of this kind begins or ends. */
   fault(kind: string, begins: boolean): void;
   features(): readonly string[];
 }

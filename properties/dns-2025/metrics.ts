@@ -1,4 +1,9 @@
-/** Metrics of a DNS outage, computed from the logs of the DNS service and the connection pools. */
+/**
+ * Metrics of a DNS outage, computed from the logs of the DNS service and the connection pools. An
+ * enactor applies DNS plans to records. It is late if it tries to apply a plan after a newer one.
+ * `dns.late` lists those updates, and `dns.empty` lists the periods in which the regional record
+ * had no address.
+ */
 
 import { between, toSeconds } from "../../sim/kernel/time.ts";
 import type { Measure, Measures, World } from "../property.ts";
@@ -22,20 +27,20 @@ export function computeDnsMetrics(world: World): Measures {
   const timeline = buildDnsTimeline(world);
   if (isFinding(timeline) || isRaceUntested(timeline)) return {};
   const { dns, pools } = timeline;
-  const empty = dns.empty.map(({ from, until }) => (until ?? world.now) - from);
+  const emptyPeriods = dns.empty.map(({ from, until }) => (until ?? world.now) - from);
   const lookups = pools.reduce((sum, { state }) => sum + state.lookUps, 0);
   const failed = pools.reduce((sum, { state }) => sum + state.failed, 0);
   return {
     ...measureEnactorDelay(timeline),
-    emptyRecord: toSecondsMetric(empty.reduce((sum, length) => sum + length, 0)),
+    emptyRecord: toSecondsMetric(emptyPeriods.reduce((sum, length) => sum + length, 0)),
     ...measureRepairTime(timeline),
     ...(lookups === 0 ? {} : { lookUpsFailed: { value: failed / lookups, unit: "share" } }),
   };
 }
 
 function measureEnactorDelay(timeline: DnsTimeline): Measures {
-  const { empty, late } = timeline.dns;
-  const update = (empty[0] && findOutageCause(timeline, empty[0])) ?? late[0];
+  const { empty: emptyPeriods, late } = timeline.dns;
+  const update = (emptyPeriods[0] && findOutageCause(timeline, emptyPeriods[0])) ?? late[0];
   return update === undefined
     ? {}
     : { checkToAct: toSecondsMetric(between(update.checkedAt, update.at)) };

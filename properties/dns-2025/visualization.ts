@@ -18,7 +18,8 @@ export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
   }
   if (role !== connectionPool) return undefined;
   const { connections, refused } = state as PoolState;
-  // Just before the first connection is opened, the pool is empty but has not rejected a request.
+  // A pool that has never rejected a request counts as serving, because it is briefly empty before
+  // its first connection opens.
   return connections.length > 0 || refused === 0
     ? { text: "serving", state: "serving" }
     : { text: "no connection", state: "recovering", meaning: "clients have no connection" };

@@ -1,4 +1,8 @@
-/** Detects, from coordinator steps, the versions that were acknowledged to clients. */
+/**
+ * Detects, from coordinator steps, the versions that were acknowledged to clients. A version
+ * becomes pending when its coordinator writes it to disk, and is acknowledged when the coordinator
+ * sends a "done" response that names it.
+ */
 
 import type { Done } from "../../sim/client/operation.ts";
 import { node } from "../../sim/systems/dynamo/node.ts";
@@ -23,6 +27,8 @@ export function readAcknowledged(): (step: Step) => readonly WrittenVersion[] {
     let acknowledged: WrittenVersion[] | undefined;
     for (const effect of effects) {
       if (effect.kind === "persist" && effect.record.kind === "keep") {
+        // `tell` is the message to send once the record is durable. Only a coordinator sends
+        // "stored" to itself.
         const { key, versions, tell } = effect.record;
         if (tell?.to !== who.address || tell.message.kind !== "stored") continue;
         for (const version of versions) pending.set(formatVersionId(version), { key, version });
@@ -40,8 +46,8 @@ export function readAcknowledged(): (step: Step) => readonly WrittenVersion[] {
 
 /**
  * Returns the name of the version that a write response acknowledges. The request ID cannot
- * identify it, because a request may arrive twice. Read responses are recognized by their `fastest`
- * field.
+ * identify the version, because a request may arrive twice. Returns undefined for a read response,
+ * which is recognized by `fastest` (the node that responded first).
  */
 function findAcknowledgedName({ context }: Done, coordinator: string): string | undefined {
   const { clock, fastest } = parseContext(context);
@@ -50,7 +56,8 @@ function findAcknowledgedName({ context }: Done, coordinator: string): string | 
     ({ node: name }) => name === coordinator || name.startsWith(`${coordinator}/`),
   );
   if (coordinatorEntries.length === 0) return undefined;
-  // A coordinator uses one counter for all of its versions, even under different names.
+  // The entry with the highest count is the newest, because a coordinator uses one counter for all
+  // of its versions, even under different names.
   return formatVersionId(
     coordinatorEntries.reduce((last, each) => (each.count > last.count ? each : last)),
   );

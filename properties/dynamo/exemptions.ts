@@ -1,4 +1,8 @@
-/** Why Dynamo does not give a guarantee in a run. Each function returns undefined if its reason does not apply. */
+/**
+ * Each `explain` function returns the reason why Dynamo does not give a guarantee in a run, or
+ * undefined if the reason does not apply. `run.marks` holds the named events that occurred, such as
+ * "ring-joined". `config.copies`, `config.reads` and `config.writes` are N, R and W.
+ */
 
 import { node } from "../../sim/systems/dynamo/node.ts";
 import type { NodeSetup } from "../../sim/systems/dynamo/state.ts";
@@ -25,14 +29,18 @@ const explainLyingDisk = ({ faults }: RunConditions): string | undefined =>
     ? "a disk that loses flushed writes makes its machine reuse version numbers"
     : undefined;
 
-/** The time before the final reads in which the ring was known, hints were delivered and nothing failed. */
+/**
+ * The quiet time before the final reads, during which the ring was known, hints had been delivered
+ * and nothing failed. It is negative if the system may not have recovered by then. `run.settle` is
+ * the time between the workload and the final reads.
+ */
 function computeIdleTime(run: RunConditions): number {
   const { config, machines } = getSetup(run);
   if (explainDiskBacklog(run) !== undefined) return Number.NEGATIVE_INFINITY;
   const idle = run.settle - dynamoTiming(run.settings).recovery;
   if (!run.marks.has("ring-joined")) return idle;
-  const late = Math.max(0, config.joinAfter + boundClockSkew(run.faults) - run.loadEnds);
-  return idle - late - computeGossipTime(config, machines.length);
+  const joinDelay = Math.max(0, config.joinAfter + boundClockSkew(run.faults) - run.loadEnds);
+  return idle - joinDelay - computeGossipTime(config, machines.length);
 }
 
 export const explainUnsettledRing = (run: RunConditions): string | undefined =>
@@ -60,7 +68,10 @@ export function explainDivergence(run: RunConditions): string | undefined {
     : explainLyingDisk(run);
 }
 
-/** A stand-in or a handoff may leave two of a write's W copies on one machine. */
+/**
+ * A lower bound on the machines that keep a write after all disk wipes. Hinted handoff or a ring
+ * change may leave several of a write's W copies on one machine.
+ */
 function countSurvivingCopies(run: RunConditions): number {
   const { config, machines } = getSetup(run);
   const mayMerge =
@@ -83,17 +94,21 @@ export function explainWeakFinalReads(run: RunConditions): string | undefined {
   );
 }
 
-/** Values that coordinators stored in several versions: a request is forwarded again if its receipt is not confirmed. */
+/**
+ * Finds the values that coordinators stored in several versions. This happens because a request is
+ * forwarded again if its receipt is not confirmed.
+ */
 function findRepeatedValues({ world }: RunConditions): ReadonlySet<string> {
-  const first = new Map<string, Version>();
+  const firstVersions = new Map<string, Version>();
   const repeated = new Set<string>();
   for (const { disk } of world.playing(node)) {
     for (const record of disk) {
       if (record.kind !== "keep") continue;
       for (const version of record.versions) {
         const name = `${record.key} ${version.value}`;
-        if (!first.has(name)) first.set(name, version);
-        else if (!isSameVersion(first.get(name)!, version)) repeated.add(String(version.value));
+        if (!firstVersions.has(name)) firstVersions.set(name, version);
+        else if (!isSameVersion(firstVersions.get(name)!, version))
+          repeated.add(String(version.value));
       }
     }
   }
@@ -138,6 +153,7 @@ export function explainStaleReads(run: RunConditions): string | undefined {
 }
 
 export function explainLostSiblings(run: RunConditions): string | undefined {
+  // `tellsWritesApart` keeps concurrent writes through the same coordinator as siblings.
   const { reconciliation, tellsWritesApart } = getSetup(run).config;
   if (reconciliation === "last-writer-wins") return "last-writer-wins discards concurrent writes";
   if (!tellsWritesApart) return "a write replaces concurrent writes that had the same coordinator";

@@ -1,4 +1,8 @@
-/** Dynamo's guarantees for a whole run. It offers neither linearizability nor isolation. */
+/**
+ * Dynamo's guarantees for a whole run. It offers neither linearizability nor isolation. Each
+ * guarantee's `exemption` explains why it does not apply to a given run, and `covers` names the
+ * scenario checks that share that exemption.
+ */
 
 import { getIncrementWeight } from "../../sim/client/workload/mix.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
@@ -50,13 +54,14 @@ export const dynamoGuarantees: readonly Guarantee[] = [
     kind: "durability",
     property: acknowledgedWritesSurvive,
     scope:
-      "All faults that leave a copy, if R + W > N or replicas have converged. A concurrent value outlives a delete; last-writer-wins reorders writes within the clock skew.",
+      "Holds under all faults that leave a copy, if R + W > N or the replicas have converged. A concurrent value outlives a delete, and last-writer-wins reorders writes within the clock skew.",
     exemption: (run) => explainWeakFinalReads(run) ?? explainConflicts(run),
   },
   {
     kind: "durability",
     property: addedThingsStayIn,
-    scope: "Sets that clients merge, with tellsWritesApart. All faults that leave a copy.",
+    scope:
+      "Applies to sets that clients merge, with tellsWritesApart. Holds under all faults that leave a copy.",
     isRelevant: ({ workloads }) => workloads.every(onlyAddsToSets),
     exemption: explainLostSiblings,
   },
@@ -64,7 +69,7 @@ export const dynamoGuarantees: readonly Guarantee[] = [
     kind: "consistency",
     property: quorumReadsAreFresh,
     scope:
-      "R + W > N on an unchanged ring, with strict quorums or no unreachable machine. Each lost disk reduces W by one.",
+      "Holds if R + W > N on an unchanged ring, with strict quorums or no unreachable machine. Each lost disk reduces W by one.",
     exemption: explainStaleReads,
     covers: ["no-stale-reads", "removed-things-stay-out"],
   },
@@ -72,26 +77,26 @@ export const dynamoGuarantees: readonly Guarantee[] = [
     kind: "convergence",
     property: dynamoReplicasConverge,
     scope:
-      "Any R and W. With anti-entropy, under all faults except disks that lose flushed writes.",
+      "Holds for any R and W. With anti-entropy, it holds under all faults except disks that lose flushed writes.",
     exemption: explainDivergence,
   },
   {
     kind: "convergence",
     property: dynamoRingIsKnown,
-    scope: "Machines that join, under all faults.",
+    scope: "Applies when machines join the ring, and holds under all faults.",
     isRelevant: ({ marks }) => marks.has("ring-joined"),
     exemption: explainUnsettledRing,
   },
   {
     kind: "recovery",
     property: dynamoMachinesRecover,
-    scope: "Any R and W, under all faults.",
+    scope: "Holds for any R and W, under all faults.",
     exemption: explainUnsettledRing,
   },
   {
     kind: "recovery",
     property: recoversAfterHealing,
-    scope: "Any R and W, under all faults.",
+    scope: "Holds for any R and W, under all faults.",
     exemption: explainDiskBacklog,
   },
 ];

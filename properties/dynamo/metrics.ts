@@ -22,12 +22,12 @@ import { findCartAdditions } from "./histories/added-things-stay-in.ts";
  */
 export function recordDynamo(): Recorder {
   let divergent = 0;
-  let next = seconds(1);
+  let nextSampleTime = seconds(1);
   return {
     observer: {
       onStep(_step, world) {
-        if (world.now < next) return;
-        next = seconds(Math.floor(toSeconds(world.now)) + 1);
+        if (world.now < nextSampleTime) return;
+        nextSampleTime = seconds(Math.floor(toSeconds(world.now)) + 1);
         divergent = Math.max(divergent, countDivergentKeys(world));
       },
     },
@@ -56,7 +56,10 @@ function measureMaxSiblings({ operations }: History): Measures {
   return max === 0 ? {} : { mostSiblings: { value: max, unit: "values" } };
 }
 
-/** Sets are written as strings. All other puts write numbers. */
+/**
+ * Returns no metrics if the workload has no sets. Sets are written as strings, and all other puts
+ * write numbers.
+ */
 function measureAdditions(history: History): Measures {
   if (!history.operations.some(({ argument }) => typeof argument === "string")) return {};
   const { additions: added, lost } = findCartAdditions(history);

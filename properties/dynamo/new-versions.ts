@@ -11,10 +11,7 @@ export interface NewVersion {
   readonly version: Version;
 }
 
-/**
- * Returns the version that this step created but has not yet flushed, or undefined. Only a
- * coordinator asks its own disk to send the "stored" message to itself.
- */
+/** Returns the version that this step created but has not yet flushed, or undefined. */
 export function findCreatedVersion(step: Step): NewVersion | undefined {
   const move = step.by(node);
   if (move === undefined) return undefined;
@@ -40,6 +37,10 @@ export function findStoredVersion(step: Step): NewVersion | undefined {
     : undefined;
 }
 
+/**
+ * Returns the version in a disk record if this node wrote it as coordinator. `tell` is the message
+ * to send once the record is durable, and only a coordinator sends "stored" to itself.
+ */
 function getCoordinatorVersion(coordinator: Address, record: DynamoRecord): NewVersion | undefined {
   if (record.kind !== "keep") return undefined;
   const { key, versions, tell } = record;

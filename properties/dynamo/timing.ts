@@ -6,7 +6,10 @@ import type { Config } from "../../sim/systems/dynamo/settings.ts";
 import type { SettingValues } from "../guarantee.ts";
 import type { Timing } from "../timing.ts";
 
-/** Load balancers need two health checks. Machines then probe their peers and deliver hints. */
+/**
+ * Recovery allows 1.1 s for two load balancer health checks. Machines then probe their peers and
+ * deliver hints.
+ */
 export function dynamoTiming(values: SettingValues): Pick<Timing, "failover" | "recovery"> {
   const read = (name: keyof Config): Duration => parseDuration(values[name]!)!;
   return {
@@ -18,7 +21,10 @@ export function dynamoTiming(values: SettingValues): Pick<Timing, "failover" | "
   };
 }
 
-/** Partners are chosen at random. After this time a replica has missed a given peer with a probability below one in a million. */
+/**
+ * Anti-entropy partners are chosen at random. After this time, the probability that a replica has
+ * missed a given peer is about e^-14, which is below one in a million.
+ */
 export const computeAntiEntropyTime = ({ compareEvery }: Config, machines: number): number =>
   14 * (machines - 1) * compareEvery;
 

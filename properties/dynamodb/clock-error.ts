@@ -16,12 +16,15 @@ export function maxClockDivergence(faults: readonly FaultSpec[], window: number)
         (errors.get(fault.machine) ?? 0) + errorWithin(fault, start, start + window),
       );
     }
-    const [first = 0, second = 0] = [...errors.values()].sort((left, right) => right - left);
-    max = Math.max(max, first + second);
+    const [largestError = 0, secondLargestError = 0] = [...errors.values()].sort(
+      (left, right) => right - left,
+    );
+    max = Math.max(max, largestError + secondLargestError);
   }
   return max;
 }
 
+/** Returns the clock error, in µs, that one fault adds between `start` and `end`. */
 function errorWithin(
   fault: Extract<FaultSpec, { kind: `clock-${string}` }>,
   start: number,

@@ -1,4 +1,8 @@
-/** The conditions under which DynamoDB does not give a guarantee. Each function returns the reason. */
+/**
+ * Returns the reason why a guarantee does not apply to a run, or undefined if it applies. This file
+ * lists DynamoDB's exemptions. A mark is a named event that a role emits: `marks` counts them, and
+ * `lastMarked` holds the time at which each last occurred.
+ */
 
 import { listSortedEntries } from "../../sim/parts/ordered-map.ts";
 import { recordAt } from "../../sim/parts/replicated-log.ts";
@@ -24,11 +28,12 @@ export const anyOf =
 export const unsafeQuorum: Exemption = ({ faults, settings }) => {
   if (settings.writeQuorum === "1" && faults.length > 0)
     return "with writeQuorum=1, a failover can lose acknowledged writes";
-  const lying = faults.find(
+  const lostFlushFault = faults.find(
     (fault) => fault.kind !== "wipe" && getDestroyedMachine(fault)?.startsWith("storage-"),
   );
   return (
-    lying && `the disk of ${getDestroyedMachine(lying)} loses writes that it reported as flushed`
+    lostFlushFault &&
+    `the disk of ${getDestroyedMachine(lostFlushFault)} loses writes that it reported as flushed`
   );
 };
 
@@ -38,7 +43,10 @@ export const unsafeLeases: Exemption = ({ faults, settings }) =>
     ? "clocks can diverge by more than clockBound within one lease"
     : undefined;
 
-/** A new leader bounds its predecessor's read timestamps by its own clock, so absolute skew matters. */
+/**
+ * Applies if clock skew makes read timestamps unsafe. A new leader bounds its predecessor's read
+ * timestamps by its own clock, so the skew over the whole run matters.
+ */
 export const unsafeReadTimestamps: Exemption = ({ faults, settings, loadEnds }) =>
   [
     settings.readsInOneRound,
@@ -48,7 +56,10 @@ export const unsafeReadTimestamps: Exemption = ({ faults, settings, loadEnds }) 
     ? "read timestamps require storage clocks that agree within clockBound"
     : undefined;
 
-/** A wiped replica needs every other member to recover. Restoring from the archive is not modeled. */
+/**
+ * Applies if two members of a group lost their disks and are not rebuilt. A wiped replica needs
+ * every other member to recover, and restoring from the archive is not modeled.
+ */
 export const lostGroup: Exemption = ({ faults, world }) => {
   const wiped = new Set(faults.flatMap((fault) => (fault.kind === "wipe" ? fault.machine : [])));
   for (const { members, views } of wiped.size < 2 ? [] : listReplicationGroups(world)) {
@@ -62,7 +73,10 @@ export const lostGroup: Exemption = ({ faults, world }) => {
   return undefined;
 };
 
-/** A drained node does not lead again until it restarts, and a shortened run can omit the restart. */
+/**
+ * Applies if all storage replicas of a group are drained. A drained node does not lead again until
+ * it restarts, and a shortened run can omit the restart.
+ */
 export const drainedGroup: Exemption = ({ world }) => {
   const group = listReplicationGroups(world).find(
     ({ members, views }) =>
@@ -72,7 +86,10 @@ export const drainedGroup: Exemption = ({ world }) => {
   return group && `${group.members.join(", ")} were all drained and never restarted`;
 };
 
-/** The model keeps one copy of a stream shard, of a consumer's state and of the archive. */
+/**
+ * Applies if a machine other than a storage node lost its disk. The model keeps only one copy of a
+ * stream shard, of a consumer's state and of the archive.
+ */
 export const lostOnlyCopy: Exemption = ({ faults }) => {
   const machine = faults
     .map(getDestroyedMachine)
@@ -80,6 +97,7 @@ export const lostOnlyCopy: Exemption = ({ faults }) => {
   return machine && `${machine} lost its disk, which is not replicated`;
 };
 
+/** The marks that show that the system has written to a log. */
 const backgroundWrites = [
   "write-acknowledged",
   "expired-item-removed",
@@ -91,7 +109,10 @@ const backgroundWrites = [
   "hand-over-begun",
 ];
 
-/** TTL deletes, splits, repairs and a throttled GSI's backlog continue after the workload has ended. */
+/**
+ * Applies if the system was still writing when the run ended. TTL deletes, splits, repairs and a
+ * throttled GSI's backlog continue after the workload has ended.
+ */
 export const stillWriting: Exemption = ({ lastMarked, world, settings }) => {
   const { failover } = dynamodbTiming(settings);
   const isWithin = (window: number) => (name: string) =>
@@ -135,7 +156,10 @@ export const expiredRecords: Exemption = ({ world, settings }) =>
     ? "stream records or tombstones can expire during the run"
     : undefined;
 
-/** `regions-converge` checks the outcome of these conflicts instead. */
+/**
+ * Applies if conflicting writes in different Regions can discard an acknowledged write.
+ * `regions-converge` checks the outcome of these conflicts instead.
+ */
 export const regionConflicts: Exemption = ({ world, faults, loadEnds, history }) => {
   if (!world.playing(streamConsumer).some(({ state }) => state.setup.replication !== undefined))
     return undefined;
@@ -148,7 +172,11 @@ export const regionConflicts: Exemption = ({ world, faults, loadEnds, history })
     : undefined;
 };
 
-/** A repeated prepare can arrive after its cancel. Only a later request for that item releases it. */
+/**
+ * Applies if every item that is still prepared belongs to a completed transaction. A repeated
+ * prepare can arrive after its transaction was canceled, and only a later request for that item
+ * releases it.
+ */
 export const latePrepares: Exemption = ({ world, marks, lastMarked, loadEnds, settle }) => {
   if (
     !["coordinator-asks-again", "transaction-recovered", "transaction-taken-over"].some((name) =>
@@ -183,7 +211,10 @@ export const blockedFinalReads: Exemption = ({ history, settings }) => {
     : undefined;
 };
 
-/** The Thomas write rule keeps a history serializable, but not in real-time order. */
+/**
+ * Applies if a transaction's write was skipped under the Thomas write rule. The rule keeps a
+ * history serializable, but not in real-time order.
+ */
 export const skippedWrites: Exemption = ({ settings, history }) =>
   settings.olderTransactionsPass === "on" &&
   history.operations.some(

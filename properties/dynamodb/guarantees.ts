@@ -39,6 +39,10 @@ import { regionsConverge } from "./finals/regions-converge.ts";
 import { replicasConverge } from "./finals/replicas-converge.ts";
 import { routesConverge } from "./finals/routes-converge.ts";
 
+/**
+ * True if the run has a partitioned cluster of storage nodes rather than a single replication
+ * group.
+ */
 const isFleet = ({ world }: RunConditions): boolean => world.playing(storageNode).length > 0;
 
 const hasTable =
@@ -53,10 +57,10 @@ const hasRequest =
 
 const hasGlobalTable = hasTable(({ replica }) => replica !== undefined);
 
-const weakReads = anyOf(unsafeQuorum, unsafeLeases, (run) =>
+const strongReadExemption = anyOf(unsafeQuorum, unsafeLeases, (run) =>
   hasGlobalTable(run) ? "a global table is only eventually consistent across Regions" : undefined,
 );
-const unsettled = anyOf(unsafeQuorum, lostGroup, drainedGroup, stillWriting);
+const recoveryExemption = anyOf(unsafeQuorum, lostGroup, drainedGroup, stillWriting);
 
 const strongScope =
   "any faults except disks that lie about flushes and clock error above clockBound; not on eventually consistent global tables";
@@ -67,38 +71,39 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
   {
     kind: "linearizability",
     property: linearizable,
-    scope: `writes and strongly consistent reads; ${strongScope}`,
-    exemption: anyOf(weakReads, skippedWrites),
+    scope: `Applies to writes and strongly consistent reads. It holds under ${strongScope}.`,
+    exemption: anyOf(strongReadExemption, skippedWrites),
     covers: ["no-stale-reads"],
   },
   {
     kind: "isolation",
     property: transactionsSerializable,
-    scope: `transactions, writes and strongly consistent reads; ${strongScope}`,
+    scope: `Applies to transactions, writes and strongly consistent reads. It holds under ${strongScope}.`,
     isRelevant: hasRequest("transact-write", "transact-get"),
-    exemption: anyOf(weakReads, unsafeReadTimestamps),
+    exemption: anyOf(strongReadExemption, unsafeReadTimestamps),
     covers: ["sums-are-constant"],
   },
   {
     kind: "consistency",
     property: queriesAgree,
-    scope: `strongly consistent queries; ${strongScope}`,
-    // A single group has no partition keys, so its queries return the whole store.
+    scope: `Applies to strongly consistent queries. It holds under ${strongScope}.`,
+    // Skip runs with a single replication group, which has no partition keys, so its queries return
+    // the whole store.
     isRelevant: (run) => isFleet(run) && hasRequest("query")(run),
-    exemption: anyOf(weakReads, skippedWrites),
+    exemption: anyOf(strongReadExemption, skippedWrites),
   },
   {
     kind: "consistency",
     property: scansAreWhole,
-    scope: `strongly consistent scans; ${strongScope}`,
+    scope: `Applies to strongly consistent scans. It holds under ${strongScope}.`,
     isRelevant: hasRequest("scan"),
-    exemption: anyOf(weakReads, skippedWrites),
+    exemption: anyOf(strongReadExemption, skippedWrites),
   },
   {
     kind: "durability",
     property: acknowledgedWritesSurvive,
     scope:
-      "all writes; any faults except disks that lie about flushes and two lost disks in a group; on global tables, only puts without clock skew",
+      "Applies to all writes, under any faults except disks that lie about flushes and two lost disks in a group. On global tables, it applies only to puts without clock skew.",
     exemption: anyOf(
       unsafeQuorum,
       lostGroup,
@@ -112,7 +117,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     kind: "durability",
     property: archiveIsWhole,
     scope:
-      "archived logs; any faults except disks that lie about flushes and the loss of the archive",
+      "Applies to archived logs, under any faults except disks that lie about flushes and the loss of the archive.",
     isRelevant: ({ world }) => world.playing(archive).some(({ state }) => state.segments.size > 0),
     exemption: anyOf(unsafeQuorum, lostOnlyCopy),
   },
@@ -122,56 +127,61 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: healedScope,
     exemption: anyOf(unsafeQuorum, lostGroup, drainedGroup, blockedFinalReads),
   },
-  { kind: "recovery", property: groupsRecover, scope: healedScope, exemption: unsettled },
+  { kind: "recovery", property: groupsRecover, scope: healedScope, exemption: recoveryExemption },
   {
     kind: "recovery",
     property: noItemIsPreparedForever,
-    scope: `write transactions; ${healedScope}`,
+    scope: `Applies to write transactions. It holds ${healedScope}.`,
     isRelevant: hasRequest("transact-write"),
-    exemption: anyOf(unsettled, shortTransactionRecovery, latePrepares),
+    exemption: anyOf(recoveryExemption, shortTransactionRecovery, latePrepares),
   },
-  { kind: "convergence", property: replicasConverge, scope: healedScope, exemption: unsettled },
+  {
+    kind: "convergence",
+    property: replicasConverge,
+    scope: healedScope,
+    exemption: recoveryExemption,
+  },
   {
     kind: "convergence",
     property: groupsAreWhole,
     scope: healedScope,
     isRelevant: isFleet,
-    exemption: unsettled,
+    exemption: recoveryExemption,
   },
   {
     kind: "convergence",
     property: routesConverge,
     scope: healedScope,
     isRelevant: isFleet,
-    exemption: unsettled,
+    exemption: recoveryExemption,
   },
   {
     kind: "convergence",
     property: indexesConverge,
     scope: `GSIs; ${healedScope}`,
     isRelevant: hasTable(({ indexes = [] }) => indexes.some(isGlobal)),
-    exemption: unsettled,
+    exemption: recoveryExemption,
   },
   {
     kind: "convergence",
     property: regionsConverge,
-    scope: `global tables; ${healedScope}`,
+    scope: `Applies to global tables. It holds ${healedScope}.`,
     isRelevant: hasGlobalTable,
-    exemption: anyOf(unsettled, lostOnlyCopy, expiredRecords),
+    exemption: anyOf(recoveryExemption, lostOnlyCopy, expiredRecords),
   },
   {
     kind: "convergence",
     property: consumersAgreeWithTables,
-    scope: `up to two correct consumers per stream; ${healedScope}`,
+    scope: `Applies to up to two correct consumers per stream. It holds ${healedScope}.`,
     isRelevant: ({ world }) =>
       world.playing(streamConsumer).some(({ state }) => state.setup.replication === undefined),
-    exemption: anyOf(unsettled, lostOnlyCopy, expiredRecords, limitedConsumers),
+    exemption: anyOf(recoveryExemption, lostOnlyCopy, expiredRecords, limitedConsumers),
     covers: ["consumers-caught-up"],
   },
   {
     kind: "convergence",
     property: expiredItemsAreGone,
-    scope: `tables with TTL; ${healedScope}`,
+    scope: `Applies to tables with TTL. It holds ${healedScope}.`,
     isRelevant: hasTable(({ expiry }) => expiry !== undefined),
     exemption: anyOf(unsafeQuorum, lostGroup, drainedGroup),
   },

@@ -42,7 +42,10 @@ function describeBatches({ batches, unprocessedItems }: Measures): readonly stri
   return [`${countText(batches.value)} batches, ${items} left unprocessed`];
 }
 
-/** A count of zero is omitted for workloads without single-item writes. */
+/**
+ * Describes the number of elections won. A count of zero is omitted for workloads without
+ * single-item writes.
+ */
 function describeElections({ elections, writeAttempts }: Measures): readonly string[] {
   const count = elections?.value ?? 0;
   if (count === 0 && writeAttempts === undefined) return [];
@@ -63,9 +66,11 @@ function describeTransactions(measures: Measures): readonly string[] {
     if (count === undefined) return [];
     const cancelled = measures[`${name}CancelledShare`]?.value ?? 0;
     const share = cancelled === 0 ? "none" : shareText(cancelled).replace("\u00a0", " ");
-    const times = measures[ratio]?.value;
-    const length =
-      times === undefined ? "" : `, ${times.toFixed(1)} times the latency of single ${singles}`;
-    return [`${countText(count.value)} ${label}${length}, ${share} canceled`];
+    const latencyRatio = measures[ratio]?.value;
+    const latencyText =
+      latencyRatio === undefined
+        ? ""
+        : `, ${latencyRatio.toFixed(1)} times the latency of single ${singles}`;
+    return [`${countText(count.value)} ${label}${latencyText}, ${share} canceled`];
   });
 }

@@ -1,6 +1,6 @@
 /**
- * DynamoDB metrics derived from coverage marks and responses: elections, capacity, indexes and
- * transactions.
+ * DynamoDB metrics derived from responses and from marks, which count named events in a run. They
+ * cover elections, capacity, indexes and transactions.
  */
 
 import { computeCapacityMetrics } from "../metrics/capacity-metrics.ts";

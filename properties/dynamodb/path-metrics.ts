@@ -1,4 +1,4 @@
-/** Metrics of how requests are routed through the fleet, and which partitions receive them. */
+/** Metrics of how requests are routed to storage nodes, and which partitions receive them. */
 
 import type { Measure } from "../result.ts";
 import type { PathTraffic } from "./recorders/path-recorder.ts";

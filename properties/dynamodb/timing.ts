@@ -7,6 +7,10 @@ import type { Timing } from "../timing.ts";
 export const readDuration = (settings: SettingValues, name: keyof Config): Duration =>
   parseDuration(settings[name] ?? "")!;
 
+/**
+ * Derives DynamoDB's timeouts and clock tolerances from the settings. Random faults are scaled to
+ * them. `clockDrift` is in parts per million.
+ */
 export function dynamodbTiming(settings: SettingValues): Timing {
   const lease = readDuration(settings, "leaderLease");
   const failover = us(Math.max(lease, 2 * readDuration(settings, "detection")));

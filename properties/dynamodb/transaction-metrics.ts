@@ -58,12 +58,12 @@ function measureLatencyRatio(
   transactions: readonly Operation[],
   single: readonly Operation[],
 ): Record<string, Measure> {
-  const [long, short] = [transactions, single].map(
+  const [transactionMedian, singleMedian] = [transactions, single].map(
     (list) => computeLatencyMetrics("", list).LatencyP50?.value,
   );
-  return long === undefined || short === undefined
+  return transactionMedian === undefined || singleMedian === undefined
     ? {}
-    : { [name]: { value: long / short, unit: "times" } };
+    : { [name]: { value: transactionMedian / singleMedian, unit: "times" } };
 }
 
 const measureCounts = (name: string, list: readonly Operation[]): Record<string, Measure> =>

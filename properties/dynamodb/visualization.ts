@@ -56,7 +56,10 @@ export function copyAt(world: World, at: Address, item: ItemKey): string | undef
   return String((items && lookUp(items, key)?.value) ?? "nothing");
 }
 
-/** The key of an index entry ends with the key of its item. */
+/**
+ * Returns the request ID if the message carries an index write or a replicated write of the item.
+ * The key of an index entry ends with the key of its item.
+ */
 export function carriedBy(message: AnyMessage, item: ItemKey): number | undefined {
   const carried = message.kind === "forward" ? (message as Forward).request : message;
   if (carried.kind !== "index-write" && carried.kind !== "replicate") return undefined;

@@ -22,6 +22,10 @@ export const elle: ExportFormat = {
     `{:type :${type}, :f :txn, :value [${value}], :process ${process}, :time ${time}000, :index ${index}}`,
 };
 
+/**
+ * Returns the reason why the values of an item do not identify its versions, or undefined if they
+ * do.
+ */
 function findAmbiguousVersion(operations: readonly Operation[]): string | undefined {
   const written = new Set<Operation["argument"]>();
   for (const { kind, outcome, argument, result } of operations) {
@@ -34,6 +38,10 @@ function findAmbiguousVersion(operations: readonly Operation[]): string | undefi
   return undefined;
 }
 
+/**
+ * Converts an operation to Elle's notation. `asked` is the value of the invocation, and `answered`
+ * is the value of a successful response.
+ */
 function convertOperation(operation: Operation): ExportedOperation | undefined {
   const { kind, key, argument, outcome, result } = operation;
   const name = JSON.stringify(key);

@@ -41,8 +41,9 @@ export interface ExportEvent {
 }
 
 /**
- * An increment without a response has an unknown result, which the other models cannot express. For
- * all other updates, the response gives the written value.
+ * Returns a reason not to export the item if it has an increment without a response (outcome
+ * "info"). The result of such an increment is unknown, which the external checkers' models cannot
+ * express. For all other updates, the response gives the written value.
  */
 export const findUnansweredUpdate = (operations: readonly Operation[]): string | undefined =>
   operations.some(({ kind, outcome }) => kind === "update" && outcome === "info")
@@ -50,8 +51,8 @@ export const findUnansweredUpdate = (operations: readonly Operation[]): string |
     : undefined;
 
 /**
- * Infers the value before an increment from its response. Returns undefined for 0, because the item
- * may not have existed.
+ * Infers the value before an increment from its response. Returns undefined if that value would be
+ * 0, because the item may not have existed.
  */
 export function inferValueBeforeUpdate({ argument, result }: Operation): number | undefined {
   if (!Number.isSafeInteger(argument) || !Number.isSafeInteger(result)) return undefined;

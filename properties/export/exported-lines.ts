@@ -19,6 +19,7 @@ export interface ExportedHistory {
  * one item.
  */
 interface ExportUnit {
+  /** The operation that supplies the times and the outcome. */
   readonly whole: Operation;
   /** One operation per item. */
   readonly parts: readonly Operation[];
@@ -58,6 +59,7 @@ export function exportHistory(
 }
 
 interface ConvertedUnit extends Pick<ExportUnit, "whole"> {
+  /** The operation in the target format. */
   readonly told: ExportedOperation;
 }
 
@@ -123,26 +125,30 @@ function* formatLines(
   const operations = (function* (): Generator<Operation> {
     let parts = 0;
     for (const { whole, told } of units) {
-      // The parts of a transaction share one request ID, but each needs its own if it is exported
-      // separately.
+      // The parts of a transaction share one request ID. A part that is exported separately needs a
+      // unique ID, so it gets a negative one if the shared ID is in use.
       const isIdUnused = !converted.has(whole.request);
       const operation = isIdUnused ? whole : { ...whole, request: (parts -= 1) as RequestId };
       converted.set(operation.request, told);
       yield operation;
     }
   })();
-  const open: string[] = [];
+  // Lines for operations without a response. If the format requires a response to every operation
+  // (`answersAll`), they are written at the end.
+  const deferredLines: string[] = [];
   let index = 0;
   for (const { type, request, key, time, process } of historyEntries("", operations, end)) {
     const { f, asked, answered } = converted.get(request)!;
     if (type !== "invoke") converted.delete(request);
     const value = type === "ok" ? answered : asked;
     if (type === "info" && format.answersAll) {
-      open.push(`${format.line({ index, time: end, process, type: "ok", key, f, value })}\n`);
+      deferredLines.push(
+        `${format.line({ index, time: end, process, type: "ok", key, f, value })}\n`,
+      );
       continue;
     }
     yield `${format.line({ index, time, process, type, key, f, value })}\n`;
     index += 1;
   }
-  yield* open;
+  yield* deferredLines;
 }

@@ -19,11 +19,13 @@ interface HistoryEntry {
    */
   readonly process: number;
   readonly client: string;
+  /** The operation's kind. `f` is Jepsen's name for this field. */
   readonly f: Operation["kind"];
   readonly key: string;
   readonly value: string | number | null;
   readonly request: number;
   readonly consistency?: string | undefined;
+  /** The guarantee of the `consistency` level. Absent if the level's name implies it. */
   readonly promised?: Operation["promised"] | undefined;
   readonly condition?: Operation["condition"];
   readonly attempt?: number | undefined;
@@ -34,13 +36,16 @@ interface HistoryEntry {
   readonly units?: number | undefined;
   readonly error?: string | undefined;
   readonly tenant?: string | undefined;
-  /** The components of `key` (`item`) and the parameters of a query or scan (`range`). */
+  /** The components of `key`. */
   readonly item?: Operation["item"] | undefined;
+  /** The parameters of a query or scan. */
   readonly range?: Operation["range"] | undefined;
   readonly page?: Operation["page"] | undefined;
   readonly throttle?: Operation["throttle"] | undefined;
+  /** For a transaction, its single-item operations. */
   readonly parts?: Operation["parts"] | undefined;
   readonly token?: string | undefined;
+  /** For a canceled transaction, the cancellation reasons in the order of `parts`. */
   readonly reasons?: Operation["reasons"] | undefined;
 }
 
@@ -155,7 +160,8 @@ interface ProcessPool {
 }
 
 function createProcessPool(): ProcessPool {
-  // A stack would be faster, but its numbers would jump around. The sorted list is short.
+  // The free process numbers are kept sorted, so that the lowest is reused first. A stack would be
+  // faster, but the numbers in the output would jump around, and the list is short.
   const free: number[] = [];
   let next = 0;
   return {

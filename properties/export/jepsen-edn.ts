@@ -15,6 +15,7 @@ import {
 export const jepsenEdn: ExportFormat = {
   joinsItems: false,
   answersAll: false,
+  // `whyNot` explains why an item cannot be exported.
   whyNot: findUnansweredUpdate,
   tell: convertOperation,
   line({ index, time, process, type, key, f, value }) {
@@ -23,6 +24,10 @@ export const jepsenEdn: ExportFormat = {
   },
 };
 
+/**
+ * Returns Jepsen's function name (`f`) and the values to write in the invocation (`asked`) and in
+ * the response (`answered`). Returns undefined to omit the operation.
+ */
 function convertOperation(operation: Operation): ExportedOperation | undefined {
   const { kind, argument, condition, outcome, result } = operation;
   switch (kind) {

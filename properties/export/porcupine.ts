@@ -7,19 +7,24 @@ import {
 
 /**
  * Exports puts and gets of strings in the format of Porcupine's key-value logs. A missing item is
- * the empty string. String values are prefixed with a quote so that they cannot be confused with it
- * or with a number. Porcupine requires a response for every operation, so an unanswered write
- * completes at the end of the history, after all reads.
+ * the empty string. String values are prefixed with a quote so that they cannot be confused with a
+ * missing item or a number. Porcupine requires a response for every operation, so an unanswered
+ * write completes at the end of the history, after all reads (`answersAll`).
  */
 export const porcupine: ExportFormat = {
   joinsItems: false,
   answersAll: true,
+  // `whyNot` explains why an item cannot be exported.
   whyNot: findUnansweredUpdate,
   tell: convertOperation,
   line: ({ process, type, key, f, value }) =>
     `{:process ${process}, :type :${type}, :f :${f}, :key ${JSON.stringify(key)}, :value ${value}}`,
 };
 
+/**
+ * Returns the function name (`f`) and the values to write in the invocation (`asked`) and in the
+ * response (`answered`). Returns undefined to omit the operation.
+ */
 function convertOperation({
   kind,
   argument,

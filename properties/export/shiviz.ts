@@ -9,7 +9,7 @@ export interface Interval {
   readonly most: number;
 }
 
-/** A vector clock: the number of known events of each role. */
+/** A vector clock: the number of known events of each role (a simulated process). */
 type VectorClock = Readonly<Record<string, number>>;
 
 /**

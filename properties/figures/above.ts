@@ -1,7 +1,10 @@
 import type { Figure } from "../property.ts";
 import { formatMetricValue } from "./figures.ts";
 
-/** Checks that one metric of a case is larger than another metric of the same case. */
+/**
+ * Checks that the metric `measure` is larger than the metric `other` in the same case. A `Figure`
+ * is a check on a run's metrics.
+ */
 export const above = (
   measure: string,
   other: string,

@@ -1,6 +1,6 @@
 /**
- * Checks that compare a run's metrics with bounds or with earlier cases. No case depends on a later
- * one.
+ * Checks (of type `Figure`) that compare a run's metrics with fixed bounds or with the metrics of
+ * earlier cases. A case is one run within a scenario. No check depends on a later case.
  */
 
 import { counted } from "../../sim/parts/counted.ts";
@@ -24,10 +24,10 @@ export const within = (
   statement,
   source,
   judge(metrics) {
-    const found = metrics[measure];
-    return found === undefined
+    const metric = metrics[measure];
+    return metric === undefined
       ? reportMissingMetric(measure)
-      : checkBounds(found.value, bounds, `measured ${formatMetricValue(found)}`);
+      : checkBounds(metric.value, bounds, `measured ${formatMetricValue(metric)}`);
   },
 });
 
@@ -44,14 +44,14 @@ export const timesThatOf = (
   statement,
   source,
   judge(metrics, earlierCases) {
-    const found = metrics[measure];
-    const before = earlierCases.get(other)?.[measure];
-    if (found === undefined || before === undefined) return reportMissingMetric(measure);
-    const times = found.value / before.value;
+    const metric = metrics[measure];
+    const earlierMetric = earlierCases.get(other)?.[measure];
+    if (metric === undefined || earlierMetric === undefined) return reportMissingMetric(measure);
+    const ratio = metric.value / earlierMetric.value;
     return checkBounds(
-      times,
+      ratio,
       bounds,
-      `measured ${formatMetricValue(found)} versus ${formatMetricValue(before)} in the other case, a ratio of ${formatNumber(times)}`,
+      `measured ${formatMetricValue(metric)} versus ${formatMetricValue(earlierMetric)} in the other case, a ratio of ${formatNumber(ratio)}`,
     );
   },
 });
@@ -70,14 +70,14 @@ export const alike = (
   statement,
   source,
   judge(metrics, earlierCases) {
-    const found = [...earlierCases.values(), metrics].flatMap(
+    const metric = [...earlierCases.values(), metrics].flatMap(
       (measures) => measures[measure] ?? [],
     );
-    if (found.length < 2) return reportMissingMetric(measure);
-    const values = found.map(({ value }) => value);
+    if (metric.length < 2) return reportMissingMetric(measure);
+    const values = metric.map(({ value }) => value);
     const [min, max] = [Math.min(...values), Math.max(...values)];
-    const { unit } = found[0]!;
-    const description = `ranged from ${formatNumber(min)} to ${formatNumber(max)} ${unit} across ${counted(found.length, "case")}`;
+    const { unit } = metric[0]!;
+    const description = `ranged from ${formatNumber(min)} to ${formatNumber(max)} ${unit} across ${counted(metric.length, "case")}`;
     return checkBounds(
       max / min,
       { atMost },

@@ -1,6 +1,9 @@
 import type { Figure } from "../property.ts";
 
-/** The factor by which two partitions must outperform one that is overloaded. */
+/**
+ * The min ratio of the throughput after a split to the throughput of the single overloaded
+ * partition.
+ */
 const minImprovement = 1.3;
 
 /**
@@ -20,11 +23,11 @@ export const splitsHelp: Figure = {
       const reason = 'the run has no throughput metrics for the tenants "before" and "after"';
       return { verdict: "unknown", checked: 0, reason };
     }
-    const times = after / before;
+    const ratio = after / before;
     return {
-      verdict: times >= minImprovement ? "holds" : "broken",
+      verdict: ratio >= minImprovement ? "holds" : "broken",
       checked: 1,
-      reason: `admitted throughput after the splits was ${times.toFixed(2)} times that before, expected at least ${minImprovement}`,
+      reason: `admitted throughput after the splits was ${ratio.toFixed(2)} times that before, expected at least ${minImprovement}`,
     };
   },
 };

@@ -2,8 +2,8 @@ import { counted } from "../../sim/parts/counted.ts";
 import type { FinalProperty } from "../property.ts";
 
 /**
- * Checks that a coverage mark is emitted at most `times` times in a run, to detect unnecessary
- * work.
+ * Checks that a coverage mark (a named event that the simulated code reports) is emitted at most
+ * `times` times in a run, to detect unnecessary work.
  */
 export const atMost = (mark: string, times: number, statement: string): FinalProperty => ({
   kind: "final",
@@ -16,8 +16,8 @@ export const atMost = (mark: string, times: number, statement: string): FinalPro
     const count = marks.get(mark) ?? 0;
     return {
       verdict: count <= times ? "holds" : "broken",
-      // All emitted marks count as checked, so that the absence of this mark is not an empty
-      // result.
+      // `checked` counts the marks of every name. Otherwise, a run that never emits this mark would
+      // appear to have checked nothing.
       checked: [...marks.values()].reduce((sum, marked) => sum + marked, 0),
       reason: `"${mark}" happened ${counted(count, "time")}, expected at most ${times}`,
     };

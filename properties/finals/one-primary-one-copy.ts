@@ -2,12 +2,13 @@ import { counted } from "../../sim/parts/counted.ts";
 import type { FinalProperty, World } from "../property.ts";
 
 interface PrimaryBackupSpec extends Pick<FinalProperty, "name" | "source"> {
-  /** The system's terms for its replicas and its records, such as "members" and "document". */
+  /** The system's term for its replicas, such as "members". */
   readonly keepers: string;
+  /** The system's term for one record, such as "document". */
   readonly kept: string;
   /** Lists the nodes that accept writes at the end of the run. */
   readonly primaries: (world: World) => readonly string[];
-  /** Maps each key to one description per replica. */
+  /** Maps each key to a text description of its value on each replica. */
   readonly copiesOf: (world: World) => ReadonlyMap<string, readonly string[]>;
   /** The machines that hold the copies, in the order of `copiesOf`. */
   readonly machines?: (world: World) => readonly string[];
@@ -34,20 +35,22 @@ export const onePrimaryOneCopy = ({
     const checked = copies.size;
 
     const broken = (reason: string) => ({ verdict: "broken", checked, reason }) as const;
-    const leading = primaries(world);
-    if (leading.length !== 1) {
+    const primaryNames = primaries(world);
+    if (primaryNames.length !== 1) {
       return broken(
-        leading.length === 0
+        primaryNames.length === 0
           ? "there is no primary"
-          : `${leading.join(" and ")} are primaries at the same time`,
+          : `${primaryNames.join(" and ")} are primaries at the same time`,
       );
     }
     if (checked === 0) return { verdict: "unknown", checked, reason: `no ${kept} is stored` };
     const name = (index: number): string => machines?.(world)[index] ?? `copy ${index + 1}`;
     for (const [key, texts] of copies) {
-      const other = texts.findIndex((text) => text !== texts[0]);
-      if (other !== -1) {
-        return broken(`${key} is ${texts[0]} on ${name(0)} but ${texts[other]} on ${name(other)}`);
+      const differingIndex = texts.findIndex((text) => text !== texts[0]);
+      if (differingIndex !== -1) {
+        return broken(
+          `${key} is ${texts[0]} on ${name(0)} but ${texts[differingIndex]} on ${name(differingIndex)}`,
+        );
       }
     }
     const reason = `all ${keepers} have the same ${counted(checked, kept)}`;

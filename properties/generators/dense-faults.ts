@@ -27,6 +27,7 @@ export interface FaultContext {
   readonly kinds: readonly RandomFaultKind[];
   /** Machines whose clocks may exceed the system's tolerance. */
   readonly wild: readonly string[];
+  /** A multiplier for the fault rate. */
   readonly intensity: number;
   /** Every fault ends by this time, in µs. */
   readonly end: number;
@@ -34,13 +35,20 @@ export interface FaultContext {
 
 type Burst = (context: FaultContext, from: number) => readonly FaultSpec[];
 
-/** Bounds the schedule when the failover time is tiny compared with the run. */
+/**
+ * Limits the number of faults and bursts to about this many when the failover time is tiny compared
+ * with the run.
+ */
 const maxEpisodes = 40;
 
-/** Returns candidates in order of start time. Each seed omits about half of the kinds and bursts. */
+/**
+ * Draws candidate faults, in order of start time. Each seed omits about half of the fault kinds and
+ * burst types.
+ */
 export function drawDenseFaults(context: FaultContext): readonly FaultSpec[] {
   const { random, timing, end, intensity } = context;
-  // A wipe excludes most faults around it, so it would otherwise thin out too many runs.
+  // Wipes are enabled in only a third of the runs. The safety rules drop most faults near a wipe,
+  // so too many runs would otherwise have few faults.
   const kinds = context.kinds.filter((kind) => oneIn(random, kind === "wipe" ? 3 : 2));
   const bursts = [rollingOutage, powerFailure, restartsDuringFailover].filter(() =>
     oneIn(random, 2),
@@ -49,7 +57,9 @@ export function drawDenseFaults(context: FaultContext): readonly FaultSpec[] {
   const meanGap = Math.max(Math.min(gap, end / 2), end / maxEpisodes) / intensity;
   const nextGap = (): number => 1 + random.below(Math.ceil(2 * meanGap));
   const drawn: FaultSpec[] = [];
-  // A machine that crashes before its first flush looks wiped. Without a majority of others, the system would never start.
+  // With fewer than three replicas, no fault starts at the very beginning of the run. A machine
+  // that crashes before its first flush looks wiped, and the system would never start without a
+  // majority of other machines.
   const startup = replicas(context).length < 3 ? Math.min(ms(5), end / 10) : 0;
   for (let from = Math.max(startup, nextGap()); from < end; from += nextGap()) {
     if (bursts.length > 0 && oneIn(random, 3)) {
@@ -62,8 +72,8 @@ export function drawDenseFaults(context: FaultContext): readonly FaultSpec[] {
     .sort((one, other) => one.from - other.from);
 }
 
-/** These leave the system available, so they can last through several failovers. */
-const background: ReadonlySet<RandomFaultKind> = new Set([
+/** These fault kinds leave the system available, so they can last through several failovers. */
+const backgroundKinds: ReadonlySet<RandomFaultKind> = new Set([
   "packet-loss",
   "duplication",
   "reordering",
@@ -79,7 +89,7 @@ function singleFault(context: FaultContext, kind: RandomFaultKind, from: number)
   const { random, targets, wild, timing } = context;
   const length = drawLength(
     context,
-    background.has(kind) ? [1, 2, 4, 8] : [1 / 16, 1 / 4, 1, 2, 3],
+    backgroundKinds.has(kind) ? [1, 2, 4, 8] : [1 / 16, 1 / 4, 1, 2, 3],
   );
   const max = Math.ceil(drawLength(context, [1 / 32, 1 / 8, 1 / 4, 1])) as Duration;
   const delay = { min: Math.ceil(max / 2) as Duration, max };
@@ -105,15 +115,15 @@ const rollingOutage: Burst = (context, start) => {
 const powerFailure: Burst = (context, from) => {
   const { random, targets } = context;
   const all = shuffled(random, replicas(context));
-  const lead = drawLength(context, [1 / 4, 1]);
-  const before = interval(context, from, lead + ms(2));
+  const timeUntilCrash = drawLength(context, [1 / 4, 1]);
+  const diskFaultInterval = interval(context, from, timeUntilCrash + ms(2));
   return all.slice(0, drawInteger(random, 1, all.length)).flatMap((machine) => [
     ...(["slow-disk", pick(random, ["torn-write", "lost-unsynced-writes"] as const)] as const).map(
-      (kind) => drawFault(kind, before, { ...targets, storage: [machine] }, [], random),
+      (kind) => drawFault(kind, diskFaultInterval, { ...targets, storage: [machine] }, [], random),
     ),
     crash({
       machine,
-      ...interval(context, from + lead, drawLength(context, [1 / 16, 1 / 2, 2])),
+      ...interval(context, from + timeUntilCrash, drawLength(context, [1 / 16, 1 / 2, 2])),
     }),
   ]);
 };
@@ -132,7 +142,10 @@ const restartsDuringFailover: Burst = (context, from) => {
   return [takeOut(context, first!, interval(context, from, length)), ...restarts];
 };
 
-/** The network faults separate the machine from its peers only: clients can still reach a stale leader. */
+/**
+ * Draws a fault that crashes, pauses or isolates the machine. Most of the network faults separate
+ * the machine from its peers only, so clients can still reach a stale leader.
+ */
 function takeOut(context: FaultContext, machine: string, during: FaultInterval): FaultSpec {
   const peers = replicas(context).filter((other) => other !== machine);
   const local = [() => crash({ machine, ...during }), () => pause({ machine, ...during })];
@@ -152,11 +165,11 @@ function takeOut(context: FaultContext, machine: string, during: FaultInterval):
 const replicas = ({ targets: { storage, servers } }: FaultContext): readonly string[] =>
   storage.length > 0 ? storage : servers;
 
-/** Between half and all of one of these multiples of the failover time. */
+/** Draws a length between 50% and 100% of a randomly chosen multiple of the failover time. */
 const drawLength = ({ random, timing }: FaultContext, multiples: readonly number[]): number =>
   (timing.failover * pick(random, multiples) * drawInteger(random, 50, 100)) / 100;
 
-/** In whole milliseconds, at least one long. */
+/** Returns the interval in whole milliseconds. It is truncated at `end` and lasts at least 1 ms. */
 function interval({ end }: FaultContext, from: number, length: number): FaultInterval {
   const start = Math.floor(from / 1_000);
   const stop = Math.floor(Math.min(from + length, end) / 1_000);

@@ -136,6 +136,10 @@ function drawSlowDisk(interval: FaultInterval, machine: string, random: RandomSt
   return slowDisk({ machine, factor: drawInteger(random, min, max), ...interval });
 }
 
+/**
+ * Draws a fault that loses unflushed writes. With `confirmedToo`, the disk also loses writes that
+ * it reported as flushed.
+ */
 function drawLoss(interval: FaultInterval, machine: string, random: RandomStream): FaultSpec {
   return lostUnsyncedWrites({
     machine,
@@ -168,6 +172,10 @@ function drawJump(
   return clockJump({ machine, by: drawStep(wild.includes(machine), random, limits), from });
 }
 
+/**
+ * Draws the signed size of a clock step. A `wild` clock may exceed the system's tolerance: its step
+ * is a base size, doubled a random number of times.
+ */
 function drawStep(wild: boolean, random: RandomStream, limits: FaultLimits): Duration {
   const { wildClocks } = parameters;
   let size = wildClocks.jump as number;

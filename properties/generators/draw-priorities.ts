@@ -19,13 +19,14 @@ export function drawPriorities(
   depth: number,
 ): Priorities[] {
   const { random } = options;
-  const end = Math.floor(computeHealDeadline(options) / 1_000);
-  if (end < 2) return [];
+  const endMs = Math.floor(computeHealDeadline(options) / 1_000);
+  if (endMs < 2) return [];
   let order = shuffled(random, findFaultTargets(options.machines, options.zones).servers);
+  // The delay is a random power of two in milliseconds, scaled like the lengths of other faults.
   const unscaled = 1 << random.below(maxPriorityDelay.doublings + 1);
   const delay = ms(Math.ceil(unscaled * computeTimeScale(options).lengths));
-  const instants = Array.from({ length: depth - 1 }, () => drawInteger(random, 1, end - 1));
-  const edges = [0, ...new Set(instants.sort((one, other) => one - other)), end];
+  const instants = Array.from({ length: depth - 1 }, () => drawInteger(random, 1, endMs - 1));
+  const edges = [0, ...new Set(instants.sort((one, other) => one - other)), endMs];
   return edges.slice(1).map((until, index) => {
     const interval = { from: ms(edges[index]!), until: ms(until) };
     const fault = priorities({ order, delay, ...interval });

@@ -14,14 +14,15 @@ import type { FaultTargets, Machine } from "./fault-targets.ts";
  * crash.
  */
 export function getDestroyedMachine(spec: FaultSpec): string | undefined {
-  const lies = spec.kind === "lost-unsynced-writes" && spec.confirmedToo;
-  return spec.kind === "wipe" || lies ? spec.machine : undefined;
+  // `confirmedToo` means that the disk also loses writes that it reported as flushed.
+  const losesFlushedWrites = spec.kind === "lost-unsynced-writes" && spec.confirmedToo;
+  return spec.kind === "wipe" || losesFlushedWrites ? spec.machine : undefined;
 }
 
 /**
- * Whether at most one storage machine loses its data, and no other is disrupted from shortly before
- * the loss until that machine has recovered. Further faults on the same machine extend its
- * recovery.
+ * Whether at most one storage machine loses its data, and no other storage machine is disrupted
+ * from shortly before the loss until the first has recovered. `rebuild` is the time that a replica
+ * needs to recover its data. Further faults on the same machine extend its recovery.
  */
 export function keepsLastCopies(
   schedule: readonly FaultSpec[],
@@ -62,16 +63,16 @@ function computeRecoveryEnd(
   rebuild: number,
 ): number {
   let recovered = getFaultEnd(destroyer) + rebuild;
-  const harms = schedule
+  const victimFaults = schedule
     .filter(
       (spec) =>
         getFaultEnd(spec) >= destroyer.from &&
         listDisruptedMachines(spec, targets).includes(victim),
     )
     .sort((one, other) => one.from - other.from || getFaultEnd(one) - getFaultEnd(other));
-  for (const harm of harms) {
-    if (harm.from > recovered) break;
-    recovered = Math.max(recovered, getFaultEnd(harm) + rebuild);
+  for (const victimFault of victimFaults) {
+    if (victimFault.from > recovered) break;
+    recovered = Math.max(recovered, getFaultEnd(victimFault) + rebuild);
   }
   return recovered;
 }
@@ -103,8 +104,9 @@ function listDisruptedMachines(
 }
 
 /**
- * Whether clock steps are far enough from all other clock faults that no two clocks diverge by more
- * than the bound within one lease. The `wild` clocks, a minority, are exempt.
+ * Whether every clock step is at least `minGap` away from all other clock faults, so that no two
+ * clocks diverge by more than the tolerated bound within one lease. The machines in `wild`, a
+ * minority whose clocks may exceed the tolerance, are exempt.
  */
 export function keepsLeaseBound(
   schedule: readonly FaultSpec[],
@@ -127,7 +129,10 @@ export function keepsLeaseBound(
 export const isClockFault = (spec: FaultSpec) =>
   spec.kind === "clock-offset" || spec.kind === "clock-drift" || spec.kind === "clock-jump";
 
-/** Leaves out torn and lost writes on machines that do not go down meanwhile, as those have no effect. */
+/**
+ * Removes torn-write and lost-write faults on machines that do not go down during the fault,
+ * because such faults have no effect.
+ */
 export function filterEffectiveFaults(
   schedule: readonly FaultSpec[],
   machines: readonly Machine[],

@@ -47,17 +47,20 @@ export const wildClocks = { partsPerMillion: 500_000, jump: ms(16), doublings: 1
 
 /**
  * One in this many disks that lose unflushed writes also loses writes that it reported as flushed.
- * This is an assumption.
+ * The value is an assumption.
  */
 export const lyingDiskOdds = 4;
 
 /**
- * VOPR drops 0 to 30% of messages and replays 0 to 50%. Jepsen reorders 20%, which is inside the
- * range used here.
+ * The max fraction of messages that each kind of fault affects. VOPR drops 0 to 30% of messages and
+ * replays 0 to 50%. Jepsen reorders 20%, which is inside the range used here.
  */
 export const maxAffectedShare = { "packet-loss": 0.3, duplication: 0.5, reordering: 0.5 };
 
-/** VOPR uses mean delays of 30 to 100 ms. */
+/**
+ * The range of the delay that a network fault adds to a message. VOPR uses mean delays of 30 to 100
+ * ms.
+ */
 export const addedDelay = { min: ms(10), max: ms(100) };
 
 /**

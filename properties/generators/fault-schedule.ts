@@ -44,16 +44,25 @@ export interface ScheduleOptions {
   readonly wildClocks?: boolean;
   /** The system's timeouts and clock tolerances. Missing fields come from `defaultTiming`. */
   readonly timing?: Partial<Timing>;
-  /** Faults that the run has in any case. The drawn faults must be survivable together with them. */
+  /**
+   * Faults that are already planned for the run. The drawn faults must be survivable in combination
+   * with them.
+   */
   readonly planned?: readonly FaultSpec[];
   /** Draw about one fault per failover time, and bursts of related faults, as `fuzz` does. */
   readonly dense?: boolean;
 }
 
-/** A schedule without an effective fault is drawn again, each time at a higher intensity. */
+/**
+ * The max number of attempts. A schedule without an effective fault is drawn again, each time at a
+ * higher intensity.
+ */
 const maxDraws = 30;
 
-/** Few faults of the usual lengths fit into a shorter run. It gets the schedule of a longer run, compressed. */
+/**
+ * A run shorter than `below` has room for few faults of the usual lengths. It gets a compressed
+ * version of the schedule of a run of length `compressedFrom`.
+ */
 const shortRun = { below: seconds(8), compressedFrom: seconds(20) };
 
 /**
@@ -68,11 +77,18 @@ const shortRun = { below: seconds(8), compressedFrom: seconds(20) };
 export function drawSchedule(options: ScheduleOptions): FaultSpec[] {
   const { random, machines, destructive = false, dense = false, planned = [] } = options;
   const targets = findFaultTargets(machines, options.zones);
-  const wild = options.wildClocks === true ? drawMinority(targets.storage, random) : [];
+  const wildClockMachines =
+    options.wildClocks === true ? drawMinority(targets.storage, random) : [];
   const timing = { ...defaultTiming, ...options.timing };
   const kinds = listAllowedKinds(options);
   const scale = computeTimeScale(options);
-  const rules = { wild, destructive, timing, planned, quiet: dense ? 0 : quiet * scale.gaps };
+  const rules = {
+    wild: wildClockMachines,
+    destructive,
+    timing,
+    planned,
+    quiet: dense ? 0 : quiet * scale.gaps,
+  };
   let intensity = validateIntensity(options);
   for (let draws = 0; draws < maxDraws && kinds.length > 0; draws += 1) {
     const context = {
@@ -80,7 +96,7 @@ export function drawSchedule(options: ScheduleOptions): FaultSpec[] {
       targets,
       timing,
       kinds,
-      wild,
+      wild: wildClockMachines,
       intensity,
       end: computeHealDeadline(options),
     };
@@ -127,38 +143,39 @@ export function computeTimeScale({
   timing,
 }: Pick<ScheduleOptions, "duration" | "timing">): TimeScale {
   const ratio = (timing?.failover ?? defaultTiming.failover) / defaultTiming.failover;
-  const fit = duration < shortRun.below ? duration / shortRun.compressedFrom : 1;
+  const gapScale = duration < shortRun.below ? duration / shortRun.compressedFrom : 1;
   // The usual lengths span a factor of ten, so they also suit timeouts that are half or twice as long.
   const lengths = ratio >= 0.5 && ratio <= 2 ? 1 : ratio;
-  return { gaps: fit, lengths: Math.min(lengths, duration / shortRun.below) };
+  return { gaps: gapScale, lengths: Math.min(lengths, duration / shortRun.below) };
 }
 
 /**
- * Stops a disk from losing flushed writes. That would violate the assumption behind every quorum,
- * so it is opt-in.
+ * Stops a disk from losing writes that it reported as flushed (`confirmedToo`). Such a loss
+ * violates the assumption behind every quorum, so it is opt-in.
  */
 export const withHonestFlushes = (spec: FaultSpec): FaultSpec =>
   spec.kind === "lost-unsynced-writes" ? { ...spec, confirmedToo: false } : spec;
 
 function drawCandidates(
-  { random, targets, timing, kinds, wild, intensity, end }: FaultContext,
+  { random, targets, timing, kinds, wild: wildClockMachines, intensity, end }: FaultContext,
   scale: TimeScale,
 ): readonly FaultSpec[] {
-  const present = kinds.filter(() => oneIn(random, 2));
+  const enabledKinds = kinds.filter(() => oneIn(random, 2));
   const meanGap = (drawDuration(random, meanFaultGap) * scale.gaps) / intensity;
 
   const drawn: FaultSpec[] = [];
   let from = 0;
   for (;;) {
     from += 1 + random.below(Math.ceil(2 * meanGap));
-    if (present.length === 0 || from >= end) return drawn;
-    const kind = pick(random, present);
+    if (enabledKinds.length === 0 || from >= end) return drawn;
+    const kind = pick(random, enabledKinds);
     const begin = floorToMs(from);
     const length = drawShortDuration(random, faultDurations[kind]) * scale.lengths;
-    // Scaled faults are cut off at the end, because most of them might not fit otherwise.
+    // Scaled faults are truncated at `end` rather than dropped, because most of them might not fit
+    // otherwise.
     const until = floorToMs(scale.lengths === 1 ? begin + length : Math.min(begin + length, end));
     if (until > end || (until === begin && faultDurations[kind].min > 0)) continue;
-    drawn.push(drawFault(kind, { from: begin, until }, targets, wild, random, timing));
+    drawn.push(drawFault(kind, { from: begin, until }, targets, wildClockMachines, random, timing));
   }
 }
 

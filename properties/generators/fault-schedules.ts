@@ -7,8 +7,9 @@ import { drawSchedule, type ScheduleOptions } from "./fault-schedule.ts";
 
 /**
  * A fast-check arbitrary for the schedules of `drawSchedule`. A failing schedule shrinks by
- * dropping faults and shortening the rest down to the minimum for their kind, so it still satisfies
- * the fault atlas. Some faults are already shortened before shrinking starts.
+ * dropping faults and shortening the others down to the minimum for their kind, so it still
+ * satisfies the safety rules in `fault-atlas.ts`. Some faults are already shortened before
+ * shrinking starts.
  */
 export const faultSchedules = (
   options: Omit<ScheduleOptions, "random">,
@@ -22,6 +23,10 @@ export const faultSchedules = (
         .map((shares) => schedule.flatMap((spec, index) => shortenFault(spec, shares[index]!))),
     );
 
+/**
+ * The share at which a fault keeps its full length. Shares are drawn up to twice this value, so
+ * about half of the faults start at full length.
+ */
 const fullShare = 500;
 
 /**

@@ -7,7 +7,7 @@ import type { MachineSpec } from "../../sim/kernel/topology.ts";
 import { drawInteger, oneIn, pick, shuffled } from "./draw.ts";
 
 export interface FaultTargets {
-  /** All machines except those of clients, which only a zone outage affects. */
+  /** All machines except client machines. Only a zone outage affects client machines. */
   readonly servers: readonly string[];
   /** Machines that keep data. */
   readonly storage: readonly string[];
@@ -74,8 +74,8 @@ export function drawGroups(
   if (servers.length > 0 && oneIn(random, 3)) return [[pick(random, servers)], zones];
   const order = shuffled(random, zones);
   if (oneIn(random, 4)) return order.map((zone) => [zone]);
-  const first = drawInteger(random, 1, order.length - 1);
-  return [order.slice(0, first), order.slice(first)];
+  const splitIndex = drawInteger(random, 1, order.length - 1);
+  return [order.slice(0, splitIndex), order.slice(splitIndex)];
 }
 
 /** Draws senders and receivers: one zone on one side, and some of the other zones on the other. */
@@ -84,8 +84,8 @@ export function drawDirection(
   { zones }: FaultTargets,
 ): readonly [readonly Place[], readonly Place[]] {
   const [one, ...others] = shuffled(random, zones);
-  const far = others.slice(0, drawInteger(random, 1, others.length));
-  return oneIn(random, 2) ? [[one!], far] : [far, [one!]];
+  const otherSide = others.slice(0, drawInteger(random, 1, others.length));
+  return oneIn(random, 2) ? [[one!], otherSide] : [otherSide, [one!]];
 }
 
 /** Draws two sides that cannot reach each other, and a zone that can reach both. */
@@ -94,8 +94,8 @@ export function drawBridge(
   { zones }: FaultTargets,
 ): { readonly sides: Between; readonly bridge: Place } {
   const [bridge, ...others] = shuffled(random, zones);
-  const first = drawInteger(random, 1, others.length - 1);
-  return { bridge: bridge!, sides: [others.slice(0, first), others.slice(first)] };
+  const splitIndex = drawInteger(random, 1, others.length - 1);
+  return { bridge: bridge!, sides: [others.slice(0, splitIndex), others.slice(splitIndex)] };
 }
 
 /** Selects either all links, or the links between one zone and some others. */

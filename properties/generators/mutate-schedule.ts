@@ -60,7 +60,7 @@ export function mutateSchedule(
     scale: computeTimeScale(setting).lengths,
   };
   let changed = schedule;
-  for (let left = 1 + random.below(4); left > 0; left -= 1) {
+  for (let mutationsLeft = 1 + random.below(4); mutationsLeft > 0; mutationsLeft -= 1) {
     changed = pick(random, changed.length === 0 ? [addFault] : mutations)(changed, other, context);
   }
   const sorted = changed.toSorted((one, another) => one.from - another.from);
@@ -77,7 +77,8 @@ const addFault: Mutation = (schedule, _, context) => {
   const { random, kinds, end, targets, timing, scale } = context;
   if (kinds.length === 0) return schedule;
   const kind = pick(random, kinds);
-  // Half of the new faults start near the start or end of another, when the system is most active.
+  // Half of the new faults start near the start or end of another fault, when the system is most
+  // active.
   const from =
     schedule.length === 0 || oneIn(random, 2)
       ? random.below(end)
@@ -120,7 +121,9 @@ const retargetFault: Mutation = (schedule, _, { random, targets, timing }) => {
   );
 };
 
-/** Repeats a fault after it has ended. */
+/**
+ * Repeats a fault after it has ended, with a gap of up to four times its length plus one second.
+ */
 const repeatFault: Mutation = (schedule, _, { random, end }) => {
   const spec = pick(random, schedule);
   const length = getFaultEnd(spec) - spec.from;
@@ -160,7 +163,9 @@ interface Span {
   readonly until: number;
 }
 
-/** Clamps an interval to whole milliseconds, at least one long and ending by `end`. */
+/**
+ * Rounds an interval down to whole milliseconds, so that it lasts at least 1 ms and ends by `end`.
+ */
 function clampSpan({ from, until }: Span, end: number): { from: Duration; until: Duration } {
   const last = Math.floor(end / 1_000);
   const begin = Math.min(Math.floor(from / 1_000), last - 1);

@@ -53,21 +53,31 @@ type Options = OperationOptions & { readonly keys: number };
 
 function createOperationArbitrary(kind: OperationClass, options: Options): fc.Arbitrary<Call> {
   const { bytes = 100 } = options;
-  const text = itemKeys("key", options);
+  const stringKeys = itemKeys("key", options);
   switch (kind) {
     case "get":
       // Counters are read as often as string items.
       return fc
-        .tuple(fc.oneof(text, itemKeys("counter", options)), consistencies)
+        .tuple(fc.oneof(stringKeys, itemKeys("counter", options)), consistencies)
         .map(([item, consistency]) => ({ kind: "get", ...item, bytes: 10, consistency }));
     case "put":
-      return text.map((item) => ({ kind: "put", ...item, bytes, condition: undefined }));
+      return stringKeys.map((item) => ({ kind: "put", ...item, bytes, condition: undefined }));
     case "putIfAbsent":
-      return text.map((item) => ({ kind: "put", ...item, bytes, condition: { kind: "absent" } }));
+      return stringKeys.map((item) => ({
+        kind: "put",
+        ...item,
+        bytes,
+        condition: { kind: "absent" },
+      }));
     case "conditionalPut":
-      return text.map((item) => ({ kind: "put", ...item, bytes, condition: "unchanged" }));
+      return stringKeys.map((item) => ({ kind: "put", ...item, bytes, condition: "unchanged" }));
     case "delete":
-      return text.map((item) => ({ kind: "delete", ...item, bytes: 10, condition: undefined }));
+      return stringKeys.map((item) => ({
+        kind: "delete",
+        ...item,
+        bytes: 10,
+        condition: undefined,
+      }));
     case "update":
     case "conditionalUpdate":
       return itemKeys("counter", options).map((item) => ({
@@ -113,6 +123,7 @@ const scans = (options: Options): fc.Arbitrary<Call> =>
     bytes: 0,
     consistency,
     limit: undefined,
+    // With `follow`, the client requests further pages until the scan is complete.
     startAfter: undefined,
     follow: true,
   }));
@@ -126,13 +137,14 @@ function transactions(kind: "transactWrite" | "transactGet", options: Options): 
     size: "max",
   });
   if (kind === "transactGet") {
-    return items.map((of) => ({ kind: "transact-get", key: "", bytes: 0, items: of }));
+    return items.map((itemList) => ({ kind: "transact-get", key: "", bytes: 0, items: itemList }));
   }
-  return items.map((of) => ({
+  return items.map((itemList) => ({
     kind: "transact-write",
     key: "",
-    bytes: bytes * of.length,
-    actions: of.map((item) => ({ kind: "put", ...item, bytes, condition: undefined })),
+    bytes: bytes * itemList.length,
+    actions: itemList.map((item) => ({ kind: "put", ...item, bytes, condition: undefined })),
+    // All attempts share one idempotency token.
     token: true,
   }));
 }

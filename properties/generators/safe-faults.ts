@@ -15,7 +15,7 @@ interface SafetyRules {
   /** Whether the last copies of a write may be destroyed. */
   readonly destructive?: boolean;
   readonly timing?: Timing;
-  /** Faults that the run has in any case. */
+  /** Faults that are already planned for the run. */
   readonly planned?: readonly FaultSpec[];
   /** The minimum gap between two faults of the same kind on the same target. */
   readonly quiet?: number;
@@ -35,13 +35,14 @@ export function selectSafeFaults(
 ): FaultSpec[] {
   const clockFaultGap =
     (parameters.toleratedClocks.apart * timing.failover) / defaultTiming.failover;
-  // If the planned faults already break the rule, the only way not to make it worse is to destroy nothing more.
+  // If the planned faults already endanger the last copy of some data, only faults that destroy no
+  // data are added.
   const isPlanSafe = keepsLastCopies(planned, targets, timing.rebuild);
   // Faults that destroy data are rare and exclude many nearby faults, so they are selected first.
   const destroyers = candidates.filter((spec) => getDestroyedMachine(spec) !== undefined);
-  const rest = candidates.filter((spec) => getDestroyedMachine(spec) === undefined);
+  const otherFaults = candidates.filter((spec) => getDestroyedMachine(spec) === undefined);
   const chosen: FaultSpec[] = [];
-  for (const spec of [...destroyers, ...rest]) {
+  for (const spec of [...destroyers, ...otherFaults]) {
     const combined = [...planned, ...chosen, spec];
     if (!keepsMinGap(chosen, spec, quiet)) continue;
     if (isClockFault(spec) && !keepsLeaseBound(combined, wild, clockFaultGap)) continue;
@@ -55,6 +56,7 @@ export function selectSafeFaults(
 
 /** Whether the fault keeps the minimum gap from selected faults of the same kind and target. */
 function keepsMinGap(chosen: readonly FaultSpec[], spec: FaultSpec, quiet: number): boolean {
+  // `about` names the fault's target, such as "storage-a".
   const { about } = createFault(spec);
   return chosen
     .filter(({ kind, from }) => kind === spec.kind && from <= getFaultEnd(spec) + quiet)

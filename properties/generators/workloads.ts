@@ -20,8 +20,9 @@ import {
   singleItemClasses,
 } from "./operations.ts";
 
+/** Options for workloads that are explicit ("written") lists of requests. */
 export interface WrittenOptions extends OperationOptions {
-  /** The number of clients that share the workload. */
+  /** The number of clients that send the requests. */
   readonly clients: number;
   /** All requests arrive before this time. */
   readonly duration: Duration;
@@ -58,8 +59,8 @@ const arrivalTimes = (duration: Duration): fc.Arbitrary<number> =>
     fc.nat(duration - 1),
     fc
       .tuple(fc.nat(7), fc.nat(burstLength))
-      .map(([which, offset]) =>
-        Math.min(duration - 1, Math.floor((which * duration) / 8) + offset),
+      .map(([burstIndex, offset]) =>
+        Math.min(duration - 1, Math.floor((burstIndex * duration) / 8) + offset),
       ),
   );
 
@@ -80,6 +81,7 @@ export const writtenWorkload = (
   retries: true,
 });
 
+/** Options for workloads whose requests are drawn during the run. */
 export interface DrawnOptions extends OperationOptions {
   /** Requests per second across all clients. Defaults to 10 to 200. */
   readonly perSecond?: { readonly min: number; readonly max: number };

@@ -10,9 +10,10 @@ import { classifyFinalReads } from "./recovers-after-healing.ts";
 import { splitTransactions } from "./single-item-operations.ts";
 
 /**
- * A black-box durability check. After all faults have healed, every key is read once more. An
- * acknowledged write is lost if the final value can only come from writes that ended before it
- * began. For a global table, writes in all Regions count. Queries and scans are ignored.
+ * A black-box durability check. After all faults have healed, every key is read once more in the
+ * "audit" phase. An acknowledged write is lost if the final value can only come from writes that
+ * ended before that write began. For a global table, writes in all Regions count. Queries and scans
+ * are ignored.
  */
 export const acknowledgedWritesSurvive: HistoryProperty = {
   kind: "history",
@@ -41,7 +42,7 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
         const reason = `${counted(unread, "item")} could not be read at the end of the run`;
         return { verdict: "unknown", checked: acknowledged, reason, isIncomplete: true };
       }
-      const rest =
+      const uncheckedNote =
         unchecked === 0
           ? ""
           : `; ${counted(unchecked, "write")} to items with several Regions, siblings or non-numeric updates could not be checked`;
@@ -49,10 +50,10 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
         return {
           verdict: "unknown",
           checked: 0,
-          reason: `no acknowledged write was covered by a final read${rest}`,
+          reason: `no acknowledged write was covered by a final read${uncheckedNote}`,
         };
       }
-      const reason = `${counted(acknowledged, "acknowledged write")} to ${counted(keys, "key")}, none lost${rest}`;
+      const reason = `${counted(acknowledged, "acknowledged write")} to ${counted(keys, "key")}, none lost${uncheckedNote}`;
       return { verdict: "holds", checked: acknowledged, reason };
     }
     return {
@@ -72,8 +73,8 @@ export const findLostWrites = (history: History): Operation[] =>
 type LostWrite = Pick<Operation, "request" | "key" | "invoked" | "completed">;
 
 /**
- * Returns only summaries, because holding the operations would keep each part of the history in
- * memory.
+ * Like `findLostWrites`, but returns only summaries, because holding the operations would keep each
+ * part of the history in memory.
  */
 export function summarizeLostWrites(history: History): readonly LostWrite[] {
   const lost: LostWrite[] = [];
@@ -102,14 +103,14 @@ interface ItemReadBack {
 }
 
 function listItemsReadBack(history: History): readonly ItemReadBack[] {
-  const found = [...findFinalReads(history).values()];
+  const finalReads = [...findFinalReads(history).values()];
   const byItem = new Map<string, Operation[]>(
-    found.map((finalRead) => [getRegionlessItemName(finalRead), []]),
+    finalReads.map((finalRead) => [getRegionlessItemName(finalRead), []]),
   );
   for (const operation of splitTransactions(history.operations)) {
     if (isWrite(operation)) byItem.get(getRegionlessItemName(operation))?.push(operation);
   }
-  return found.map((finalRead) => ({
+  return finalReads.map((finalRead) => ({
     finalRead,
     writes: byItem
       .get(getRegionlessItemName(finalRead))!
@@ -118,8 +119,9 @@ function listItemsReadBack(history: History): readonly ItemReadBack[] {
 }
 
 /**
- * Updates are checked by their sum, which needs one numeric value. Where several Regions add to an item, one
- * may overwrite the sum of another; `overwrittenUpdates` counts that.
+ * Whether the final read can reveal lost writes to this item. Updates are checked by their sum,
+ * which needs a single numeric value in a single Region. If several Regions add to an item, one
+ * Region may overwrite another's sum. The `overwrittenUpdates` metric counts that case.
  */
 const canCheck = (writes: readonly Operation[], { siblings }: Operation): boolean =>
   !writes.some(({ kind }) => kind === "update") ||
@@ -171,7 +173,10 @@ function findLatestEffectTime(writes: readonly Operation[], value: Value | undef
   return latest;
 }
 
-/** A sum does not show which additions it lacks, so the most recent ones are blamed. */
+/**
+ * Returns the additions that a counter's final value lacks. A sum does not show which additions are
+ * missing, so the most recent ones are reported.
+ */
 function findLostAdditions(writes: readonly Operation[], finalRead: Operation): Operation[] {
   const acknowledged = writes.filter((write) => isAcknowledgedBefore(write, finalRead));
   const onlyAdds = writes.every(({ kind, argument }) => kind === "update" && Number(argument) > 0);

@@ -47,14 +47,15 @@ function computeWaits(attempts: readonly Operation[]): readonly Wait[] {
   const firstAttempts = new Map<number, Operation>();
   const ends = new Map<number, number>();
   for (const operation of attempts) {
-    const name = operation.retryOf ?? operation.request;
-    if (!firstAttempts.has(name)) firstAttempts.set(name, operation);
-    // Attempts are in order, so the last one decides. A request that failed quickly was never answered.
+    const requestId = operation.retryOf ?? operation.request;
+    if (!firstAttempts.has(requestId)) firstAttempts.set(requestId, operation);
+    // Attempts are in order, so the last attempt decides. A request whose last attempt failed
+    // counts as never served, however quickly it failed.
     const isAnswered = operation.outcome === "ok" || operation.error === "condition-failed";
-    ends.set(name, isAnswered ? operation.completed! : Number.POSITIVE_INFINITY);
+    ends.set(requestId, isAnswered ? operation.completed! : Number.POSITIVE_INFINITY);
   }
-  return [...firstAttempts].map(([name, first]) => ({
+  return [...firstAttempts].map(([requestId, first]) => ({
     first,
-    length: (ends.get(name)! - first.invoked) as Duration,
+    length: (ends.get(requestId)! - first.invoked) as Duration,
   }));
 }

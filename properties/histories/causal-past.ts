@@ -64,7 +64,8 @@ export function createCausalPast(
       learned.set(item, known);
       recordObservedVersion(known, client, version, operation);
       const writer = writers.get(`${item} ${version}`);
-      // A TTL delete is made by DynamoDB itself and has no causal past.
+      // Skip unknown writers, the client's own writes and TTL deletes. DynamoDB makes a TTL delete
+      // itself, so it has a negative client number and no causal past.
       if (writer === undefined || writer.client === client || writer.client < 0) return;
       const before = clockAt(client, Number.POSITIVE_INFINITY);
       if (before[writer.client]! >= writer.invoked) return;

@@ -2,19 +2,22 @@ import type { Operation } from "../../sim/client/history.ts";
 import { findPossibleWrites, getEffectDeadline } from "./possible-writes.ts";
 
 /**
- * Whether the final value of a number that was both set and added to can include every acknowledged write.
- * It tries each put or delete that may have been the last one as the base. Additions that certainly came
- * after the base must count, and those with an unknown order or outcome may.
+ * Whether the final value of a number that was both set and added to can include every acknowledged
+ * write. Each put or delete that may have been the last one is tried as the base value. Additions
+ * that certainly came after the base must be included. Additions with an unknown order or outcome
+ * may be included, which gives a range of valid values.
  */
 export function fitsCounterBounds(writes: readonly Operation[], finalRead: Operation): boolean {
   const additions = writes.filter(({ kind, outcome }) => kind === "update" && outcome !== "fail");
   const sets = writes.filter(({ kind }) => kind !== "update");
+  // `untouched` is true if it is possible that no put or delete has happened yet, so the base can
+  // be 0.
   const { writes: bases, untouched } = findPossibleWrites(
     sets,
     finalRead.invoked,
     getEffectDeadline(finalRead),
   );
-  const found = Number(finalRead.result ?? 0);
+  const finalValue = Number(finalRead.result ?? 0);
   // Without subtractions, too high a value means a repeated write, not a lost one.
   const hasUpperBound = additions.some(({ argument }) => Number(argument) < 0);
 
@@ -27,7 +30,7 @@ export function fitsCounterBounds(writes: readonly Operation[], finalRead: Opera
       if (isCertain || amount < 0) min += amount;
       if (isCertain || amount > 0) max += amount;
     }
-    return found >= min && (found <= max || !hasUpperBound);
+    return finalValue >= min && (finalValue <= max || !hasUpperBound);
   };
   return (
     (untouched && fits(0, Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY)) ||

@@ -30,12 +30,15 @@ export const computeExpectedUnits = (history: History): Map<Operation, readonly 
 export function* iterateExpectedUnits({
   operations,
 }: History): Generator<[operation: Operation, units: readonly number[]], void> {
-  // A transaction that is replayed with its token does not write again.
-  const single = mergeTokenAttempts(operations).flatMap((each) =>
+  // Merge the attempts that share an idempotency token, because a replayed transaction does not
+  // write again. Then split each transaction into its writes.
+  const itemOperations = mergeTokenAttempts(operations).flatMap((each) =>
     each.parts === undefined ? each : listTransactionWrites(each),
   );
   const items = new Map(
-    [...groupWritesByItem(single)].map(([key, writes]) => [key, indexWrites(writes)] as const),
+    [...groupWritesByItem(itemOperations)].map(
+      ([key, writes]) => [key, indexWrites(writes)] as const,
+    ),
   );
   const estimate = (operation: Operation) =>
     estimateOperation(operation, items.get(operation.key) ?? noWrites);
@@ -50,9 +53,9 @@ export function* iterateExpectedUnits({
 }
 
 /**
- * No operation is charged if the system reports no units. A failed condition is charged, whether
- * alone or in a transaction. A retried cancellation may be free, and the cost of a cancellation
- * caused by a conflict is unknown.
+ * Whether the operation has a charge that can be checked. None does if the system reports no units.
+ * A failed condition is charged, whether alone or in a transaction. Two kinds of cancellation are
+ * excluded: a retried one may be free, and the cost of one caused by a conflict is unknown.
  */
 function isCharged({ outcome, error, units, reasons = [], attempt }: Operation): boolean {
   if (units === undefined) return false;
@@ -120,23 +123,26 @@ function estimateOperation(operation: Operation, itemWrites: ItemWrites): readon
 
 const anyNumber = Symbol("any number");
 
-/** A read's cost depends on the size given by the write that produced its value. */
+/**
+ * Returns the possible costs of a read. They depend on the item size in each write that could have
+ * produced the value read.
+ */
 function estimateGet(
   { result, consistency }: Operation,
   { makers }: ItemWrites,
 ): readonly number[] {
   if (result === undefined) return [readUnits(0, consistency ?? "strong")];
-  const found = [
+  const producers = [
     ...(makers.get(result) ?? []),
     ...(typeof result === "number" ? (makers.get(anyNumber) ?? []) : []),
   ];
-  if (found.some(({ bytes }) => bytes === undefined)) return [];
-  return distinct(found.map(({ bytes }) => readUnits(bytes ?? 0, consistency ?? "strong")));
+  if (producers.some(({ bytes }) => bytes === undefined)) return [];
+  return distinct(producers.map(({ bytes }) => readUnits(bytes ?? 0, consistency ?? "strong")));
 }
 
 /**
- * If an item has more writes than this, they are not ordered, and any of them may have been the
- * latest.
+ * If an item has more writes than this, the estimate ignores their order and assumes that any of
+ * them may have been the latest.
  */
 const maxOrderedWrites = 2_000;
 
@@ -151,9 +157,10 @@ function estimateWrite(write: Operation, { writes, sizes }: ItemWrites): readonl
   const unitsForSizes = (candidates: readonly (number | undefined)[]) =>
     distinct(candidates.map((size) => writeUnits(size ?? 0, after)));
   const allUnits = unitsForSizes(sizes);
-  // The item that a replayed transaction originally found may have been replaced long ago.
-  const isOld = write.replayed === true || writes.length > maxOrderedWrites;
-  if (allUnits.length === 1 || isOld) return allUnits;
+  // Allow every size if there are too many writes to order, or for a replayed transaction, whose
+  // original item may have been replaced long ago.
+  const ignoresOrder = write.replayed === true || writes.length > maxOrderedWrites;
+  if (allUnits.length === 1 || ignoresOrder) return allUnits;
   const others = writes.filter(({ request }) => request !== write.request);
   const { invoked, completed = invoked } = write;
   return unitsForSizes(listPriorSizes(write, findPossibleWrites(others, invoked, completed)));
@@ -176,7 +183,8 @@ function listPriorSizes(
     case "at-least":
       return sizes(writes.filter(({ kind }) => kind !== "delete"));
     case undefined:
-      // A write without a condition whose outcome is unknown may also have found what was there before it.
+      // No condition applies, so any possible earlier write gives a size. Size 0 is included if the
+      // item may never have been written (`untouched`).
       return untouched || writes.length === 0 ? [0, ...sizes(writes)] : sizes(writes);
   }
 }

@@ -5,8 +5,9 @@ import { countBefore } from "../count-before.ts";
 
 export interface ObservedVersion {
   readonly version: number;
-  /** The operation that observed the version. `at` is its completion time. */
+  /** The operation that observed the version. */
   readonly by: Operation;
+  /** The time at which that operation completed. */
   readonly at: number;
 }
 

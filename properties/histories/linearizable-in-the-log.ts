@@ -31,27 +31,35 @@ export interface LogOrderResult {
 }
 
 export function checkLogOrder({ operations }: History): LogOrderResult {
-  const lines = buildItemOrders(operations);
-  const checkable = lines.filter((line) => !line.isOpen && !hasUnknownOutcome(line));
+  const itemOrders = buildItemOrders(operations);
+  // `isOpen` marks an item that has a write with an unknown log position.
+  const checkable = itemOrders.filter(
+    (itemOrder) => !itemOrder.isOpen && !hasUnknownOutcome(itemOrder),
+  );
   return {
-    finding: createFinding(checkable, lines.length),
-    isComplete: checkable.length === lines.length,
+    finding: createFinding(checkable, itemOrders.length),
+    isComplete: checkable.length === itemOrders.length,
   };
 }
 
-/** Whether a write with an unknown outcome could explain the item's violation. */
-const hasUnknownOutcome = (line: ItemOrder): boolean =>
-  line.mayHaveMore && findViolation(line) !== undefined;
+/**
+ * Whether a write with an unknown outcome could explain the item's violation. `mayHaveMore` means
+ * that the log was not recorded, so such writes may have taken effect.
+ */
+const hasUnknownOutcome = (itemOrder: ItemOrder): boolean =>
+  itemOrder.mayHaveMore && findViolation(itemOrder) !== undefined;
 
 function createFinding(checkable: readonly ItemOrder[], keys: number): Finding {
-  const count = (of: (line: ItemOrder) => number): number =>
-    checkable.reduce((sum, line) => sum + of(line), 0);
+  const count = (of: (itemOrder: ItemOrder) => number): number =>
+    checkable.reduce((sum, itemOrder) => sum + of(itemOrder), 0);
+  // `placed` operations have a log position and `loose` ones do not. `absent` counts the
+  // unacknowledged writes that are not in the log.
   const answered = count(({ placed, loose }) => placed.length + loose.length);
   if (answered === 0)
     return { verdict: "unknown", checked: 0, reason: "no operation has a known log position" };
-  const absent = count((line) => line.absent);
+  const absent = count((itemOrder) => itemOrder.absent);
   const checked = answered + absent;
-  const violations = checkable.flatMap((line) => findViolation(line) ?? []);
+  const violations = checkable.flatMap((itemOrder) => findViolation(itemOrder) ?? []);
   if (violations.length > 0) return describeEarliest(violations, checked);
   const reasons = [
     `the log's order of ${counted(answered, "operation")} on ${counted(checkable.length, "key")} is a valid linearization`,
@@ -69,9 +77,9 @@ interface KeyViolation extends LogOrderViolation {
   readonly key: string;
 }
 
-function findViolation(line: ItemOrder): KeyViolation | undefined {
-  const breach = line.breach ?? replayItemOrder(line) ?? checkUnpositioned(line);
-  return breach === undefined ? undefined : { key: line.name, ...breach };
+function findViolation(itemOrder: ItemOrder): KeyViolation | undefined {
+  const breach = itemOrder.breach ?? replayItemOrder(itemOrder) ?? checkUnpositioned(itemOrder);
+  return breach === undefined ? undefined : { key: itemOrder.name, ...breach };
 }
 
 function describeEarliest(violations: readonly KeyViolation[], checked: number): Finding {
@@ -80,11 +88,11 @@ function describeEarliest(violations: readonly KeyViolation[], checked: number):
   );
   const { key, operation, why, other } = first;
   const involved = other === undefined ? [operation] : [other, operation];
-  const next = other === undefined ? "" : `: ${describeOperation(other)}`;
+  const otherText = other === undefined ? "" : `: ${describeOperation(other)}`;
   return {
     verdict: "broken",
     checked,
-    reason: `on ${key}, ${describeOperation(operation)} ${why}${next}`,
+    reason: `on ${key}, ${describeOperation(operation)} ${why}${otherText}`,
     at: getViolationTime(first) as SimTime,
     operations: involved.map(({ request }) => request),
   };

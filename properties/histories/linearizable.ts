@@ -87,8 +87,8 @@ function checkHistory(operations: readonly Operation[], readLog?: LogReader): Fi
 }
 
 /**
- * A linearization under one assumption about unknown outcomes is valid for the history. Returns
- * undefined if none was found.
+ * Checks the history after guessing unknown outcomes from the system's log. A linearization under
+ * any such guess is valid for the original history. Returns undefined if none was found.
  */
 function checkWithLoggedOutcomes(operations: readonly Operation[]) {
   const assumed = assumeLoggedOutcomes(splitTransactions(operations));
@@ -96,7 +96,10 @@ function checkWithLoggedOutcomes(operations: readonly Operation[]) {
   return answer?.verdict === "holds" ? answer : undefined;
 }
 
-/** Blind writes are legal in any order, so a history needs at least one operation that saw the item. */
+/**
+ * Whether the operation observed the item's state. A history needs at least one such operation,
+ * because blind writes are legal in any order.
+ */
 export const observesState = ({ kind, condition, outcome }: Operation): boolean =>
   outcome !== "info" && (kind === "get" || kind === "update" || condition !== undefined);
 
@@ -119,12 +122,13 @@ export function splitIntoKeyHistories(operations: readonly Operation[]): Part<Op
   );
 }
 
-/** Joins siblings into a value that no single write can have produced. */
+/** Joins siblings (concurrent versions) into a value that no single write can have produced. */
 const joinSiblings = (siblings: readonly Value[]): string => siblings.join(" beside ");
 
 /**
- * A write with an unknown outcome may still take effect, and so may a weak write after its
- * response. A rejected write had no effect, but a failed condition did observe the item.
+ * Whether an operation belongs in the check. Successful strong reads do, and so do all writes that
+ * were not rejected. A rejected write had no effect, so it is included only if its condition
+ * failed, which means that it observed the item.
  */
 function isCheckable(operation: Operation): boolean {
   const { kind, outcome, error } = operation;
@@ -133,6 +137,10 @@ function isCheckable(operation: Operation): boolean {
   return outcome !== "fail" || error === "condition-failed";
 }
 
+/**
+ * Returns the time by which the operation must have taken effect. A write with an unknown outcome
+ * has no such limit, and a weak write may also take effect after its response.
+ */
 function getReturnTime(operation: Operation): number {
   const { outcome, completed } = operation;
   const isOpen = outcome === "info" || completed === undefined;
@@ -143,6 +151,8 @@ function describeViolation(
   { part, breach }: ReturnType<typeof explainEarliestViolation<Operation>>,
   checked: number,
 ): Finding {
+  // `stuck` is the first call that made linearization impossible, and `core` is a set of calls that
+  // contradict each other.
   const involved = (breach.core.length > 0 ? breach.core : [breach.stuck]).map(
     (index) => part.calls[index]!,
   );

@@ -2,9 +2,10 @@ import type { Operation } from "../../sim/client/history.ts";
 import type { Value } from "../../sim/parts/condition.ts";
 
 /**
- * Each increment with an unknown outcome doubles the search for a legal order. This guesses the outcomes
- * from the system's log: a write that is not in the log did not happen, and an increment that is in it
- * added to its predecessor. Returns undefined if there is no such increment or no log.
+ * Guesses unknown outcomes from the system's log, because each increment with an unknown outcome
+ * doubles the search for a legal order. A write that is not in the log is assumed not to have
+ * happened. An increment in the log is assumed to have added to the preceding logged value. Returns
+ * undefined if there is no such increment or no log.
  */
 export function assumeLoggedOutcomes(
   operations: readonly Operation[],

@@ -4,15 +4,16 @@ import { counted } from "../../sim/parts/counted.ts";
 import type { Finding, HistoryProperty } from "../property.ts";
 import { findOpeningBalance } from "./sums-are-constant.ts";
 
-/**
- * An account's expected balance. `sure` includes the acknowledged transfers, and transfers with an
- * unknown outcome may change it by `least` to `most`.
- */
+/** An account's expected and actual final balance. */
 interface Account {
   readonly key: string;
+  /** The opening balance plus all acknowledged transfers. */
   sure: number;
+  /** The sum of the credits with an unknown outcome. */
   most: number;
+  /** The sum of the debits with an unknown outcome, which is zero or negative. */
   least: number;
+  /** The balance in the final read, or undefined if the account was missing. */
   found: number | undefined;
 }
 
@@ -57,21 +58,26 @@ export const moneyMovesOnce: HistoryProperty = {
 };
 
 interface Transfer {
+  /** True if the transfer was acknowledged, and false if its outcome is unknown. */
   readonly isDone: boolean;
   readonly changes: readonly { readonly key: string; readonly amount: number }[];
 }
 
 /** Groups attempts into transfers, omitting those that definitely had no effect. */
 function collectTransfers({ operations }: History): readonly Transfer[] {
-  const byFirst = new Map<string, Operation[]>();
+  const attemptsByTransfer = new Map<string, Operation[]>();
   for (const operation of operations) {
-    const first = getTransferId(operation);
-    if (first !== undefined) byFirst.set(first, [...(byFirst.get(first) ?? []), operation]);
+    const transferId = getTransferId(operation);
+    if (transferId !== undefined)
+      attemptsByTransfer.set(transferId, [
+        ...(attemptsByTransfer.get(transferId) ?? []),
+        operation,
+      ]);
   }
-  return [...byFirst.values()].flatMap((attempts) => {
+  return [...attemptsByTransfer.values()].flatMap((attempts) => {
     const isDone = attempts.some(({ outcome }) => outcome === "ok");
-    const isOpen = attempts.some(({ outcome }) => outcome === "info") && !isSettled(attempts);
-    return isDone || isOpen ? [{ isDone, changes: listBalanceChanges(attempts[0]!) }] : [];
+    const isUnknown = attempts.some(({ outcome }) => outcome === "info") && !isSettled(attempts);
+    return isDone || isUnknown ? [{ isDone, changes: listBalanceChanges(attempts[0]!) }] : [];
   });
 }
 
@@ -93,7 +99,10 @@ function listBalanceChanges({ parts, key, argument, condition }: Operation): Tra
   return [{ key, amount: parseAccount(argument).balance - before }];
 }
 
-/** With an idempotency token, a cancellation reported to one attempt applies to all attempts. */
+/**
+ * Whether the transfer is known to have been canceled. With an idempotency token, a cancellation
+ * reported to one attempt applies to all attempts.
+ */
 const isSettled = (attempts: readonly Operation[]): boolean =>
   attempts.some(({ token, error }) => token !== undefined && error === "transaction-canceled");
 

@@ -48,6 +48,8 @@ export const writesInOrder: HistoryProperty = {
   source: citation,
 
   judge({ operations }) {
+    // `followed` counts the writes whose client had already read or written the item. `found` lists
+    // the violations, and `unplaced` counts the responses that have no version.
     const { followed, found, unplaced } = checkSessionGuarantees(operations);
     const checked = Object.values(followed).reduce((sum, count) => sum + count, 0);
     if (checked === 0 && unplaced === 0) {
@@ -57,11 +59,11 @@ export const writesInOrder: HistoryProperty = {
         reason: "no client wrote an item that it had already read or written",
       };
     }
-    const late = found.filter(
+    const writeViolations = found.filter(
       ({ guarantee }) => guarantee === "monotonic-writes" || guarantee === "writes-follow-reads",
     );
     const problem = "took effect before a version that the client had already seen";
-    return createFinding(late, { checked, unplaced }, "write", problem);
+    return createFinding(writeViolations, { checked, unplaced }, "write", problem);
   },
 };
 
@@ -105,6 +107,7 @@ function createFinding(
     };
   }
   if (first === undefined) return { verdict: "holds", checked, reason };
+  // `known` is the newer version that the client had seen, and `by` is the operation that saw it.
   const { operation, item, version, known, by, guarantee } = first;
   const { process, request, invoked, completed } = operation;
   return {

@@ -9,13 +9,15 @@ interface Counter {
   acknowledged: number;
   /** The number of attempts with an unknown outcome. */
   unknown: number;
+  /** The value in the final read, or undefined if the counter was not read. */
   found: number | undefined;
 }
 
 /**
  * Applies to workloads that only increment counters by one, either with an update or with a read
  * followed by a put. The final value must include every acknowledged increment, plus at most those
- * with an unknown outcome. An increment is lost if a client that had not seen it overwrites it.
+ * with an unknown outcome. An increment is lost when another client overwrites the counter without
+ * having seen that increment.
  */
 export const noLostUpdates: HistoryProperty = {
   kind: "history",

@@ -56,13 +56,15 @@ export const noStaleReads: HistoryProperty = {
 function createFreshnessClassifier(
   operations: readonly Operation[],
 ): (read: Operation) => ReturnType<typeof classifyFreshness> {
-  const unplaced = findItemsWithoutPositions(operations);
-  const writes = unplaced.size === 0 ? undefined : groupWritesByItem(splitTransactions(operations));
-  const known = indexAcknowledgedWrites(operations);
-  const shown = createVersionResolver(operations);
+  const itemsWithoutPositions = findItemsWithoutPositions(operations);
+  const writes =
+    itemsWithoutPositions.size === 0 ? undefined : groupWritesByItem(splitTransactions(operations));
+  const acknowledgedWrites = indexAcknowledgedWrites(operations);
+  const resolveVersion = createVersionResolver(operations);
   return (read) => {
-    if (unplaced.has(read.key)) return classifyFreshness(read, writes?.get(read.key) ?? []);
-    const last = findLastAcknowledgedBefore(known.get(read.key), read.invoked);
-    return last !== undefined && last.newest > shown(read) ? "stale" : "fresh";
+    if (itemsWithoutPositions.has(read.key))
+      return classifyFreshness(read, writes?.get(read.key) ?? []);
+    const last = findLastAcknowledgedBefore(acknowledgedWrites.get(read.key), read.invoked);
+    return last !== undefined && last.newest > resolveVersion(read) ? "stale" : "fresh";
   };
 }

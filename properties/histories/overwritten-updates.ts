@@ -41,15 +41,18 @@ function listAdditions(writes: readonly Operation[]) {
   if (new Set(updates.map(({ key }) => key)).size < 2) return undefined;
   if (writes.some(({ outcome, kind }) => outcome === "info" || kind === "delete")) return undefined;
   const puts = writes.filter(({ kind }) => kind === "put");
-  const last = puts.reduce<Operation | undefined>(
+  const lastPut = puts.reduce<Operation | undefined>(
     (one, other) => (one === undefined || other.invoked > one.invoked ? other : one),
     undefined,
   );
-  const [putStart, putEnd] = [last?.invoked ?? -1, last?.completed ?? -1];
-  // Initial data is put into every Region at the same time.
+  const [putStart, putEnd] = [lastPut?.invoked ?? -1, lastPut?.completed ?? -1];
+  // Initial data is put into every Region at the same time, so those puts count as one.
   const isSamePut = ({ kind, argument, completed }: Operation): boolean =>
-    kind === "put" && argument === last?.argument && completed !== undefined && completed <= putEnd;
-  const others = writes.filter((write) => write !== last && !isSamePut(write));
+    kind === "put" &&
+    argument === lastPut?.argument &&
+    completed !== undefined &&
+    completed <= putEnd;
+  const others = writes.filter((write) => write !== lastPut && !isSamePut(write));
   if (others.some(({ invoked, completed = 0 }) => invoked <= putEnd && completed >= putStart)) {
     return undefined;
   }
@@ -57,9 +60,13 @@ function listAdditions(writes: readonly Operation[]) {
     .filter(({ invoked }) => invoked > putEnd)
     .map((one) => Number(one.argument));
   if (added.some((amount) => !(amount > 0))) return undefined;
-  return { added, total: added.reduce((sum, amount) => sum + amount, Number(last?.argument ?? 0)) };
+  return {
+    added,
+    total: added.reduce((sum, amount) => sum + amount, Number(lastPut?.argument ?? 0)),
+  };
 }
 
+/** Returns the smallest number of increments whose amounts add up to at least `missing`. */
 function countMinLost(added: readonly number[], missing: number): number {
   let remaining = missing;
   let count = 0;

@@ -21,19 +21,19 @@ export function findPossibleWrites(
   from: number,
   until: number,
 ): PossibleStates {
-  let overwritten = Number.NEGATIVE_INFINITY;
+  let latestAcknowledgedStart = Number.NEGATIVE_INFINITY;
   for (const { outcome, invoked, completed } of writes) {
     if (outcome !== "ok" || completed === undefined || completed >= from) continue;
-    overwritten = Math.max(overwritten, invoked);
+    latestAcknowledgedStart = Math.max(latestAcknowledgedStart, invoked);
   }
   return {
     writes: writes.filter(
       (write) =>
         write.outcome !== "fail" &&
         write.invoked <= until &&
-        getEffectDeadline(write) >= overwritten,
+        getEffectDeadline(write) >= latestAcknowledgedStart,
     ),
-    untouched: overwritten === Number.NEGATIVE_INFINITY,
+    untouched: latestAcknowledgedStart === Number.NEGATIVE_INFINITY,
   };
 }
 

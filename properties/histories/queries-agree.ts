@@ -28,20 +28,20 @@ export const queriesAgree: HistoryProperty = {
       return { verdict: "unknown", checked: 0, reason: "no strongly consistent query succeeded" };
     }
     const collections = groupCollections(splitTransactions(operations));
-    const before = findPrecedingPages(queries);
+    const precedingPages = findPrecedingPages(queries);
     let items = 0;
     for (const query of queries) {
       items += query.page?.items.length ?? 0;
       const collection = collections.get(getCollectionName(query)) ?? new Map();
-      const fault = findPageError(query, before.get(query) ?? [], collection);
-      if (fault === undefined) continue;
+      const pageError = findPageError(query, precedingPages.get(query) ?? [], collection);
+      if (pageError === undefined) continue;
       const { request, process, completed, invoked, key } = query;
       return {
         verdict: "broken",
         checked: queries.length,
-        reason: `query r${request} of ${key} (${process}, ${toSeconds(invoked)} s) ${fault.what}`,
+        reason: `query r${request} of ${key} (${process}, ${toSeconds(invoked)} s) ${pageError.what}`,
         at: completed ?? invoked,
-        operations: [request, ...fault.writes.slice(0, 9).map((write) => write.request)],
+        operations: [request, ...pageError.writes.slice(0, 9).map((write) => write.request)],
       };
     }
     return {
@@ -86,19 +86,19 @@ function groupCollections(operations: readonly Operation[]): Map<string, Collect
  */
 function findPrecedingPages(queries: readonly Operation[]): Map<Operation, readonly Operation[]> {
   const pagesByCursor = new Map<string, Operation>();
-  const before = new Map<Operation, readonly Operation[]>();
+  const precedingPages = new Map<Operation, readonly Operation[]>();
   for (const query of queries) {
     const { startAfter } = query.range!;
     const previous =
       startAfter === undefined ? undefined : pagesByCursor.get(getCursorKey(query, startAfter));
     if (previous !== undefined) {
-      const earlier = previous.page!.items.length > 0 ? [] : (before.get(previous) ?? []);
-      before.set(query, [previous, ...earlier]);
+      const earlier = previous.page!.items.length > 0 ? [] : (precedingPages.get(previous) ?? []);
+      precedingPages.set(query, [previous, ...earlier]);
     }
     const last = query.page?.last;
     if (last !== undefined) pagesByCursor.set(getCursorKey(query, last), query);
   }
-  return before;
+  return precedingPages;
 }
 
 const getCursorKey = (query: Operation, token: string): string =>

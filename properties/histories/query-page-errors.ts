@@ -33,7 +33,9 @@ export function findPageError(
   );
 }
 
-/** Checks the sort order, key condition and limit, none of which depends on the writes. */
+/**
+ * Checks the sort order, key condition (`wanted`) and limit, none of which depends on the writes.
+ */
 function findShapeError(query: Operation, before: readonly Operation[]): PageError | undefined {
   const { items } = query.page!;
   const { limit, wanted } = query.range!;
@@ -92,8 +94,8 @@ function findMissingItem(
 }
 
 /**
- * Lists the pages of which one must contain an item with this sort key. Empty if that cannot be
- * determined.
+ * Lists the pages on which an item with this sort key could belong. If the item exists, one of
+ * these pages must contain it. The list is empty if the pages cannot be determined.
  */
 function listCandidatePages(
   query: Operation,
@@ -101,6 +103,8 @@ function listCandidatePages(
   sort: SortKey | undefined,
 ): readonly Operation[] {
   const { items, last } = query.page!;
+  // `last` is the pagination token. If it is set, an item after the end of this page may be on a
+  // later page.
   const end = items.at(-1);
   if (last !== undefined && (end === undefined || comesAfter(query, sort, end.sort))) return [];
   const first = items[0];

@@ -32,9 +32,10 @@ export const recoversAfterHealing: HistoryProperty = {
 };
 
 /**
- * Counts the items whose final read got a response, and lists the first failed attempt for each other item.
- * Throttling is a response. An item whose only attempt was still in flight when the run ended counts as
- * failed only if its client got no response at all.
+ * Counts the items whose final read got a response, and lists the first failed attempt for each
+ * other item. A throttling error counts as a response. If an item's only attempt was still in
+ * flight when the run ended, the item counts as failed only if its client got no response to any
+ * final read.
  */
 export function classifyFinalReads({ operations }: History): {
   readonly answered: number;

@@ -33,9 +33,9 @@ export const scansAreWhole: HistoryProperty = {
         reason: "no strongly consistent scan ran to completion",
       };
     }
-    const single = splitTransactions(operations);
-    const writes = groupWritesByItem(single);
-    const items = groupItemsByTable(single);
+    const singleItemOperations = splitTransactions(operations);
+    const writes = groupWritesByItem(singleItemOperations);
+    const items = groupItemsByTable(singleItemOperations);
     for (const pages of scans) {
       const error = findScanError(pages, items, writes);
       if (error === undefined) continue;
@@ -57,9 +57,12 @@ export const scansAreWhole: HistoryProperty = {
   },
 };
 
-/** Lists the pages, in order, of each scan that reached its last page. */
+/**
+ * Lists the pages, in order, of each scan that reached its last page. `range.pageOf` is the request
+ * ID of the scan's first page, and `page.last` is undefined on the last page.
+ */
 function listCompleteScans(operations: readonly Operation[]): readonly (readonly Operation[])[] {
-  const byFirst = new Map<number, Operation[]>();
+  const pagesByFirstRequest = new Map<number, Operation[]>();
   for (const operation of operations) {
     const { kind, outcome, page, range } = operation;
     if (kind !== "scan" || !isStrong(operation) || outcome !== "ok" || page === undefined) {
@@ -67,12 +70,12 @@ function listCompleteScans(operations: readonly Operation[]): readonly (readonly
     }
     // The expected items of an index scan or of one parallel scan segment are unknown.
     if (range?.index !== undefined || range?.isPart === true) continue;
-    const first = range?.pageOf ?? operation.retryOf ?? operation.request;
-    const pages = byFirst.get(first);
-    if (pages === undefined) byFirst.set(first, [operation]);
+    const firstRequest = range?.pageOf ?? operation.retryOf ?? operation.request;
+    const pages = pagesByFirstRequest.get(firstRequest);
+    if (pages === undefined) pagesByFirstRequest.set(firstRequest, [operation]);
     else pages.push(operation);
   }
-  return [...byFirst.values()].filter(
+  return [...pagesByFirstRequest.values()].filter(
     (pages) => pages[0]!.range?.startAfter === undefined && pages.at(-1)!.page!.last === undefined,
   );
 }
@@ -100,9 +103,9 @@ function findScanError(
   const [from, until] = [pages[0]!.invoked, pages.at(-1)!.completed ?? Number.POSITIVE_INFINITY];
   for (const { page, range } of pages) {
     const { limit = Number.POSITIVE_INFINITY } = range!;
-    const found = page!.items.length;
-    if (found > limit)
-      return `returned a page of ${counted(found, "item")}, expected at most ${limit}`;
+    const itemCount = page!.items.length;
+    if (itemCount > limit)
+      return `returned a page of ${counted(itemCount, "item")}, expected at most ${limit}`;
     for (const item of page!.items) {
       const name = getItemName(item, table);
       if (returned.has(name)) return `returned ${name} twice`;

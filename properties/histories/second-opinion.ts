@@ -18,8 +18,9 @@ export const judgesAgree: CheckDescription = {
 };
 
 /**
- * Returns undefined if the log check is inconclusive, or cannot contradict the search because it
- * skipped some items.
+ * Combines the result of the search (`searched`) with the result of the log check. Returns
+ * undefined if the log check is inconclusive, or if it skipped some items and therefore cannot
+ * contradict a violation that the search found.
  */
 export function crossCheckLinearizability(
   searched: Finding,

@@ -45,6 +45,7 @@ export interface SessionReads {
    * written it.
    */
   readonly followed: Readonly<Record<ReadType | "write", number>>;
+  /** The violations that were found. */
   readonly found: readonly SessionViolation[];
   /** The number of responses that have no version and so cannot be checked. */
   readonly unplaced: number;
@@ -58,8 +59,12 @@ interface SessionState extends Omit<SessionReads, "isCausalKnown" | "unplaced"> 
   readonly followed: Record<ReadType | "write", number>;
   readonly found: SessionViolation[];
   readonly written: Map<string, ObservedVersion[]>;
-  /** Also keyed by type of read. */
+  /** The versions that each client has read, keyed by type of read, client and item. */
   readonly read: Map<string, ObservedVersion[]>;
+  /**
+   * What each client has learned, directly or through other clients. Undefined if causality is not
+   * tracked.
+   */
   readonly past: CausalPast | undefined;
   /** The earliest invocation time among the remaining operations. */
   since: number;
@@ -203,6 +208,10 @@ function onWrite(state: SessionState, write: ItemObservation): void {
   past?.learn(operation, item, version);
 }
 
+/**
+ * Records a violation if the observed version is older than the `known` version that the client had
+ * already seen.
+ */
 function compare(
   { found }: SessionState,
   guarantee: SessionGuarantee,

@@ -40,7 +40,9 @@ export function mergeTokenAttempts(operations: readonly Operation[]): readonly O
       before === undefined ? markInProgressUnknown(operation) : mergeAttempts(before, operation),
     );
   }
-  return inOrder.map((each) => (typeof each === "string" ? merged.get(each)! : each));
+  return inOrder.map((operationOrToken) =>
+    typeof operationOrToken === "string" ? merged.get(operationOrToken)! : operationOrToken,
+  );
 }
 
 /** Merges two attempts, keeping the response that determines the transaction's outcome. */
@@ -70,7 +72,8 @@ function toSingleOperation(operation: Operation, part: PartOperation): Operation
   const base = { ...transaction, key, item, argument, condition, result, version };
   const single = position === undefined ? base : { ...base, position };
   if (kind === "get") return [{ ...single, kind, consistency: "strong" }];
-  // If another coordinator finished the update, the response does not contain its result.
+  // Version 0 means that the response does not contain the update's result, because another
+  // coordinator finished the transaction.
   const isResultKnown = operation.outcome !== "ok" || version !== 0 || kind !== "update";
   return [isResultKnown ? { ...single, kind } : { ...single, kind, outcome: "info" }];
 }

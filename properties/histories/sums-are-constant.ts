@@ -22,9 +22,9 @@ export const sumsAreConstant: HistoryProperty = {
   source: "claims T1, U3; Jepsen's bank test",
 
   judge(history): Finding {
-    const opening = findOpeningBalance(history);
+    const openingBalance = findOpeningBalance(history);
     const accounts = countAccounts(history);
-    if (opening === undefined) {
+    if (openingBalance === undefined) {
       return { verdict: "unknown", checked: 0, reason: "no account was opened" };
     }
     const snapshotList = [
@@ -44,12 +44,12 @@ export const sumsAreConstant: HistoryProperty = {
       const sum = existing.reduce((total, balance) => total + balance, 0);
       // A missing account counts as lost money.
       const opened = Math.max(existing.length, countOpenedBefore(openings, operation));
-      if (sum === opened * opening) continue;
+      if (sum === opened * openingBalance) continue;
       const at = operation.completed ?? operation.invoked;
       return {
         verdict: "broken",
         checked: snapshotList.length,
-        reason: `the total of ${counted(existing.length, "account")} was ${sum} at ${toSeconds(at)} s, but ${opened * opening} was deposited`,
+        reason: `the total of ${counted(existing.length, "account")} was ${sum} at ${toSeconds(at)} s, but ${opened * openingBalance} was deposited`,
         at,
         operations: [operation.request],
       };
@@ -57,7 +57,7 @@ export const sumsAreConstant: HistoryProperty = {
     return {
       verdict: "holds",
       checked: snapshotList.length,
-      reason: `the total is correct in ${counted(snapshotList.length, "snapshot")} of ${counted(accounts, "account")}, each opened with ${opening}`,
+      reason: `the total is correct in ${counted(snapshotList.length, "snapshot")} of ${counted(accounts, "account")}, each opened with ${openingBalance}`,
     };
   },
 };
@@ -70,7 +70,10 @@ const parseAccountNumber = (key: string): number | undefined => {
 const isOpening = ({ kind, key, condition }: Operation): boolean =>
   kind === "put" && condition?.kind === "absent" && parseAccountNumber(key) !== undefined;
 
-/** A snapshot need not be recent, so only the final reads must find every account. */
+/**
+ * Counts the accounts that must exist when the operation reads them. A transaction's snapshot need
+ * not be recent, so the count is 0 except for the final reads (the "audit" phase).
+ */
 const countOpenedBefore = (
   openings: readonly Operation[],
   { phase, invoked }: Operation,
@@ -112,14 +115,14 @@ function listTransactionSnapshots({ operations }: History, accounts: number): re
 
 /** Combines the first successful final read of each account into one snapshot. */
 function listFinalSnapshots({ operations }: History, accounts: number): readonly Snapshot[] {
-  const found = new Map<string, Operation>();
+  const readByAccount = new Map<string, Operation>();
   for (const operation of operations) {
     const { phase, kind, key, outcome } = operation;
     const isFinal = phase === "audit" && kind === "get" && outcome === "ok";
-    if (isFinal && parseAccountNumber(key) !== undefined && !found.has(key))
-      found.set(key, operation);
+    if (isFinal && parseAccountNumber(key) !== undefined && !readByAccount.has(key))
+      readByAccount.set(key, operation);
   }
-  const reads = [...found.values()];
+  const reads = [...readByAccount.values()];
   const last = reads[reads.length - 1];
   if (last === undefined || reads.length < accounts) return [];
   return [{ operation: last, balances: reads.map(getBalance) }];

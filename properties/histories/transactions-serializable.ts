@@ -56,6 +56,8 @@ export const transactionsSerializable: HistoryProperty = {
         "neither the responses nor the values determine the order of each item's writes";
       return { verdict, checked, reason };
     }
+    // `rulesOut` is a consistency model that the anomaly violates. `called` is the anomaly's common
+    // name, such as "write skew".
     const worst = anomalies.find(({ rulesOut }) => rulesOut !== undefined);
     if (verdict !== "broken" || worst === undefined) {
       const reason = `checked ${counted(checked, "transaction")} and ${counted(transactions.length - checked, "single-item request")}`;
@@ -94,8 +96,9 @@ const hasNoPositions = ({ outcome, kind, parts, version }: Operation): boolean =
 function buildTransactions({ operations }: History): readonly RegisterTransaction[] {
   const deleted = findDeletedKeys(operations);
   const requests = mergeTokenAttempts(operations);
-  // An unanswered update can leave any number, so a value does not prove that an unanswered put wrote it.
-  const ambiguous = new Set(
+  // These keys have an update with an unknown outcome ("info"). Unanswered puts to them are
+  // ignored, because the update could have produced the same value as the put.
+  const ambiguousKeys = new Set(
     requests
       .filter(({ outcome }) => outcome === "info")
       .flatMap((each) =>
@@ -105,7 +108,7 @@ function buildTransactions({ operations }: History): readonly RegisterTransactio
   return requests.flatMap((operation) => {
     const { request, process, invoked, completed, outcome } = operation;
     const accesses = (operation.parts ?? [operation]).flatMap((part) =>
-      outcome === "info" && part.kind === "put" && ambiguous.has(part.key)
+      outcome === "info" && part.kind === "put" && ambiguousKeys.has(part.key)
         ? []
         : toRegisterOperations(operation, part, deleted),
     );

@@ -8,7 +8,8 @@ import { findFinalReads } from "./acknowledged-writes-survive.ts";
  */
 export const unansweredWritesVanish: HistoryProperty = {
   kind: "history",
-  // No system guarantees this: it depends on how long the scenario's own fault lasts.
+  // `isNumeric` restricts this check to the scenario's own faults and workload, because the result
+  // depends on how long the fault lasts.
   isNumeric: true,
   needsAudit: true,
   name: "unanswered-writes-vanish",

@@ -3,10 +3,11 @@ import type { HistoryProperty } from "../property.ts";
 import { computeExpectedUnits } from "./expected-units.ts";
 
 /**
- * Checks claim H7: the base table capacity in each response follows from item sizes. If the size
- * before a write is uncertain, the units must be one of the possible values, and the response is
- * counted as uncertain. Scans are also uncertain, because they may be charged for every partition
- * that they touch. Indexes are excluded, because the history does not show their contents.
+ * Checks that the base table capacity reported in each response follows from the item sizes (claim
+ * H7). If the item's size before a write is uncertain, the reported units must be one of the
+ * possible values, and the response is counted as uncertain. Scans are also uncertain, because they
+ * may be charged for every partition that they touch. Indexes are excluded, because the history
+ * does not show their contents.
  */
 export const unitsAgree: HistoryProperty = {
   kind: "history",

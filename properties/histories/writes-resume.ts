@@ -13,8 +13,8 @@ export type { Outage };
 export { longestOutage };
 
 /**
- * Checks that, from the time `after` of a fault, no period without an acknowledged write exceeds
- * `within`.
+ * Checks that no period without an acknowledged write lasts longer than `within`. The check starts
+ * at `after`, the time of the fault.
  */
 export const writesResume = (options: {
   readonly after: Duration;

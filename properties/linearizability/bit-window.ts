@@ -4,7 +4,9 @@
  */
 export class BitWindow {
   private readonly words: Int32Array;
+  /** The index of the first word that is not full. */
   private low = 0;
+  /** The index of the last nonzero word, or -1 if the set is empty. */
   private high = -1;
 
   constructor(size: number) {
@@ -29,7 +31,10 @@ export class BitWindow {
     while (this.high >= 0 && this.words[this.high] === 0) this.high -= 1;
   }
 
-  /** An upper bound on the number of words that `copyInto` currently writes. */
+  /**
+   * An upper bound on the number of words that `copyInto` currently writes: the window, plus two
+   * words for its bounds.
+   */
   get span(): number {
     return Math.max(0, this.high - this.low + 1) + 2;
   }
@@ -50,4 +55,5 @@ export class BitWindow {
   }
 }
 
+/** A 32-bit word with all bits set. */
 const fullWord = -1;

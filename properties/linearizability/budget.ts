@@ -3,9 +3,9 @@
  * same on every machine.
  */
 export interface Budget {
-  /** The number of calls tried, over all parts. */
+  /** The number of calls that the search may try, summed over all objects in the history. */
   readonly steps: number;
-  /** The memory for visited configurations at any one time, in four-byte words. */
+  /** The memory for remembering visited search states at any one time, in four-byte words. */
   readonly words: number;
 }
 

@@ -5,9 +5,10 @@ import type { StateTable } from "./state-table.ts";
 import { computeZones, rankCalls, tightenReturnTimes } from "./zones.ts";
 
 /**
- * The calls that a linearization may contain. The required calls are numbered first, then the
- * unfinished calls that might matter, each in order of invocation. Unfinished reads are omitted,
- * because any result would be allowed.
+ * The calls that a linearization of one object's history (a `Part`) may contain. A required call
+ * must appear in the linearization. An optional call is an unfinished call that may or may not have
+ * taken effect. The required calls are numbered first, then the optional calls that might matter,
+ * each in order of invocation. Unfinished reads are omitted, because any result would be allowed.
  */
 export interface Candidates<Call> {
   /**
@@ -24,9 +25,14 @@ export interface Candidates<Call> {
    */
   readonly returned: Float64Array;
   /**
-   * 1 for calls without a response. The search need not take them where they would change nothing.
+   * 1 for calls without a response, otherwise 0. The search may skip such a call in a state that
+   * the call would not change.
    */
   readonly unanswered: Uint8Array;
+  /**
+   * Each candidate's footprint: the states that it distinguishes (`watches`) and the states that it
+   * can produce (`makes`).
+   */
   readonly traces: readonly NumberedFootprint[];
   /** The order in which to try the candidates, lowest value first. */
   readonly places: Int32Array;
@@ -40,10 +46,11 @@ export interface Candidates<Call> {
 
 /** The optional candidates, indexed by when the search should consider them. */
 export interface OptionalCalls {
-  /** The calls that have an effect only in certain states, by state. */
+  /** The calls that have an effect only in certain states, indexed by each of those states. */
   readonly tied: ReadonlyMap<number, readonly number[]>;
-  /** All other calls. `making` indexes them by the state that they produce. */
+  /** The calls that are not in `tied`. */
   readonly free: readonly number[];
+  /** The `free` calls, indexed by each state that they can produce. */
   readonly making: ReadonlyMap<number, readonly number[]>;
   /**
    * The `free` calls that may produce any state, or a state in which a `tied` call has an effect.
@@ -58,13 +65,13 @@ export function buildCandidates<Call>(
   model: Model<unknown, Call>,
   states: StateTable<unknown, Call>,
 ): Candidates<Call> {
-  const traces = part.calls.map((call) => numberFootprint(model.footprint(call), states));
-  const zones = computeZones(part, traces, states.size);
+  const footprints = part.calls.map((call) => numberFootprint(model.footprint(call), states));
+  const zones = computeZones(part, footprints, states.size);
   const returned = tightenReturnTimes(part, zones);
-  const places = rankCalls(part, traces, zones);
-  const { indices, owed: required } = numberCandidates(returned, traces, states.size);
+  const places = rankCalls(part, footprints, zones);
+  const { indices, owed: required } = numberCandidates(returned, footprints, states.size);
   const calls = Array.from(indices, (index) => part.calls[index]!);
-  const candidateTraces = Array.from(indices, (index) => traces[index]!);
+  const candidateFootprints = Array.from(indices, (index) => footprints[index]!);
   return {
     owed: required,
     calls,
@@ -72,25 +79,29 @@ export function buildCandidates<Call>(
     invoked: Float64Array.from(indices, (index) => part.invoked[index]!),
     returned: Float64Array.from(indices, (index) => returned[index]!),
     unanswered: Uint8Array.from(indices, (index) => (part.returned[index] === Infinity ? 1 : 0)),
-    traces: candidateTraces,
+    traces: candidateFootprints,
     places: Int32Array.from(indices, (index) => places[index]!),
     twins: findTwins(calls, required, model),
-    unfinished: indexOptionalCalls(candidateTraces, required),
+    unfinished: indexOptionalCalls(candidateFootprints, required),
   };
 }
 
-function indexOptionalCalls(traces: readonly NumberedFootprint[], required: number): OptionalCalls {
+function indexOptionalCalls(
+  footprints: readonly NumberedFootprint[],
+  required: number,
+): OptionalCalls {
   const tied = new Map<number, number[]>();
   const making = new Map<number, number[]>();
   const free: number[] = [];
-  for (let candidate = required; candidate < traces.length; candidate += 1) {
-    const { watches, needs, makes } = traces[candidate]!;
+  for (let candidate = required; candidate < footprints.length; candidate += 1) {
+    // `needs` means that the call has an effect only in the states that it watches.
+    const { watches, needs, makes } = footprints[candidate]!;
     if (!needs) free.push(candidate);
     for (const state of needs ? watches! : []) push(tied, state, candidate);
     for (const state of needs ? [] : (makes ?? [])) push(making, state, candidate);
   }
   const vague = free.filter((candidate) => {
-    const { makes } = traces[candidate]!;
+    const { makes } = footprints[candidate]!;
     return makes === undefined || makes.some((state) => tied.has(state));
   });
   return { tied, free, making, vague };
@@ -113,13 +124,13 @@ function numberFootprint<Call>(
 
 function numberCandidates(
   returned: Float64Array,
-  traces: readonly NumberedFootprint[],
+  footprints: readonly NumberedFootprint[],
   stateCount: number,
 ) {
   const required: number[] = [];
   const unfinished: number[] = [];
-  const isUseful = findUsefulStates(traces, stateCount);
-  traces.forEach(({ makes }, index) => {
+  const isUseful = findUsefulStates(footprints, stateCount);
+  footprints.forEach(({ makes }, index) => {
     if (returned[index]! < Number.POSITIVE_INFINITY) required.push(index);
     else if (makes === undefined || makes.some(isUseful)) unfinished.push(index);
   });
@@ -127,16 +138,16 @@ function numberCandidates(
 }
 
 /**
- * Returns a predicate for the states that can help a linearization: those that some call watches,
- * or all states if a call depends on avoiding one. An optional write that produces any other state
- * can be ignored.
+ * Returns a predicate for the states that can help a linearization. These are the states that some
+ * call watches (treats differently from other states), or all states if some call depends on
+ * avoiding a state. An optional write that produces only other states can be ignored.
  */
 function findUsefulStates(
-  traces: readonly NumberedFootprint[],
+  footprints: readonly NumberedFootprint[],
   stateCount: number,
 ): (state: number) => boolean {
   const isWatched = new Uint8Array(stateCount);
-  for (const { watches, needs } of traces) {
+  for (const { watches, needs } of footprints) {
     if (watches === undefined || (watches.length > 0 && !needs)) return () => true;
     for (const state of watches) isWatched[state] = 1;
   }

@@ -1,7 +1,8 @@
 /**
- * Checks the parts of a history in rounds, so that one hard part does not block the others. Each
- * round doubles the step limit of every undecided part. It stops when all parts are decided, a
- * round finds a violation, or the budget runs out.
+ * Checks a history that is split into parts, one per object. The parts are checked in rounds, so
+ * that one hard part does not block the others. Each round doubles the step limit of every
+ * undecided part. The check stops when all parts are decided, a round finds a violation, or the
+ * budget runs out.
  */
 
 import { assert } from "../../sim/kernel/assert.ts";
@@ -32,24 +33,26 @@ export function checkLinearizable<State, Call>(
   model: Model<State, Call>,
   budget: Budget = defaultBudget,
 ): LinearizabilityResult {
-  const allowance = { ...budget };
+  const remainingBudget = { ...budget };
   const orders: Order[] = parts.map(() => []);
   const inspections = new Map<number, Inspection<Call>>();
+  // First try a cheap guess at each part's order. Only the parts where the guess fails need a
+  // search.
   let open: readonly number[] = [...parts.keys()].filter((index) => {
-    const order = isSpent(allowance) ? undefined : guessOrder(parts[index]!, model);
+    const order = isSpent(remainingBudget) ? undefined : guessOrder(parts[index]!, model);
     if (order === undefined || replay(parts[index]!, model, order) !== undefined) return true;
-    allowance.steps -= order.length;
+    remainingBudget.steps -= order.length;
     orders[index] = order;
     return false;
   });
   for (let effort = 1; open.length > 0; effort *= 2) {
-    if (isSpent(allowance)) return { verdict: "unknown", open };
+    if (isSpent(remainingBudget)) return { verdict: "unknown", open };
     const broken: number[] = [];
     open = open.filter((index) => {
       const part = parts[index]!;
       const inspection = inspections.get(index) ?? new Inspection(part, model);
       inspections.set(index, inspection);
-      inspection.turn(effort * (stepsPerCall * part.calls.length + stepsPerPart), allowance);
+      inspection.turn(effort * (stepsPerCall * part.calls.length + stepsPerPart), remainingBudget);
       if (inspection.verdict === "open") return true;
       inspections.delete(index);
       if (inspection.verdict === "holds")

@@ -12,9 +12,10 @@ export type Contradicts = (calls: readonly number[]) => boolean;
 const maxSuspects = 16;
 
 /**
- * Finds a minimal contradiction of the most common form: a result, the write that produced it, and
- * an earlier call that shows that the write was already overwritten. Returns undefined if the
- * violation has another form.
+ * Finds a minimal set of calls that contradict each other. `stuck` is the index of the call that
+ * could not be linearized. Only the most common form is recognized: the result of `stuck`, the
+ * write that produced that result, and an earlier call that shows that the write was already
+ * overwritten. Returns undefined if the violation has another form.
  */
 export function findSimpleCore<Call>(
   part: Part<Call>,
@@ -34,7 +35,9 @@ export function findSimpleCore<Call>(
   return undefined;
 }
 
-/** Lists the finished writes that produced a state that the call watches. */
+/**
+ * Lists the finished writes that produced a state on which the call's result depends (`watches`).
+ */
 function findProducers<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,

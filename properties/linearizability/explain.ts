@@ -3,7 +3,11 @@ import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
 import { explainViolation, findLegalPrefix, type LinearizabilityViolation } from "./violation.ts";
 
-/** Explains the earliest violation among several non-linearizable parts. */
+/**
+ * Explains the earliest violation among several non-linearizable parts (per-object histories). A
+ * part's violation occurs when the first call after its longest legal prefix returns.
+ * `frontier.reached` is the length of that prefix.
+ */
 export function explainEarliestViolation<Call>(
   broken: readonly Part<Call>[],
   model: Model<unknown, Call>,

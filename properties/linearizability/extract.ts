@@ -1,6 +1,6 @@
 import type { Part } from "./part.ts";
 
-/** A part built from a subset of another part's calls. */
+/** A subset of the calls in a `Part`, which is the history of one object. */
 export interface Subhistory<Call> {
   readonly part: Part<Call>;
   /** Maps each index in this part to its index in the original part. */

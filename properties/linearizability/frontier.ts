@@ -4,7 +4,9 @@ import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
 import { Search } from "./search.ts";
 
-/** The longest prefix of a part for which a legal order was found quickly. */
+/**
+ * The longest prefix of a part (one object's history) for which a legal order was found quickly.
+ */
 export interface Frontier {
   /** The number of calls in the prefix, counted in order of return. */
   readonly reached: number;
@@ -26,22 +28,26 @@ export function findFrontier<Call>(
   const byReturn = listFinishedCalls(part);
   let reached = 0;
   let order: readonly number[] = [];
-  let beyond = byReturn.length;
-  while (beyond - reached > 1 && !isSpent(allowance)) {
-    const middle = (reached + beyond) >> 1;
+  let shortestUnsolved = byReturn.length;
+  while (shortestUnsolved - reached > 1 && !isSpent(allowance)) {
+    const middle = (reached + shortestUnsolved) >> 1;
     const { part: prefix, indices } = extractPrefix(part, byReturn.slice(0, middle));
-    const found = findOrder(prefix, model, maxSteps, allowance);
-    if (found === undefined) {
-      beyond = middle;
+    const prefixOrder = findOrder(prefix, model, maxSteps, allowance);
+    if (prefixOrder === undefined) {
+      shortestUnsolved = middle;
     } else {
       reached = middle;
-      order = found.map((index) => indices[index]!);
+      order = prefixOrder.map((index) => indices[index]!);
     }
   }
   return { reached, order };
 }
 
-/** Returns undefined if there is no legal order or the step limit is reached. */
+/**
+ * Searches for a legal order. The "partial" search runs first, and the "complete" search runs only
+ * if the partial one may have missed an order. Returns undefined if there is no legal order or the
+ * step limit is reached.
+ */
 function findOrder<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,

@@ -9,9 +9,10 @@ import { Search } from "./search.ts";
 const stride = 50_000;
 
 /**
- * Checks one part incrementally. It first searches optimistically for a legal order. If that does
- * not succeed quickly, it looks for a non-linearizable window at the point where the search slows
- * down.
+ * Checks one part (one object's history) incrementally. It starts with a "partial" search, which
+ * ignores some unfinished calls, and switches to a "complete" search if the partial one may have
+ * missed a legal order. If no order is found quickly, it looks for a window (a short range of
+ * calls) that is not linearizable, at the point where the search slows down.
  */
 export class Inspection<Call> {
   verdict: "open" | "holds" | "broken" = "open";

@@ -1,8 +1,4 @@
-/**
- * Builds a linearization from the order in which a system's log has an item's writes. A search can exhaust its
- * budget on counters with many concurrent or unanswered writes. The log is only a hint: the order is verified
- * against the client history, so a wrong log cannot make a history pass.
- */
+/** A write as recorded in the system's log. */
 
 import type { Operation } from "../../sim/client/history.ts";
 import type { Value } from "../../sim/parts/condition.ts";
@@ -17,7 +13,11 @@ export interface LoggedWrite {
   readonly value: Value | undefined;
 }
 
-/** `firstAttempts` maps each retry to its first attempt, for transactions whose attempts count as one. */
+/**
+ * Orders the writes as in the log, places each read at the earliest position where its result is
+ * legal, and verifies that order. `firstAttempts` maps each retry to its first attempt, for
+ * transactions whose attempts count as one.
+ */
 export function isLegalInLoggedOrder(
   part: Part<Operation>,
   writes: readonly LoggedWrite[],
@@ -26,18 +26,19 @@ export function isLegalInLoggedOrder(
   const { calls, invoked, returned } = part;
   const writers = matchWriters(calls, writes, firstAttempts);
   if (writers === undefined) return false;
-  // No read may come before a write that had returned when the read began.
+  // `deadlines[i]` is the earliest return time of write i or any later write. A read that began
+  // after that time cannot be placed before write i.
   const deadlines = [...writers.map((index) => returned[index]!), Infinity];
   for (let at = writers.length - 1; at >= 0; at -= 1)
     deadlines[at] = Math.min(deadlines[at]!, deadlines[at + 1]!);
   const order: number[] = [];
-  let [next, waiting] = [0, [] as number[]];
+  let [next, unplacedReads] = [0, [] as number[]];
   for (const [at, writeDeadline] of deadlines.entries()) {
     for (; next < calls.length && invoked[next]! <= writeDeadline; next += 1) {
-      if (isReadOnly(calls[next]!)) waiting.push(next);
+      if (isReadOnly(calls[next]!)) unplacedReads.push(next);
     }
     let deadline = writeDeadline;
-    waiting = waiting.filter((index) => {
+    unplacedReads = unplacedReads.filter((index) => {
       const fits =
         invoked[index]! <= deadline &&
         keyValue.step(writes[at - 1]?.value, calls[index]!) !== illegal;
@@ -52,7 +53,11 @@ export function isLegalInLoggedOrder(
 
 const isReadOnly = ({ kind, outcome }: Operation): boolean => kind === "get" || outcome === "fail";
 
-/** An interactive transaction is logged under the ID of one of its statements, so it is matched by version or value. */
+/**
+ * Returns the index of the call that made each logged write, or undefined if a write has no
+ * matching call. Writes are matched by request ID first. An interactive transaction is logged under
+ * the ID of one of its statements, so it is matched by version or value.
+ */
 function matchWriters(
   calls: readonly Operation[],
   writes: readonly LoggedWrite[],

@@ -30,9 +30,9 @@ export interface Footprint<State> {
   /** Whether the call never changes the state, like a read or a rejected write. */
   readonly isReadOnly: boolean;
   /**
-   * The states that the call distinguishes. It behaves the same in all other states: it is legal in
-   * all or none, and either leaves them unchanged or maps them to one state. Undefined if there is
-   * no short list.
+   * The states that the call treats specially, such as the value that a read returned. The call
+   * behaves the same in all other states: it is legal in all or none of them, and either leaves
+   * them unchanged or maps them to one state. Undefined if there is no short list.
    */
   readonly watches: readonly State[] | undefined;
   /**

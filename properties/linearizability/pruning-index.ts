@@ -10,12 +10,21 @@ export type SearchMode = "partial" | "complete";
 /**
  * Counts, for each state, the remaining calls that need it, distinguish it or can produce it. The
  * search uses these counts to prune dead branches and branches that differ in no relevant way.
+ *
+ * The counts come from each call's footprint. `watches` lists the states that the call
+ * distinguishes, `needs` means that the call is legal only in those states, and `makes` lists the
+ * states that it can produce. An undefined list stands for any state. A state's rank is a measure
+ * such as a counter's value.
  */
 export class PruningIndex {
   /** Whether a complete index would count more calls. */
   isPartial = false;
   private readonly mode: SearchMode;
+  /** The footprint of each candidate call. */
   private readonly traces: readonly NumberedFootprint[];
+  /**
+   * The number of required calls. Candidates from this number on are optional, unfinished calls.
+   */
   private readonly owed: number;
   /** For each state, the number of required calls that are legal only in that state. */
   private readonly wanted: Int32Array;
@@ -48,19 +57,21 @@ export class PruningIndex {
     });
   }
 
+  /** Removes a candidate from the counts when the search adds it to the order. */
   take(candidate: number): void {
     this.count(candidate, -1);
   }
 
+  /** Restores a candidate's counts when the search backtracks. */
   giveUp(candidate: number): void {
     this.count(candidate, 1);
   }
 
-  private count(candidate: number, by: 1 | -1): void {
+  private count(candidate: number, delta: 1 | -1): void {
     const { makes, lowers } = this.traces[candidate]!;
-    if (lowers) this.lowering += by;
-    for (const state of makes ?? []) this.makers[state]! += by;
-    if (this.counts(candidate)) this.countWants(candidate, by);
+    if (lowers) this.lowering += delta;
+    for (const state of makes ?? []) this.makers[state]! += delta;
+    if (this.counts(candidate)) this.countWants(candidate, delta);
     else this.isPartial = true;
   }
 
@@ -73,16 +84,16 @@ export class PruningIndex {
     return this.traces[candidate]!.watches !== undefined;
   }
 
-  private countWants(candidate: number, by: 1 | -1): void {
+  private countWants(candidate: number, delta: 1 | -1): void {
     const { watches, makes, needs } = this.traces[candidate]!;
-    if (makes === undefined) this.vagueMakers += by;
+    if (makes === undefined) this.vagueMakers += delta;
     if (watches === undefined) {
-      this.vagueWatchers += by;
+      this.vagueWatchers += delta;
       return;
     }
-    for (const state of watches) this.watchers[state]! += by;
-    if (needs && watches.length === 1 && candidate < this.owed) this.wanted[watches[0]!]! += by;
-    if (!needs && watches.length > 0) this.avoiders += by;
+    for (const state of watches) this.watchers[state]! += delta;
+    if (needs && watches.length === 1 && candidate < this.owed) this.wanted[watches[0]!]! += delta;
+    if (!needs && watches.length > 0) this.avoiders += delta;
   }
 
   /**
@@ -114,8 +125,8 @@ export class PruningIndex {
   }
 
   /**
-   * Whether no remaining call can lead to `state`. `below` means that its rank is lower than the
-   * current state's.
+   * Whether no remaining call can lead to `state`. `below` means that `state` has a lower rank than
+   * the current state.
    */
   isGone(state: number, below: boolean): boolean {
     if (below && this.lowering === 0) return true;
@@ -123,8 +134,8 @@ export class PruningIndex {
   }
 
   /**
-   * Whether a required call becomes impossible once `candidate` leaves `state`. `rises` means that
-   * the new state has a higher rank.
+   * Whether a required call becomes impossible once `candidate` moves the object out of `state`.
+   * `rises` means that the new state has a higher rank.
    */
   isMissed(state: number, candidate: number, rises: boolean): boolean {
     const { watches, makes, needs, lowers } = this.traces[candidate]!;

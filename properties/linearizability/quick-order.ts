@@ -2,10 +2,10 @@ import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
 
 /**
- * Guesses a linearization in O(n log n) time, for histories in which every call reads one state or
- * writes a unique state. The results determine an interval in which each state must have been
- * current (the zones of Gibbons and Korach 1997). If a legal order exists, ordering the states by
- * these intervals gives one.
+ * Guesses a linearization of a part (the calls on one object) in O(n log n) time, for histories in
+ * which every call reads one state or writes a unique state. The results determine an interval in
+ * which each state must have been current (the zones of Gibbons and Korach 1997). If a legal order
+ * exists, ordering the states by these intervals gives one.
  *
  * Returns undefined for other histories. The result may be illegal, so the caller must replay it.
  */
@@ -29,23 +29,24 @@ function orderByState(
   { of, isWrite, count }: CallStates,
   isIncluded: (index: number) => boolean,
 ): Int32Array {
-  const sizes = new Int32Array(count);
+  const callCounts = new Int32Array(count);
   for (let index = 0; index < of.length; index += 1) {
-    if (isIncluded(index)) sizes[of[index]!]! += 1;
+    if (isIncluded(index)) callCounts[of[index]!]! += 1;
   }
   const sorted = Int32Array.from(starts.keys()).sort(
     (one, two) => starts[one]! - starts[two]! || isForward[one]! - isForward[two]! || one - two,
   );
+  // For each state, the position in the result where its next call goes.
   const next = new Int32Array(count);
   let length = 0;
   for (const state of sorted) {
     next[state] = length;
-    length += sizes[state]!;
+    length += callCounts[state]!;
   }
   const order = new Int32Array(length);
-  for (const writes of [1, 0]) {
+  for (const writeFlag of [1, 0]) {
     for (let index = 0; index < of.length; index += 1) {
-      if (isWrite[index] === writes && isIncluded(index)) order[next[of[index]!]!++] = index;
+      if (isWrite[index] === writeFlag && isIncluded(index)) order[next[of[index]!]!++] = index;
     }
   }
   return order;
@@ -53,7 +54,7 @@ function orderByState(
 
 interface CallStates {
   readonly count: number;
-  /** The state that each call reads or writes. */
+  /** For each call, the number of the state that it reads or writes. The initial state is 0. */
   readonly of: Int32Array;
   /** 1 for each call that is a write. */
   readonly isWrite: Uint8Array;
@@ -71,6 +72,8 @@ function numberStates<Call>(
   isWritten[0] = 1;
   for (let index = 0; index < calls.length; index += 1) {
     const { isReadOnly, watches, needs, leaves } = model.footprint(calls[index]!);
+    // `watches` lists the states that the call distinguishes, and `needs` means that it is legal
+    // only in those states. `leaves` lists the possible states after the call.
     const touched = isReadOnly ? watches : leaves;
     if (touched?.length !== 1 || (isReadOnly ? !needs : watches?.length !== 0)) return undefined;
     const key = model.keyOf(touched[0]);
@@ -90,8 +93,8 @@ interface Intervals {
   /** The state's sort key: the earlier of its first return and its last invocation. */
   readonly starts: Float64Array;
   /**
-   * Whether the state must have lasted for a nonzero time. If not, it precedes a lasting state with
-   * the same start.
+   * 1 if the state must have lasted for a nonzero time, otherwise 0. Among states with the same
+   * start, those with 0 are ordered first.
    */
   readonly isForward: Uint8Array;
   /** Whether a read observed the state. */

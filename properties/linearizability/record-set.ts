@@ -7,6 +7,7 @@ export class RecordSet {
   private table = new Int32Array(64);
   /** Each record is stored as its hash, its length and its words. */
   private arena = new Int32Array(512);
+  /** The number of arena words in use. */
   private used = 0;
   private count = 0;
 

@@ -1,5 +1,7 @@
 /**
- * Proves that a part is not linearizable by finding a short window of it that has no legal order.
+ * Proves that a part (the calls on one object) is not linearizable by finding a window, which is a
+ * short time interval of the part, that has no legal order. Window boundaries are ranks: positions
+ * in the list of calls sorted by return time.
  */
 
 import { isSpent, type RemainingBudget } from "./budget.ts";
@@ -31,7 +33,7 @@ export function findImpossibleWindow<Call>(
 ): Window<Call> | undefined {
   const windows = new Windows(part, model);
   for (let size = minWindowSize; !isSpent(allowance); size *= 2) {
-    const window = cutNear(windows, Math.max(0, until - size), until);
+    const window = extractWindowNear(windows, Math.max(0, until - size), until);
     if (
       window !== undefined &&
       isImpossible(window.part, window.starts, model, maxSteps, allowance)
@@ -56,7 +58,7 @@ export function widenWindow<Call>(
 ): Window<Call> {
   const windows = new Windows(part, model);
   const from = Math.max(0, window.from - 2 * (window.until - window.from) - minWidening);
-  const wider = cutNear(windows, from, window.until);
+  const wider = extractWindowNear(windows, from, window.until);
   if (wider === undefined) return window;
   const isRefuted = isImpossible(wider.part, wider.starts, model, maxSteps, allowance);
   return isRefuted ? wider : window;
@@ -74,7 +76,8 @@ export function isImpossible<Call>(
   allowance: RemainingBudget,
 ): boolean {
   return starts.every((initial) => {
-    // Setup is charged too, because it dominates when a long part is searched thousands of times.
+    // Charge the cost of setting up the search to the budget. Setup dominates when a long part is
+    // searched thousands of times.
     allowance.steps -= part.calls.length;
     if (isSpent(allowance)) return false;
     const search = new Search(part, { ...model, initial }, "complete");
@@ -84,7 +87,11 @@ export function isImpossible<Call>(
   });
 }
 
-function cutNear<Call>(
+/**
+ * Extracts a window that starts at rank `from`, or up to `maxStartShift` ranks earlier if its
+ * initial states are unknown at `from`.
+ */
+function extractWindowNear<Call>(
   windows: Windows<Call>,
   from: number,
   until: number,

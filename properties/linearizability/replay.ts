@@ -7,7 +7,7 @@ import type { Part } from "./part.ts";
  * the first error, or undefined if the order contains every finished call, repeats none, respects
  * real time, and gives each call the result that the model predicts.
  *
- * `order` holds indexes into the part.
+ * `part` holds the calls on one object, and `order` holds indexes into `part.calls`.
  */
 export function replay<State, Call>(
   part: Part<Call>,
@@ -25,15 +25,15 @@ function findMembershipError(
   part: Part<unknown>,
   order: readonly number[] | Int32Array,
 ): string | undefined {
-  const times = new Uint8Array(part.calls.length);
+  const isListed = new Uint8Array(part.calls.length);
   for (const index of order) {
-    if (!(index in times))
+    if (!(index in isListed))
       return `the order refers to call ${index}, but the history has only ${counted(part.calls.length, "call")}`;
-    if (times[index] === 1) return `the order contains call ${index} twice`;
-    times[index] = 1;
+    if (isListed[index] === 1) return `the order contains call ${index} twice`;
+    isListed[index] = 1;
   }
   const omitted = part.returned.findIndex(
-    (returned, index) => returned < Infinity && times[index] === 0,
+    (returned, index) => returned < Infinity && isListed[index] === 0,
   );
   return omitted < 0 ? undefined : `the order omits call ${omitted}, which had returned`;
 }
@@ -42,11 +42,11 @@ function findRealTimeError(
   part: Part<unknown>,
   order: readonly number[] | Int32Array,
 ): string | undefined {
-  let latest = Number.NEGATIVE_INFINITY;
+  let latestInvocation = Number.NEGATIVE_INFINITY;
   for (const index of order) {
-    latest = Math.max(latest, part.invoked[index]!);
-    if (part.returned[index]! < latest) {
-      return `the order puts call ${index}, which returned at ${part.returned[index]}, after one invoked at ${latest}`;
+    latestInvocation = Math.max(latestInvocation, part.invoked[index]!);
+    if (part.returned[index]! < latestInvocation) {
+      return `the order puts call ${index}, which returned at ${part.returned[index]}, after one invoked at ${latestInvocation}`;
     }
   }
   return undefined;

@@ -1,15 +1,13 @@
 /**
- * A depth-first search for a legal order of the calls on one object. It memoizes each visited
- * configuration, which is the set of calls taken plus the state (Wing and Gong 1993; Lowe 2017).
- * These optimizations make it fast:
+ * A depth-first search for a legal order of the calls on one object. It memoizes each visited configuration, which is
+ * the set of calls taken plus the state (Wing and Gong 1993; Lowe 2017). These optimizations make it fast:
  *
- * - Read-only calls are taken as soon as they are legal, which is always safe. Only writes cause
- * branching, so one lookup serves many reads.
- * - Unfinished calls are optional and are tried last, equivalent ones in order of invocation. They
- * are skipped if they would change nothing or the next write would hide their effect, because such
- * an order stays legal without them.
- * - Writes are tried in an order that succeeds immediately for most histories (`zones.ts`), and
- * counts of the remaining calls prune dead branches (`pruning-index.ts`).
+ * - Read-only calls are taken as soon as they are legal, which is always safe. Only writes cause branching, so one
+ *   lookup serves many reads.
+ * - Unfinished calls are optional and are tried last, equivalent ones in order of invocation. They are skipped if they
+ *   would change nothing or the next write would hide their effect, because such an order stays legal without them.
+ * - Writes are tried in an order that succeeds immediately for most histories (`zones.ts`), and counts of the remaining
+ *   calls prune dead branches (`pruning-index.ts`).
  */
 
 import { BitWindow } from "./bit-window.ts";
@@ -28,6 +26,12 @@ export type Progress = "searching" | "found" | "exhausted" | "missed";
 const none = -1;
 const noCandidates: readonly number[] = [];
 
+/**
+ * Searches one part (the calls on one object). A candidate is a call, identified by a number, and taking it appends it
+ * to the order. Candidates numbered below `candidates.owed` are required, and the rest are optional unfinished calls.
+ * `candidates.traces` holds each call's footprint, in which `watches` lists the states that the call distinguishes from
+ * all others. A state is "forgotten" once no remaining call distinguishes it.
+ */
 export class Search<Call> {
   /** The number of calls tried so far. It measures work identically on every machine. */
   steps = 0;
@@ -37,12 +41,13 @@ export class Search<Call> {
   private readonly states: StateTable<unknown, Call>;
   private readonly pruning: PruningIndex;
   private readonly timeline: Timeline;
-  private readonly tried = new RecordSet();
+  private readonly visited = new RecordSet();
+  /** A scratch buffer for encoding the current configuration. */
   private record = new Int32Array(64);
 
   /**
-   * The candidates taken so far, in order. `isTaken` and `finished` hold them as sets, and `hash`
-   * is the hash of `finished`.
+   * The candidates taken so far, in order. `isTaken` holds the same candidates as a set. `finished` holds only the
+   * required ones, and `hash` is the hash of `finished`.
    */
   private readonly taken: Int32Array;
   private takenCount = 0;
@@ -60,8 +65,8 @@ export class Search<Call> {
   private readonly frameTaken: Int32Array;
   private depth = 0;
   /**
-   * The last choice tried at this depth: a required candidate, `none`, or `owed` plus the number of
-   * unfinished candidates tried.
+   * The last choice tried at this depth. It is `none` before the first choice, and then the number of a required
+   * candidate. After all required candidates, it is `candidates.owed` plus the number of unfinished candidates tried.
    */
   private last = none;
 
@@ -83,14 +88,14 @@ export class Search<Call> {
 
   /** The memory used by visited configurations, in four-byte words. */
   get words(): number {
-    return this.tried.words;
+    return this.visited.words;
   }
 
   /** Continues the search until it ends or `steps` reaches `limit`. */
   advance(limit: number): Progress {
     while (this.progress === "searching" && this.steps < limit) {
       if (this.takeNext()) this.arrive();
-      else this.turnBack();
+      else this.backtrack();
     }
     return this.progress;
   }
@@ -105,7 +110,7 @@ export class Search<Call> {
   private takeNext(): boolean {
     const { owed } = this.candidates;
     while (this.last < owed) {
-      this.last = this.nextOwed();
+      this.last = this.findNextRequired();
       if (this.last < owed && this.takeIfLegal(this.last)) return true;
     }
     return this.takeUnfinished();
@@ -113,7 +118,7 @@ export class Search<Call> {
 
   private takeUnfinished(): boolean {
     const { owed, invoked } = this.candidates;
-    const worthTrying = this.unfinishedHere();
+    const worthTrying = this.listUnfinishedChoices();
     if (this.last - owed === worthTrying.length) return false;
     const deadline = this.deadline();
     while (this.last - owed < worthTrying.length) {
@@ -126,29 +131,32 @@ export class Search<Call> {
     return false;
   }
 
-  /**
-   * Lists the unfinished candidates that have an effect in this state, or that produce a state that
-   * an eligible call watches.
-   */
-  private unfinishedHere(): readonly number[] {
+  /** Lists the unfinished candidates that change this state or produce a state that an eligible call watches. */
+  private listUnfinishedChoices(): readonly number[] {
     const { timeline, candidates, pruning } = this;
+    // `tied` lists, by state, the calls that have an effect only in that state. `free` lists the
+    // other calls. Of those, `making` lists calls by the state that they produce, and `vague` lists
+    // the calls that may produce any state, or a state in which a `tied` call has an effect.
     const { tied, making, free, vague } = candidates.unfinished;
-    const here = tied.get(this.state) ?? noCandidates;
-    if (free.length === 0) return here;
-    if (!pruning.isIndifferent) return here.concat(free);
-    const found = here.concat(vague);
+    const tiedToState = tied.get(this.state) ?? noCandidates;
+    if (free.length === 0) return tiedToState;
+    if (!pruning.isIndifferent) return tiedToState.concat(free);
+    const worthTrying = tiedToState.concat(vague);
     let node = timeline.after(timeline.end);
     for (; !isReturn(node); node = timeline.after(node)) {
       for (const state of candidates.traces[operationAt(node)]!.watches!) {
-        const makers = making.get(state);
-        if (makers !== undefined) found.push(...makers);
+        const producers = making.get(state);
+        if (producers !== undefined) worthTrying.push(...producers);
       }
     }
-    return found;
+    return worthTrying;
   }
 
-  /** Returns the eligible required write that follows the last one tried, in heuristic order. */
-  private nextOwed(): number {
+  /**
+   * Returns the eligible required write that follows the last one tried, in the heuristic order given by `places`.
+   * Returns `owed` if there is none.
+   */
+  private findNextRequired(): number {
     const { timeline } = this;
     const { traces, places, owed } = this.candidates;
     const after = this.last === none ? none : places[this.last]!;
@@ -162,10 +170,7 @@ export class Search<Call> {
     return next;
   }
 
-  /**
-   * Whether the candidate is not yet taken, has no earlier equivalent call left, and can affect a
-   * remaining call.
-   */
+  /** Whether the candidate is not yet taken, has no earlier equivalent call left, and can affect a remaining call. */
   private isUseful(candidate: number): boolean {
     if (this.isTaken[candidate] === 1) return false;
     const twin = this.candidates.twins[candidate]!;
@@ -174,10 +179,10 @@ export class Search<Call> {
   }
 
   private takeIfLegal(candidate: number): boolean {
-    const next = this.stepOf(candidate);
+    const next = this.applyCandidate(candidate);
     if (next === noState) return false;
     if (next !== this.state && this.isDead(candidate, next)) return false;
-    if (this.hidesTheLast(candidate, next)) return false;
+    if (this.hidesLastCall(candidate, next)) return false;
     this.frameCandidate[this.depth] = candidate;
     this.frameLast[this.depth] = this.last;
     this.frameState[this.depth] = this.state;
@@ -188,27 +193,22 @@ export class Search<Call> {
     return true;
   }
 
+  /** Whether moving to state `next` by taking the candidate would make a required call impossible. */
   private isDead(candidate: number, next: number): boolean {
     const rises = this.states.rises(this.state, next);
     return this.pruning.isMissed(this.state, candidate, rises);
   }
 
-  /**
-   * Returns the state after the candidate, or `noState` if it is illegal or is an unanswered call
-   * without effect.
-   */
-  private stepOf(candidate: number): number {
+  /** Returns the state after the candidate, or `noState` if it is illegal or is an unanswered call without effect. */
+  private applyCandidate(candidate: number): number {
     this.steps += 1;
     const next = this.states.step(this.state, this.candidates.calls[candidate]!);
     const isIdle = next === this.state && this.candidates.unanswered[candidate] === 1;
     return isIdle ? noState : next;
   }
 
-  /**
-   * Whether the candidate would hide the effect of the last call taken, when that call is
-   * unfinished and no read observed it.
-   */
-  private hidesTheLast(candidate: number, next: number): boolean {
+  /** Whether the candidate would hide the effect of the last call taken, if that is unfinished and unobserved. */
+  private hidesLastCall(candidate: number, next: number): boolean {
     const frame = this.depth - 1;
     if (frame < 0 || this.frameCandidate[frame]! < this.candidates.owed) return false;
     if (this.takenCount > this.frameTaken[frame]! + 1) return false;
@@ -227,7 +227,7 @@ export class Search<Call> {
     }
     this.last = none;
     if (node === timeline.end) this.progress = "found";
-    else if (isHopeless || !this.isNew()) this.turnBack();
+    else if (isHopeless || !this.isNew()) this.backtrack();
   }
 
   /** Takes a legal read, or a write between two states that no remaining call distinguishes. */
@@ -235,7 +235,7 @@ export class Search<Call> {
     const { pruning, candidates } = this;
     const isRead = candidates.traces[candidate]!.isReadOnly;
     if (!isRead && !(pruning.isIndifferent && pruning.isForgotten(this.state))) return false;
-    const next = this.stepOf(candidate);
+    const next = this.applyCandidate(candidate);
     if (next === noState || (!isRead && !pruning.isForgotten(next))) return false;
     this.take(candidate);
     this.state = next;
@@ -250,14 +250,14 @@ export class Search<Call> {
   }
 
   /** Backtracks by undoing the last write tried and all calls taken after it. */
-  private turnBack(): void {
+  private backtrack(): void {
     if (this.depth === 0) {
       this.progress = this.pruning.isPartial ? "missed" : "exhausted";
       return;
     }
     this.depth -= 1;
     const count = this.frameTaken[this.depth]!;
-    while (this.takenCount > count) this.giveUp();
+    while (this.takenCount > count) this.undoLastTake();
     this.state = this.frameState[this.depth]!;
     this.last = this.frameLast[this.depth]!;
   }
@@ -273,7 +273,7 @@ export class Search<Call> {
     this.hash ^= zobrist(candidate);
   }
 
-  private giveUp(): void {
+  private undoLastTake(): void {
     this.takenCount -= 1;
     const candidate = this.taken[this.takenCount]!;
     this.isTaken[candidate] = 0;
@@ -285,12 +285,12 @@ export class Search<Call> {
   }
 
   /**
-   * Records the configuration. Returns false if it was already visited with the same unfinished
-   * calls, or with none, since those could still have been taken. States that no longer matter
-   * count as one, and unfinished calls that no longer matter are ignored.
+   * Records the current configuration. Returns false if it was already visited with the same unfinished calls taken. It
+   * also returns false if it was visited with no unfinished calls taken, because that visit could still have taken
+   * them. States that no longer matter count as one state, and unfinished calls that no longer matter are ignored.
    */
   private isNew(): boolean {
-    const used = this.usedHere();
+    const used = this.listRelevantUnfinished();
     this.used[this.depth] = used;
     const size = this.finished.span + used.length + 1;
     if (size > this.record.length) this.record = new Int32Array(size * 2);
@@ -298,24 +298,24 @@ export class Search<Call> {
     this.record[0] = state;
     let length = this.finished.copyInto(this.record, 1);
     let hash = this.hash ^ zobrist(~state);
-    if (used.length > 0 && this.tried.has(this.record, length, hash)) return false;
+    if (used.length > 0 && this.visited.has(this.record, length, hash)) return false;
     for (const candidate of used) {
       hash ^= zobrist(candidate);
       this.record[length] = candidate;
       length += 1;
     }
-    return this.tried.add(this.record, length, hash);
+    return this.visited.add(this.record, length, hash);
   }
 
   /**
-   * Lists the unfinished calls taken that still matter. A call that is irrelevant at one depth is
-   * irrelevant at all greater depths.
+   * Lists the unfinished calls taken that still matter. A call that is irrelevant at one depth is irrelevant at all
+   * greater depths.
    */
-  private usedHere(): readonly number[] {
+  private listRelevantUnfinished(): readonly number[] {
     if (this.depth === 0) return noCandidates;
     const before = this.used[this.depth - 1]!;
     const last = this.frameCandidate[this.depth - 1]!;
-    const all = last < this.candidates.owed ? before : [...before, last].sort(ascending);
+    const all = last < this.candidates.owed ? before : [...before, last].sort((a, b) => a - b);
     this.steps += all.length;
     const isOfUse = (candidate: number) => this.pruning.isOfUse(candidate);
     return all.every(isOfUse) ? all : all.filter(isOfUse);
@@ -326,5 +326,3 @@ export class Search<Call> {
     return this.candidates.returned[operationAt(this.timeline.barrier())]!;
   }
 }
-
-const ascending = (one: number, two: number): number => one - two;

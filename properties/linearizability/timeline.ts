@@ -20,11 +20,11 @@ export class Timeline {
     this.previous = new Int32Array(2 * count + 1);
     const returns = sortIndexesByTime(returned);
     let last = this.end;
-    let called = 0;
+    let nextInvocation = 0;
     for (const returning of returns) {
-      while (called < count && invoked[called]! <= returned[returning]!) {
-        last = this.link(last, 2 * called);
-        called += 1;
+      while (nextInvocation < count && invoked[nextInvocation]! <= returned[returning]!) {
+        last = this.link(last, 2 * nextInvocation);
+        nextInvocation += 1;
       }
       last = this.link(last, 2 * returning + 1);
     }

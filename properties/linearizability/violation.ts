@@ -7,7 +7,10 @@ import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
 import { findImpossibleWindow, isImpossible, widenWindow } from "./refute.ts";
 
-/** Explains why a part is not linearizable. Calls are identified by their index. */
+/**
+ * Explains why a part (the calls on one object) is not linearizable. Calls are identified by their
+ * index.
+ */
 export interface LinearizabilityViolation {
   /**
    * The first call whose return made linearization impossible, as far as the search could
@@ -16,8 +19,9 @@ export interface LinearizabilityViolation {
   readonly stuck: number;
   /**
    * A minimal set of finished calls, including `stuck`, whose results and times contradict each
-   * other regardless of the other calls, in order of return. If that takes too long to find, it is
-   * a set that is contradictory given some earlier calls, or just `stuck`.
+   * other regardless of the other calls. They are listed in order of return. If finding such a set
+   * takes too long, this holds a set that is contradictory given some earlier calls, or just
+   * `stuck`.
    */
   readonly core: readonly number[];
   /** A legal order of the calls that returned before `stuck`. */
@@ -36,7 +40,10 @@ export function findLegalPrefix<Call>(part: Part<Call>, model: Model<unknown, Ca
   return findFrontier(part, model, steps, createAllowance());
 }
 
-/** Explains a non-linearizable part, given its longest linearizable prefix. */
+/**
+ * Explains a non-linearizable part, given its longest linearizable prefix. `reached` is the number
+ * of calls in that prefix, counted in order of return.
+ */
 export function explainViolation<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,
@@ -71,8 +78,8 @@ function findCoreInPart<Call>(
 }
 
 /**
- * Finds calls that contradict each other given some earlier calls, which the result does not
- * include.
+ * Finds contradictory calls within a window, which is a short time interval of the part. The
+ * contradiction may depend on calls before the window, and the result omits those calls.
  */
 function findCoreInWindow<Call>(
   part: Part<Call>,

@@ -3,11 +3,13 @@ import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
 
 /**
- * A time interval of a part, treated as a part of its own. Calls that returned earlier are
- * excluded, but determine the possible initial states. Calls that overlap either boundary are
- * optional. If a window has no legal order from any initial state, neither does the whole part.
+ * A time interval of a part (the calls on one object), treated as a part of its own. Calls that
+ * returned earlier are excluded, but determine the possible initial states. Calls that overlap
+ * either boundary are optional. If a window has no legal order from any initial state, neither does
+ * the whole part.
  */
 export interface Window<Call> extends Subhistory<Call> {
+  /** The states that the object may be in when the window begins. */
   readonly starts: readonly unknown[];
   /**
    * The window's range in the whole part's order of returns. `from` is inclusive and `until` is
@@ -17,7 +19,10 @@ export interface Window<Call> extends Subhistory<Call> {
   readonly until: number;
 }
 
-/** Extracts windows from a part. */
+/**
+ * Extracts windows from a part. A call's rank is its position among the finished calls, sorted by
+ * return time.
+ */
 export class Windows<Call> {
   /** The number of finished calls. */
   readonly length: number;
@@ -26,11 +31,9 @@ export class Windows<Call> {
   /** The indexes of the finished calls, in order of return. */
   private readonly byReturn: readonly number[];
   private readonly unfinished: readonly number[];
-  /**
-   * For each return rank, the latest invocation among lower ranks. `firstFrom` is the smallest call
-   * index at this or a higher rank.
-   */
+  /** For each rank, the latest invocation time among the calls of lower rank. */
   private readonly latestBefore: Float64Array;
+  /** For each rank, the smallest call index at that rank or a higher one. */
   private readonly firstFrom: Int32Array;
 
   constructor(whole: Part<Call>, model: Model<unknown, Call>) {
@@ -90,7 +93,10 @@ export class Windows<Call> {
     return indices.sort((one, two) => one - two);
   }
 
-  /** Lists the possible states after all calls of lower rank. */
+  /**
+   * Lists the possible states after all calls ranked below `from`. Returns undefined if those
+   * states are unknown.
+   */
   private startsAt(from: number): readonly unknown[] | undefined {
     if (from === 0) return [this.model.initial];
     const starts = new Map<unknown, unknown>();
@@ -103,8 +109,8 @@ export class Windows<Call> {
   }
 
   /**
-   * Lists the calls of lower rank that could be last, because none of the others was invoked after
-   * they returned.
+   * Lists the calls ranked below `from` that could have taken effect last. A call qualifies if no
+   * other call ranked below `from` was invoked after it returned.
    */
   private lastBefore(from: number): readonly number[] {
     let rank = from;

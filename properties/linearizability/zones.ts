@@ -16,13 +16,18 @@ export interface Zones {
    * none.
    */
   readonly firstSeen: Float64Array;
-  /** For each state, the latest invocation of such a call. */
+  /** For each state, the latest invocation of a finished call that needs it. */
   readonly lastSought: Float64Array;
 }
 
 const noProducer = -1;
 const severalProducers = -2;
 
+/**
+ * Computes the zone of every state. `traces` holds each call's footprint: `makes` lists the states
+ * that the call can produce (undefined if unknown), `watches` lists the states that it
+ * distinguishes, and `needs` means that it is legal only in the watched states.
+ */
 export function computeZones(
   { invoked, returned }: Pick<Part<never>, "invoked" | "returned">,
   traces: readonly NumberedFootprint[],
@@ -34,7 +39,7 @@ export function computeZones(
     firstSeen: new Float64Array(stateCount).fill(Number.POSITIVE_INFINITY),
     lastSought: new Float64Array(stateCount).fill(Number.NEGATIVE_INFINITY),
   };
-  // The initial state exists without any call.
+  // The initial state exists without any call, so no call can be its only producer.
   zones.maker[0] = severalProducers;
   traces.forEach(({ watches, needs, makes }, index) => {
     for (const state of makes ?? []) {
@@ -79,8 +84,8 @@ export function rankCalls(
   const times = traces.map(({ makes }, index) => {
     const state = makes?.length === 1 ? makes[0]! : 0;
     if (maker[state] !== index) return invoked[index]!;
-    const first = Math.min(returned[index]!, firstSeen[state]!);
-    return Math.min(first, Math.max(invoked[index]!, lastSought[state]!));
+    const earliestReturn = Math.min(returned[index]!, firstSeen[state]!);
+    return Math.min(earliestReturn, Math.max(invoked[index]!, lastSought[state]!));
   });
   const order = times.map((_, index) => index);
   order.sort((one, two) => times[one]! - times[two]! || one - two);

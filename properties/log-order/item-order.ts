@@ -1,13 +1,15 @@
 /**
  * The operations on one item in log order: each write at its position, and each read after the
  * write that it saw. Operations are inserted in order of invocation and checked against real time.
- * An operation may be placed before another only if that one was still in progress when it began.
+ * A new operation may be placed before an earlier one only if the earlier one was still in progress
+ * when the new one began.
  */
 
 import type { Operation } from "../../sim/client/history.ts";
 
 export interface ItemOrder {
   readonly name: string;
+  /** The operations that have a log position, in log order. */
   readonly placed: Operation[];
   /** The rank of the last operation in `placed`. */
   highest: number;
@@ -18,17 +20,21 @@ export interface ItemOrder {
   readonly loose: Operation[];
   /** The number of unacknowledged writes that are not in the log, and so never took effect. */
   absent: number;
-  /** True if the log was not recorded, so those writes may have taken effect after all. */
+  /**
+   * True if log positions were not recorded, so the writes counted in `absent` may have taken
+   * effect after all.
+   */
   mayHaveMore: boolean;
   /** True if a write has an unknown position, so the item cannot be checked by log order. */
   isOpen: boolean;
+  /** The first real-time violation found while inserting operations. */
   breach: LogOrderViolation | undefined;
 }
 
 /** An operation that is invalid at its log position. */
 export interface LogOrderViolation {
   readonly operation: Operation;
-  /** The predicate of a message that starts with `operation` and ends with `other`. */
+  /** The middle of the error message, which reads "<operation> <why> <other>". */
   readonly why: string;
   readonly other: Operation | undefined;
 }
@@ -52,7 +58,10 @@ export const getLogPosition = ({ version = 0, position = 0 }: Operation): number
 export const getCompletionTime = ({ outcome, completed }: Operation): number =>
   outcome === "info" || completed === undefined ? Number.POSITIVE_INFINITY : completed;
 
-/** A read ranks directly after the write that it saw. */
+/**
+ * Returns the sort key: twice the log position for a write, and one more than that for a read of
+ * that write. A read therefore sorts directly after the write that it saw.
+ */
 const getRank = (operation: Operation): number =>
   operation.kind === "get" ? 2 * (operation.version ?? 0) + 1 : 2 * getLogPosition(operation);
 

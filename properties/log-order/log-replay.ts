@@ -12,10 +12,10 @@ type Item = Value | undefined;
 /** Returns the first operation whose result contradicts the log, or undefined. */
 export function replayItemOrder({ placed }: ItemOrder): LogOrderViolation | undefined {
   let item: Item;
-  let newest: Operation | undefined;
+  let lastWrite: Operation | undefined;
   for (const operation of placed) {
     if (operation.kind === "get") {
-      if (newest === undefined || getLogPosition(newest) !== operation.version) {
+      if (lastWrite === undefined || getLogPosition(lastWrite) !== operation.version) {
         return {
           operation,
           why: "refers to a log position that no client wrote",
@@ -23,34 +23,40 @@ export function replayItemOrder({ placed }: ItemOrder): LogOrderViolation | unde
         };
       }
       if (operation.result === item) continue;
-      return { operation, why: "does not match the write at that log position", other: newest };
+      return { operation, why: "does not match the write at that log position", other: lastWrite };
     }
-    const next = applyLoggedWrite(item, newest, operation);
+    const next = applyLoggedWrite(item, lastWrite, operation);
     if (next === illegal) {
       const why = "has a result that is impossible at its log position";
       return {
         operation,
-        why: newest === undefined ? why : `${why}, directly after`,
-        other: newest,
+        why: lastWrite === undefined ? why : `${why}, directly after`,
+        other: lastWrite,
       };
     }
     item = next;
-    newest = operation;
+    lastWrite = operation;
   }
   return undefined;
 }
 
 function applyLoggedWrite(
   item: Item,
-  newest: Operation | undefined,
+  lastWrite: Operation | undefined,
   write: Operation,
 ): Item | typeof illegal {
   const { kind, outcome, condition } = write;
-  // A delete that found nothing reports the position of the earlier delete that removed the item.
-  const isEmpty = kind === "delete" && item === undefined;
-  if (!isEmpty && newest !== undefined && getLogPosition(newest) === getLogPosition(write))
+  // Two writes may not share a log position. The exception is a delete that found nothing, which
+  // reports the position of the earlier delete that removed the item.
+  const isNoOpDelete = kind === "delete" && item === undefined;
+  if (
+    !isNoOpDelete &&
+    lastWrite !== undefined &&
+    getLogPosition(lastWrite) === getLogPosition(write)
+  )
     return illegal;
-  // A write that is in the log was applied, whether or not it was acknowledged.
+  // The outcome "info" means that the write was not acknowledged. It is in the log, so it was
+  // applied and its condition must have been true.
   if (outcome === "info" && !isConditionMet(condition, item)) return illegal;
   return keyValue.step(item, write);
 }

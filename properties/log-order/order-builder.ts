@@ -1,4 +1,11 @@
-/** Groups a history's operations by item and puts each group in log order. */
+/**
+ * Groups a history's operations by item and puts each group in log order.
+ *
+ * In an `ItemOrder`, `loose` holds operations whose responses have no log position, such as reads
+ * of an absent item. `isOpen` means that a write's position is unknown, so the item cannot be
+ * checked by log order. `absent` counts unacknowledged writes with no position, and `mayHaveMore`
+ * means that they may still have taken effect.
+ */
 
 import { isWeak, type Operation } from "../../sim/client/history.ts";
 import { hasPosition } from "../histories/positions.ts";
@@ -6,8 +13,8 @@ import { mergeTokenAttempts, splitTransactions } from "../histories/single-item-
 import { createItemOrder, getLogPosition, type ItemOrder, insertByRank } from "./item-order.ts";
 
 export function buildItemOrders(operations: readonly Operation[]): readonly ItemOrder[] {
-  const direct = groupByItem(operations);
-  if (direct !== undefined) return [...direct.values()];
+  const singlePassOrders = groupByItem(operations);
+  if (singlePassOrders !== undefined) return [...singlePassOrders.values()];
   const orders = groupByItem(splitAndSort(operations))!;
   for (const key of listUnpositionedItems(operations)) {
     const order = orders.get(key);
@@ -27,11 +34,12 @@ const splitAndSort = (operations: readonly Operation[]): readonly Operation[] =>
 function groupByItem(operations: readonly Operation[]): Map<string, ItemOrder> | undefined {
   const orders = new Map<string, ItemOrder>();
   const isRecorded = operations.some(({ position }) => position !== undefined);
-  let latest = Number.NEGATIVE_INFINITY;
+  let latestInvocation = Number.NEGATIVE_INFINITY;
   for (const operation of operations) {
     const { kind, invoked, key } = operation;
-    if (invoked < latest || kind === "transact-write" || kind === "transact-get") return undefined;
-    latest = invoked;
+    if (invoked < latestInvocation || kind === "transact-write" || kind === "transact-get")
+      return undefined;
+    latestInvocation = invoked;
     if (kind === "query" || kind === "scan") continue;
     if (kind === "get" && isWeak(operation)) continue;
     let order = orders.get(key);

@@ -1,8 +1,8 @@
 /**
- * Checks operations whose responses have no log position: reads of an absent item, failed
- * conditions, and deletes that found nothing. Each must fit after some write where its result is
- * valid, and after every operation that completed before it began. Choosing the earliest such
- * position leaves the most room for the others.
+ * Checks operations whose responses have no log position (`ItemOrder.loose`): reads of an absent
+ * item, failed conditions, and deletes that found nothing. Each must fit after some write where its
+ * result is valid, and after every operation that completed before it began. The check assigns each
+ * operation the earliest such position, which leaves the most room for later operations.
  */
 
 import type { Operation } from "../../sim/client/history.ts";
@@ -28,18 +28,18 @@ export function checkUnpositioned(order: ItemOrder): LogOrderViolation | undefin
   const { loose } = order;
   if (loose.length === 0) return undefined;
   const intervals = computeIntervals(order);
-  const byEnd = [...loose.keys()].sort(
+  const byCompletion = [...loose.keys()].sort(
     (one, two) => getCompletionTime(loose[one]!) - getCompletionTime(loose[two]!),
   );
-  const taken: number[] = [];
+  const chosenIntervals: number[] = [];
   let minInterval = 0;
-  let ended = 0;
+  let completedCount = 0;
   for (const operation of loose) {
     const { invoked } = operation;
     while (intervals[minInterval]!.ends < invoked) minInterval += 1;
-    while (getCompletionTime(loose[byEnd[ended]!]!) < invoked) {
-      minInterval = Math.max(minInterval, taken[byEnd[ended]!]!);
-      ended += 1;
+    while (getCompletionTime(loose[byCompletion[completedCount]!]!) < invoked) {
+      minInterval = Math.max(minInterval, chosenIntervals[byCompletion[completedCount]!]!);
+      completedCount += 1;
     }
     const position = findEarliestInterval(intervals, minInterval, operation);
     if (position === undefined) {
@@ -49,7 +49,7 @@ export function checkUnpositioned(order: ItemOrder): LogOrderViolation | undefin
         why: "has a result that was not valid at any time between its request and its response",
       };
     }
-    taken.push(position);
+    chosenIntervals.push(position);
   }
   return undefined;
 }
@@ -76,16 +76,18 @@ function isValidInState(operation: Operation, item: Value | undefined): boolean 
 
 function computeIntervals({ placed }: ItemOrder): readonly Interval[] {
   let item: Value | undefined;
-  let latest = Number.NEGATIVE_INFINITY;
-  const intervals: Interval[] = [{ item, begins: latest, ends: Number.POSITIVE_INFINITY }];
+  let latestInvocation = Number.NEGATIVE_INFINITY;
+  const intervals: Interval[] = [
+    { item, begins: latestInvocation, ends: Number.POSITIVE_INFINITY },
+  ];
   /** For each operation, the interval that it starts or belongs to. */
   const intervalIndexes: number[] = [];
   for (const operation of placed) {
-    latest = Math.max(latest, operation.invoked);
+    latestInvocation = Math.max(latestInvocation, operation.invoked);
     if (operation.kind !== "get") {
       const next = keyValue.step(item, operation);
       if (next !== illegal) item = next;
-      intervals.push({ item, begins: latest, ends: Number.POSITIVE_INFINITY });
+      intervals.push({ item, begins: latestInvocation, ends: Number.POSITIVE_INFINITY });
     }
     intervalIndexes.push(intervals.length - 1);
   }

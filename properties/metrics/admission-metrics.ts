@@ -51,8 +51,12 @@ export function computePagingMetrics(operations: readonly Operation[]): Record<s
   };
 }
 
-/** Averages over the requests whose first page succeeded. Units are summed over all pages. */
+/**
+ * Computes the average pages, items and capacity units per request, over the requests whose first
+ * page succeeded.
+ */
 function computePageAverages(prefix: string, pages: readonly Operation[]): Record<string, Measure> {
+  // Only continuation pages have `pageOf`, so this counts first pages.
   const requestCount = pages.filter(({ range }) => range?.pageOf === undefined).length;
   if (requestCount === 0) return {};
   const sum = (of: (page: Operation) => number): number =>
@@ -104,7 +108,13 @@ export function computeTenantMetrics(
   return metrics;
 }
 
-/** @param isLimited whether the system can throttle requests */
+/**
+ * Computes the metrics of one tenant.
+ *
+ * @param span how long the tenant sent requests, in µs
+ *
+ * @param isLimited whether the system can throttle requests
+ */
 function measureTenant(
   tenantOperations: readonly Operation[],
   span: number,

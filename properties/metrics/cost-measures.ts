@@ -9,7 +9,7 @@ import { splitHistoryByItem } from "../histories/by-item.ts";
 import { iterateExpectedUnits } from "../histories/expected-units.ts";
 import type { Measure } from "../result.ts";
 
-/** Returns no metrics if nothing was consumed. */
+/** Returns the predicted units and the on-demand cost, or no metrics if nothing was consumed. */
 export const measureConsumption = (history: History): Record<string, Measure> => ({
   ...predictUnits(history),
   ...computeOnDemandCost(history),
@@ -17,10 +17,12 @@ export const measureConsumption = (history: History): Record<string, Measure> =>
 
 /**
  * Compares the units consumed on the base table with the units predicted from the types and sizes
- * of the same responses. The two should be equal (claim H7). If a size is uncertain, the largest
- * possible value is used, so the prediction is an upper bound. `unitsUncertain` counts those
- * responses and the ones that cannot be predicted at all, which are excluded from both totals.
+ * of the same responses. The two should be equal, because billing is predictable (claim H7).
  * Returns no metrics if no sizes are known.
+ *
+ * If a size is uncertain, the largest possible value is used, so the prediction is an upper bound.
+ * A response that cannot be predicted at all is excluded from both totals. `unitsUncertain` counts
+ * both kinds of response.
  */
 function predictUnits(history: History): Record<string, Measure> {
   const tally = { counted: 0, read: 0, write: 0, uncertain: 0, predicted: 0 };
@@ -46,9 +48,9 @@ function predictUnits(history: History): Record<string, Measure> {
 }
 
 /**
- * Uses on-demand prices regardless of the table's capacity mode, because a per-request rate is
- * easier to compare. The cost per million divides the total cost, including failed requests, by the
- * number of successful requests.
+ * Computes the cost at on-demand prices regardless of the table's capacity mode, because a
+ * per-request rate is easier to compare. The cost per million divides the total cost, including
+ * failed requests, by the number of successful requests.
  */
 function computeOnDemandCost({ operations }: History): Record<string, Measure> {
   let [read, write, succeeded] = [0, 0, 0];
@@ -84,10 +86,11 @@ const getCapacityKind = (operation: Operation): "read" | "write" =>
 type UnitsPerSecond = ReadonlyMap<number, { readonly read: number; readonly write: number }>;
 
 /**
- * Provisions enough capacity for the busiest second, from the first second with a request to the
- * last, and bills it whether or not it is used. `capacityUsed` is the utilization, weighted by
- * price. Both modes cost the same at 28.9% utilization (`computeBreakEvenUtilization` in
- * `parts/prices.ts`). Returns no metrics if nothing was consumed.
+ * Computes the cost in provisioned mode. It assumes enough capacity for the busiest second, billed
+ * from the first second with a request to the last, whether or not it is used. `capacityUsed` is
+ * the utilization, weighted by price. Provisioned and on-demand mode cost the same at 28.9%
+ * utilization (`computeBreakEvenUtilization` in `parts/prices.ts`). Returns no metrics if nothing
+ * was consumed.
  */
 export function provisionedBill(history: History): Record<string, Measure> {
   const seconds = unitsPerSecond(history);
@@ -97,18 +100,21 @@ export function provisionedBill(history: History): Record<string, Measure> {
   const upperBound = (of: "read" | "write"): number =>
     all.reduce((upperBound, each) => Math.max(upperBound, each[of]), 0);
   // The keys are in time order, because the operations are.
-  const numbers = [...seconds.keys()];
-  const lasted = numbers.at(-1)! - numbers[0]! + 1;
-  const bought = priceUnitSeconds(upperBound("read") * lasted, upperBound("write") * lasted);
-  const used = priceUnitSeconds(sum("read"), sum("write"));
+  const activeSeconds = [...seconds.keys()];
+  const durationSeconds = activeSeconds.at(-1)! - activeSeconds[0]! + 1;
+  const provisionedPrice = priceUnitSeconds(
+    upperBound("read") * durationSeconds,
+    upperBound("write") * durationSeconds,
+  );
+  const usedPrice = priceUnitSeconds(sum("read"), sum("write"));
   const onDemand = computeBill({
     "on-demand-read-unit": sum("read"),
     "on-demand-write-unit": sum("write"),
   }).nanodollars;
   return {
-    provisionedCost: { value: bought / 1_000, unit: "µ$" },
-    capacityUsed: { value: used / bought, unit: "share" },
-    provisionedToOnDemand: { value: bought / onDemand, unit: "times" },
+    provisionedCost: { value: provisionedPrice / 1_000, unit: "µ$" },
+    capacityUsed: { value: usedPrice / provisionedPrice, unit: "share" },
+    provisionedToOnDemand: { value: provisionedPrice / onDemand, unit: "times" },
   };
 }
 
@@ -148,15 +154,15 @@ export interface BilledUnits {
 }
 
 /**
- * The final audit reads are free, because no customer would send them. Items that expire are still
- * billed.
+ * Returns the units billed for an operation. The checker's final reads (phase "audit") are free,
+ * because no customer would send them. Items that expire are still billed.
  */
 export function billedUnits(operation: Operation): BilledUnits {
   const { phase, units = 0, indexUnits = 0, otherRegionUnits = 0 } = operation;
-  if (phase === "audit") return noValue;
+  if (phase === "audit") return noUnits;
   return consumesWriteUnits(operation)
     ? { read: 0, write: units + indexUnits + otherRegionUnits }
     : { read: units, write: 0 };
 }
 
-const noValue: BilledUnits = { read: 0, write: 0 };
+const noUnits: BilledUnits = { read: 0, write: 0 };

@@ -14,24 +14,28 @@ type Measures = Record<string, Measure>;
  * @param attempts all attempts, in order of invocation
  */
 export function computeLatencyMetrics(prefix: string, attempts: readonly Operation[]): Measures {
-  const [answered, all, single] = [new CountedValues(), new CountedValues(), new CountedValues()];
+  const [servedLatencies, allLatencies, attemptLatencies] = [
+    new CountedValues(),
+    new CountedValues(),
+    new CountedValues(),
+  ];
   const onAnswered = (wait: number): void => {
-    answered.add(wait);
-    all.add(wait);
+    servedLatencies.add(wait);
+    allLatencies.add(wait);
   };
-  forEachCallerLatency(attempts, onAnswered, (wait) => all.add(wait));
+  forEachCallerLatency(attempts, onAnswered, (wait) => allLatencies.add(wait));
   for (const { outcome, invoked, completed } of attempts) {
-    if (outcome === "ok") single.add((completed ?? invoked) - invoked);
+    if (outcome === "ok") attemptLatencies.add((completed ?? invoked) - invoked);
   }
   return {
-    ...computeQuantileMetrics(`${prefix}Latency`, answered, {
+    ...computeQuantileMetrics(`${prefix}Latency`, servedLatencies, {
       P50: 0.5,
       P95: 0.95,
       P99: 0.99,
       Max: 1,
     }),
-    ...computeQuantileMetrics(`${prefix}WaitServedOrNot`, all, summaryQuantiles),
-    ...computeQuantileMetrics(`${prefix}AttemptLatency`, single, summaryQuantiles),
+    ...computeQuantileMetrics(`${prefix}WaitServedOrNot`, allLatencies, summaryQuantiles),
+    ...computeQuantileMetrics(`${prefix}AttemptLatency`, attemptLatencies, summaryQuantiles),
   };
 }
 

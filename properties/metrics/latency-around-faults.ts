@@ -21,12 +21,13 @@ export function computeLatencyAroundFaults(
   faults: readonly Span[],
 ): Record<string, Measure> {
   if (faults.length === 0) return {};
-  const first = Math.min(...faults.map(({ from }) => from));
+  const firstFaultStart = Math.min(...faults.map(({ from }) => from));
   const [before, during, after] = [new CountedValues(), new CountedValues(), new CountedValues()];
-  const onAnswered = (wait: number, since: number): void => {
-    const answered = since + wait;
-    if (answered < first) before.add(wait);
-    else if (faults.some(({ from, until }) => since <= until && answered >= from)) during.add(wait);
+  const onAnswered = (wait: number, startedAt: number): void => {
+    const completedAt = startedAt + wait;
+    if (completedAt < firstFaultStart) before.add(wait);
+    else if (faults.some(({ from, until }) => startedAt <= until && completedAt >= from))
+      during.add(wait);
     else after.add(wait);
   };
   forEachCallerLatency(attempts, onAnswered, () => {});

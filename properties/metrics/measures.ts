@@ -21,12 +21,17 @@ import { computeSessionMetrics } from "./session-metrics.ts";
 export interface Observed {
   readonly history: History;
   readonly traffic: Traffic;
+  /** The time at which the workload ends. */
   readonly loadEnds: SimTime;
   /** How long each tenant sent requests, in µs. Defaults to the whole workload. */
   readonly spans?: ReadonlyMap<string, number>;
   readonly faults?: readonly Span[];
 }
 
+/**
+ * Computes the metrics that every system has. An operation's phase is "load" for the workload and
+ * "audit" for the checker's final reads.
+ */
 export function computeRunMetrics(observed: Observed): Readonly<Record<string, Measure>> {
   const { history, loadEnds, spans, faults = [] } = observed;
   const operations = history.operations.filter(({ phase }) => phase === "load");

@@ -43,7 +43,9 @@ function measureRates(
   };
 }
 
-/** Also reports the time until the first throttled request. */
+/**
+ * Reports the p99 latency of throttled responses and the time until the first throttled request.
+ */
 function measureThrottling(activeAttempts: readonly Operation[]): Record<string, Measure> {
   const waits = activeAttempts
     .filter(isThrottled)

@@ -10,13 +10,15 @@ import {
 import type { Measure } from "../result.ts";
 
 /**
- * Applies only to workloads that read from replicas or indexes, because `linearizable` covers
- * strongly consistent reads. Returns no metrics if responses have no versions.
+ * Computes session guarantee metrics for workloads that read from replicas or indexes. The
+ * `linearizable` check already covers strongly consistent reads. Returns no metrics if responses
+ * have no versions.
  *
- * With index queries, `strongUnlikeOwnWrites`, `strongBackInTime` and so on are the shares of items
- * read that violated read-your-writes and monotonic reads. With weak reads,
- * `eventualReadYourWritesBroken` and so on count the violations of each guarantee by type of read,
- * and `monotonicWritesBroken` counts those of writes.
+ * With index queries, `<type>UnlikeOwnWrites` is the share of items read that violated
+ * read-your-writes, and `<type>BackInTime` is the share that violated monotonic reads. With
+ * eventual or index reads, `eventualReadYourWritesBroken` and similar metrics count the violations
+ * of each guarantee by type of read. `monotonicWritesBroken` counts the violations of monotonic
+ * writes.
  */
 export function computeSessionMetrics(operations: readonly Operation[]): Record<string, Measure> {
   const hasWeakReads = operations.some((operation) => {
@@ -26,6 +28,7 @@ export function computeSessionMetrics(operations: readonly Operation[]): Record<
   const hasIndexQueries = operations.some(({ range }) => range?.index !== undefined);
   if ((!hasWeakReads && !hasIndexQueries) || !operations.some(isWrite)) return {};
   const reads = countSessionReads(operations);
+  // `unplaced` counts the responses that have no version and so cannot be checked.
   if (reads.unplaced > 0) return {};
   const usedTypes = readTypes.filter((type) => reads.seen[type] > 0);
   return {

@@ -23,8 +23,10 @@ export function findLinearizabilityViolation(calls: readonly Call[]): string | u
 }
 
 /**
- * Only the order of requests and responses matters, so a request is timed half a step after the
- * preceding response.
+ * Converts a call into a history operation. Only the order of events matters, so time is counted in
+ * responses: `answered` is the position of the call's response, and `asked` is the number of
+ * responses that had arrived when it was sent. The request is placed half a step after that
+ * response.
  */
 function toOperation({ kind, state, asked, answered, result }: Call, index: number): Operation {
   const isPut = kind === "put";

@@ -3,7 +3,10 @@ import type { Value } from "../../sim/parts/condition.ts";
 /** One operation of the model checker's two clients. */
 export interface Call {
   readonly kind: "put" | "get";
-  /** `info` means that the response left the outcome unknown. */
+  /**
+   * `waiting` means not yet sent, `open` means sent without a response, and `info` means that the
+   * response left the outcome unknown.
+   */
   readonly state: "waiting" | "open" | "ok" | "info" | "fail";
   /** The number of responses that had arrived when this call was sent. */
   readonly asked: number;

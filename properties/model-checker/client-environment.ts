@@ -22,16 +22,21 @@ export interface ClientOptions {
   readonly entries?: readonly number[];
 }
 
-/** One client puts and the other gets, `operations` times in total. */
+/**
+ * Creates an environment in which one client sends puts and the other sends gets, `operations`
+ * requests in total. In the result, `askings` lists the requests that the clients can send next.
+ * `judge` updates the calls after each step and reports a violation in `wrong`.
+ */
 export function clientEnvironment(
   operations: number,
   members: number,
   { writes = Math.ceil(operations / 2), entries }: ClientOptions = {},
 ): Environment<ClientMemory> {
   const intern = createInterner<ClientMemory>(({ calls }) => serializeCalls(calls));
-  const failures = new Map<ClientMemory, string | undefined>();
+  const violationByMemory = new Map<ClientMemory, string | undefined>();
   const reads = operations - writes;
-  // A request ID modulo 2 identifies its client, so the less busy client leaves some IDs unused.
+  // Puts have even request IDs and gets have odd ones, so the client with fewer operations leaves
+  // some IDs unused.
   const isUsed = ({ kind, request }: Request): boolean =>
     request < 2 * (kind === "put" ? writes : reads);
   return {
@@ -41,22 +46,25 @@ export function clientEnvironment(
         ({ to, message }) => isUsed(message as Request) && (entries?.includes(to) ?? true),
       ),
     judge(before, { asking, event, effects }) {
+      // `asking` is -1 unless a client request caused this step.
       const startedCall =
         asking < 0 || event?.kind !== "message" ? undefined : (event.message as Request).request;
       const calls = updateCalls(before.calls, startedCall, effects, "record")!;
       if (calls === before.calls) return { memory: before, wrong: undefined };
       const memory = intern({ calls });
-      if (!failures.has(memory)) failures.set(memory, findLinearizabilityViolation(calls));
-      const violation = failures.get(memory);
+      if (!violationByMemory.has(memory))
+        violationByMemory.set(memory, findLinearizabilityViolation(calls));
+      const violation = violationByMemory.get(memory);
       return { memory, wrong: violation && `linearizable: ${violation}` };
     },
     whyUnchecked: () =>
-      [...failures.keys()].some(hasReadAfterWrite)
+      [...violationByMemory.keys()].some(hasReadAfterWrite)
         ? undefined
         : "no read followed an acknowledged write; raise --operations or --firings",
   };
 }
 
+/** True if a successful get was sent after the first successful put was acknowledged. */
 function hasReadAfterWrite({ calls }: ClientMemory): boolean {
   const done = calls.filter(({ state }) => state === "ok");
   const write = done.find(({ kind }) => kind === "put");

@@ -1,6 +1,7 @@
 /**
  * Returns a function that maps all memories with the same serialization to one object, so that the
- * search can recognize them by identity.
+ * search can recognize them by identity. A memory is the state that the model checker's environment
+ * keeps between steps.
  */
 export function createInterner<Memory>(
   serialize: (memory: Memory) => string,

@@ -14,7 +14,10 @@ export const writer = "writer" as Address;
 export const reader = "reader" as Address;
 export const modelCheckKey = "x";
 
-/** Lists each client's next request, addressed to each role and wrapped by `toMessage`. */
+/**
+ * Lists each client's next request, once for each of the `players` roles that could receive it.
+ * `toMessage` wraps the request in the system's message type.
+ */
 export function listNextRequests(
   calls: readonly Call[],
   players: number,
@@ -22,9 +25,10 @@ export function listNextRequests(
 ): readonly ExternalRequest[] {
   const requests: ExternalRequest[] = [];
   for (const [index, { kind, state }] of calls.entries()) {
+    // Puts and gets alternate, so the same client's previous call is two positions earlier.
     const before = calls[index - 2];
-    const isFree = before === undefined || before.answered > 0;
-    if (state !== "waiting" || !isFree) continue;
+    const isClientIdle = before === undefined || before.answered > 0;
+    if (state !== "waiting" || !isClientIdle) continue;
     for (let to = 0; to < players; to++) {
       const message = toMessage(createRequest(index, kind));
       requests.push({ from: kind === "put" ? writer : reader, to, message });
@@ -41,8 +45,9 @@ function createRequest(index: number, kind: Call["kind"]): Get | Put {
 }
 
 /**
- * Updates the calls with this step's request and responses. Returns undefined if a rejected request
- * prunes the branch.
+ * Updates the calls with one step's request and responses. `asked` is the index of the call that
+ * the step started, if any. With "prune", a rejected request returns undefined, which ends this
+ * branch of the search.
  */
 export function updateCalls(
   calls: readonly Call[],

@@ -1,4 +1,7 @@
-/** Detects, from members' steps, the writes and reads that were acknowledged to clients. */
+/**
+ * Detects the writes and reads that were acknowledged to clients, by observing each event (step)
+ * that a replica set member handles.
+ */
 
 import type { RequestId } from "../../sim/client/operation.ts";
 import type { ReadConcern, WriteConcern } from "../../sim/systems/mongodb/concerns.ts";
@@ -58,11 +61,12 @@ const readKinds: ReadonlySet<string> = new Set(["get", "query", "scan", "transac
 
 const none: readonly Acknowledged[] = [];
 
+/** Returns the read or write concern that applies to a request, or undefined if none does. */
 export function resolveConcern(
   request: MongoRequest,
   { setup: { config, members } }: Readonly<MemberState>,
 ): Acknowledged["concern"] | undefined {
-  // Only a transaction's commit has a concern.
+  // Within a transaction, only the commit has a concern.
   if ("transaction" in request && request.transaction !== undefined && request.kind !== "commit") {
     return undefined;
   }

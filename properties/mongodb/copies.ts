@@ -27,8 +27,9 @@ export function groupReplicaSets(world: World): ReadonlyMap<string, Members> {
 const replicationGrace = ms(100);
 
 /**
- * Finds the last oplog entry that is old enough, by the primary's clock, for the secondaries to
- * have applied it.
+ * Returns the time of the last oplog entry that is old enough, by the primary's clock, for the
+ * secondaries to have applied it. Returns infinity, so that all documents are compared, if there is
+ * no primary.
  */
 function findSettledTime(members: Members): number {
   const primary = members.find(({ state }) => state.leading !== undefined)?.state;
@@ -38,7 +39,9 @@ function findSettledTime(members: Members): number {
   while (lsn >= log.first && recordAt(log, lsn)!.at > at - replicationGrace) lsn -= 1;
   const last = recordAt(log, lsn);
   if (last !== undefined) return toOpTime(last);
-  // The whole oplog is recent, so trimmed entries may be recent too. Members that keep up may still be applying them.
+  // Every entry in the oplog is recent, so trimmed entries may be recent too. If all members are
+  // keeping up, they may still be applying those entries, so use the earliest applied time among
+  // them.
   const applied = members
     .filter(({ state }) => !state.spec.isArbiter)
     .map(({ state }) => (state.log.last >= log.first - 1 ? state.applied : undefined));
@@ -52,12 +55,12 @@ export function describeReplicaSetCopies(members: Members): ReadonlyMap<string, 
   const copies = new Map<string, string[]>();
   const dataMembers = members.filter(({ state }) => !state.spec.isArbiter);
   const settled = findSettledTime(members);
-  const isMoving = (key: string): boolean =>
+  const isStillReplicating = (key: string): boolean =>
     dataMembers.some(({ state }) => (state.documents.get(key)?.at(-1)?.at ?? 0) > settled);
   for (const [index, { state }] of dataMembers.entries()) {
     for (const [key, versions] of state.documents) {
       const version = versions.at(-1);
-      if (version?.value === undefined || isMoving(key)) continue;
+      if (version?.value === undefined || isStillReplicating(key)) continue;
       const texts = copies.get(key) ?? dataMembers.map(() => "nothing");
       copies.set(key, texts);
       texts[index] = `${version.value} at ${version.at}`;

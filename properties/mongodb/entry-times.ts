@@ -12,8 +12,8 @@ export const toOpTime = ({ term, lsn }: Pick<Entry, "term" | "lsn">): number =>
   term * positionsPerTerm + lsn;
 
 /**
- * Each shard numbers its entries independently, so in a sharded cluster the name includes the
- * replica set.
+ * Identifies an oplog entry. Each shard numbers its entries independently, so in a sharded cluster
+ * the name includes the replica set.
  */
 export type EntryName = number | string;
 

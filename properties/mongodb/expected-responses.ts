@@ -1,4 +1,7 @@
-/** Computes from the oplog what a member must respond to each kind of request. */
+/**
+ * Computes from the oplog what a member must respond to each kind of request. In this file, `at` is
+ * an oplog time, and `tree.read(key, at)` returns the document as of that time.
+ */
 
 import { itemName } from "../../sim/client/item-key.ts";
 import type {
@@ -32,6 +35,7 @@ import type { OplogTree } from "./oplog-tree.ts";
 
 export interface PendingRequest {
   readonly request: MongoRequest;
+  /** Distinguishes the attempts of one request. A later attempt has a higher number. */
   readonly turn: number;
   /** The member's last applied entry just after the request arrived. */
   readonly applied: number;
@@ -42,7 +46,9 @@ export interface PendingRequest {
 interface Exchange<Response = Done> {
   readonly arrival: PendingRequest;
   readonly response: Response;
-  /** The operation time, which only sessions and routers receive. Only their reads can be deferred. */
+  /**
+   * The operation time. Only sessions and routers receive it, and only their reads can be deferred.
+   */
   readonly at: number | undefined;
   readonly state: Readonly<MemberState>;
   readonly tree: OplogTree;
@@ -101,11 +107,11 @@ export class ResponseChecker {
       this.transactions.delete(id);
       const at = response.version ?? 0;
       if (!tree.contains(at, snapshot)) return "the transaction's snapshot was rolled back";
-      const lost = [...writes.keys()].find(
+      const conflictingKey = [...writes.keys()].find(
         (key) => (tree.read(key, tree.previous(at))?.at ?? 0) > snapshot,
       );
-      if (lost !== undefined)
-        return `it overwrote ${lost}, which changed after the transaction's snapshot`;
+      if (conflictingKey !== undefined)
+        return `it overwrote ${conflictingKey}, which changed after the transaction's snapshot`;
       return compareChanges(tree.entryAt(at)?.changes ?? [], writes);
     }
     const request = arrival.request as Get | Write;
@@ -126,17 +132,19 @@ function checkWrite(
   const at = response.version ?? 0;
   const before = tree.previous(at);
   const entry = tree.entryAt(at);
-  // After a range migration the original entry of a retried transaction is in the donor's oplog.
+  // Skip a replayed response whose entry is not the original. After a range migration, the original
+  // entry of a retried transaction is in the donor shard's oplog.
   if (response.replayed && entry?.changes.every((each) => each.request === undefined))
     return undefined;
   const expected = new Map<string, ItemContent>();
   const actions = request.kind === "transact-write" ? request.actions : [request];
   for (const [index, action] of actions.entries()) {
     const key = itemName(action);
-    const found = tree.read(key, before)?.change;
-    if (!isConditionMet(action.condition, found?.value)) return `the condition on ${key} was false`;
+    const currentItem = tree.read(key, before)?.change;
+    if (!isConditionMet(action.condition, currentItem?.value))
+      return `the condition on ${key} was false`;
     if (action.kind === "condition-check") continue;
-    expected.set(key, applyWrite(action, found));
+    expected.set(key, applyWrite(action, currentItem));
     const problem = compareValue(
       key,
       (response.parts?.[index] ?? response).value,
@@ -154,7 +162,10 @@ function checkWrite(
   );
 }
 
-/** A write may wait before it runs, so its condition must have been false at some point since it arrived. */
+/**
+ * Checks a rejection for a failed condition. A write may wait before it runs, so the condition only
+ * needs to have been false at some point since the request arrived.
+ */
 function checkRejection({
   arrival,
   response,
@@ -209,6 +220,8 @@ function checkRead(request: Get | PageRequest, exchange: Exchange): string | und
       tree.read(itemName(request), at)?.change,
     );
   }
+  // In a sharded cluster, a page omits the documents in chunks that another shard owns, except at
+  // read concern "available".
   const map =
     concern === "available" ? undefined : tree.read(mapDocumentName, isMajority ? applied : at);
   const chunks = map && (JSON.parse(String(map.change.value)) as ClusterMap).chunks;

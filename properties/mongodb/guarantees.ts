@@ -1,4 +1,8 @@
-/** What MongoDB guarantees to clients. The invariants check each request at its own concern in every run. */
+/**
+ * What MongoDB guarantees to clients. The invariants check each request at its own concern in every
+ * run. A guarantee's `exemption` returns the reason that it does not apply to a run, and `covers`
+ * names the scenario checks that share that exemption.
+ */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
@@ -29,16 +33,20 @@ export function mongodbTiming(settings: SettingValues): Timing {
   const failover = (read("electionTimeout") + read("heartbeatEvery")) as Duration;
   return {
     failover,
-    // The constant covers driver discovery and the split votes that short election timeouts cause.
+    // The extra 1.5 s allows for driver discovery and the split votes that short election timeouts
+    // cause.
     recovery: (3 * failover + read("applyWithin") + read("journalEvery") + ms(1_500)) as Duration,
     rebuild: (3 * failover) as Duration,
-    // No guarantee depends on clocks.
+    // Allow large clock faults, because no guarantee depends on clocks.
     clockStep: failover,
     clockDrift: 100_000,
   };
 }
 
-/** Transactions are linearizable for each document, and so are weak writes unless a failover loses them. */
+/**
+ * Marks all writes and transactions as linearizable. Transactions are linearizable for each
+ * document, and so are weak writes unless a failover loses them.
+ */
 const withStrongWrites = (operations: readonly Operation[]): readonly Operation[] =>
   operations.map((each) =>
     each.consistency !== undefined && (isWrite(each) || each.kind === "transaction")
@@ -65,14 +73,14 @@ export const mongodbGuarantees: readonly Guarantee[] = [
     property: onRewrittenHistory(linearizable, withStrongWrites),
     withHints: ({ world }) =>
       onRewrittenHistory(linearizableGivenLog(readFinalLog(world)), withStrongWrites),
-    scope: `read concern linearizable with ${majorityScope}`,
+    scope: `Applies to reads with read concern linearizable, combined with ${majorityScope}.`,
     exemption: explainRollback,
   },
   {
     kind: "isolation",
     property: transactionsSerializable,
     scope:
-      "transactions on one replica set that write every document they read, with the write concerns of linearizability; snapshot isolation is always checked",
+      "Applies to transactions on one replica set that write every document they read, with the write concerns that linearizability requires. Snapshot isolation is always checked.",
     isRelevant: uses("transaction", "transact-write", "transact-get"),
     exemption: (run) => explainRollback(run) ?? explainNoSerialOrder(run),
   },
@@ -86,14 +94,15 @@ export const mongodbGuarantees: readonly Guarantee[] = [
   {
     kind: "consistency",
     property: onRewrittenHistory(queriesAgree, perDocument),
-    scope: "queries, in the same scope as linearizability",
+    scope: "Applies to queries, under the same conditions as linearizability.",
     isRelevant: uses("query"),
     exemption: explainRollback,
   },
   {
     kind: "consistency",
     property: onRewrittenHistory(scansAreWhole, perDocument),
-    scope: "scans, in the same scope as linearizability, also while ranges migrate",
+    scope:
+      "Applies to scans, under the same conditions as linearizability, including while ranges migrate.",
     isRelevant: uses("scan"),
     exemption: explainRollback,
   },
@@ -101,7 +110,7 @@ export const mongodbGuarantees: readonly Guarantee[] = [
     kind: "consistency",
     property: neverBackInTime("eventual"),
     scope:
-      "causally consistent sessions whose driver keeps running; across a failover only with read and write concern majority",
+      "Applies to causally consistent sessions whose driver keeps running. Across a failover, it requires read and write concern majority.",
     isRelevant: ({ settings }) => settings.causalSessions === "on",
     exemption: (run) => explainRollback(run) ?? explainBrokenSession(run),
   },
@@ -207,7 +216,10 @@ function explainNoRecovery(run: RunConditions): string | undefined {
   return explainLyingDisk(run);
 }
 
-/** Final reads follow the read preference unless they are linearizable. */
+/**
+ * Returns a reason if no member can serve the final reads, which follow the read preference unless
+ * they are linearizable.
+ */
 function explainNoReader({ settings, world }: RunConditions): string | undefined {
   if (settings.strongReads === "linearizable" || settings.readPreference !== "secondary")
     return undefined;

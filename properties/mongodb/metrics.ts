@@ -28,6 +28,7 @@ export function recordMongodb(): Recorder {
         for (const { at, isWrite } of acknowledged(step))
           if (isWrite) acknowledgedWrites.add(getEntryName(state, at));
         const { event } = move;
+        // An "undone" record lists the oplog entries that the member has rolled back.
         if (event?.kind !== "persisted" || event.record.kind !== "undone") return;
         for (const entry of event.record.entries) {
           if (entry.changes.length > 0) rolledBackWrites.add(getEntryName(state, toOpTime(entry)));
@@ -56,10 +57,10 @@ function measureShardQueries({ operations }: History, shardRequests: number): Me
   if (queries.length === 0 || shardRequests === 0) return {};
   let duplicates = 0;
   for (const { page } of queries) {
-    const found = page?.items ?? [];
+    const items = page?.items ?? [];
     duplicates +=
-      found.length -
-      new Set(found.map(({ key, sort, of = { key, sort } }) => getDocumentName(of))).size;
+      items.length -
+      new Set(items.map(({ key, sort, of = { key, sort } }) => getDocumentName(of))).size;
   }
   return {
     shardsAskedEach: { value: shardRequests / queries.length, unit: "shards" },

@@ -1,6 +1,8 @@
 /**
- * Every entry that a primary of a replica set has written. The entries form a tree, because each term branches
- * off an entry of an earlier term. Checks use the tree to compute the documents as of any entry.
+ * Every entry that a primary of a replica set has written. The entries form a tree, because each
+ * term branches off an entry of an earlier term. Checks use the tree to compute the documents as of
+ * any entry. An entry is identified by its optime (`time`, `at`), and `last` is the optime at which
+ * an oplog ends.
  */
 
 import { recordAt } from "../../sim/parts/replicated-log.ts";
@@ -27,9 +29,15 @@ export class OplogTree {
   private readonly branches = new Map<number, Branch>();
   private readonly versions = new Map<string, DocumentVersion[]>();
   private readonly lastSeen = new Map<string, { readonly last: number; readonly starts: number }>();
+  /**
+   * For each restart, the end of the member's oplog before the crash (`had`) and after it (`kept`).
+   */
   private readonly lostTails: { readonly kept: number; readonly had: number }[] = [];
 
-  /** With majorityJournaled off, members acknowledge entries that a crash can take from them. */
+  /**
+   * Records what a restarted member lost. With majorityJournaled off, members acknowledge entries
+   * that a crash can take from them. `starts` counts the member's starts.
+   */
   recordCrashes({ address, starts, state: { last } }: RoleView<MemberState, unknown>): void {
     const before = this.lastSeen.get(address);
     if (before !== undefined && before.starts < starts)

@@ -14,6 +14,7 @@ export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
   return { ...describeMember(rest), epoch: { name: "term", number: term, text: String(term) } };
 }
 
+/** `standing` is set while the member is a candidate, and `leading` while it is the primary. */
 function describeMember({
   role,
   leading,

@@ -25,6 +25,7 @@ export interface AnimationScope {
   readonly from: number;
   readonly until: number;
   readonly item?: ItemKey;
+  /** The IDs of the messages to record. */
   readonly messages: ReadonlySet<string>;
   /** The time of a write whose propagation should be followed. If omitted, none is followed. */
   readonly after?: number;
@@ -46,7 +47,13 @@ export const getMessageId = (
 const minRenewal = 1_000;
 
 export function recordAnimation(
-  { from, until, item, messages: wanted, after = Number.POSITIVE_INFINITY }: AnimationScope,
+  {
+    from,
+    until,
+    item,
+    messages: wantedMessageIds,
+    after = Number.POSITIVE_INFINITY,
+  }: AnimationScope,
   system: System,
   placements: readonly Placement[],
 ): AnimationRecorder {
@@ -62,6 +69,7 @@ export function recordAnimation(
   let trackedRequest: number | undefined;
   const trackPropagation = (record: MessageRecord): void => {
     if (item === undefined || record.sentAt < after) return;
+    // `carriedBy` returns the write request whose change to the item this message propagates.
     const request = carriedBy?.(record.message, item);
     trackedRequest ??= request;
     if (request !== undefined && request === trackedRequest) carried.push(formatMessage(record));
@@ -99,7 +107,7 @@ export function recordAnimation(
           record.to,
           record.message.kind,
         );
-        if (wanted.has(name)) messages.set(name, formatMessage(record));
+        if (wantedMessageIds.has(name)) messages.set(name, formatMessage(record));
         trackPropagation(record);
       },
       onStep(step, world) {

@@ -53,6 +53,10 @@ export function recordLoggedResult(
   else Object.assign(change, toResultingWrite(value, sizeOf));
 }
 
+/**
+ * Records a change's outcome from its response. `found` is the old item, and `parts` are a
+ * transaction's actions.
+ */
 export function recordChangeResponse(
   change: MutableOperation,
   fact: Completed,
@@ -73,7 +77,10 @@ export function recordChangeResponse(
 const toOldItemCondition = (found: Value | undefined): Condition =>
   found === undefined ? { kind: "absent" } : { kind: "equals", value: found };
 
-/** A part that another coordinator finished does not report its old item. */
+/**
+ * Adds the result of one transaction action. An action that another coordinator finished has
+ * version 0 and does not report its old item, so it is left unchanged.
+ */
 function withPartResult(
   part: PartOperation,
   done: PartDone | undefined,

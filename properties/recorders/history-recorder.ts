@@ -189,15 +189,15 @@ function toExpiryRequest({ request, table, key }: ItemExpired): Invoked {
 }
 
 function completeOperation(operation: MutableOperation, fact: Completed, now: SimTime): void {
-  // After a client timeout the outcome is unknown, so checkers treat the attempt as open until the
-  // end.
+  // Record the completion time even after a client timeout. The outcome is then unknown ("info"),
+  // so checkers still treat the attempt as open until the end.
   operation.completed = now;
   operation.outcome = fact.outcome;
   operation.result = fact.result;
   operation.version = fact.version;
   operation.error = fact.error;
   if (fact.siblings !== undefined) operation.siblings = fact.siblings;
-  // An abandoned attempt is charged when the system executes it.
+  // An attempt that its client abandoned is not charged here, but when the system executes it.
   if (fact.outcome !== "info") recordCharge(operation, fact);
   if (fact.page !== undefined) operation.page = fact.page;
   if (fact.reasons !== undefined) operation.reasons = fact.reasons;

@@ -19,6 +19,7 @@ export interface InvariantMonitor {
 interface MonitoredInvariant {
   readonly invariant: Invariant;
   watcher: Watcher | undefined;
+  /** The invariant's first violation, if any. */
   wrong: { readonly reason: string; readonly at: SimTime } | undefined;
 }
 
@@ -76,7 +77,11 @@ export function monitorInvariants(invariants: readonly Invariant[]): InvariantMo
   };
 }
 
-/** Returns no watchers if the invariant has already failed or does not apply to this role. */
+/**
+ * Returns no watchers if the invariant has already failed or does not apply to this role. `first`
+ * is the role's first step. `watches` and `concerns` select the roles, and a watcher's `of` creates
+ * a separate watcher for one role.
+ */
 function listWatchers(monitored: MonitoredInvariant, first: Step): readonly RoleWatcher[] {
   const { invariant, watcher, wrong } = monitored;
   const { watches } = invariant;

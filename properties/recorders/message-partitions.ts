@@ -11,9 +11,15 @@ import type { GroupMember } from "../system-checks.ts";
 export interface MessagePartitionTracker {
   onStep(step: Step): void;
   onMessage(record: Pick<MessageRecord, "from" | "to" | "message">): void;
-  /** Annotates the recorded messages, given in recording order, with their partitions. */
+  /**
+   * Annotates the recorded messages, given in recording order, with their partitions. Messages of
+   * the request `chosen` are also highlighted.
+   */
   sorted(messages: readonly DrawnMessage[], chosen: number | undefined): readonly DrawnMessage[];
-  /** Selects the partition to focus on. Returns undefined if there is at most one. */
+  /**
+   * Selects the partition to focus on: that of the role or request in `about`, or else the busiest
+   * one. Returns undefined if there is at most one partition.
+   */
   among(
     messages: readonly DrawnMessage[],
     about: { readonly role?: string; readonly request?: number | undefined },

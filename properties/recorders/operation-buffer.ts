@@ -19,8 +19,8 @@ export function createOperationBuffer(scratch?: Scratch): OperationBuffer {
   return {
     push(operation) {
       recent.push(operation);
-      // Once the limit is reached, only the most recent operations, which may still be in progress,
-      // stay in memory.
+      // `scratch.held` is the in-memory limit. After the first spill, spill again at an eighth of
+      // it. Only the most recent operations, which may still be in progress, stay in memory.
       if (scratch === undefined || recent.length < scratch.held / (stored ? 8 : 1)) return;
       stored ??= new StoredOperations(scratch);
       const retained = Math.floor(scratch.held / 16);

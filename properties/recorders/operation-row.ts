@@ -7,7 +7,11 @@ import type { Operation } from "../../sim/client/history.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import type { Condition } from "../../sim/parts/condition.ts";
 
-/** The column indexes of a row. NaN encodes undefined. */
+/**
+ * The column indexes of a row. NaN encodes undefined. `who`, `what` and `how` hold the numbers of
+ * the interned client, item and request fields. `required` is the value in the condition, and
+ * `place` is the operation's index in the history.
+ */
 export const column = {
   request: 0,
   invoked: 1,
@@ -57,7 +61,10 @@ export class RowFormat {
   /** True while no operation is a transaction, a query or a scan. */
   isOfSingleItems = true;
 
-  /** The returned array is reused by the next call. */
+  /**
+   * Encodes an operation as a row. If it does not fit, the row's `how` is NaN and the operation
+   * stays in memory. The returned array is reused by the next call.
+   */
   rowOf(operation: Operation, index: number): Float64Array {
     const { row } = this;
     const { key, item } = operation;
@@ -73,6 +80,7 @@ export class RowFormat {
     return row;
   }
 
+  /** Decodes the operation in a row. */
   operationIn(rows: OperationRows, row: number): Operation {
     return Number.isNaN(rows.at(row, column.how))
       ? this.whole.get(rows.at(row, column.place))!
@@ -280,8 +288,8 @@ class StoredOperation {
     return (value === undefined ? { kind: requires } : { kind: requires, value }) as Condition;
   }
 
-  private optional(of: number): number | undefined {
-    const value = this.rows.at(this.row, of);
+  private optional(columnIndex: number): number | undefined {
+    const value = this.rows.at(this.row, columnIndex);
     return Number.isNaN(value) ? undefined : value;
   }
 }

@@ -15,7 +15,11 @@ import type { Address } from "../../sim/kernel/role.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { type MutableOperation, unsatisfiableCondition } from "./document-changes.ts";
 
-/** @param units the consumed capacity to assume until a response reports it */
+/**
+ * The outcome starts as "info", which means unknown.
+ *
+ * @param units the consumed capacity to assume until a response reports it
+ */
 export function createPendingOperation(
   from: Address,
   fact: Invoked,

@@ -1,4 +1,7 @@
-/** Records each replica's status over time, and the times of notable coverage marks. */
+/**
+ * Records each replica's status over time, and the times of notable coverage marks, which are named
+ * events that roles report. A status has a name (`as`) and a drawing style (`look`).
+ */
 
 import type { Observer, RoleView, Step, World } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
@@ -32,19 +35,19 @@ export function recordStatuses(system: System, deployment: Deployment): StatusRe
   const current = new Map<string, CurrentStatus>();
   const marks: { name: string; at: number; role: string }[] = [];
   const markCounts = new Map<string, number>();
-  const change = (now: CurrentStatus): void => {
+  const setStatus = (now: CurrentStatus): void => {
     const before = current.get(now.role);
     if (before !== undefined && before.as === now.as && before.ballot === now.ballot) return;
     if (before !== undefined && now.from > before.from)
       finished.push({ ...before, until: now.from });
     current.set(now.role, now);
   };
-  const leases = watchLeases(system, current, change);
-  const machine = (name: string, as: "down" | "paused", from: number): void => {
+  const leases = watchLeases(system, current, setStatus);
+  const setMachineStatus = (name: string, as: "down" | "paused", from: number): void => {
     for (const { role, on } of hosts) {
       const before = current.get(role);
       if (on === name && before !== undefined)
-        change({ ...withoutLegend(before), as, look: as, from });
+        setStatus({ ...withoutLegend(before), as, look: as, from });
     }
   };
   return {
@@ -63,8 +66,8 @@ export function recordStatuses(system: System, deployment: Deployment): StatusRe
       },
       onMachine(name, what, now) {
         // After a pause, the role's next step restores its status.
-        if (what === "crash") machine(name, "down", now);
-        else if (what === "pause") machine(name, "paused", now);
+        if (what === "crash") setMachineStatus(name, "down", now);
+        else if (what === "pause") setMachineStatus(name, "paused", now);
       },
     },
     statuses: (until) => [...finished, ...[...current.values()].map((now) => ({ ...now, until }))],
@@ -89,7 +92,7 @@ const leaseOver = {
 function watchLeases(
   system: System,
   current: ReadonlyMap<string, CurrentStatus>,
-  change: (now: CurrentStatus) => void,
+  setStatus: (now: CurrentStatus) => void,
 ) {
   const { servesUntil } = getSystemChecks(system);
   const leaders = new Map<
@@ -102,12 +105,13 @@ function watchLeases(
     note(now: CurrentStatus, who: RoleView<unknown, unknown>, world: World): void {
       if (now.look !== "serving" || servesUntil === undefined) {
         leaders.delete(now.role);
-        return change(now);
+        return setStatus(now);
       }
       const until = servesUntil(who, world) ?? Number.NEGATIVE_INFINITY;
       leaders.set(now.role, { now, who, until });
-      change(until > who.clock ? now : { ...now, ...leaseOver });
+      setStatus(until > who.clock ? now : { ...now, ...leaseOver });
     },
+    // Updates the status of every leader whose lease has expired or been renewed.
     look(world: World): void {
       for (const [role, leader] of leaders) {
         const before = current.get(role);
@@ -115,9 +119,10 @@ function watchLeases(
         if (before?.look !== "serving" && before?.as !== leaseOver.as) continue;
         if (before.look === "serving" && who.clock < leader.until) continue;
         leader.until = servesUntil?.(who, world) ?? Number.NEGATIVE_INFINITY;
-        const over = who.clock - leader.until;
-        if (over < 0) change({ ...leader.now, from: world.now });
-        else change({ ...before, ...leaseOver, from: Math.max(seen, world.now - over) });
+        const timeSinceExpiry = who.clock - leader.until;
+        if (timeSinceExpiry < 0) setStatus({ ...leader.now, from: world.now });
+        else
+          setStatus({ ...before, ...leaseOver, from: Math.max(seen, world.now - timeSinceExpiry) });
       }
       seen = world.now;
     },

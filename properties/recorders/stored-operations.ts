@@ -59,6 +59,10 @@ export class StoredOperations implements Rows<Operation> {
     }
   }
 
+  /**
+   * Distributes the rows by item over up to 256 parts, so that each part is about a quarter of the
+   * in-memory limit (`scratch.held`) or less.
+   */
   private partedByItem(): readonly StoredNumbers[] {
     const maxPartSize = this.scratch.held / 4;
     let count = 1;

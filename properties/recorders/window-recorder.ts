@@ -17,6 +17,7 @@ export interface Interval {
   readonly moment: number;
   readonly from: number;
   readonly until: number;
+  /** The reason that the interval is shown. */
   readonly why: string;
   /** The role or request of interest, if known. Its partition takes priority in the diagram. */
   readonly role?: string;
@@ -79,13 +80,14 @@ export function recordWindow(interval: Interval, drawing: DiagramOptions): Windo
       },
     },
     window() {
+      // `sorted` labels each message with its partition, and `among` picks the one to focus on.
       const annotated = partitionTracker.sorted(messages, interval.request);
       const all = listDrawnRoles(annotated, marks, drawing.shown);
       const partitions = partitionTracker.among(annotated, interval, all);
       const selected = selectNearest(annotated, interval.moment, partitions?.about);
-      const left = hidden + messages.length - selected.length;
+      const omitted = hidden + messages.length - selected.length;
       const roles = listDrawnRoles(selected, marks, drawing.shown);
-      const window = { from, until, why, roles, messages: selected, marks, hidden: left };
+      const window = { from, until, why, roles, messages: selected, marks, hidden: omitted };
       return partitions === undefined ? window : { ...window, partitions };
     },
   };
@@ -98,16 +100,17 @@ export function recordWindow(interval: Interval, drawing: DiagramOptions): Windo
 function selectNearest(
   messages: readonly DrawnMessage[],
   moment: number,
-  about: string | undefined,
+  focusedPartition: string | undefined,
 ): readonly DrawnMessage[] {
   const distance = ({ arrivedAt }: DrawnMessage): number => Math.abs(arrivedAt - moment);
-  const isFocused = ({ partition }: DrawnMessage): boolean => partition === about;
+  const isFocused = ({ partition }: DrawnMessage): boolean => partition === focusedPartition;
   const [focusedLimit, otherLimit] = [true, false].map(
     (wanted) =>
       messages
         .filter((message) => isFocused(message) === wanted)
         .map(distance)
-        .sort((left, right) => left - right)[maxDrawnMessages - 1] ?? Number.POSITIVE_INFINITY,
+        .sort((omitted, right) => omitted - right)[maxDrawnMessages - 1] ??
+      Number.POSITIVE_INFINITY,
   );
   return messages.filter(
     (message) => distance(message) <= (isFocused(message) ? focusedLimit! : otherLimit!),
@@ -148,6 +151,7 @@ function listDrawnRoles(
   for (const { role } of marks) all.add(role);
   const order = (role: string): number => (shown.has(role) ? 0 : role.startsWith("client") ? 2 : 1);
   return [...all].sort(
-    (left, right) => order(left) - order(right) || (left < right ? -1 : left > right ? 1 : 0),
+    (omitted, right) =>
+      order(omitted) - order(right) || (omitted < right ? -1 : omitted > right ? 1 : 0),
   );
 }

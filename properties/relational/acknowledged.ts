@@ -21,6 +21,7 @@ const writeKinds = new Set(["put", "update", "delete", "transact-write", "commit
 export function readAcknowledged(): (step: Step) => readonly Acknowledged[] {
   const pendingLevels = new Map<RequestId, CommitLevel>();
   return (step) => {
+    // `move` is this step if a server took it. `move.who` is that server.
     const move = step.by(server);
     if (move === undefined) return none;
     const { event, effects, who } = move;

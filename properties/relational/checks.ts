@@ -15,7 +15,10 @@ import { relationalSynchronousCommitsStay } from "./invariants/relational-synchr
 import { recordRelational } from "./metrics.ts";
 import * as pictures from "./visualization.ts";
 
-/** The checks and system-specific metrics of the relational database. */
+/**
+ * The checks and system-specific metrics of the relational database. `headline` configures the top
+ * of a report: the default metrics (`usual`), their labels, and the summary sentence.
+ */
 export const relationalChecks: SystemChecks = {
   invariants: [
     relationalCommitsReachTheirLevel,

@@ -10,6 +10,10 @@ import { comparePage, type VisibleItem } from "../rules/expected-page.ts";
 import { compareChanges, type ItemContent } from "../rules/expected-write.ts";
 import type { ReferenceRows } from "./reference-rows.ts";
 
+/**
+ * Returns a description of how a query's or scan's page differs from the rows visible at
+ * `snapshot`, or undefined if it is correct. A change's `of` is the row's full key.
+ */
 export function checkPage(
   rows: ReferenceRows,
   request: PageRequest,

@@ -1,4 +1,8 @@
-/** What the relational database guarantees to clients. The invariants check each isolation and commit level in every run. */
+/**
+ * What the relational database guarantees to clients. The invariants check each isolation and
+ * commit level in every run. A guarantee's `exemption` returns the reason that it does not apply to
+ * a run, and `covers` names the scenario checks that share that exemption.
+ */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { getFaultEnd } from "../../sim/faults/schedule.ts";
@@ -27,18 +31,20 @@ export function relationalTiming(settings: SettingValues): Timing {
   const replay = read("applyDelay") + Math.min(read("scanTakes"), read("maxStandbyDelay"));
   return {
     failover,
-    // A primary retries a silent standby once per second.
+    // The extra two seconds allow for the primary's retries, which go to a silent standby once per
+    // second.
     recovery: (2 * failover + 2 * read("checkEvery") + replay + seconds(2)) as Duration,
     rebuild: (2 * failover) as Duration,
-    // The leader lock has a margin of 5%.
+    // Keep clock faults within the leader lock's margin of 5%: jumps of 2% and a drift of 1%.
     clockStep: Math.floor(read("lockLasts") / 50) as Duration,
     clockDrift: 10_000,
   };
 }
 
 /**
- * The exemptions decide whether commits were safe, so all writes and all reads on the primary count as strong,
- * except dirty reads. SQL has no idempotency tokens, so each attempt is a transaction of its own.
+ * Rewrites a history so that all writes, and all reads on the primary except dirty reads, count as
+ * strong. The exemptions decide separately whether commits were safe. SQL has no idempotency
+ * tokens, so each attempt is a transaction of its own.
  */
 const asPrimaryHistory = (operations: readonly Operation[]): readonly Operation[] =>
   operations.map(({ token: _, ...each }) => {
@@ -51,7 +57,10 @@ const asPrimaryHistory = (operations: readonly Operation[]): readonly Operation[
     };
   });
 
-/** A multi-row read outside a transaction runs at READ COMMITTED, so it can see the read-only anomaly. */
+/**
+ * Drops standalone multi-row reads from a history with interactive transactions. Such a read runs
+ * at READ COMMITTED, so it can see the read-only anomaly.
+ */
 function withoutAutocommitSnapshots(operations: readonly Operation[]): readonly Operation[] {
   const isInteractive = operations.some(({ kind }) => kind === "transaction");
   return asPrimaryHistory(
@@ -70,7 +79,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
     property: onRewrittenHistory(linearizable, asPrimaryHistory),
     withHints: ({ world }) =>
       onRewrittenHistory(linearizableGivenLog(readFinalLog(world)), asPrimaryHistory),
-    scope: `reads on the primary, with fencing and a clock error below 5% of lockLasts, and ${commitScope}`,
+    scope: `Applies to reads on the primary, with fencing and a clock error below 5% of lockLasts. It covers ${commitScope}.`,
     exemption: (run) => explainLostCommits(run) ?? explainStaleReads(run),
     covers: ["strong-reads-never-go-back", "queries-agree", "scans-are-whole"],
   },
@@ -78,7 +87,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
     kind: "isolation",
     property: onRewrittenHistory(transactionsSerializable, withoutAutocommitSnapshots),
     scope:
-      "serializable transactions, across failovers in the same scope as linearizability; every level is always checked on each primary",
+      "Applies to serializable transactions, and across failovers under the same conditions as linearizability. Every isolation level is always checked on each primary.",
     isRelevant: ({ history }) => history.operations.some(({ parts }) => parts !== undefined),
     exemption: (run) =>
       explainWeakIsolation(run) ?? explainLostCommits(run) ?? explainStaleReads(run),
@@ -93,7 +102,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
   {
     kind: "consistency",
     property: relationalIndexesWhole,
-    scope: "secondary indexes on every server, under any fault",
+    scope: "Applies to the secondary indexes on every server, under any fault.",
     isRelevant: ({ world }) =>
       world.playing(server).some(({ state }) => state.setup.indexes.length > 0),
   },
@@ -117,7 +126,10 @@ export const relationalGuarantees: readonly Guarantee[] = [
   },
 ];
 
-/** A restart of the primary also counts as a promotion. */
+/**
+ * True if there was a promotion after the initial one. A restart of the primary also counts as a
+ * promotion.
+ */
 const hadFailover = ({ marks }: RunConditions): boolean => (marks.get("promoted") ?? 0) > 1;
 
 function explainLostCommits(run: RunConditions): string | undefined {
@@ -153,6 +165,7 @@ function explainStaleReads(run: RunConditions): string | undefined {
   if (settings.engine === "mysql" && settings.waitPoint === "AFTER_COMMIT")
     return "with AFTER_COMMIT, readers see commits that a failover can lose";
   const lock = parseDuration(settings.lockLasts!)!;
+  // The total clock error that faults can cause during one lock period from `start`.
   const errorFrom = (start: number): number =>
     faults.reduce((sum, fault) => {
       if (fault.from > start + lock || getFaultEnd(fault) < start) return sum;
@@ -186,10 +199,10 @@ function explainNoRecovery(run: RunConditions): string | undefined {
   const withData = states.filter(({ isWitness }) => !isWitness);
   if (synchronousStandbys >= withData.length)
     return "there are fewer standbys than synchronousStandbys requires";
-  const empty = withData.filter(({ isWhole }) => !isWhole).length;
+  const emptyServerCount = withData.filter(({ isWhole }) => !isWhole).length;
   if (
-    2 * empty >= states.length ||
-    (synchronousMode && synchronousStandbys > 0 && empty > synchronousStandbys)
+    2 * emptyServerCount >= states.length ||
+    (synchronousMode && synchronousStandbys > 0 && emptyServerCount > synchronousStandbys)
   ) {
     return "too many servers restarted with empty disks, so an operator must restore the database";
   }
@@ -197,14 +210,17 @@ function explainNoRecovery(run: RunConditions): string | undefined {
     ({ self, isWhole }) =>
       isWhole && !servers.some((each) => each.address === self && each.isNeverPromoted),
   );
-  if (empty > 0 && (eligible.length === 0 || eligible.length + empty < withData.length)) {
+  if (
+    emptyServerCount > 0 &&
+    (eligible.length === 0 || eligible.length + emptyServerCount < withData.length)
+  ) {
     return "after a lost disk, only a server that is never promoted may have all commits";
   }
-  const longest = Math.max(...states.map(({ lock }) => lock.bytes));
+  const maxLogBytes = Math.max(...states.map(({ lock }) => lock.bytes));
   if (
-    eligible.some(({ wal }) => longest - wal.bytes > maximumLagOnFailover) &&
+    eligible.some(({ wal }) => maxLogBytes - wal.bytes > maximumLagOnFailover) &&
     run.marks.has("lags-too-far-behind") &&
-    empty > 0
+    emptyServerCount > 0
   ) {
     return "a server lost its disk and the standbys lag by more than maximumLagOnFailover";
   }

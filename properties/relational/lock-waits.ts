@@ -9,7 +9,10 @@ import type { Step } from "../property.ts";
 type ServerMove = NonNullable<ReturnType<typeof getServerMove>>;
 const getServerMove = (step: Step) => step.by(server);
 
-/** Creates a tracker for one run. */
+/**
+ * Creates a tracker for one run. Call `after` with every step of a server. `found` collects the
+ * durations of the finished waits.
+ */
 export function trackLockWaits(): { readonly found: CountedValues; after(move: ServerMove): void } {
   const found = new CountedValues();
   /** The start time of each open wait, by server and transaction. */
@@ -17,21 +20,21 @@ export function trackLockWaits(): { readonly found: CountedValues; after(move: S
   return {
     found,
     after({ event, effects, who }) {
-      const begins = effects.some(
+      const hasNewWait = effects.some(
         (effect) => effect.kind === "mark" && effect.name === "lock-waited-for",
       );
-      const open = waits.get(who.address) ?? new Map<number, LocalTime>();
-      if (event === undefined || (open.size === 0 && !begins)) return;
-      waits.set(who.address, open);
+      const openWaits = waits.get(who.address) ?? new Map<number, LocalTime>();
+      if (event === undefined || (openWaits.size === 0 && !hasNewWait)) return;
+      waits.set(who.address, openWaits);
       const { transactions } = who.state.database;
-      for (const [id, since] of open) {
+      for (const [id, since] of openWaits) {
         if (transactions.get(id)?.waiting?.since === since) continue;
-        open.delete(id);
+        openWaits.delete(id);
         found.add(event.at - since);
       }
-      if (!begins) return;
+      if (!hasNewWait) return;
       for (const { id, waiting } of transactions.values()) {
-        if (waiting !== undefined) open.set(id, waiting.since);
+        if (waiting !== undefined) openWaits.set(id, waiting.since);
       }
     },
   };

@@ -1,4 +1,9 @@
-/** Follows one server from a start to the next crash, and compares its rows and responses with its log. */
+/**
+ * A reference model that follows one server from a start to the next crash, and compares the
+ * server's rows and responses with its log. It replays the log into its own rows. On a primary, a
+ * commit stays invisible until the server acknowledges it. A "move" is one step of the server, and
+ * every check returns a description of the problem, or undefined if there is none.
+ */
 
 import { itemName } from "../../sim/client/item-key.ts";
 import type { Done, Rejected, Response, Write } from "../../sim/client/operation.ts";
@@ -33,6 +38,10 @@ export class ReferenceServer {
   /** The last log record that was replayed or queued. */
   private last: WalRecord | undefined;
   private isPrimary = false;
+  /**
+   * The unanswered requests by ID, each with the number of commits that were visible when it
+   * arrived.
+   */
   private readonly requests = new Map<
     number,
     { readonly request: SqlRequest; readonly snapshot: number }
@@ -70,8 +79,8 @@ export class ReferenceServer {
       count();
       const subject = this.requests.get(message.request)?.request;
       const level = this.findTransaction(subject)?.level;
-      const isOpen = message.kind === "done" || message.reason === "condition-failed";
-      const lostLock = isOpen ? this.findTransaction(subject)?.checkLocksHeld() : undefined;
+      const isStillOpen = message.kind === "done" || message.reason === "condition-failed";
+      const lostLock = isStillOpen ? this.findTransaction(subject)?.checkLocksHeld() : undefined;
       const problem = lostLock ?? this.checkResponse(message, state);
       if (problem !== undefined) {
         return `responded incorrectly to ${subject?.kind ?? "job"} r${message.request}${level ? ` at ${level}` : ""}: ${problem}`;
@@ -81,6 +90,10 @@ export class ReferenceServer {
     return this.changed.size === 0 ? undefined : this.compareRows(state);
   }
 
+  /**
+   * Replays the server's new log records, and starts over after a demotion or a rewind.
+   * `leading.begins` is the position of a primary's first record.
+   */
   private followLog({ who: { state }, effects }: ServerMove): void {
     const { wal, leading, applied, database } = state;
     const isDemoted =
@@ -215,6 +228,7 @@ export class ReferenceServer {
     const request = this.requests.get(id)?.request;
     if (record === undefined) return undefined;
     if (request !== undefined) return this.commit(request, record);
+    // A job's request ID is negative, and its remainder identifies the job.
     const job = jobs[-id % jobs.length];
     if (job === undefined) return "the request was executed twice";
     const problem = checkJobCommit(this.rows, job, record);

@@ -12,10 +12,13 @@ type ServerMove = NonNullable<ReturnType<typeof getServerMove>>;
 const getServerMove = (step: Step) => step.by(server);
 
 interface PrimaryProgress {
+  /** The flushed position that each standby has reported. */
   readonly confirmed: Map<Address, number>;
   /** The records that are on the primary's disk but not yet confirmed, oldest first. */
   open: { readonly lsn: number; readonly since: LocalTime }[];
+  /** The last position on the primary's disk. */
   last: number;
+  /** True while replication is asynchronous. */
   waitsForNobody: boolean;
 }
 

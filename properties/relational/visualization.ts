@@ -17,6 +17,10 @@ export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
   };
 }
 
+/**
+ * `leading` is set on a primary, which serves once `isOpen` is true. `standing` is set during an
+ * election. `isWhole` is false while the server is recovering lost data.
+ */
 function describeServer({
   leading,
   standing,

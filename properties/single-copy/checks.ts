@@ -1,4 +1,7 @@
-/** A single-copy store needs no invariants of its own. Its log defines the order of its writes. */
+/**
+ * Reads the committed writes and their log positions from the responses that the store sends after
+ * a disk write.
+ */
 
 import { itemName } from "../../sim/client/item-key.ts";
 import { store } from "../../sim/systems/single-copy/system.ts";
@@ -7,7 +10,7 @@ import type { CommitReader, CommittedWrite, SystemChecks } from "../system-check
 
 const readCommits = (): CommitReader => (step) => {
   const move = step.by(store);
-  if (move?.event?.kind !== "persisted") return none;
+  if (move?.event?.kind !== "persisted") return noCommits;
   const { request } = move.event.record.write;
   return move.effects.flatMap((effect) => {
     if (effect.kind !== "send" || effect.message.kind !== "done") return [];
@@ -16,8 +19,12 @@ const readCommits = (): CommitReader => (step) => {
   });
 };
 
-const none: readonly CommittedWrite[] = [];
+const noCommits: readonly CommittedWrite[] = [];
 
+/**
+ * The checks for a store with one copy of the data. It needs no invariants of its own, because its
+ * log defines the order of its writes.
+ */
 export const singleCopyChecks: SystemChecks = {
   invariants: [],
   readCommits,

@@ -5,10 +5,12 @@ import { countBefore } from "../count-before.ts";
 import { splitTransactions } from "../histories/single-item-operations.ts";
 
 export interface AcknowledgedWrite {
+  /** The time of the acknowledgment. */
   readonly at: number;
   readonly version: number;
-  /** The newest version acknowledged so far. `newestAt` is the time of that acknowledgment. */
+  /** The newest version of the item acknowledged so far. */
   readonly newest: number;
+  /** The time at which the newest version was acknowledged. */
   readonly newestAt: number;
 }
 
@@ -74,8 +76,8 @@ function indexRemovals(operations: readonly Operation[]): ReadonlyMap<string, re
 }
 
 /**
- * Returns the last acknowledgment before a time. It records the newest version acknowledged by
- * then.
+ * Returns the last write that was acknowledged before `instant`. Its `newest` field is the newest
+ * version acknowledged by then.
  */
 export const findLastAcknowledgedBefore = (
   writes: readonly AcknowledgedWrite[] | undefined,
@@ -85,7 +87,9 @@ export const findLastAcknowledgedBefore = (
 export interface MissedWrites {
   /** The number of newer versions that had been acknowledged. */
   readonly versions: number;
-  /** The time at which the first of them was acknowledged, or undefined if there are none. */
+  /**
+   * The time at which the first of those versions was acknowledged, or undefined if there are none.
+   */
   readonly since: number | undefined;
 }
 

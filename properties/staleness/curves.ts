@@ -76,11 +76,15 @@ function recordVersionRead(
   versionRead: number,
   invoked: number,
 ): void {
-  let last = findLastAcknowledgedBefore(writes, invoked);
-  if (last === undefined) return;
+  let sampledWrite = findLastAcknowledgedBefore(writes, invoked);
+  if (sampledWrite === undefined) return;
   tally.noteRead(findMissedWrites(writes, versionRead, invoked).versions);
-  while (last !== undefined) {
-    const next = tally.noteWrite(invoked - last.at, last.version <= versionRead);
-    last = findLastAcknowledgedBefore(writes, invoked - next + 1);
+  // Walk back in time and sample the latest write of each age interval.
+  while (sampledWrite !== undefined) {
+    const intervalEnd = tally.noteWrite(
+      invoked - sampledWrite.at,
+      sampledWrite.version <= versionRead,
+    );
+    sampledWrite = findLastAcknowledgedBefore(writes, invoked - intervalEnd + 1);
   }
 }

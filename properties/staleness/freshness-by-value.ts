@@ -11,7 +11,8 @@ type Freshness = "fresh" | "stale" | "unknown";
 
 /**
  * Classifies a read against the `writes` to its item. The result is "unknown" if writes overlapped
- * or several wrote the same value. A read that returned siblings is as fresh as its freshest value.
+ * or several wrote the same value. A read that returned siblings (concurrent versions) is as fresh
+ * as its freshest value.
  */
 export function classifyFreshness(read: Operation, writes: readonly Operation[]): Freshness {
   const { siblings } = read;
@@ -27,6 +28,8 @@ function classifySingleValue(
   { invoked, completed, result }: Operation,
   writes: readonly Operation[],
 ): Freshness {
+  // `possible` lists the writes that a fresh read could return. `untouched` is true if the item
+  // could still be unwritten.
   const { writes: possible, untouched } = findPossibleWrites(writes, invoked, completed ?? invoked);
   const candidates = possible.filter((write) => mayProduce(write, result));
   if (candidates.length === 0) {

@@ -11,6 +11,7 @@ import type { StalenessCurve } from "../result.ts";
  * 0.
  */
 const steps = [1, 1.33, 1.78, 2.37, 3.16, 4.22, 5.62, 7.5];
+/** The start of each time interval, in µs. */
 const edges: readonly number[] = [
   0,
   ...[100, 1_000, 10_000, 100_000, 1_000_000].flatMap((decade) =>
@@ -24,9 +25,9 @@ const maxVersionsBehind = 20;
 /** Accumulates the staleness of one type of read. */
 export interface StalenessTally {
   /**
-   * Records that a read began `after` µs after a write to its item was acknowledged. Only the
-   * latest write in each time interval is needed, so this returns the end of the interval, where
-   * the caller continues.
+   * Records that a read began `after` µs after a write to its item was acknowledged, and whether
+   * the write was visible to the read. Returns the end of the time interval that contains `after`.
+   * Each interval needs only one write, so the caller skips ahead to that age.
    */
   noteWrite(after: number, isVisible: boolean): number;
   /** Records the number of acknowledged versions that a read missed. */

@@ -1,7 +1,10 @@
 import { type Datum, formatEdn, isList } from "./datum.ts";
 import type { StoredCall } from "./stored-call.ts";
 
-/** Describes a call, for example "process 3 read k, got 5 (lines 12 to 15)". */
+/**
+ * Describes a call, for example "process 3 read k, got 5 (lines 12 to 15)". In a stored call, `f`
+ * is the operation name, `asked` is its argument and `answer` is its result.
+ */
 export function describeStoredCall(call: StoredCall): string {
   const { process, f, key, line, lastLine, outcome } = call;
   const processText = process === undefined ? "" : `process ${process} `;

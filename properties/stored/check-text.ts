@@ -55,7 +55,11 @@ export interface HistoryCheckResult {
   readonly outcome: ObjectVerdict | TransactionVerdict;
 }
 
-/** @throws FormatError with the line that cannot be parsed and what was expected there */
+/**
+ * Checks the text of a history file in any supported format.
+ *
+ * @throws FormatError with the line that cannot be parsed and what was expected there
+ */
 export function checkText(
   text: string,
   options: HistoryCheckOptions,
@@ -84,7 +88,11 @@ export function checkText(
   }
 }
 
-/** @throws FormatError if the history is truncated */
+/**
+ * Checks a history in dbcop's binary format.
+ *
+ * @throws FormatError if the history is truncated
+ */
 export const checkDbcop = (bytes: Uint8Array, options: HistoryCheckOptions): HistoryCheckResult =>
   checkUntimed(readDbcop(bytes), "dbcop", options);
 
@@ -94,12 +102,12 @@ export function checkEtcd(
   { model }: HistoryCheckOptions,
 ): HistoryCheckResult {
   requireModel(model, ["etcd"], "etcd");
-  const missing = describeMissingWriters(files);
+  const missingWritersMessage = describeMissingWriters(files);
   const history = buildEtcdHistory(files);
   const hasResponses = history.parts.some(({ returned }) => returned.some(Number.isFinite));
   const outcome =
-    missing !== undefined
-      ? { ...emptyHistoryVerdict, sentence: missing }
+    missingWritersMessage !== undefined
+      ? { ...emptyHistoryVerdict, sentence: missingWritersMessage }
       : hasResponses
         ? checkObjectHistory(history)
         : nothingCompletedVerdict;
@@ -145,7 +153,8 @@ export function checkQuorateHistory(
 }
 
 /**
- * The tools that produce histories without times treat a read of an unwritten value as a violation.
+ * Checks a transaction history that has no times. A read of an unwritten value counts as a
+ * violation, as it does in the tools that produce such histories.
  */
 function checkUntimed(
   history: RegisterHistory,

@@ -9,6 +9,7 @@ const escapes: Readonly<Record<string, string>> = {
   ...{ '"': '"', "\\": "\\", "/": "/" },
 };
 
+/** The named character literals of EDN. */
 const characters: Readonly<Record<string, string>> = {
   ...{ newline: "\n", space: " ", tab: "\t", return: "\r" },
   ...{ backspace: "\b", formfeed: "\f" },
@@ -33,6 +34,7 @@ const isBlank = (character: string): boolean =>
  */
 export class DatumReader {
   private readonly text: string;
+  /** The offset of the next character to read. */
   private place = 0;
   /** The offset up to which lines have been counted. */
   private counted = 0;

@@ -7,7 +7,8 @@ import type {
 import { FormatError } from "./format-error.ts";
 
 /**
- * The header has five counts and the length of a comment. The comment and the test date follow it.
+ * The length in bytes of the header, which has five 8-byte counts and the 8-byte length of a
+ * comment. The comment and the test date follow the header.
  */
 const headerLength = 48;
 
@@ -30,6 +31,7 @@ const toDataView = ({ buffer, byteOffset, byteLength }: Uint8Array): DataView =>
  */
 export function readDbcop(bytes: Uint8Array): RegisterHistory {
   const reader = new BincodeReader(bytes);
+  // Skip the five counts and the three length-prefixed strings at the start of the file.
   for (let count = 0; count < 5; count += 1) reader.number();
   for (let text = 0; text < 3; text += 1) reader.skip(reader.number());
   const transactions: Transaction<RegisterOperation>[] = [];
@@ -54,9 +56,9 @@ function readOperations(reader: BincodeReader): readonly RegisterOperation[] {
     const kind = reader.flag() ? "write" : "read";
     const key = reader.whole();
     const value = reader.whole();
-    const isDone = reader.flag();
+    const hasSucceeded = reader.flag();
     if (kind === "write") operations.push({ kind, key, value });
-    else operations.push({ kind, key, value: isDone ? value : undefined });
+    else operations.push({ kind, key, value: hasSucceeded ? value : undefined });
   }
   return operations;
 }
@@ -76,14 +78,15 @@ class BincodeReader {
   whole(): WrittenValue {
     const at = this.step(8);
     const high = this.view.getUint32(at + 4, true);
+    // A high word below 2^21 means that the value is below 2^53.
     if (high < 0x20_0000) return high * 0x1_0000_0000 + this.view.getUint32(at, true);
     return String(this.view.getBigUint64(at, true));
   }
 
-  /** Reads a length or a count. */
+  /** Reads a length or a count. Returns Infinity for a value beyond 2^53. */
   number(): number {
-    const found = this.whole();
-    return typeof found === "number" ? found : Infinity;
+    const value = this.whole();
+    return typeof value === "number" ? value : Infinity;
   }
 
   flag(): boolean {

@@ -12,9 +12,9 @@ export interface EtcdRecord {
   readonly line: number;
   readonly client: number;
   readonly call: EtcdCall;
-  /** In nanoseconds, which can exceed the safe range of a number. */
+  /** The invocation time in nanoseconds, which can exceed the safe range of a number. */
   readonly invoked: bigint;
-  /** Undefined if the client did not learn the outcome. */
+  /** The response time, or undefined if the client did not learn the outcome. */
   readonly returned: bigint | undefined;
 }
 
@@ -218,7 +218,10 @@ const parseRange = ({ Start, End = "", Limit = 0 }: RawRange): EtcdOperation => 
   limit: Limit,
 });
 
-/** The tests store only a hash of a long value. */
+/**
+ * Returns the value, or its hash for a long value, because etcd's tests store only the hash of
+ * those.
+ */
 const formatValue = ({ Value = "", Hash = 0 }: RawValue = {}): string =>
   Hash === 0 ? Value : `hash ${Hash}`;
 

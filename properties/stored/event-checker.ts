@@ -38,7 +38,12 @@ const workloads: ReadonlyMap<string, string> = new Map([
   ["generate", "unique-ids"],
 ]);
 
-/** @throws FormatError that names the workload, so that it is not mistaken for a similar model */
+/**
+ * Rejects a history from one of those workloads. As in Jepsen, an event's `f` is its operation
+ * name, and the type "info" means that the outcome is unknown.
+ *
+ * @throws FormatError that names the workload, so that it is not mistaken for a similar model
+ */
 function rejectUnsupportedWorkload(events: readonly StoredEvent[]): void {
   const event = events.find(({ f, type }) => type !== "info" && workloads.has(f));
   if (event === undefined) return;
@@ -48,12 +53,15 @@ function rejectUnsupportedWorkload(events: readonly StoredEvent[]): void {
   );
 }
 
-/**
- * Identifies the calls that could contradict a model. A history without any would pass every check.
- */
+/** Operations whose result reveals nothing about the object's state. */
 
 const blindWrites: readonly string[] = ["write", "put", "append", "add", "enqueue", "transfer"];
 
+/**
+ * True if the call could contradict a model. A history without such calls would pass every check.
+ * `asked` is a call's argument and `answer` is its result. `failuresTell` is true if a failed
+ * compare-and-set means that the comparison failed.
+ */
 function observesState(call: StoredCall, dialect: Dialect): boolean {
   const { f, outcome, answer } = call;
   if (outcome !== "ok") return outcome === "fail" && f === "cas" && dialect.failuresTell;
@@ -141,7 +149,10 @@ export function checkEvents(
   return { model, outcome: requireObservation(outcome, isObserved) };
 }
 
-/** A read of nil is either an unrecorded result or an empty register, and the file does not say which. */
+/**
+ * True if the history is linearizable only when reads of nil are ignored. A read of nil is either
+ * an unrecorded result or an empty register, and the file does not say which.
+ */
 function hasUnexplainedNil(
   model: ObjectName,
   calls: readonly StoredCall[],
@@ -175,7 +186,10 @@ const createMissingTimesError = ({ line }: StoredEvent, model: ModelName): Forma
 const detectTransactionKind = (calls: readonly StoredCall[]): "list-append" | "rw-register" =>
   calls.some((call) => hasOperation(call, ["append"])) ? "list-append" : "rw-register";
 
-/** Every level requires session order, for both lists and registers. */
+/**
+ * Checks a history of transactions. Every level requires session order, for both lists and
+ * registers.
+ */
 function checkTransactions(
   kind: "list-append" | "rw-register",
   calls: readonly StoredCall[],

@@ -1,9 +1,16 @@
-/** Pairs the invocation and response events of a history into calls. */
+/**
+ * Pairs the invocation and response events of a history into calls. As in Jepsen, `f` is the
+ * operation name, and "info" means that the outcome is unknown.
+ */
 
 import { isList } from "./datum.ts";
 import { FormatError } from "./format-error.ts";
 import type { StoredCall, StoredEvent } from "./stored-call.ts";
 
+/**
+ * An invocation that awaits its response. `time` is its index among the events, and `place` is its
+ * index among the calls.
+ */
 interface OpenCall {
   readonly event: StoredEvent;
   readonly time: number;

@@ -64,8 +64,8 @@ function detectJsonFormat(text: string): "quorate" | "etcd" | "json" {
     const first = reader.read();
     if (!isMap(first)) return "json";
     if (first.has("Input") || first.has("Responses")) return "etcd";
-    // Quorate names clients where other tools name processes, so such a line without a case is a
-    // damaged Quorate line.
+    // A line with `client` and `request` but no `case` is a damaged Quorate line, because other
+    // tools name processes instead of clients.
     return first.has("case") || (first.has("client") && first.has("request")) ? "quorate" : "json";
   } catch {
     return text.startsWith('{"case":') ? "quorate" : "json";

@@ -31,11 +31,11 @@ export function addImpliedWrites(
   const impliedWriters: Transaction<RegisterOperation>[] = [];
   for (const [key, item] of indexItems(transactions)) {
     const unwrittenValues = [...item.read.keys()].filter((value) => !item.written.has(value));
-    const first = item.isFoundEmpty ? undefined : inferInitialValue(item, unwrittenValues);
-    if (first !== undefined) before.set(key, first);
+    const initialValue = item.isFoundEmpty ? undefined : inferInitialValue(item, unwrittenValues);
+    if (initialValue !== undefined) before.set(key, initialValue);
     if (item.written.size > 0) continue;
     for (const value of unwrittenValues)
-      if (value !== first) impliedWriters.push(createImpliedWriter(key, value));
+      if (value !== initialValue) impliedWriters.push(createImpliedWriter(key, value));
   }
   return { transactions: [...impliedWriters, ...transactions], before };
 }

@@ -33,7 +33,10 @@ export function readJepsenLog(text: string): readonly StoredEvent[] {
 export const jepsenLine =
   /(?:^\s*|\bjepsen\.[\w.-]+\]?(?:\s+-|\s*:)?\s+(?:\[[\d ]+\]\s*)?)(\d+)\s*:(invoke|ok|fail|info)\s+:(\S+)\s*(.*?)\s*$/;
 
-/** Skipping such a line would hide an operation from the check. */
+/**
+ * Matches a line that looks like an operation. If its layout is unknown, it is an error, because
+ * skipping it would hide an operation from the check.
+ */
 const operationFields = /\d\t:(invoke|ok|fail|info)(\t|$)/;
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminal colors begin with ESC

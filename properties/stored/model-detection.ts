@@ -22,7 +22,10 @@ export const historyModels = [
 
 export type ModelName = (typeof historyModels)[number];
 
-/** Tests that identify a model by its operations. The first match wins. */
+/**
+ * Tests that identify a model by its operations. `f` is a call's operation name, and `answer` is
+ * its result. The first match wins.
+ */
 const modelDetectors: readonly (readonly [ModelName, (call: StoredCall) => boolean])[] = [
   ["list-append", (call) => hasOperation(call, ["append"])],
   ["multi-register", (call) => call.f === "txn" && hasOperation(call, ["read", "write"])],

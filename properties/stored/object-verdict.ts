@@ -35,13 +35,13 @@ export function checkObjectHistories(histories: Iterable<ObjectHistory>): Object
     objects += parts.length;
     if (batchOperations === 0 || broken !== undefined) continue;
     if (contradiction !== undefined) {
-      const { because, operations: words } = contradiction;
-      broken = { because, contradiction: words };
+      const { because, operations: descriptions } = contradiction;
+      broken = { because, contradiction: descriptions };
       continue;
     }
-    const answer = checkLinearizable(parts, model);
-    if (answer.verdict === "unknown") undecided += answer.open.length;
-    if (answer.verdict === "broken") broken = explainViolation(history, answer.broken);
+    const result = checkLinearizable(parts, model);
+    if (result.verdict === "unknown") undecided += result.open.length;
+    if (result.verdict === "broken") broken = explainViolation(history, result.broken);
   }
   if (broken !== undefined) {
     const { because, object, ...details } = broken;
@@ -66,7 +66,10 @@ export function checkObjectHistories(histories: Iterable<ObjectHistory>): Object
   };
 }
 
-/** Writes without reads are valid in any order, so finding an order proves nothing. */
+/**
+ * Changes a passing verdict to unknown if no result was observed. Writes without reads are valid in
+ * any order, so finding an order proves nothing.
+ */
 export const requireObservation = (outcome: ObjectVerdict, isObserved: boolean): ObjectVerdict =>
   outcome.verdict !== "holds" || isObserved
     ? outcome
@@ -85,6 +88,11 @@ interface ObjectViolation extends Pick<ObjectVerdict, "impossible" | "contradict
   readonly object?: string;
 }
 
+/**
+ * Describes the earliest violation among the `broken` objects. `breach.stuck` is the call that
+ * cannot be linearized, `breach.core` is a minimal contradictory set of calls, and `breach.order`
+ * is the valid order found until then.
+ */
 function explainViolation(
   { parts, model, wordsOf }: ObjectHistory,
   broken: readonly number[],

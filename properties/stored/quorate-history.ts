@@ -18,6 +18,7 @@ interface HistoryLine {
   readonly time: number;
   readonly type: "invoke" | Operation["outcome"];
   readonly client: string;
+  /** The kind of operation, under the name that Jepsen uses. */
   readonly f: Operation["kind"];
   readonly key: string;
   readonly value: string | number | null;
@@ -42,7 +43,9 @@ type DraftOperation = { -readonly [Field in keyof Operation]: Operation[Field] }
 interface DraftCase {
   readonly name: string;
   readonly operations: OperationBuffer;
+  /** The operations that await a response, by request ID. */
   readonly open: Map<number, DraftOperation>;
+  /** Each client's number, in order of first appearance. */
   readonly clients: Map<string, number>;
 }
 

@@ -18,6 +18,7 @@ export interface StoredEvent {
 /** An operation from its invocation to its response. */
 export interface StoredCall {
   readonly process: string | undefined;
+  /** The operation name, such as "read", "write" or "txn". */
   readonly f: string;
   readonly key: string | undefined;
   /** The argument of the invocation. */

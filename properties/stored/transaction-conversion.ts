@@ -54,7 +54,10 @@ const isAppend = (name: Datum): boolean => name === "append";
 const isWrite = (name: Datum): boolean => name === "w" || name === "write";
 const isRead = (name: Datum): boolean => name === "r" || name === "read";
 
-/** True if the call is a transaction that contains an operation with one of these names. */
+/**
+ * True if the call is a transaction that contains an operation with one of these names. `asked` is
+ * the call's argument, and `answer` is its result.
+ */
 export const hasOperation = ({ asked }: StoredCall, names: readonly string[]): boolean =>
   isList(asked) && asked.some((each) => isList(each) && names.includes(String(each[0])));
 

@@ -27,7 +27,9 @@ export interface TransactionVerdict {
 
 export interface NamedAnomaly {
   readonly name: string;
+  /** The anomaly's common name, such as "write skew", if it has one. */
   readonly called: string | undefined;
+  /** The weakest level that forbids the anomaly, if any does. */
   readonly rulesOut: string | undefined;
   readonly proof: string;
 }
@@ -46,6 +48,8 @@ export interface HistoryFacts {
 }
 
 /**
+ * Converts a checker's report to a verdict.
+ *
  * @param requested the level that must hold; defaults to the strongest level that can be checked
  */
 export function toTransactionVerdict(
@@ -58,25 +62,28 @@ export function toTransactionVerdict(
   );
   const level = requested ?? checkable.at(-1)!;
   if (!outcomes.includes("ok")) return createUnknownVerdict(outcomes.length, level, checkable);
-  const gap = findGap(report, hasReads);
+  const inconclusiveReason = findGap(report, hasReads);
   const decide = (each: ReportedIsolationLevel): Verdict =>
-    report.models[each] === "holds" && (gap !== undefined || !checkable.includes(each))
+    report.models[each] === "holds" &&
+    (inconclusiveReason !== undefined || !checkable.includes(each))
       ? "unknown"
       : report.models[each];
   const verdict = decide(level);
-  const reason = checkable.includes(level) ? gap : "the file has no transaction start times";
+  const reason = checkable.includes(level)
+    ? inconclusiveReason
+    : "the file has no transaction start times";
   const anomalies = report.anomalies.map(({ name, called, rulesOut, proof }) => {
     return { name, called, rulesOut, proof };
   });
   const strongest = checkable.findLast((each) => decide(each) === "holds");
   const next = checkable[strongest === undefined ? 0 : checkable.indexOf(strongest) + 1];
-  const isNextOpen = next !== undefined && decide(next) === "unknown";
+  const isNextUnknown = next !== undefined && decide(next) === "unknown";
   return {
     verdict,
     sentence:
       verdict === "unknown" && reason !== undefined
         ? `${formatLevel(level)} cannot be checked: ${reason}`
-        : describeVerdict(verdict, level, strongest, isNextOpen),
+        : describeVerdict(verdict, level, strongest, isNextUnknown),
     operations: outcomes.length,
     level,
     levels: Object.fromEntries(checkable.map((each) => [each, decide(each)])),
@@ -114,9 +121,9 @@ function describeVerdict(
   verdict: Verdict,
   level: ReportedIsolationLevel,
   strongest: ReportedIsolationLevel | undefined,
-  isNextOpen: boolean,
+  isNextUnknown: boolean,
 ): string {
-  const [none, bound] = isNextOpen
+  const [none, bound] = isNextUnknown
     ? ["no level is known to hold", "at least"]
     : ["no level holds", "at most"];
   const strongestText = strongest === undefined ? none : `${formatLevel(strongest)} ${bound}`;

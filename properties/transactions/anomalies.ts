@@ -10,7 +10,11 @@ import {
 /** The maximum number of anomalies of one type in a report. */
 const maxPerType = 10;
 
-/** Collects the first few anomalies of each type. */
+/**
+ * Collects the first few anomalies of each type. Isolation models are ranked from weakest to
+ * strongest. An anomaly's `rulesOut` is the weakest model that it violates, so it also violates
+ * every stronger model.
+ */
 export class Anomalies {
   readonly found: Anomaly[] = [];
   private readonly counts = new Map<AnomalyName, number>();
@@ -24,13 +28,14 @@ export class Anomalies {
   }
 
   add(anomaly: Anomaly): void {
-    // The limit shortens the report. It must not drop an anomaly that changes a verdict.
+    // Drop an anomaly over the limit, unless it rules out a weaker model than any so far and
+    // therefore changes a verdict.
     if (this.isFull(anomaly.name) && getModelRank(anomaly) >= this.ruledOutFrom()) return;
     const duplicateIndex = this.found.findIndex(
       ({ name, proof }) => name === anomaly.name && proof === anomaly.proof,
     );
     if (duplicateIndex >= 0) {
-      // The same proof may apply to two models. Keep the one for the weaker model.
+      // The same proof may apply to two models. Keep the anomaly that rules out the weaker model.
       if (getModelRank(anomaly) < getModelRank(this.found[duplicateIndex]!))
         this.found[duplicateIndex] = anomaly;
       return;

@@ -22,7 +22,9 @@ export interface SmallHistory {
 
 /** The constraints that a model places on the commit order. */
 interface ModelConstraints {
+  /** True if the commit order must respect the order of transactions within each process. */
   readonly sessions: boolean;
+  /** True if a transaction that ended before another began must commit first. */
   readonly realtime: boolean;
   /** True if `other` must be visible to the reader's read at the given index. */
   isSeen(other: number, reader: number, readIndex: number, order: CommitOrder): boolean;
@@ -44,7 +46,7 @@ export function findModelsByBruteForce(
   history: SmallHistory,
   { sessions, monotonic }: { readonly sessions: boolean; readonly monotonic: boolean },
 ): ReadonlySet<TransactionModel> {
-  const direct = (other: number, reader: number): boolean =>
+  const isDirectlyVisible = (other: number, reader: number): boolean =>
     history.reads[reader]!.some(({ from }) => from === other) ||
     (sessions && history.isBefore(other, reader));
   const constraints: Readonly<
@@ -56,16 +58,17 @@ export function findModelsByBruteForce(
       isSeen: (other, reader, readIndex) =>
         monotonic && history.reads[reader]!.slice(0, readIndex).some(({ from }) => from === other),
     },
-    "read-atomic": { sessions, realtime: false, isSeen: direct },
+    "read-atomic": { sessions, realtime: false, isSeen: isDirectlyVisible },
     causal: {
       sessions,
       realtime: false,
-      isSeen: (other, reader) => isCausallyBefore(history, other, reader, direct),
+      isSeen: (other, reader) => isCausallyBefore(history, other, reader, isDirectlyVisible),
     },
     "snapshot-isolation": {
       sessions,
       realtime: false,
-      isSeen: (other, reader, _, order) => isInSnapshot(history, other, reader, order, direct),
+      isSeen: (other, reader, _, order) =>
+        isInSnapshot(history, other, reader, order, isDirectlyVisible),
     },
     serializable: { sessions, realtime: false, isSeen: comesBefore },
     "strong-session-serializable": { sessions: true, realtime: false, isSeen: comesBefore },
@@ -81,6 +84,10 @@ export function findModelsByBruteForce(
 const comesBefore = (other: number, reader: number, _: number, order: CommitOrder): boolean =>
   order(other) < order(reader);
 
+/**
+ * True if the commit order respects all required precedences, and no read misses a visible write
+ * that committed after the write that it observed.
+ */
 function isLegal(
   history: SmallHistory,
   order: CommitOrder,
@@ -113,12 +120,12 @@ function isCausallyBefore(
   history: SmallHistory,
   one: number,
   two: number,
-  direct: (other: number, reader: number) => boolean,
+  isDirectlyVisible: (other: number, reader: number) => boolean,
 ): boolean {
   const past = [two];
   for (const reader of past) {
     for (const other of history.reads.keys()) {
-      if (direct(other, reader) && !past.includes(other)) past.push(other);
+      if (isDirectlyVisible(other, reader) && !past.includes(other)) past.push(other);
     }
   }
   return one !== two && past.includes(one);
@@ -133,14 +140,14 @@ function isInSnapshot(
   one: number,
   reader: number,
   order: CommitOrder,
-  direct: (other: number, reader: number) => boolean,
+  isDirectlyVisible: (other: number, reader: number) => boolean,
 ): boolean {
   const writes = history.writes[reader]!;
   return [...history.reads.keys()].some(
     (last) =>
       last !== reader &&
       order(one) <= order(last) &&
-      (direct(last, reader) ||
+      (isDirectlyVisible(last, reader) ||
         (order(last) < order(reader) && history.writes[last]!.some((key) => writes.includes(key)))),
   );
 }

@@ -8,10 +8,13 @@ export const hasRoomForClocks = ({ transactions, sessions }: RegisterIndex): boo
   transactions.length * sessions.count <= maxClockEntries;
 
 /**
- * Adds the commit order constraints of causal consistency. Every transaction that precedes a reader
- * through session order and reads-from is visible to it. Vector clocks with one entry per session
- * track this, and only each session's last writer of a key matters (AWDIT, PLDI 2025, section 4).
- * `order` must list each transaction after all that it read from.
+ * Adds the commit order constraints of causal consistency. A transaction is visible to a reader if
+ * it precedes the reader through session order and reads-from. A visible writer of a key must
+ * commit before the transaction from which the reader read that key.
+ *
+ * Vector clocks with one entry per session track visibility, and only each session's last writer of
+ * a key matters (AWDIT, PLDI 2025, section 4). `order` must list each transaction after all the
+ * transactions that it read from.
  */
 export function addCausalWriters(
   index: RegisterIndex,
@@ -58,6 +61,10 @@ class VectorClocks {
     }
   }
 
+  /**
+   * Computes a transaction's clock from its session predecessor and the transactions that it read
+   * from.
+   */
   set(transaction: number): void {
     const { reads, sessions, transactions } = this.index;
     const before = sessions.before[transaction]!;
@@ -70,6 +77,10 @@ class VectorClocks {
     }
   }
 
+  /**
+   * Merges the clock of `other`, and `other` itself, into the transaction's clock. `sessions.of`
+   * maps a transaction to its session.
+   */
   private join(transaction: number, other: number): void {
     const { of, count } = this.index.sessions;
     const { entries } = this;
@@ -87,6 +98,7 @@ class VectorClocks {
     return this.seen(other, this.index.sessions.of[transaction]!) > this.place[transaction]!;
   }
 
+  /** Returns how many of the session's transactions causally precede the transaction. */
   seen(transaction: number, session: number): number {
     return this.entries[transaction * this.index.sessions.count + session]!;
   }
@@ -96,10 +108,11 @@ class VectorClocks {
 class WritersByKey {
   private readonly sessions: RegisterIndex["sessions"];
   /**
-   * `groups` holds the first group of each key, and `start` holds the first row of each group. Both
-   * end with a sentinel.
+   * The index of each key's first group, followed by the total number of groups. A group is one
+   * session's writers of one key.
    */
   private readonly groups: Int32Array;
+  /** The index in `writers` at which each group starts, followed by the length of `writers`. */
   private readonly start: number[] = [];
   private readonly writers: Int32Array;
 
@@ -125,8 +138,8 @@ class WritersByKey {
   private addGroups(key: number, first: number, end: number): void {
     const { of } = this.sessions;
     for (let row = first; row < end; row += 1) {
-      const isSame = row > first && of[this.writers[row]!] === of[this.writers[row - 1]!];
-      if (!isSame) this.start.push(row);
+      const isSameSession = row > first && of[this.writers[row]!] === of[this.writers[row - 1]!];
+      if (!isSameSession) this.start.push(row);
     }
     this.groups[key + 1] = this.start.length;
   }

@@ -6,8 +6,10 @@ import { type Digraph, process, wr } from "./graph/dependency-graph.ts";
 import type { MissedVersion } from "./missed-version.ts";
 
 /**
- * Finds the first reader in a component that missed a write in its causal past, within the search
- * budget.
+ * Finds the first reader that missed a write in its causal past, within the search budget
+ * (`search.allowance`). `part` is one component of the dependency graph, and its `origin` maps its
+ * nodes to transaction numbers. `footprints` lists the versions that each transaction read and
+ * wrote.
  */
 export function findCausalViolation(
   part: Digraph,
@@ -33,6 +35,10 @@ class CausalPast {
   private readonly search: CycleSearch;
   /** The incoming edges of each node. */
   private readonly incoming: readonly (readonly number[])[];
+  /**
+   * For each node, the last search round that visited it, or 0. Each reader has its own round, so
+   * the array never needs clearing.
+   */
   private readonly seen: Int32Array;
   /** For each node, the edge that leads from it toward the reader. */
   private readonly left: Int32Array;
@@ -50,6 +56,7 @@ class CausalPast {
     this.incoming = incoming;
   }
 
+  /** Searches the reader's causal past breadth-first for a write that the reader missed. */
   missedBy(reader: number, footprints: Footprints): MissedVersion | undefined {
     const { source, origin } = this.part;
     const round = reader + 1;
@@ -71,6 +78,7 @@ class CausalPast {
     return undefined;
   }
 
+  /** Builds the result, including the dependency path from the writer to the reader. */
   private told(
     writer: number,
     reader: number,

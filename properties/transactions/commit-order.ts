@@ -1,3 +1,10 @@
+/**
+ * Checks read committed, read atomic and causal consistency. Each level requires certain
+ * transactions to commit before others, and it is violated if those requirements form a cycle. In
+ * the graph, `wr` edges are reads-from, `process` edges are session order, and `ww` edges are the
+ * write orders that the level implies. An edge argument of -1 means that no key or reader applies.
+ */
+
 import type { RemainingBudget } from "../linearizability/budget.ts";
 import type { Anomalies } from "./anomalies.ts";
 import { addCausalWriters, hasRoomForClocks } from "./causal-clocks.ts";
@@ -41,10 +48,10 @@ export function addCommitCycles(
   if (hasRoom && findCyclicSubgraphs(buildCommitOrder(index, "causal")).length === 0) return [];
   for (const level of hasRoom ? levels : levels.slice(0, 2)) {
     const order = buildCommitOrder(index, level);
-    const parts = findCyclicSubgraphs(order);
-    for (const part of parts.slice(0, maxReportedComponents))
-      anomalies.add(describeCycle(part, level, index));
-    if (parts.length > 0) return [];
+    const components = findCyclicSubgraphs(order);
+    for (const component of components.slice(0, maxReportedComponents))
+      anomalies.add(describeCycle(component, level, index));
+    if (components.length > 0) return [];
   }
   return hasRoom ? [] : ["causal"];
 }
@@ -73,7 +80,10 @@ function buildCommitOrder(index: RegisterIndex, level: CommitLevel): Digraph {
   else {
     const base = graph.digraph();
     const { of, count } = findStrongComponents(base, data | process);
+    // Fewer components than nodes means that the graph already has a cycle.
     if (count < base.size) return base;
+    // Components are numbered in reverse topological order, so reversing them puts writers before
+    // their readers.
     const order = new Int32Array(count);
     of.forEach((component, transaction) => {
       order[count - 1 - component] = transaction;
@@ -85,9 +95,9 @@ function buildCommitOrder(index: RegisterIndex, level: CommitLevel): Digraph {
 
 function findCyclicSubgraphs(graph: Digraph): Digraph[] {
   const nodeIndexes = new Int32Array(graph.size);
-  const all = data | process;
-  return listCyclicComponents(findStrongComponents(graph, all)).map((nodes) =>
-    extractSubgraph(graph, nodes, all, nodeIndexes),
+  const allEdgeKinds = data | process;
+  return listCyclicComponents(findStrongComponents(graph, allEdgeKinds)).map((nodes) =>
+    extractSubgraph(graph, nodes, allEdgeKinds, nodeIndexes),
   );
 }
 
@@ -102,16 +112,17 @@ const createSearchBudget = (): RemainingBudget => ({
   words: Number.POSITIVE_INFINITY,
 });
 
-function describeCycle(part: Digraph, level: CommitLevel, index: RegisterIndex): Anomaly {
-  const all = data | process;
-  const directCycle = findShortestCycle(part, wr, wr | process, createSearchBudget());
-  const walk = directCycle ?? findShortestCycle(part, all, all, createSearchBudget())!;
+function describeCycle(component: Digraph, level: CommitLevel, index: RegisterIndex): Anomaly {
+  const allEdgeKinds = data | process;
+  const directCycle = findShortestCycle(component, wr, wr | process, createSearchBudget());
+  const walk =
+    directCycle ?? findShortestCycle(component, allEdgeKinds, allEdgeKinds, createSearchBudget())!;
   const nameOf = createNamer(index);
   const cycle = walk.map((edge, position): CycleStep => {
-    const to = part.origin[part.source[walk[(position + 1) % walk.length]!]!]!;
-    return part.kind[edge] === ww
-      ? explainInferredStep(part, edge, to, index)
-      : explainDirectStep(part, edge, to, index);
+    const to = component.origin[component.source[walk[(position + 1) % walk.length]!]!]!;
+    return component.kind[edge] === ww
+      ? explainInferredStep(component, edge, to, index)
+      : explainDirectStep(component, edge, to, index);
   });
   const name = directCycle === undefined ? anomalyByLevel[level] : nameDirectCycle(cycle);
   const rulesOut = directCycle === undefined ? level : "read-committed";
@@ -136,34 +147,34 @@ const createNamer =
       : createTransactionNamer(transactions)(transaction);
 
 /**
- * Explains an inferred write order. The edge's `at` is the reader that observed `from` but read the
- * key from `to`.
+ * Explains an inferred write order. The edge's `at` field holds the reader that observed
+ * transaction `from` but read the key from transaction `to`.
  */
 function explainInferredStep(
-  part: Digraph,
+  component: Digraph,
   edge: number,
   to: number,
   index: RegisterIndex,
 ): CycleStep {
   const nameOf = createNamer(index);
-  const from = part.origin[part.source[edge]!]!;
-  const key = index.keys[part.key[edge]!]!;
-  const reader = nameOf(part.at[edge]!);
+  const from = component.origin[component.source[edge]!]!;
+  const key = index.keys[component.key[edge]!]!;
+  const reader = nameOf(component.at[edge]!);
   const because = `${nameOf(from)} precedes ${nameOf(to)}, because ${reader} observed ${nameOf(from)}, which wrote ${key}, but read ${key} from ${nameOf(to)}`;
   return { from, to, kind: "ww", key, because };
 }
 
 function explainDirectStep(
-  part: Digraph,
+  component: Digraph,
   edge: number,
   to: number,
   index: RegisterIndex,
 ): CycleStep {
   const { transactions } = index;
-  const from = part.origin[part.source[edge]!]!;
+  const from = component.origin[component.source[edge]!]!;
   if (from < transactions.length) {
     const keys = index.keys.map((key) => ({ key, values: [] }));
-    return toCycleStep(part, edge, to, { transactions, keys, nameOf: createNamer(index) });
+    return toCycleStep(component, edge, to, { transactions, keys, nameOf: createNamer(index) });
   }
   const because = `the initial state precedes ${createNamer(index)(to)}`;
   return { from, to, kind: "process", key: undefined, because };

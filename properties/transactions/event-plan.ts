@@ -8,8 +8,9 @@ export const initialStateEvent = -1;
 /** An event that takes effect atomically. */
 export interface PlannedEvent {
   readonly transaction: number;
+  /** The event's reads. `from` is the event that wrote the value, or `initialStateEvent`. */
   readonly reads: readonly { readonly key: number; readonly from: number }[];
-  /** Key numbers. */
+  /** The numbers of the keys that the event writes. */
   readonly writes: readonly number[];
   /**
    * Keys that no other transaction may write or reserve between this event and its transaction's
@@ -19,14 +20,17 @@ export interface PlannedEvent {
 }
 
 /**
- * Events that must be put in a total order in which each read observes the latest write, made by
- * the event that it names.
+ * Events that must be put in a total order. The order is valid if, for every read, the event in its
+ * `from` field is the latest earlier writer of the key.
  */
 export interface EventPlan {
   readonly events: readonly PlannedEvent[];
   /** True if each event's writes were reserved by an earlier event. */
   readonly isSnapshot: boolean;
-  /** The ordering constraints. Nodes from `events.length` onward are relays. */
+  /**
+   * The ordering constraints. Nodes from `events.length` onward are relays: auxiliary nodes that
+   * stand in for many pairwise edges.
+   */
   readonly graph: Dependencies;
 }
 

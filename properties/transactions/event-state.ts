@@ -14,6 +14,7 @@ export class EventState {
   private readonly holders = new Map<number, number[]>();
   /** For each key and writer, the number of readers of that write that are not yet ordered. */
   private readonly readers = new Map<number, Map<number, number>>();
+  /** The keys that a transaction has reserved and has not yet written. */
   private readonly reserved = new Set<number>();
 
   constructor(plan: EventPlan, graph: Digraph) {
@@ -33,6 +34,7 @@ export class EventState {
   isPossible(event: number): boolean {
     if (this.waiting[event] !== 0) return false;
     const planned = this.plan.events[event];
+    // A node without an event is a relay, which only carries ordering constraints.
     if (planned === undefined) return true;
     const { reads, writes, reserves } = planned;
     if (reads.some(({ key, from }) => this.holderOf(key) !== from)) return false;
@@ -49,6 +51,7 @@ export class EventState {
     return planned === undefined || planned.writes.length + planned.reserves.length === 0;
   }
 
+  /** Appends the event to the order and applies its reads, reservations and writes. */
   take(event: number): void {
     this.release(event, -1);
     const planned = this.plan.events[event];
@@ -72,6 +75,7 @@ export class EventState {
     if (this.plan.isSnapshot) for (const key of planned.writes) this.reserved.add(key);
   }
 
+  /** Adds `change` to the predecessor count of each of the event's successors. */
   private release(event: number, change: number): void {
     const { start, target } = this.graph;
     for (let edge = start[event]!; edge < start[event + 1]!; edge += 1) {
@@ -79,6 +83,7 @@ export class EventState {
     }
   }
 
+  /** Returns the event that last wrote the key. */
   private holderOf(key: number): number {
     return this.holders.get(key)?.at(-1) ?? initialStateEvent;
   }

@@ -1,4 +1,8 @@
-/** Explains dependencies between transactions in English, for the proofs of anomalies. */
+/**
+ * Explains dependencies between transactions in English, for the proofs of anomalies. The
+ * dependency kinds are ww (a write follows a write), wr (a read observes a write), rw (a read
+ * misses a later write), process order and real-time order.
+ */
 
 import type { Walk } from "./graph/cycle-search.ts";
 import { type Digraph, process, realtime, rw, through, wr, ww } from "./graph/dependency-graph.ts";
@@ -38,7 +42,10 @@ const kinds: ReadonlyMap<number, DependencyKind> = new Map([
   [realtime, "realtime"],
 ]);
 
-/** Converts a closed walk into steps between transactions, omitting relay nodes. */
+/**
+ * Converts a closed walk into steps between transactions. It omits the `through` edges that leave
+ * relay nodes, which are auxiliary nodes that stand in for many pairwise edges.
+ */
 export function toCycleSteps(graph: Digraph, walk: Walk, context: ExplanationContext): CycleStep[] {
   const edges = walk.filter((edge) => graph.kind[edge] !== through);
   return edges.map((edge, step) => {
@@ -59,14 +66,14 @@ export function toCycleStep(
 ): CycleStep {
   const from = graph.origin[graph.source[edge]!]!;
   const kind = kinds.get(graph.kind[edge]!)!;
-  const number = graph.key[edge]!;
-  const key = number < 0 ? undefined : context.keys[number]!.key;
+  const keyNumber = graph.key[edge]!;
+  const key = keyNumber < 0 ? undefined : context.keys[keyNumber]!.key;
   return {
     from,
     to,
     kind,
     key,
-    because: explainDependency(context, kind, from, to, number, graph.at[edge]!),
+    because: explainDependency(context, kind, from, to, keyNumber, graph.at[edge]!),
   };
 }
 
@@ -79,7 +86,7 @@ export function explainDependency(
   kind: DependencyKind,
   from: number,
   to: number,
-  number: number,
+  keyNumber: number,
   at: number,
 ): string {
   const [first, second] = [context.nameOf(from), context.nameOf(to)];
@@ -88,7 +95,7 @@ export function explainDependency(
     return `process ${transactions[from]!.process} ran ${first} before ${second}`;
   }
   if (kind === "realtime") return `${first} ended before ${second} began`;
-  const { key, values } = context.keys[number]!;
+  const { key, values } = context.keys[keyNumber]!;
   const [earlier, later] = [transactions[from]!.operations, transactions[to]!.operations];
   if (kind === "wr") {
     const read = findRead(later, key, (each) => observesWriteBy(each, earlier));
@@ -162,6 +169,6 @@ const maxListElements = 8;
 
 /** Formats a list in square brackets. A long list is truncated to its last elements. */
 export function formatValueList(values: readonly WrittenValue[]): string {
-  const left = values.length > maxListElements ? "… " : "";
-  return `[${left}${values.slice(-maxListElements).join(" ")}]`;
+  const ellipsis = values.length > maxListElements ? "… " : "";
+  return `[${ellipsis}${values.slice(-maxListElements).join(" ")}]`;
 }

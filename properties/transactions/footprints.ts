@@ -14,7 +14,10 @@ export interface Footprints {
   readonly writes: ReadonlyMap<number, readonly VersionPosition[]>;
 }
 
-/** Collects the footprints of the transactions in `members`. */
+/**
+ * Collects the versions that each transaction in `members` read and wrote. A key's `late` writers
+ * wrote after all its known versions, in an unknown order, so they share the next position.
+ */
 export function collectFootprints(
   { keys, reads }: ObservedVersions,
   members: ReadonlySet<number>,
@@ -42,6 +45,7 @@ export function collectFootprints(
   });
   reads.transaction.forEach((reader, read) => {
     const position = reads.position[read]!;
+    // A negative position marks a read that contradicts the version order.
     if (position >= 0) record(footprints.reads, reader, reads.key[read]!, position);
   });
   return footprints;

@@ -9,7 +9,8 @@ import type { CycleStep, Key } from "./transaction-history.ts";
 /**
  * Finds reads that missed a write by a transaction that the same reader also read from. With
  * session order, it also finds reads that missed a write by an earlier transaction of the same
- * process.
+ * process. `part` is one component of the dependency graph, and `part.origin` maps its nodes to
+ * transaction numbers.
  */
 export function findFracturedReads(
   part: Digraph,
@@ -28,7 +29,10 @@ export function findFracturedReads(
   return search.sessions ? [...found, ...findMissedSessionWrites(part, footprints, search)] : found;
 }
 
-/** Returns the first of `writes` that the reader should have observed but missed. */
+/**
+ * Returns the first of `writes` that the reader missed. A read's position is the number of versions
+ * written before it, so it missed every write at that position or later.
+ */
 export function findMissedWrite(
   reader: number,
   writes: readonly VersionPosition[] | undefined,

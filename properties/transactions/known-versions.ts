@@ -23,9 +23,9 @@ import { checkVersionOrder, type TransactionOptions } from "./version-order-chec
 import { checkDuplicateVersionWriters, checkVersionRead } from "./version-reads.ts";
 
 /**
- * Reads without a version are ignored. A write without a version is assigned the version of a read
- * that returned its value, if it is the only possible writer of that version. Otherwise it is
- * assumed not to have happened.
+ * Checks a history against every isolation model. Reads without a version are ignored. If a write
+ * has no version, it takes the version of a read that returned its value, provided that no other
+ * write could have produced that version. Otherwise the write is assumed not to have happened.
  */
 export function checkKnownVersions(
   history: RegisterHistory,
@@ -53,18 +53,20 @@ interface VersionChain {
 
 function buildVersionChain({ transactions }: VersionIndex, entry: VersionKey): VersionChain {
   const { key, writes, reads } = entry;
-  const numbers = Float64Array.from(new Set([...writes.version, ...reads.version])).sort(); // A typed array sorts numerically.
-  const known = numbers.filter((version) => version > 0);
+  const versionNumbers = Float64Array.from(new Set([...writes.version, ...reads.version])).sort(); // A typed array sorts numerically.
+  const writtenVersions = versionNumbers.filter((version) => version > 0);
   const places = new Map<number, number>();
-  known.forEach((version, place) => {
+  writtenVersions.forEach((version, place) => {
     places.set(version, place);
   });
-  const makers = new Array<number>(known.length).fill(unknownWriter);
-  const values = new Array<WrittenValue | null | undefined>(known.length).fill(undefined);
+  const makers = new Array<number>(writtenVersions.length).fill(unknownWriter);
+  const values = new Array<WrittenValue | null | undefined>(writtenVersions.length).fill(undefined);
   reads.transaction.forEach((reader, row) => {
     const place = places.get(reads.version[row]!);
     if (place === undefined) return;
     values[place] ??= transactions[reader]!.operations[reads.place[row]!]!.value;
+    // `unplaced` maps each value written without a version to its writer, or to a negative number
+    // if there are several.
     const candidate = entry.unplaced.get(values[place] ?? null);
     makers[place] = candidate === undefined || candidate < 0 ? unknownWriter : candidate;
   });
@@ -79,6 +81,10 @@ function buildVersionChain({ transactions }: VersionIndex, entry: VersionKey): V
   return { versions: { key, values, writers, late: [] }, places, makers };
 }
 
+/**
+ * Converts the version of each read into its position: the number of versions written before the
+ * read.
+ */
 function observe(
   { transactions, keys }: VersionIndex,
   chains: readonly VersionChain[],
@@ -102,12 +108,12 @@ function addReadAnomalies(
   anomalies: Anomalies,
 ): void {
   const lastReaders = new Map<number, number>();
-  let number = 0;
+  let readIndex = 0;
   keys.forEach((entry, key) => {
     const { versions, makers } = chains[key]!;
     entry.reads.place.forEach((place) => {
-      const reader = reads.transaction[number]!;
-      const position = reads.position[number]!;
+      const reader = reads.transaction[readIndex]!;
+      const position = reads.position[readIndex]!;
       const read: VersionRead<RegisterOperation> = {
         transactions,
         reader,
@@ -120,7 +126,7 @@ function addReadAnomalies(
       if (transactions[reader]!.operations.length > 1) {
         checkLostUpdate(read, lastReaders, anomalies);
       }
-      number += 1;
+      readIndex += 1;
     });
   });
 }

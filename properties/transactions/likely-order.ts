@@ -3,8 +3,9 @@ import { type Digraph, through } from "./graph/dependency-graph.ts";
 import type { Transaction } from "./transaction-history.ts";
 
 /**
- * Returns a promising first order for the search: events by transaction start time, with each relay
- * before its targets. Returns undefined for a history without times.
+ * Returns a promising first order for the search, or undefined for a history without times. Events
+ * are sorted by the start time of their transaction. A relay, an auxiliary node that stands in for
+ * many edges, is placed just before the earliest event that it leads to.
  */
 export function guessEventOrder(
   { events }: EventPlan,
@@ -24,7 +25,8 @@ export function guessEventOrder(
   });
   const isEvent = (node: number): number => (node < events.length ? 1 : 0);
   const order = Int32Array.from(times.keys());
-  // Subtraction would give NaN, because relays without targets have an infinite time.
+  // Compare the times instead of subtracting them. Relays without targets have an infinite time, so
+  // subtraction could give NaN.
   return order.sort((one, two) => {
     if (times[one] !== times[two]) return times[one]! < times[two]! ? -1 : 1;
     return isEvent(one) - isEvent(two) || one - two;

@@ -5,33 +5,46 @@ import type { ListOperation, RegisterOperation } from "./transaction-history.ts"
 
 /**
  * Reports a lost update: another transaction's write came between a transaction's read of an item
- * and its own write to it. `lastReaders` maps each key to a transaction that read its last observed
- * version and then made an unobserved write.
+ * and its own write to that item.
+ *
+ * `place` is the index of the read within its transaction, and `position` is the number of versions
+ * written before the read. `lastReaders` maps each key to a transaction that read the key's last
+ * known version and then made a write that no read observed.
  */
 export function checkLostUpdate<Operation extends ListOperation | RegisterOperation>(
-  { transactions, reader, place, key: number, versions, position }: VersionRead<Operation>,
+  { transactions, reader, place, key: keyNumber, versions, position }: VersionRead<Operation>,
   lastReaders: Map<number, number>,
   anomalies: Anomalies,
 ): void {
   const { operations } = transactions[reader]!;
   const { key, writers } = versions;
-  let last = operations.length - 1;
-  while (last > place && (operations[last]!.kind === "read" || operations[last]!.key !== key)) {
-    last -= 1;
+  let lastWriteIndex = operations.length - 1;
+  while (
+    lastWriteIndex > place &&
+    (operations[lastWriteIndex]!.kind === "read" || operations[lastWriteIndex]!.key !== key)
+  ) {
+    lastWriteIndex -= 1;
   }
-  if (last === place || operations.findIndex((each) => each.key === key) !== place) return;
-  const write = operations[last]!;
-  let next = position;
-  while (next < writers.length && writers[next]! < 0) next += 1;
-  let other = writers[next];
-  if (other === undefined) {
+  // Continue only if this read is the transaction's first access to the key and a write to the key
+  // follows.
+  if (lastWriteIndex === place || operations.findIndex((each) => each.key === key) !== place)
+    return;
+  const write = operations[lastWriteIndex]!;
+  // Find the next version whose writer is known.
+  let nextPosition = position;
+  while (nextPosition < writers.length && writers[nextPosition]! < 0) nextPosition += 1;
+  let otherWriter = writers[nextPosition];
+  if (otherWriter === undefined) {
+    // No known version follows. `late` lists the writers of later versions, whose order is unknown.
+    // If two of them read the last known version, one update was lost.
     if (!versions.late.includes(reader)) return;
-    other = lastReaders.get(number);
-    lastReaders.set(number, other ?? reader);
+    otherWriter = lastReaders.get(keyNumber);
+    lastReaders.set(keyNumber, otherWriter ?? reader);
   }
-  if (other === undefined || other === reader || anomalies.isFull("lost-update")) return;
+  if (otherWriter === undefined || otherWriter === reader || anomalies.isFull("lost-update"))
+    return;
   const nameOf = createTransactionNamer(transactions);
   const verb = write.kind === "append" ? "appended to" : "wrote";
-  const proof = `${nameOf(reader)} ${describeTransactionOperation(operations[place]!)} and ${describeTransactionOperation(write)}, but ${nameOf(other)} ${verb} ${key} in between or after reading the same version.`;
-  anomalies.addDirect("lost-update", "snapshot-isolation", [other, reader], proof);
+  const proof = `${nameOf(reader)} ${describeTransactionOperation(operations[place]!)} and ${describeTransactionOperation(write)}, but ${nameOf(otherWriter)} ${verb} ${key} in between or after reading the same version.`;
+  anomalies.addDirect("lost-update", "snapshot-isolation", [otherWriter, reader], proof);
 }

@@ -22,8 +22,8 @@ export interface ReadColumns {
   /** The key's number. */
   readonly key: readonly number[];
   /**
-   * The number of versions written before the read, which observed the last of them, or
-   * `incompatiblePosition`.
+   * The number of versions written before the read, or `incompatiblePosition`. The read observed
+   * the last of those versions.
    */
   readonly position: readonly number[];
 }

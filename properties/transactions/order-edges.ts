@@ -1,6 +1,7 @@
 import { type Dependencies, process, realtime, through } from "./graph/dependency-graph.ts";
 import type { Key, Transaction } from "./transaction-history.ts";
 
+/** Stands for no node, no key or no version position. */
 const none = -1;
 
 /**
@@ -30,8 +31,9 @@ export const overlaps = (first: Transaction<unknown>, second: Transaction<unknow
   first.completed !== Number.POSITIVE_INFINITY && first.completed > second.invoked;
 
 /**
- * Orders each transaction after all that completed before it started. A chain of relays, one for
- * each time a start follows a completion, replaces an edge per pair.
+ * Orders each transaction after all transactions that completed before it started. An edge per pair
+ * would be quadratic, so the edges go through a chain of auxiliary nodes called relays. A new relay
+ * is added whenever a start follows one or more completions.
  */
 export function addRealtimeOrder(
   graph: Dependencies,
@@ -43,7 +45,7 @@ export function addRealtimeOrder(
   const byCompletion = sortByTime(transactions, (transaction) =>
     transaction.status === "ok" ? transaction.completed : Number.POSITIVE_INFINITY,
   );
-  let barrier = none;
+  let latestRelay = none;
   let next = 0;
   for (const index of byStart) {
     const { invoked } = transactions[index]!;
@@ -52,13 +54,13 @@ export function addRealtimeOrder(
       next += 1;
     if (next > first) {
       const relay = graph.relay();
-      if (barrier !== none) graph.add(barrier, relay, through, none, none);
+      if (latestRelay !== none) graph.add(latestRelay, relay, through, none, none);
       for (const before of byCompletion.subarray(first, next)) {
         graph.add(before, relay, realtime, none, none);
       }
-      barrier = relay;
+      latestRelay = relay;
     }
-    if (barrier !== none) graph.add(barrier, index, through, none, none);
+    if (latestRelay !== none) graph.add(latestRelay, index, through, none, none);
   }
 }
 
@@ -87,8 +89,9 @@ function sortByTime(
 }
 
 /**
- * Packs each integer time and its index into one number, which sorts several times faster than a
- * comparator.
+ * Sorts the indexes by time. Each integer time and its index are packed into one number, because a
+ * numeric sort is several times faster than a comparator. Times that cannot be packed fall back to
+ * a comparator.
  */
 function sortIndices(indices: Int32Array, times: Float64Array): Int32Array {
   const size = times.length;

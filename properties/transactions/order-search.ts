@@ -7,12 +7,13 @@ import { EventState } from "./event-state.ts";
 import type { SaturatedOrder } from "./saturation.ts";
 
 /**
- * Searches for a total order of events in which each read observes the latest write, made by the
- * event that it names. The search is depth-first and prefers the given order. The set of ordered
- * events determines what remains possible, so no set is explored twice.
+ * Searches for a total order of events in which every read observes the latest write of its key.
+ * The search is depth-first and tries events in the given order. What remains possible depends only
+ * on the set of events ordered so far, so no set is explored twice.
  */
 export class OrderSearch {
   private readonly state: EventState;
+  /** The events in the preferred order. A position is an index into this array. */
   private readonly sequence: Int32Array;
   /** The position of each event in the sequence. */
   private readonly rank: Int32Array;
@@ -22,11 +23,17 @@ export class OrderSearch {
    */
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
+  /** The positions of the events that are already ordered. */
   private readonly done: BitWindow;
+  /** The values of `done` that the search has already explored. */
   private readonly tried = new RecordSet();
+  /** A scratch buffer for copying `done` into `tried`. */
   private record = new Int32Array(16);
+  /** The Zobrist hash of `done`. */
   private hash = 0;
+  /** The positions of the ordered events, in the order chosen. */
   private readonly path: number[] = [];
+  /** The number of events, which is also the sentinel position. */
   private readonly end: number;
 
   constructor(plan: EventPlan, { graph }: SaturatedOrder, order: Int32Array) {
@@ -45,8 +52,8 @@ export class OrderSearch {
   }
 
   /**
-   * Returns the order including relays, "none" if no order exists, or "unknown" if the budget ran
-   * out.
+   * Returns the order, including the graph's auxiliary relay nodes. Returns "none" if no order
+   * exists, or "unknown" if the budget of steps or memory words ran out.
    */
   run(budget: RemainingBudget): readonly number[] | "none" | "unknown" {
     let position = this.first();
@@ -65,7 +72,8 @@ export class OrderSearch {
         continue;
       }
       this.take(position);
-      // An event without effects can always be taken immediately, so its set need not be recorded.
+      // An event that neither writes nor reserves a key can always be taken immediately, so the
+      // resulting set is not recorded.
       if (this.state.isFree(event) || this.isNew()) position = this.first();
       else {
         this.putBack();
@@ -110,6 +118,7 @@ export class OrderSearch {
     return undefined;
   }
 
+  /** Records the current set of ordered events. Returns false if it was already explored. */
   private isNew(): boolean {
     if (this.done.span > this.record.length) this.record = new Int32Array(2 * this.done.span);
     const length = this.done.copyInto(this.record, 0);

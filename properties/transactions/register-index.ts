@@ -23,14 +23,15 @@ export interface RegisterIndex {
 
 /** The keys that each included transaction wrote, in ascending order. */
 export interface RegisterWrites {
-  /** The first row of each transaction, followed by the total number of rows. */
+  /** The index in `key` at which each transaction's keys start, followed by the length of `key`. */
   readonly start: Int32Array;
   readonly key: Int32Array;
 }
 
 /**
- * A session is a process, except that a transaction with an unknown outcome may take effect at any
- * later time. It follows the earlier transactions of its process but forms its own session.
+ * Groups transactions into sessions. A session is normally the transactions of one process. A
+ * transaction with an unknown outcome (status "info") may take effect at any later time, so it
+ * follows the earlier transactions of its process but forms its own session.
  */
 export interface Sessions {
   /**
@@ -98,8 +99,8 @@ function assignSessions(
     if (isIncluded[transaction] === 0) return;
     const previous = last.get(process);
     if (previous !== undefined) before[transaction] = previous;
-    const isNew = previous === undefined || status === "info";
-    of[transaction] = isNew ? count++ : of[previous]!;
+    const startsSession = previous === undefined || status === "info";
+    of[transaction] = startsSession ? count++ : of[previous]!;
     if (status === "ok") last.set(process, transaction);
   });
   return { isIncluded, before, of, count };

@@ -30,10 +30,16 @@ export function inferDependencies(
   const writers = groupWritersByKey(index);
   for (const { key, writer, readers, followers } of versions) {
     const isInitial = writer === transactions.length;
-    const next = new UnorderedWriters(graph, key, -1, isInitial ? writers[key]! : followers);
+    // These transactions wrote after this version, so every reader of the version precedes them.
+    const laterWriters = new UnorderedWriters(
+      graph,
+      key,
+      -1,
+      isInitial ? writers[key]! : followers,
+    );
     for (const reader of readers) {
       if (!isInitial) graph.add(writer, reader, wr, key, -1);
-      next.after(reader, rw);
+      laterWriters.after(reader, rw);
     }
   }
   addProcessOrder(graph, transactions);
@@ -47,11 +53,12 @@ export function listVersionsRead({ transactions, reads, writes }: RegisterIndex)
   transactions.forEach((_, reader) => {
     for (let row = reads.start[reader]!; row < reads.start[reader + 1]!; row += 1) {
       const [key, writer] = [reads.key[row]!, reads.from[row]!];
-      const name = key * (transactions.length + 1) + writer;
-      let version = versions.get(name);
+      // Encode the key and the writer as one number.
+      const versionId = key * (transactions.length + 1) + writer;
+      let version = versions.get(versionId);
       if (version === undefined) {
         version = { key, writer, readers: [], followers: [] };
-        versions.set(name, version);
+        versions.set(versionId, version);
       }
       version.readers.push(reader);
       if (writesTo(writes, reader, key)) version.followers.push(reader);

@@ -10,7 +10,10 @@ import type {
 } from "./transaction-history.ts";
 import { severalWrites, type ValueIndex } from "./value-index.ts";
 
-/** Each transaction's reads of other transactions' writes, in read order. */
+/**
+ * Each transaction's reads of other transactions' writes, in read order. Each read is one row of
+ * the parallel arrays `key` and `from`.
+ */
 export interface RegisterReads {
   /** The first row of each transaction, followed by the total number of rows. */
   readonly start: Int32Array;
@@ -60,15 +63,14 @@ class ReadResolver {
   readonly from: number[] = [];
   isAmbiguous = false;
   private readonly transactions: readonly Transaction<RegisterOperation>[];
+  /** The initial values of the keys that have one. */
   private readonly before: ReadonlyMap<Key, WrittenValue> | undefined;
   private readonly values: ValueIndex;
   private readonly forbidsUnwritten: boolean;
   private readonly anomalies: Anomalies;
-  /**
-   * For each key, the last operation that wrote it, and the last row that read it from another
-   * transaction.
-   */
+  /** For each key, the number of the last operation that wrote it, or -1. */
   private readonly lastWrite: Int32Array;
+  /** For each key, the last row that read it from another transaction, or -1. */
   private readonly lastRow: Int32Array;
 
   constructor(
@@ -104,6 +106,10 @@ class ReadResolver {
     }
   }
 
+  /**
+   * Records a read, unless the transaction has already read the key from the same writer. A
+   * repeated read from a different writer is an anomaly.
+   */
   private addRow(
     transaction: number,
     key: number,
@@ -122,7 +128,11 @@ class ReadResolver {
     this.from.push(from);
   }
 
-  /** Returns undefined if the writer is unknown or is the reader itself. */
+  /**
+   * Returns the transaction that wrote the value of a read, and reports anomalies such as G1a
+   * (aborted read) and G1b (intermediate read). Returns undefined if the writer is unknown, failed
+   * or is the reader itself.
+   */
   private writerOf(reader: number, key: number, read: RegisterOperation): number | undefined {
     const write = this.values.writes[key]!.get(read.value!);
     const isInitial = read.value === null || this.before?.get(read.key) === read.value;

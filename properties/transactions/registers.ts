@@ -20,8 +20,11 @@ import {
 } from "./transaction-history.ts";
 
 export interface RegisterCheckOptions extends RegisterOptions {
-  /** The budget of each search for an order. The verdict is unknown if it runs out. */
+  /**
+   * The time budget of each search for an order, in steps. The verdict is unknown if it runs out.
+   */
   readonly steps?: number;
+  /** The memory budget of each search, in 32-bit words. */
   readonly words?: number;
   /**
    * The model to decide. The others get a minimal budget and may be unknown. Defaults to all
@@ -62,7 +65,8 @@ export function checkRegisters(
     searchedModels.filter((model) => model === level),
     steps,
   );
-  // The search for another model may settle a level that its own search could not.
+  // If the requested model is still undecided, give the other searches the full budget, because one
+  // of them may settle it.
   const isDecided =
     level !== undefined &&
     createTransactionReport(anomalies, undecided).models[level] !== "unknown";

@@ -18,6 +18,9 @@ export interface SaturatedOrder {
  * writers A and B of a key: if A precedes a reader of B's value, then A precedes B, and if A
  * follows B, then A follows all readers of B's value (Biswas and Enea 2019; Papadimitriou 1979).
  * This detects most invalid histories, and every cycle that it finds proves a violation.
+ *
+ * The plan's events are transactions or, for snapshot isolation, their starts and commits. A read's
+ * `from` is the event that wrote its value. The budget limits time (`steps`) and memory (`words`).
  */
 export function saturate(plan: EventPlan, budget: RemainingBudget): SaturatedOrder {
   const writers = groupWritersByKey(plan);
@@ -26,6 +29,7 @@ export function saturate(plan: EventPlan, budget: RemainingBudget): SaturatedOrd
     const components = findStrongComponents(graph, allEdgeKinds);
     if (components.count < graph.size) return { graph, order: undefined };
     const order = new Int32Array(graph.size);
+    // `of` numbers the nodes' components in reverse topological order.
     components.of.forEach((component, node) => {
       order[graph.size - 1 - component] = node;
     });
@@ -76,6 +80,9 @@ function inferConstraints(
         else if (closure.has(other, event)) add(other, from, ww, key, transaction);
       }
     }
+    // Snapshot isolation: `event` starts a transaction that commits at `event + 1`, and no other
+    // writer of a reserved key may overlap it. A writer that commits (`other`) after this start
+    // must therefore start (`other - 1`) after this commit.
     for (const key of reserves) {
       for (const other of writers.get(key) ?? []) {
         if (other === event + 1) continue;

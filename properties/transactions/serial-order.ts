@@ -50,15 +50,16 @@ export function findOrder(
     return "none";
   }
   const order = guessEventOrder(plan, saturated.graph, index.transactions) ?? saturated.order;
-  const found = new OrderSearch(plan, saturated, order).run(budget);
-  if (found === "unknown") return found;
-  if (found === "none") {
+  const eventOrder = new OrderSearch(plan, saturated, order).run(budget);
+  if (eventOrder === "unknown") return eventOrder;
+  if (eventOrder === "none") {
     const proof = `An exhaustive search found no valid order of ${counted(index.transactions.length, "transaction")}.`;
     anomalies.addDirect(getAnomalyName(model), model, [], proof);
-    return found;
+    return eventOrder;
   }
+  // In a snapshot plan, even events are starts and odd events are commits.
   const isEnd = (event: number) => !plan.isSnapshot || event % 2 === 1;
-  const events = found.filter((event) => event < plan.events.length && isEnd(event));
+  const events = eventOrder.filter((event) => event < plan.events.length && isEnd(event));
   const transactions = events.map((event) => plan.events[event]!.transaction);
   return transactions.filter((each) => index.sessions.isIncluded[each] === 1);
 }
@@ -68,6 +69,10 @@ const getAnomalyName = (model: OrderedModel) =>
 
 const allEdgeKinds = data | process | realtime;
 
+/**
+ * Reports a shortest cycle among the inferred constraints as the reason that no order exists.
+ * `through` edges leave helper nodes (relays) and are not steps of the cycle.
+ */
 function addContradiction(
   graph: Digraph,
   plan: EventPlan,
@@ -76,16 +81,16 @@ function addContradiction(
   anomalies: Anomalies,
 ): void {
   const [nodes] = listCyclicComponents(findStrongComponents(graph, allEdgeKinds));
-  const part = extractSubgraph(graph, nodes!, allEdgeKinds, new Int32Array(graph.size));
+  const subgraph = extractSubgraph(graph, nodes!, allEdgeKinds, new Int32Array(graph.size));
   const budget = { steps: 10_000_000, words: Number.POSITIVE_INFINITY };
-  const walk = findShortestCycle(part, allEdgeKinds, allEdgeKinds, budget)!;
-  const edges = walk.filter((edge) => part.kind[edge] !== through);
+  const walk = findShortestCycle(subgraph, allEdgeKinds, allEdgeKinds, budget)!;
+  const edges = walk.filter((edge) => subgraph.kind[edge] !== through);
   const transactionAt = (edge: number): number =>
-    plan.events[part.origin[part.source[edge]!]!]!.transaction;
+    plan.events[subgraph.origin[subgraph.source[edge]!]!]!.transaction;
   const cycle = edges.flatMap((edge, position): CycleStep[] => {
     const from = transactionAt(edge);
     const to = transactionAt(edges[(position + 1) % edges.length]!);
-    return from === to ? [] : [explainStep(part, edge, from, to, index)];
+    return from === to ? [] : [explainStep(subgraph, edge, from, to, index)];
   });
   const explanation = cycle.map(({ because }) => because).join("; ");
   anomalies.add({
@@ -98,8 +103,12 @@ function addContradiction(
   });
 }
 
+/**
+ * Explains one edge of a cycle. For an inferred ww edge, the graph's `at` is the transaction from
+ * which the edge was inferred.
+ */
 function explainStep(
-  part: Digraph,
+  subgraph: Digraph,
   edge: number,
   from: number,
   to: number,
@@ -107,8 +116,8 @@ function explainStep(
 ): CycleStep {
   const name = createTransactionNamer(transactions);
   const [first, second] = [name(from), name(to)];
-  const [kind, number, at] = [part.kind[edge]!, part.key[edge]!, part.at[edge]!];
-  const key = number < 0 ? undefined : keys[number]!;
+  const [kind, keyIndex, at] = [subgraph.kind[edge]!, subgraph.key[edge]!, subgraph.at[edge]!];
+  const key = keyIndex < 0 ? undefined : keys[keyIndex]!;
   if (kind === process) {
     return {
       from,

@@ -11,8 +11,9 @@ type Pair = readonly [earlier: number, later: number];
  * unlike serializability, may forbid both orders of a pair. It applies the forced orderings first
  * and then guesses the rest.
  *
- * `walks` is the acyclic graph of walks without adjacent rw edges. Each of `groups` lists
- * transactions that wrote the same key.
+ * `walks` is the acyclic graph of walks without adjacent rw edges. It has two nodes for transaction
+ * n: 2n + 1 if reached by an rw edge, and 2n otherwise. Each of `groups` lists transactions that
+ * wrote the same key.
  */
 export function decideSnapshotOrder(
   walks: Digraph,
@@ -56,16 +57,22 @@ function findForcedPairs(group: readonly number[], closure: Closure): Pair[] | "
   return pairs;
 }
 
+/**
+ * Orders each group by the topological order of its even nodes, and then of its odd nodes. Returns
+ * "holds" if either guess leaves the graph acyclic.
+ */
 function guessOrder(
   walks: Digraph,
   groups: readonly (readonly number[])[],
   forced: readonly Pair[],
 ): Verdict {
-  const { of } = findStrongComponents(addPairEdges(walks, forced), data | process);
+  const { of: componentOf } = findStrongComponents(addPairEdges(walks, forced), data | process);
   for (const side of [0, 1]) {
     const chains = groups.flatMap((group): Pair[] => {
       // Components are numbered in reverse topological order.
-      const order = group.toSorted((one, two) => of[2 * two + side]! - of[2 * one + side]!);
+      const order = group.toSorted(
+        (one, two) => componentOf[2 * two + side]! - componentOf[2 * one + side]!,
+      );
       return order.slice(1).map((later, position) => [order[position]!, later]);
     });
     const graph = addPairEdges(walks, [...forced, ...chains]);

@@ -1,14 +1,16 @@
 import { type Dependencies, through } from "./graph/dependency-graph.ts";
 
 /**
- * Transactions that wrote a key after some version of it, in an unknown order. A transaction that
- * precedes all of them is connected through relay nodes instead of one edge each.
+ * Transactions that wrote a key after some version of it, in an unknown order. To keep the graph
+ * small, a transaction that precedes all of them gets an edge to a relay instead of one edge to
+ * each. A relay is a helper node whose `through` edges lead to the members.
  */
 export class UnorderedWriters {
   private readonly graph: Dependencies;
   private readonly key: number;
   private readonly at: number;
   private readonly members: readonly number[];
+  /** Each member's position in `members`. */
   private readonly places: ReadonlyMap<number, number>;
   /**
    * For each position, a relay to the members up to it (`upTo`) and a relay to the members from it

@@ -2,7 +2,14 @@ import { type Dependencies, rw, wr, ww } from "./graph/dependency-graph.ts";
 import type { KeyVersions, ObservedVersions } from "./observed-versions.ts";
 import { UnorderedWriters } from "./unordered-writers.ts";
 
-/** Adds the dependencies of Adya (1999) that follow from the version order and the reads. */
+/**
+ * Adds the dependencies of Adya (1999) that follow from the version order and the reads.
+ *
+ * For each key, `writers` lists the writer of each version in order, with a negative number if it
+ * is unknown. `late` lists the transactions that wrote later versions in an unknown order. A read's
+ * `position` is the number of versions written before it, and is negative if the read fits no
+ * position.
+ */
 export function addVersionOrder(graph: Dependencies, { keys, reads }: ObservedVersions): void {
   const lateWriters = keys.map((versions, key) => {
     addOverwrites(graph, key, versions);
@@ -37,10 +44,11 @@ function findNextKnownWriter(writers: readonly number[], at: number): number {
 }
 
 function addOverwrites(graph: Dependencies, key: number, { writers }: KeyVersions): void {
-  let before = -1;
+  let previousWriter = -1;
   writers.forEach((writer, at) => {
     if (writer < 0) return;
-    if (before >= 0 && before !== writer) graph.add(before, writer, ww, key, at);
-    before = writer;
+    if (previousWriter >= 0 && previousWriter !== writer)
+      graph.add(previousWriter, writer, ww, key, at);
+    previousWriter = writer;
   });
 }

@@ -28,7 +28,7 @@ export interface TransactionOptions {
 }
 
 const defaultSteps = 100_000_000;
-/** 80 MB. */
+/** The memory budget in 32-bit words, which is 80 MB. */
 const defaultWords = 20_000_000;
 
 /**
@@ -53,8 +53,8 @@ export function checkVersionOrder(
     sessions,
     allowance,
   };
-  const parts = addCycles(graph.digraph(), search, anomalies);
-  addVisibilityAnomalies(observed, parts, search, anomalies);
+  const cyclicComponents = addCycles(graph.digraph(), search, anomalies);
+  addVisibilityAnomalies(observed, cyclicComponents, search, anomalies);
   const undecided = new Set<TransactionModel>(allowance.steps > 0 ? [] : ["causal"]);
   checkSnapshotIsolation(observed, sessions, allowance, anomalies, undecided);
   return createTransactionReport(anomalies, undecided);
@@ -68,6 +68,7 @@ function checkSnapshotIsolation(
   anomalies: Anomalies,
   undecided: Set<TransactionModel>,
 ): void {
+  // `late` lists a key's writers whose order no read observed.
   const groups = observed.keys.map(({ late }) => late).filter(({ length }) => length > 1);
   if (transactionModels[anomalies.ruledOutFrom()] !== "serializable" || groups.length === 0) return;
   const graph = new Dependencies(observed.transactions.length);

@@ -1,4 +1,8 @@
-/** Checks of individual reads and writes in a history whose operations carry version numbers. */
+/**
+ * Checks of individual reads and writes in a history whose operations carry version numbers. A read
+ * is identified by its transaction (`reader`) and its index in that transaction (`place`). Anomaly
+ * names such as G1a (aborted read) and G1b (intermediate read) are from Adya (1999).
+ */
 
 import type { Anomalies } from "./anomalies.ts";
 import { createTransactionNamer, describeTransactionOperation } from "./explanations.ts";
@@ -17,13 +21,13 @@ export function checkDuplicateVersionWriters(
   anomalies: Anomalies,
 ): void {
   if (writes.version.length <= lastWriters.length && isStrictlyIncreasing(writes.version)) return;
-  const first = new Map<number, number>();
+  const firstWriters = new Map<number, number>();
   writes.version.forEach((version, row) => {
     const writer = writes.transaction[row]!;
     if (transactions[writer]!.status === "fail") return;
-    const other = first.get(version);
+    const other = firstWriters.get(version);
     if (other === undefined) {
-      first.set(version, writer);
+      firstWriters.set(version, writer);
       return;
     }
     const nameOf = createTransactionNamer(transactions);

@@ -18,29 +18,31 @@ import type { CycleStep } from "./transaction-history.ts";
  */
 export function addVisibilityAnomalies(
   observed: ObservedVersions,
-  parts: readonly Digraph[],
+  components: readonly Digraph[],
   search: CycleSearch,
   anomalies: Anomalies,
 ): void {
-  if (parts.length === 0) return;
-  const members = new Set(parts.flatMap(({ origin }) => [...origin]));
+  if (components.length === 0) return;
+  // `origin` maps a component's nodes to their numbers in the full graph.
+  const members = new Set(components.flatMap(({ origin }) => [...origin]));
   const footprints = collectFootprints(observed, members);
-  for (const part of parts) addMissedWritesInComponent(part, footprints, search, anomalies);
+  for (const component of components)
+    addMissedWritesInComponent(component, footprints, search, anomalies);
 }
 
 function addMissedWritesInComponent(
-  part: Digraph,
+  component: Digraph,
   footprints: Footprints,
   search: CycleSearch,
   anomalies: Anomalies,
 ): void {
-  const fractured = findFracturedReads(part, footprints, search);
+  const fractured = findFracturedReads(component, footprints, search);
   for (const missed of fractured) {
     if (anomalies.isFull("fractured-read")) break;
     addMissedWrite("fractured-read", missed, search, anomalies);
   }
   if (fractured.length > 0 || anomalies.isFull("causality-violation")) return;
-  const missed = findCausalViolation(part, footprints, search);
+  const missed = findCausalViolation(component, footprints, search);
   if (missed !== undefined) addMissedWrite("causality-violation", missed, search, anomalies);
 }
 
@@ -51,14 +53,14 @@ function addMissedWrite(
   anomalies: Anomalies,
 ): void {
   const because = explainDependency(search, "rw", reader, writer, key, position);
-  const back: CycleStep = {
+  const closingStep: CycleStep = {
     from: reader,
     to: writer,
     kind: "rw",
     key: search.keys[key]!.key,
     because,
   };
-  const cycle = [...path, back];
+  const cycle = [...path, closingStep];
   anomalies.add({
     name,
     called: undefined,

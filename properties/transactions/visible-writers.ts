@@ -23,8 +23,14 @@ export function addVisibleWriters(
   if (level === "read-atomic") addSessionWriters(index, precede);
 }
 
+/**
+ * Adds the constraints for one reader at a time. Reads and writes are stored as rows of parallel
+ * arrays: the rows of transaction t run from `start[t]` up to `start[t + 1]`. A read's `from` is
+ * its writer, or the number of transactions for an initial value.
+ */
 class VisibleWriters {
   private readonly index: RegisterIndex;
+  /** If true, a writer is visible only from the first read of one of its values onward. */
   private readonly isInOrder: boolean;
   private readonly precede: AddPrecedence;
   /** For each writer, the current reader's first row that reads from it. */
@@ -63,6 +69,10 @@ class VisibleWriters {
     }
   }
 
+  /**
+   * Finds the reader's reads of keys that the writer wrote, by scanning the writer's writes.
+   * `since` is the reader's first row that reads from the writer.
+   */
   private lookFromWriter(reader: number, writer: number, first: number, since: number): void {
     const { start, key } = this.index.writes;
     for (let write = start[writer]!; write < start[writer + 1]!; write += 1) {
@@ -71,6 +81,7 @@ class VisibleWriters {
     }
   }
 
+  /** Finds the same reads by scanning the reader's rows. */
   private lookFromReader(
     reader: number,
     writer: number,
@@ -84,6 +95,7 @@ class VisibleWriters {
     }
   }
 
+  /** Orders the visible writer before the transaction that this row read from. */
   private note(reader: number, writer: number, row: number, since: number): void {
     const { from, key } = this.index.reads;
     if (from[row] === writer || (this.isInOrder && row < since)) return;
@@ -111,7 +123,10 @@ function addSessionWriters(
   }
 }
 
-/** Returns the transactions of each session, in order. */
+/**
+ * Returns the transactions of each session, in order. `of` holds each transaction's session number,
+ * which is negative if it has none.
+ */
 export function listSessionMembers({ of, count }: RegisterIndex["sessions"]): number[][] {
   const members = Array.from({ length: count }, (): number[] => []);
   of.forEach((session, transaction) => {

@@ -2,19 +2,21 @@
 
 import { findEnclosing, selectAll } from "./dom.ts";
 
-function createPlayer(film: HTMLElement): void {
-  const findControl = (name: string): HTMLInputElement => film.querySelector(`.film-${name}`)!;
+function createPlayer(section: HTMLElement): void {
+  const findControl = (name: string): HTMLInputElement => section.querySelector(`.film-${name}`)!;
   const [slider, playButton, caption] = [
     findControl("seek"),
     findControl("play"),
     findControl("caption"),
   ];
-  const boundaries = film.dataset.steps!.split(" ").map(Number);
+  // `data-steps` holds two playback times per step: its start, and the time at which all of its
+  // events are visible.
+  const boundaries = section.dataset.steps!.split(" ").map(Number);
   const starts = boundaries.filter((_, index) => index % 2 === 0);
   const ends = boundaries.filter((_, index) => index % 2 === 1);
-  const length = Number(film.dataset.length);
-  const steps = selectAll(".film-strip li", film);
-  film.classList.add("film-plays");
+  const length = Number(section.dataset.length);
+  const steps = selectAll(".film-strip li", section);
+  section.classList.add("film-plays");
   const animations = findControl("stage").getAnimations({ subtree: true });
   for (const animation of animations) animation.pause();
   let seconds = 0;
@@ -61,17 +63,17 @@ function createPlayer(film: HTMLElement): void {
     pause();
     const step = Math.min(Math.max(index, 0), steps.length - 1);
     seek(ends[step]!);
-    // The playground keeps its own state in the URL.
+    // Put the step in the URL, except in the playground, which keeps its own state there.
     if (!location.hash.includes("scenario=")) history.replaceState(null, "", `#film=${step + 1}`);
   }
   const showPrevious = (): void => showStep(findStep() - 1);
   const showNext = (): void => showStep(findStep() + 1);
   function followLink(): boolean {
     // The playground may have replaced this animation with another one.
-    const match = film.isConnected && /^#film=(\d+)$/.exec(decodeURIComponent(location.hash));
+    const match = section.isConnected && /^#film=(\d+)$/.exec(decodeURIComponent(location.hash));
     if (!match) return false;
     showStep(Number(match[1]) - 1);
-    film.scrollIntoView();
+    section.scrollIntoView();
     return true;
   }
 
@@ -88,7 +90,7 @@ function createPlayer(film: HTMLElement): void {
       showStep(index);
     });
   }
-  film.addEventListener("keydown", (event) => {
+  section.addEventListener("keydown", (event) => {
     const action = { " ": toggle, ArrowLeft: showPrevious, ArrowRight: showNext }[event.key];
     if (!action || findEnclosing(event, "select, input, button") || event.altKey || event.metaKey)
       return;
@@ -99,4 +101,4 @@ function createPlayer(film: HTMLElement): void {
   if (!followLink()) seek(0);
 }
 
-for (const film of selectAll(".film")) createPlayer(film);
+for (const section of selectAll(".film")) createPlayer(section);

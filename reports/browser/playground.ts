@@ -26,7 +26,7 @@ const worker = new Worker(
 const leaseLengths = ["250ms", "500ms", "1s", "2s", "3s", "4s", "6s", "8s"];
 /** The zones that the reader has partitioned from the network, with the time in microseconds. */
 let partitions: { readonly zone: string; readonly from: number }[] = [];
-/** Empty for the scenario's own lease. */
+/** The selected lease length, or an empty string for the scenario's own lease. */
 let lease = "";
 
 function readUrl(): void {
@@ -90,7 +90,8 @@ worker.onmessage = ({ data }: MessageEvent<WorkerReply>) => {
     getById("lease-text").textContent = data.lease;
     leaseSlider.value = String(Math.max(0, leaseLengths.indexOf(data.lease)));
   }
-  // The worker has escaped all text. Browsers do not run a script that innerHTML inserts, so it is added again.
+  // Insert the animation, whose text the worker has escaped. Browsers do not run a script that
+  // innerHTML inserts, so the player script is added again.
   stage.innerHTML = data.film;
   for (const inert of selectAll("script", stage)) inert.remove();
   const player = document.createElement("script");

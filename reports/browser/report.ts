@@ -20,10 +20,14 @@ import {
 } from "./time-axis.ts";
 
 const tooltip = getById("tip");
-/** The time that the reader has pinned, by the section of a case. */
+/**
+ * Maps the section element of each case to the time, in µs, at which the reader has pinned the
+ * cursor.
+ */
 const pinned = new Map<Element, number | undefined>();
 
-// Browsers are slow to show an SVG title. Screen readers get it as a label, and the tooltip shows it to others.
+// Replace each SVG title with an ARIA label, because browsers are slow to show titles. Screen
+// readers read the label, and this script shows it as a tooltip.
 for (const title of selectAll("svg title")) {
   const shape = title.parentElement!;
   shape.setAttribute("aria-label", title.textContent);
@@ -33,7 +37,10 @@ for (const title of selectAll("svg title")) {
   title.remove();
 }
 
-/** Draws the cursor in each chart of a case that covers the time, and removes it from the others. */
+/**
+ * Draws the cursor in each of a case's charts whose range includes `time`, and removes the cursor
+ * from the other charts.
+ */
 function drawCursor(section: Element, time: number | undefined): void {
   const label = time === undefined ? "" : `${(time / 1e6).toFixed(3)} s`;
   for (const chart of selectAll<SVGSVGElement>("svg.over-time", section)) {
@@ -68,7 +75,7 @@ function readPointerTime(chart: SVGSVGElement, event: MouseEvent): number | unde
   return x < left || x > right ? undefined : Math.round(xToTime(readTimeRange(chart), x));
 }
 
-/** An empty text hides the tooltip. */
+/** Shows the tooltip near the given position. An empty text hides the tooltip. */
 function showTooltip(text: string, x = 0, y = 0): void {
   tooltip.hidden = text === "";
   tooltip.textContent = text;
@@ -103,11 +110,11 @@ document.addEventListener("pointermove", (event) => {
     for (const each of selectAll(".case")) drawCursor(each, pinned.get(each));
     return;
   }
-  const timed = findEnclosing(event, "[data-t]");
+  const timedElement = findEnclosing(event, "[data-t]");
   const time = chart.classList.contains("over-time")
     ? readPointerTime(chart, event)
-    : timed
-      ? Number(timed.dataset.t)
+    : timedElement
+      ? Number(timedElement.dataset.t)
       : undefined;
   drawCursor(section, time ?? pinned.get(section));
   const label = findEnclosing(event, "svg [aria-label]")?.getAttribute("aria-label");
@@ -140,7 +147,10 @@ document.addEventListener("keydown", (event) => {
   event.preventDefault();
 });
 
-/** Handles #t=12.480, #op=381 and #ev=91234. A prefix such as case=2& selects a later case. */
+/**
+ * Scrolls to the time, operation or event in the URL fragment: #t=12.480, #op=381 or #ev=91234. A
+ * prefix such as case=2& selects a later case.
+ */
 function followLink(): void {
   const hash = decodeURIComponent(location.hash.slice(1));
   const [, caseNumber = 1, kind, value] = /^(?:case=(\d+)&)?(t|op|ev)=([\d.]+)$/.exec(hash) ?? [];
@@ -160,6 +170,7 @@ function followLink(): void {
   }
   const time = Math.round(Number(value) * 1e6);
   const closeUp = section.querySelector<SVGSVGElement>(".close svg.over-time");
+  // Without a close-up chart, [1, 0] is an empty range, so the whole run is shown.
   const [from, until] = closeUp ? readTimeRange(closeUp) : [1, 0];
   const view = section.querySelector<HTMLInputElement>(
     time >= from && time <= until ? ".pick-close" : ".pick-whole",

@@ -2,7 +2,11 @@
 
 import { enableCopyButtons, getById, readJson, setAttributes } from "./dom.ts";
 
-/** A cell's example seed, the runs with that result, all its runs, indexes into `failures`, and a link to a report. */
+/**
+ * The details of one grid cell. `seed` is the first seed with the cell's result, `count` is the
+ * number of runs with that result, and `runs` is the cell's total. `failed` holds indexes into
+ * `failures`, and `page` is the URL of a report.
+ */
 type CellDetails = readonly [
   seed: number,
   count: number,
@@ -14,12 +18,17 @@ type CellDetails = readonly [
 interface SweepData {
   readonly scenarios: readonly {
     readonly name: string;
-    /** One key of `results` per cell. */
+    /** One letter per cell. Each letter is a key of `results`. */
     readonly cells: string;
+    /**
+     * Details by cell index. A cell has no entry if it was not run, or if all its seeds passed and
+     * it has no stored report.
+     */
     readonly more: Readonly<Record<number, CellDetails>>;
     /** The replay command, before and after the seed. */
     readonly replay: readonly [string, string];
   }[];
+  /** The name of each kind of failure. */
   readonly failures: readonly string[];
   readonly seeds: readonly [first: number, last: number];
   /** Seeds per cell. */

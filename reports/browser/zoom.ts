@@ -13,7 +13,9 @@ import {
   xToTime,
 } from "./time-axis.ts";
 
-/** Keyboard users can scroll a box only if it can take the focus. */
+/**
+ * Makes each box that overflows focusable, because keyboard users can scroll only a focused box.
+ */
 function makeScrollableFocusable(): void {
   for (const box of selectAll(".wide")) {
     if (box.scrollWidth > box.clientWidth || box.scrollHeight > box.clientHeight) box.tabIndex = 0;
@@ -71,6 +73,7 @@ function drawTicks(plot: Element, y: number, range: TimeRange): void {
   let magnitude = 1;
   while (magnitude * 10 <= minStep) magnitude *= 10;
   const step = magnitude * [1, 2, 5, 10].find((factor) => magnitude * factor >= minStep)!;
+  // `step` is in µs, so a step of seven digits is at least a second and needs no decimals.
   const digits = Math.max(0, 7 - String(step).length);
   const axis = appendSvg(plot, "g", { class: "axis zoom-ticks" });
   for (let time = Math.ceil(from / step) * step; time <= until; time += step) {
@@ -81,7 +84,10 @@ function drawTicks(plot: Element, y: number, range: TimeRange): void {
   }
 }
 
-/** Shows the whole chart if no range is given or the range lies outside it. */
+/**
+ * Zooms a chart to the requested time range. Shows the whole chart if no range is given or the
+ * range lies outside the chart.
+ */
 function zoomChart(chart: SVGSVGElement, requested?: TimeRange): void {
   if (!requested && !splitCharts.has(chart)) return;
   const { plot, height, fullRange } = splitCharts.get(chart) ?? splitChart(chart);
@@ -131,6 +137,8 @@ document.addEventListener("pointerdown", (event) => {
 document.addEventListener("pointermove", (event) => {
   if (!drag) return;
   const x = readPlotX(drag.chart, event);
+  // A movement of less than 8 SVG units is a click. A longer one draws the brush, the rectangle
+  // that marks the selection.
   if (!drag.brush && Math.abs(x - drag.x) < 8) return;
   event.preventDefault();
   const { height } = drag.chart.viewBox.baseVal;
@@ -171,7 +179,8 @@ document.addEventListener("keydown", (event) => {
   zoomCase(section, [Math.round(center - length / 2), Math.round(center + length / 2)]);
 });
 
-// An operation matches if its description (key, client, request and outcome) contains every word.
+// Filter the operations by the text in the search box. An operation matches if its description
+// (key, client, request and outcome) contains every word.
 for (const search of selectAll(".find")) {
   const figure = search.parentElement!;
   const input = search.querySelector("input")!;
@@ -180,13 +189,13 @@ for (const search of selectAll(".find")) {
     const words = splitWords(input.value);
     const isMatch = (text: string): boolean =>
       words.every((word) => text.toLowerCase().includes(word));
-    const drawn = selectAll(".over-time .op", figure);
-    const found = drawn.filter((each) =>
+    const operations = selectAll(".over-time .op", figure);
+    const matches = operations.filter((each) =>
       isMatch(each.getAttribute("aria-label") || each.textContent),
     );
-    for (const each of drawn) each.classList.toggle("passed-over", !found.includes(each));
+    for (const each of operations) each.classList.toggle("passed-over", !matches.includes(each));
     for (const row of selectAll("tbody tr", figure)) row.hidden = !isMatch(row.textContent);
     search.querySelector("output")!.textContent =
-      words.length === 0 ? "" : `${found.length} of ${drawn.length}`;
+      words.length === 0 ? "" : `${matches.length} of ${operations.length}`;
   });
 }

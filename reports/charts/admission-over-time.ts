@@ -18,10 +18,11 @@ interface AdmissionChart {
   readonly faults: readonly FaultBand[];
   /** One row per tenant, all on the same scale. */
   readonly rows: readonly TenantRates[];
-  /** Drawn as lines across all rows. */
+  /** Notable events of the run, drawn as lines across all rows. */
   readonly turns?: readonly TurningPoint[];
 }
 
+/** The space above the first row, in SVG units. */
 const headroom = 18;
 const rowHeight = 96;
 const gap = 22;
@@ -33,8 +34,8 @@ export function drawAdmissionOverTime({
   rows,
   turns = [],
 }: AdmissionChart): Markup {
-  const inside = rows.map((row) => row.bins.filter((bin) => overlaps(bin, span)));
-  const maxRate = inside
+  const visibleBins = rows.map((row) => row.bins.filter((bin) => overlaps(bin, span)));
+  const maxRate = visibleBins
     .flat()
     .reduce((high, bin) => Math.max(high, bin.admitted + bin.throttled), 1);
   const top = headroom + computeFaultLabelHeight(faults, span);
@@ -48,7 +49,9 @@ export function drawAdmissionOverTime({
     height: bottom + 26,
     body: [
       drawFaultBands(faults, span, { top, bottom, named: true }),
-      ...rows.map((row, index) => drawRow(row, inside[index]!, getRowTop(index), maxRate, span)),
+      ...rows.map((row, index) =>
+        drawRow(row, visibleBins[index]!, getRowTop(index), maxRate, span),
+      ),
       drawTimeAxis(span, top, bottom),
       drawTurningPoints(turns, span, top, bottom),
     ],

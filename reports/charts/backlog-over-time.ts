@@ -10,6 +10,10 @@ import { createTimeScale, plotLeft, renderChartSvg } from "../drawing/frame.ts";
 import { drawFullLine, drawLevelAxis } from "../drawing/levels.ts";
 import { join, type Markup, markup } from "../escape.ts";
 
+/**
+ * The update queue between one partition and one GSI. `steps` lists [time, queue length] pairs, and
+ * `full` is the length at which writes are throttled.
+ */
 export type IndexQueueTimeline = IndexTimeline["queues"][number];
 
 export interface BacklogChart {
@@ -54,14 +58,15 @@ export function computeMaxQueueLengths(
   width: number,
 ): readonly (Span & { readonly entries: number })[] {
   const lengths: (Span & { entries: number })[] = [];
-  let next = 0;
-  let now = 0;
+  let stepIndex = 0;
+  let currentLength = 0;
   for (let start = from; start < until; start += width) {
-    for (; next < steps.length && steps[next]![0] < start; next += 1) now = steps[next]![1];
-    let longest = now;
-    for (; next < steps.length && steps[next]![0] < start + width; next += 1) {
-      now = steps[next]![1];
-      if (now > longest) longest = now;
+    for (; stepIndex < steps.length && steps[stepIndex]![0] < start; stepIndex += 1)
+      currentLength = steps[stepIndex]![1];
+    let longest = currentLength;
+    for (; stepIndex < steps.length && steps[stepIndex]![0] < start + width; stepIndex += 1) {
+      currentLength = steps[stepIndex]![1];
+      if (currentLength > longest) longest = currentLength;
     }
     lengths.push({ from: start, until: start + width, entries: longest });
   }

@@ -8,8 +8,9 @@ import { join, type Markup, markup } from "../escape.ts";
 
 export interface LagChart {
   readonly id: string;
-  /** Lags in µs, in ascending order. Both series share one axis. */
+  /** GSI lags in µs, in ascending order. */
   readonly index: readonly number[];
+  /** Replica lags in µs, in ascending order. They share one axis with the GSI lags. */
   readonly replica: readonly number[];
 }
 
@@ -45,6 +46,7 @@ export function drawLagDistribution({ id, index, replica }: LagChart): Markup {
     height: bottom + 26,
     body: [
       markup`<g class="axis">${columns}${rows}</g>`,
+      // The classes p50 and p99 only select line styles here. The curves are not percentiles.
       markup`<path class="line p50" d="${curve(index)}"/><path class="line p99" d="${curve(replica)}"/>`,
       markup`<text class="panel-name" x="0" y="${top + 4}">share of</text><text class="panel-name" x="0" y="${top + 18}">writes</text>`,
     ],

@@ -81,14 +81,15 @@ function drawPanel(
   top: number,
 ): Markup {
   const x = createTimeScale(span);
-  const marks = (group: readonly Dot[], { dx, dy, path }: Glyph): Markup =>
+  const drawGlyphs = (group: readonly Dot[], { dx, dy, path }: Glyph): Markup =>
     join(group.map(({ at, latency }) => markup`M${x(at) + dx} ${scale.y(latency) + dy}${path}`));
   const { dx, dy, path } = glyphs.unknown;
+  // `dots.silent` holds the start times of the requests that never got a response.
   const unanswered = dots.silent.map((at) => markup`M${x(at) + dx} ${top + 8 + dy}${path}`);
   const [first = "", second = ""] = name.split(" ");
-  return markup`${attempts.length > 0 && markup`<path class="dot attempt" d="${marks(attempts, glyphs.ok)}"/>`}<path class="dot ok" d="${marks(dots.ok, glyphs.ok)}"/>
-<path class="dot unknown" d="${marks(dots.unknown, glyphs.unknown)}${unanswered}"/>
-<path class="dot failed" d="${marks(dots.failed, glyphs.failed)}"/>
+  return markup`${attempts.length > 0 && markup`<path class="dot attempt" d="${drawGlyphs(attempts, glyphs.ok)}"/>`}<path class="dot ok" d="${drawGlyphs(dots.ok, glyphs.ok)}"/>
+<path class="dot unknown" d="${drawGlyphs(dots.unknown, glyphs.unknown)}${unanswered}"/>
+<path class="dot failed" d="${drawGlyphs(dots.failed, glyphs.failed)}"/>
 ${drawQuantileLines(bins, span, scale)}
 <text class="panel-name" x="0" y="${top + 12}">${first}</text><text class="panel-name" x="0" y="${top + 26}">${second}</text>${unanswered.length > 0 && markup`<text class="tick" x="${plotLeft - 8}" y="${top + 12}" text-anchor="end">no answer</text>`}`;
 }
@@ -126,12 +127,12 @@ function drawQuantileLines(bins: readonly Bin[], span: Span, { y }: DecadeScale)
   const lines = (["p99", "p50"] as const).map(
     (name) => markup`<path class="line ${name}" d="${trusted(path(quantilePoints(name)) ?? "")}"/>`,
   );
-  const last = bins.findLast(
+  const lastBin = bins.findLast(
     ({ until, latency }) => until <= span.until + 1 && latency !== undefined,
   );
-  if (last?.latency === undefined) return markup`${lines}`;
-  const left = Math.min(x((last.from + last.until) / 2) + 6, plotRight + 6);
-  const median = y(last.latency.p50) + 4;
-  const tail = Math.min(y(last.latency.p99) + 4, median - 11);
-  return markup`${lines}<text class="line-name" x="${left}" y="${median}">p50</text><text class="line-name" x="${left}" y="${tail}">p99</text>`;
+  if (lastBin?.latency === undefined) return markup`${lines}`;
+  const left = Math.min(x((lastBin.from + lastBin.until) / 2) + 6, plotRight + 6);
+  const p50LabelY = y(lastBin.latency.p50) + 4;
+  const p99LabelY = Math.min(y(lastBin.latency.p99) + 4, p50LabelY - 11);
+  return markup`${lines}<text class="line-name" x="${left}" y="${p50LabelY}">p50</text><text class="line-name" x="${left}" y="${p99LabelY}">p99</text>`;
 }

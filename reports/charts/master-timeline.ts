@@ -22,15 +22,21 @@ export interface TimelineChart {
   readonly span: Span;
   readonly faults: readonly FaultBand[];
   readonly statuses: readonly StatusInterval[];
-  /** All ballots of the run, so that the full view and the close-up use the same colors. */
+  /**
+   * All ballots (leader terms) of the run, so that the full view and the close-up use the same
+   * colors.
+   */
   readonly ballots: readonly number[];
+  /** The success rate over time of each kind of request. */
   readonly served: readonly { readonly name: string; readonly bins: readonly Bin[] }[];
   /** The consumers of the change stream, if any. */
   readonly consumers?: readonly ConsumerProgress[] | undefined;
   readonly violations: readonly Violation[];
+  /** The time at which the workload ends, in µs. */
   readonly loadEnds: number;
+  /** The period without an acknowledged write, if there was one. */
   readonly gap: WriteOutage | undefined;
-  /** Drawn as a bracket under the axis. */
+  /** The time range of the close-up view, drawn as a bracket under the axis. */
   readonly closeUp: Span | undefined;
   /** The case number if violation links should target this chart. Otherwise undefined. */
   readonly linkedCase: number | undefined;
@@ -95,7 +101,10 @@ export function drawMasterTimeline(timeline: TimelineChart): Markup {
   });
 }
 
-/** All consumers share one scale, so that a lagging consumer stands out. */
+/**
+ * Creates a lane for each stream consumer. All lanes share one scale, so that a lagging consumer
+ * stands out.
+ */
 function createConsumerBlocks({ span, consumers = [] }: TimelineChart): readonly Block[] {
   if (consumers.length === 0) return [];
   const width = Math.max(Math.ceil((span.until - span.from) / columns), 1);
@@ -112,6 +121,7 @@ function createConsumerBlocks({ span, consumers = [] }: TimelineChart): readonly
   ];
 }
 
+/** The number of time bins in a consumer's lane. */
 const columns = 240;
 const maxConsumers = 6;
 
@@ -184,17 +194,20 @@ function drawViolationMarks(timeline: TimelineChart, top: number, bottom: number
   const x = createTimeScale(span);
   const linkedTimes = new Set<number>();
   const space = createLabelSpace();
-  const inside = violations.filter((violation) => isInSpan(violation, span));
-  for (const { at } of inside) space.claim([nameBox(x(at) - 6, x(at) + 6)]);
-  return inside.map(({ at, name, reason, meant }) => {
+  const visibleViolations = violations.filter((violation) => isInSpan(violation, span));
+  for (const { at } of visibleViolations) space.claim([nameBox(x(at) - 6, x(at) + 6)]);
+  return visibleViolations.map(({ at, name, reason, meant }) => {
     const left = x(at);
     const width = estimateTextWidth(name) + 4;
+    // `side` is 0 if the label fits on the right, 1 if it fits on the left, and otherwise
+    // undefined.
     const side = space.claim([
       nameBox(left + 8, left + 8 + width),
       nameBox(left - 8 - width, left - 8),
     ]);
     const id = linkedCase !== undefined && !linkedTimes.has(at) && timeId(linkedCase, at);
     linkedTimes.add(at);
+    // `meant` is true if the scenario expects this violation.
     const title = `${name} violated at ${instantText(at)}${meant ? ", as expected" : ""}: ${reason}`;
     return markup`<g class="violation" tabindex="0" data-t="${at}"${id && markup` id="${id}"`}><title>${title}</title><path class="line" d="M${left} ${top - 6}V${bottom}"/><path class="glyph" d="M${left - 5} ${top - 18}l10 10m0 -10l-10 10"/>${side !== undefined && markup`<text x="${side === 0 ? left + 10 : left - 10}" y="${top - 9}"${side === 1 && markup` text-anchor="end"`}>${name}</text>`}</g>
 `;

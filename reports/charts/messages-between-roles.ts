@@ -1,4 +1,7 @@
-/** Sequence diagram of the messages between roles. */
+/**
+ * Sequence diagram of the messages between roles. A role is one simulated process, such as a client
+ * or a replica, and is drawn as a vertical lifeline.
+ */
 
 import { countOf, instantText, lengthText, linkText } from "../../properties/number-text.ts";
 import type { DrawnMessage, StatusInterval } from "../../properties/result.ts";
@@ -117,6 +120,7 @@ function drawMessage(
   const { sentAt, arrivedAt, from, to, kind, group = "", text, fate, event } = message;
   const [sender, receiver] = [lines.get(from), lines.get(to)];
   if (sender === undefined || receiver === undefined) return markup``;
+  // `fate` is the delivery outcome of the message. "copy" means a duplicate delivery.
   const lost = fate === "dropped";
   const startY = sender.y(sentAt);
   const shape: Arrow = {
@@ -132,6 +136,10 @@ function drawMessage(
 `;
 }
 
+/**
+ * Draws each mark, which is an event local to one role, on that role's lifeline. If the role sends
+ * a message within 100 µs of the mark, the label goes on the side away from the arrow.
+ */
 function drawMarks(
   { marks, roles, messages }: MessageWindow,
   lines: ReadonlyMap<string, LifeLine>,
@@ -141,10 +149,10 @@ function drawMarks(
   return marks.map((mark) => {
     const line = lines.get(mark.role);
     if (line === undefined) return markup``;
-    const leaving = messages.find(
+    const outgoingMessage = messages.find(
       ({ from, sentAt }) => from === mark.role && Math.abs(sentAt - mark.at) < 100,
     );
-    const target = leaving === undefined ? undefined : lines.get(leaving.to);
+    const target = outgoingMessage === undefined ? undefined : lines.get(outgoingMessage.to);
     const side = target !== undefined && target.x < line.x ? "right" : "left";
     return drawMarkOnLine(mark, line, { room, side }, space);
   });

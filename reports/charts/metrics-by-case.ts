@@ -17,7 +17,7 @@ export interface MetricByCase {
 interface ComparisonChart {
   readonly id: string;
   readonly cases: readonly string[];
-  /** Drawn side by side. At most three fit. */
+  /** The metrics to compare, drawn side by side. At most three fit. */
   readonly figures: readonly MetricByCase[];
 }
 

@@ -21,8 +21,8 @@ export interface ClientOperations {
   readonly faults: readonly FaultBand[];
   readonly lanes: readonly Lane[];
   /**
-   * The operations that prove a violation, keyed by request number. Each is circled and labeled
-   * with this name.
+   * The operations that prove a violation. Maps a request number to the label of the ring that is
+   * drawn around the operation.
    */
   readonly ringed: ReadonlyMap<number, string>;
   /** Possible linearization points in µs, keyed by request number, in linearization order. */
@@ -31,7 +31,7 @@ export interface ClientOperations {
 
 const headroom = 22;
 
-/** The top edge of each request's box, where its linearization point is drawn. */
+/** Maps a request number to the top edge of its box, where its linearization point is drawn. */
 type Edges = Map<number, number>;
 
 export function drawOperationsByClient(chart: ClientOperations): Markup {
@@ -96,6 +96,7 @@ function drawLane(
 `;
 }
 
+/** The CSS class for each outcome. "info" means that the outcome is unknown. */
 const styles = { ok: "ok", fail: "failed", info: "unknown" } as const;
 
 interface BoxLayout {
@@ -122,8 +123,8 @@ function drawBox(
 }
 
 /**
- * Draws the label beside the box if it does not fit inside and there is free space. Otherwise it is
- * truncated to fit inside.
+ * Draws an operation's label inside its box. If the label is too long, it goes to the right of the
+ * box, or is truncated if the next box leaves no space. `next` is the x coordinate of the next box.
  */
 function drawLabel(
   operation: Operation,

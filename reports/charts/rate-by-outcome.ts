@@ -26,13 +26,13 @@ type BinCounter = (bin: Bin) => number;
 export function drawRateByOutcome({ id, span, faults, bins }: RateChart): Markup {
   const top = headroom + computeFaultLabelHeight(faults, span);
   const bottom = top + plotHeight;
-  const inside = bins.filter((bin) => overlaps(bin, span));
-  const maxAttempts = Math.max(...inside.map(({ attempted }) => attempted), 1);
-  const perSecond = 1e6 / ((inside[0]?.until ?? 1) - (inside[0]?.from ?? 0));
+  const visibleBins = bins.filter((bin) => overlaps(bin, span));
+  const maxAttempts = Math.max(...visibleBins.map(({ attempted }) => attempted), 1);
+  const perSecond = 1e6 / ((visibleBins[0]?.until ?? 1) - (visibleBins[0]?.from ?? 0));
   const y = scaleLinear([0, maxAttempts * perSecond], [bottom, top]).nice(4);
   const bars = (below: BinCounter, count: BinCounter): Markup =>
     join(
-      inside
+      visibleBins
         .filter((bin) => count(bin) > 0)
         .map((bin) => drawRateBar(bin, below(bin) * perSecond, count(bin) * perSecond, span, y)),
     );

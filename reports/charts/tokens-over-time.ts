@@ -19,7 +19,7 @@ interface TokenChart {
   readonly buckets: readonly BucketLevels[];
   /** The bin width in µs. Each bin shows the minimum level. */
   readonly width: number;
-  /** Drawn as lines across all rows. */
+  /** Notable events of the run, drawn as lines across all rows. */
   readonly turns: readonly TurningPoint[];
 }
 
@@ -60,7 +60,10 @@ export interface MinTokenLevel extends Span {
   readonly units: number | undefined;
 }
 
-/** Returns the minimum token level in each bin of the span. */
+/**
+ * Returns the minimum token level in each bin of the span. `levels` lists [time, available units]
+ * pairs in time order.
+ */
 export function computeMinTokenLevels(
   { levels }: Pick<BucketLevels, "levels">,
   span: Span,
@@ -68,16 +71,21 @@ export function computeMinTokenLevels(
 ): readonly MinTokenLevel[] {
   const windows: MinTokenLevel[] = [];
   const end = levels.at(-1)?.[0] ?? 0;
-  let next = 0;
-  let now: number | undefined;
+  let levelIndex = 0;
+  let currentLevel: number | undefined;
   for (let from = Math.floor(span.from / width) * width; from < span.until; from += width) {
-    for (; next < levels.length && levels[next]![0] < from; next += 1) now = levels[next]![1];
+    for (; levelIndex < levels.length && levels[levelIndex]![0] < from; levelIndex += 1)
+      currentLevel = levels[levelIndex]![1];
     let min: number | undefined;
-    for (; next < levels.length && levels[next]![0] < from + width; next += 1) {
-      now = levels[next]![1];
-      min = Math.min(min ?? now, now);
+    for (; levelIndex < levels.length && levels[levelIndex]![0] < from + width; levelIndex += 1) {
+      currentLevel = levels[levelIndex]![1];
+      min = Math.min(min ?? currentLevel, currentLevel);
     }
-    windows.push({ from, until: from + width, units: min ?? (from > end ? undefined : now) });
+    windows.push({
+      from,
+      until: from + width,
+      units: min ?? (from > end ? undefined : currentLevel),
+    });
   }
   return windows;
 }
@@ -91,8 +99,8 @@ function drawRow(
   const { full } = bucket;
   const rowBottom = rowTop + rowHeight;
   const maxUnits = windows.reduce((high, { units = 0 }) => Math.max(high, units), 1);
-  // Hide the bucket size if it is far above the current level, as five minutes of burst capacity
-  // can be, because it would flatten the chart.
+  // Hide the line for the bucket size (`full`) if it is far above the token levels, because it
+  // would flatten the chart. This happens when a bucket can hold five minutes of burst capacity.
   const showsFull = full <= 3 * maxUnits;
   const y = scaleLinear([0, showsFull ? Math.max(full, maxUnits) : maxUnits], [rowBottom, rowTop]);
   const x = createTimeScale(span);
@@ -112,6 +120,8 @@ const minHotKeyShare = 0.1;
  * requests are for key-0".
  */
 function describeBucket({ name, of, side, perSecond, full, busiest }: BucketLevels): string {
+  // `busiest` is the most requested partition key. `of` is "table" or "partition", and `side` is
+  // "read" or "write".
   const isHot = busiest !== undefined && busiest.share >= minHotKeyShare;
   const key = isHot ? `; ${shareText(busiest.share)} of requests are for ${busiest.key}` : "";
   return `${of} ${name}, ${side}s: ${countText(perSecond)} units per second, bucket size ${countText(full)}${key}`;

@@ -37,6 +37,10 @@ export function drawAvailabilityChart({ systems, faults, window, loadEnds }: Com
   });
 }
 
+/**
+ * Creates a heading and the strips for one database. `course` holds its request outcomes over time,
+ * one row per side of the network. `window` is the bin width in µs.
+ */
 const createSystemBlocks = (
   { name, course }: ComparedSystem,
   window: number,
@@ -46,13 +50,18 @@ const createSystemBlocks = (
   ...course.map((row) => createStrip(row.name, row.windows, window, span)),
 ];
 
+/** A range of bin indexes. `until` is exclusive. */
 interface TrafficInterval {
   readonly from: number;
   readonly until: number;
+  /** Whether clients sent any requests in these bins. */
   readonly isAsked: boolean;
 }
 
-/** Merges consecutive bins into intervals with and without requests. */
+/**
+ * Merges consecutive bins into intervals with and without requests. A bin's `asked` field is its
+ * request count.
+ */
 function findTrafficIntervals(windows: readonly OutcomeWindow[]): readonly TrafficInterval[] {
   const intervals: TrafficInterval[] = [];
   for (const [index, { asked }] of windows.entries()) {
@@ -88,8 +97,10 @@ const createStrip = (
           const scale = barHeight / bin.asked;
           const left = x(index * window);
           const width = Math.max(x((index + 1) * window) - left, 0);
-          const high = share(bin) * scale;
-          return [markup`M${left} ${base - below(bin) * scale}h${width}v${-high}h${-width}z`];
+          const segmentHeight = share(bin) * scale;
+          return [
+            markup`M${left} ${base - below(bin) * scale}h${width}v${-segmentHeight}h${-width}z`,
+          ];
         }),
       );
     const fresh = bars(

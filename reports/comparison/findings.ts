@@ -5,8 +5,8 @@ import { countOf, lengthText, shareText } from "../../properties/number-text.ts"
 import { listCheckNames } from "./check-names.ts";
 
 /**
- * Lists the results of the scenario's checks first. Databases that behaved the same then share a
- * sentence.
+ * Returns one sentence for each of the scenario's checks, followed by one sentence for each
+ * distinct behavior. Databases that behaved the same share a sentence.
  */
 export function summarizeComparison({ systems }: Comparison): readonly string[] {
   const namesByBehavior = new Map<string, string[]>();
@@ -16,22 +16,25 @@ export function summarizeComparison({ systems }: Comparison): readonly string[] 
     if (names === undefined) namesByBehavior.set(behavior, [system.name]);
     else names.push(system.name);
   }
-  const did = [...namesByBehavior].map(
+  const behaviorSentences = [...namesByBehavior].map(
     ([description, names]) => `${joinNames(names)} ${description}.`,
   );
-  return [...listCheckNames(systems).flatMap((name) => describeCheck(name, systems)), ...did];
+  return [
+    ...listCheckNames(systems).flatMap((name) => describeCheck(name, systems)),
+    ...behaviorSentences,
+  ];
 }
 
 /** For example, "Money moves once: violated on cassandra:ONE." */
 function describeCheck(name: string, systems: readonly ComparedSystem[]): readonly string[] {
-  const verdicts = (wanted: string) =>
+  const listSystemsWithVerdict = (wanted: string) =>
     systems
       .filter(({ checks }) => checks.some((one) => one.name === name && one.verdict === wanted))
       .map((system) => system.name);
-  const [holding, broken] = [verdicts("holds"), verdicts("broken")];
+  const [holding, broken] = [listSystemsWithVerdict("holds"), listSystemsWithVerdict("broken")];
   if (holding.length + broken.length === 0) return [];
-  const words = name.replaceAll("-", " ");
-  const sentence = `${words[0]!.toUpperCase()}${words.slice(1)}`;
+  const spacedName = name.replaceAll("-", " ");
+  const sentence = `${spacedName[0]!.toUpperCase()}${spacedName.slice(1)}`;
   if (broken.length === 0) return [`${sentence}: holds on every database that responded.`];
   return [`${sentence}: violated on ${joinNames(broken)}.`];
 }
@@ -40,11 +43,12 @@ const joinNames = (names: readonly string[]): string =>
   names.length === 1 ? names[0]! : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 
 function describeBehavior(system: ComparedSystem): string {
+  // `figures` holds the measured metrics. It is empty if the system supported none of the requests.
   const { figures, unsupported } = system;
   if (Object.keys(figures).length === 0) return `did not support ${unsupported.join(", ")}`;
-  const side = describePartitionWrites(figures);
+  const partitionBehavior = describePartitionWrites(figures);
   return [
-    side ?? describeAvailability(system),
+    partitionBehavior ?? describeAvailability(system),
     describeConsistency(system),
     ...describeIndexReads(system),
     ...describeUnsupported(system),
@@ -53,11 +57,12 @@ function describeBehavior(system: ComparedSystem): string {
 
 /** Describes index consistency, if clients queried an index. */
 function describeIndexReads({ figures }: ComparedSystem): readonly string[] {
+  // `indexUnlikeOwnWrites` measures index queries that did not reflect the client's own writes.
   const { indexLagP50: lag, indexUnlikeOwnWrites: missing } = figures;
   if (missing === undefined) return [];
   if (missing.value === 0) return ["index queries returned all of the client's own writes"];
-  const behind = lag === undefined ? "" : `, which lagged by ${lengthText(lag.value * 1_000)}`;
-  return [`clients' own writes were missing from the index${behind}`];
+  const lagNote = lag === undefined ? "" : `, which lagged by ${lengthText(lag.value * 1_000)}`;
+  return [`clients' own writes were missing from the index${lagNote}`];
 }
 
 const describeUnsupported = ({ unsupported }: ComparedSystem): readonly string[] =>

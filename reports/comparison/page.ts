@@ -18,7 +18,11 @@ import { describeInapplicableFaults } from "./inapplicable-faults.ts";
 import { comparisonMetricLabels, formatComparisonMetric } from "./metric-labels.ts";
 import { describeComparedOperation } from "./operation-text.ts";
 
-/** @param replay the command that repeats the comparison */
+/**
+ * Renders the comparison as an HTML page.
+ *
+ * @param replay the command that repeats the comparison
+ */
 export const renderComparison = (comparison: Comparison, replay: string): string =>
   renderChartPage(
     `${comparison.scenario}, seed ${comparison.seed}: ${comparison.systems.map(({ name }) => name).join(", ")} compared`,
@@ -44,6 +48,11 @@ function renderBanner(comparison: Comparison, replay: string): Markup {
 `;
 }
 
+/**
+ * Renders each system's request outcomes over time (`course`) as a chart, with a table as its text
+ * alternative (`words`). Each bin counts the requests sent (`asked`) and those served with
+ * up-to-date (`fresh`) or `stale` data. `deadline` is in milliseconds.
+ */
 function renderAvailabilityPanel(comparison: Comparison): Markup {
   const { systems, window, deadline } = comparison;
   return renderPanel("course-panel", "Side by side", availabilityChartTitle, [
@@ -100,6 +109,7 @@ type MetricRow = readonly [name: string, text: (system: ComparedSystem) => Marku
 const renderYesOrNo = (verdict: Verdict): Markup =>
   renderVerdictBadge(verdict, { holds: "yes", broken: "no", unknown: "unknown" }[verdict]);
 
+/** Renders a table of each system's check verdicts and metrics (`figures`). */
 function renderMetrics({ systems }: Comparison): Markup {
   const rows: readonly MetricRow[] = [
     ["linearizable", ({ linearizable: { verdict } }) => renderYesOrNo(verdict)],

@@ -1,6 +1,7 @@
 /**
- * Classifies what each database gives up (its PACELC trade-off), based on its metrics relative to
- * the others.
+ * Classifies what each database gives up (its PACELC trade-off), based on its metrics (`figures`)
+ * relative to the others. `inCut` is the run with a network partition, and `otherwise` is the run
+ * without one.
  */
 
 import type { TradeOff } from "../../properties/comparison-result.ts";
@@ -13,7 +14,11 @@ export interface TradeOffSummary {
   readonly otherwise: string;
 }
 
-/** @param all the results of all compared databases; the fastest is the latency baseline */
+/**
+ * Returns what the database gives up in each of the two runs.
+ *
+ * @param all the results of all compared databases; the fastest is the latency baseline
+ */
 export function summarizeTradeOff(
   { inCut, otherwise }: TradeOff,
   all: readonly TradeOff[],

@@ -20,20 +20,21 @@ export interface Arrow {
 type Point = readonly [x: number, y: number];
 
 /** The arrow of a lost message stops this far before its receiver. */
-const shortfall = 22;
+const lostMessageGap = 22;
 const characterWidth = 5.5;
 
 /** Draws an arrow from sender to receiver, with its label along it if there is space. */
 export function drawArrow({ from, to, label, end, twice }: Arrow, space: LabelSpace): Markup {
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
   const fullLength = Math.max(Math.sqrt(dx * dx + dy * dy), 1);
-  const along = [dx / fullLength, dy / fullLength] as const;
-  const length = end === "cross" ? Math.max(fullLength - shortfall, fullLength * 0.5) : fullLength;
-  const tip = [from[0] + along[0] * length, from[1] + along[1] * length] as const;
+  const direction = [dx / fullLength, dy / fullLength] as const;
+  const length =
+    end === "cross" ? Math.max(fullLength - lostMessageGap, fullLength * 0.5) : fullLength;
+  const tip = [from[0] + direction[0] * length, from[1] + direction[1] * length] as const;
   const shaft = twice
-    ? markup`<path class="shaft" d="${drawParallelLine(from, tip, along, 1.6)}${drawParallelLine(from, tip, along, -1.6)}"/>`
+    ? markup`<path class="shaft" d="${drawParallelLine(from, tip, direction, 1.6)}${drawParallelLine(from, tip, direction, -1.6)}"/>`
     : markup`<path class="shaft" d="M${from[0]} ${from[1]}L${tip[0]} ${tip[1]}"/>`;
-  return markup`${shaft}${end === "head" && drawHead(tip, along)}${end === "cross" && markup`<path class="cross" d="M${tip[0] - 4} ${tip[1] - 4}l8 8m0 -8l-8 8"/>`}${drawLabel(from, along, length, label, space)}`;
+  return markup`${shaft}${end === "head" && drawHead(tip, direction)}${end === "cross" && markup`<path class="cross" d="M${tip[0] - 4} ${tip[1] - 4}l8 8m0 -8l-8 8"/>`}${drawLabel(from, direction, length, label, space)}`;
 }
 
 function drawParallelLine(from: Point, to: Point, [ax, ay]: Point, by: number): Markup {
@@ -51,7 +52,7 @@ function drawHead([x, y]: Point, [ax, ay]: Point): Markup {
  */
 function drawLabel(
   from: Point,
-  along: Point,
+  direction: Point,
   length: number,
   label: string,
   space: LabelSpace,
@@ -61,16 +62,16 @@ function drawLabel(
   const width = text.length * characterWidth;
   const slack = length - width;
   const starts = [12, slack - 14, slack / 2, slack / 4, (slack * 3) / 4];
-  const chosen = space.claim(starts.map((start) => computeLabelBox(from, along, start, width)));
+  const chosen = space.claim(starts.map((start) => computeLabelBox(from, direction, start, width)));
   if (chosen === undefined) return markup``;
   const start = starts[chosen] ?? 0;
-  const leftwards = along[0] < 0;
-  const [cosine, sine] = leftwards ? [-along[0], -along[1]] : along;
+  const leftwards = direction[0] < 0;
+  const [cosine, sine] = leftwards ? [-direction[0], -direction[1]] : direction;
   const rotation = trusted(
     [cosine, sine, -sine, cosine].map((value) => value.toFixed(3)).join(" "),
   );
   const left = leftwards ? start + width : start;
-  return markup`<text transform="matrix(${rotation} ${from[0] + along[0] * left} ${from[1] + along[1] * left})" y="-3">${text}</text>`;
+  return markup`<text transform="matrix(${rotation} ${from[0] + direction[0] * left} ${from[1] + direction[1] * left})" y="-3">${text}</text>`;
 }
 
 /** Returns the bounding box of a label that starts `start` units along the arrow. */

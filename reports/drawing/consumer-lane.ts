@@ -12,6 +12,7 @@ const barHeight = 24;
 
 /** The lag of one stream consumer during a time bin. */
 export interface ConsumerLagBin extends Span {
+  /** The total number of records read by the end of the bin. */
   readonly read: number;
   /** The maximum age of the oldest unread record, in µs. */
   readonly age: number;
@@ -19,6 +20,8 @@ export interface ConsumerLagBin extends Span {
 
 /**
  * Computes the lag per bin. Bins start at multiples of `width`, like the other bins on the page.
+ * Each of the `steps` records the consumer's progress at one time, and its `waitingSince` is the
+ * time of the oldest unread record.
  */
 export function computeConsumerLag(
   { steps }: Pick<ConsumerProgress, "steps">,
@@ -31,16 +34,17 @@ export function computeConsumerLag(
   for (let from = Math.floor(span.from / width) * width; from < span.until; from += width) {
     const until = from + width;
     let age = 0;
-    // The oldest unread record ages until the next step, which may or may not consume it.
-    const grow = (end: number): void => {
+    // Raises `age` to that of the oldest unread record at time `end`. The record ages until the
+    // next step, which may or may not consume it.
+    const updateAge = (end: number): void => {
       if (currentStep?.waitingSince !== undefined)
         age = Math.max(age, end - currentStep.waitingSince);
     };
     for (; next < steps.length && steps[next]!.at < until; next += 1) {
-      if (steps[next]!.at > from) grow(steps[next]!.at);
+      if (steps[next]!.at > from) updateAge(steps[next]!.at);
       currentStep = steps[next];
     }
-    grow(Math.min(until, span.until));
+    updateAge(Math.min(until, span.until));
     windows.push({ from, until, read: currentStep?.read ?? 0, age });
   }
   return windows;

@@ -65,12 +65,12 @@ function placeLabels(faults: readonly FaultBand[], span: Span): readonly PlacedN
   const inside = faults.filter((fault) => overlaps(fault, span));
   const drawn = selectTransientFaults(faults, span);
   const permanent = inside.filter((fault) => isThroughout(fault, span));
-  const others = inside.length - permanent.length;
+  const transientCount = inside.length - permanent.length;
   const labelPositions = new Map(
     permanent.map((fault) => [`throughout: ${formatLabel(fault)}`, plotLeft]),
   );
-  if (others > drawn.length)
-    labelPositions.set(`${countOf(others, "fault")}: see the timeline`, plotLeft);
+  if (transientCount > drawn.length)
+    labelPositions.set(`${countOf(transientCount, "fault")}: see the timeline`, plotLeft);
   for (const fault of drawn) {
     const name = formatLabel(fault);
     if (!labelPositions.has(name)) labelPositions.set(name, x(fault.from));
@@ -93,6 +93,7 @@ function placeLabels(faults: readonly FaultBand[], span: Span): readonly PlacedN
   return [...placed, { text, left: plotLeft, row: maxLines }];
 }
 
+/** Formats a fault's kind and its target (`about`). */
 const formatLabel = ({ name, about }: FaultBand): string => `${name} ${about}`.trim();
 
 function drawBand(fault: FaultBand, span: Span, { top, bottom }: BandLayout): Markup {

@@ -14,7 +14,8 @@ const laneHeight = 20;
 const maxBandsPerLane = 200;
 
 /**
- * Creates one lane per fault kind and target. Faults beyond the limits are counted in a note below.
+ * Creates one lane per fault kind (`name`) and target (`about`). Faults beyond the limits are
+ * counted in a note below.
  */
 export function createFaultLanes(faults: readonly FaultBand[], span: Span): readonly Block[] {
   const lanes = new Map<string, FaultBand[]>();

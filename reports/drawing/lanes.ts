@@ -32,8 +32,8 @@ export function layOutLanes(operations: readonly Operation[], span: Span, maxRow
 }
 
 /**
- * Packs operations by first fit. Each box reserves a minimum width, so that labels and tails have
- * space.
+ * Packs operations by first fit. A row's `free` is the time from which it has space. Each box
+ * reserves a minimum width, so that labels and tails have space.
  */
 function packRows(members: readonly Operation[], span: Span, maxRows: number): Operation[][] {
   const rows: { free: number; operations: Operation[] }[] = [];

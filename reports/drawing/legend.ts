@@ -24,7 +24,7 @@ const bar = (style: string, top = 2, height = 12): Markup =>
 
 const inBallot = (shape: Markup): Markup => markup`<g class="ballot b0">${shape}</g>`;
 
-/** In legend order. */
+/** The shape for each status style, in legend order. */
 const statusShapes: Readonly<Record<StatusStyle, Markup>> = {
   serving: bar("solid"),
   striped: markup`${bar("solid")}${bar("diagonal")}`,
@@ -37,7 +37,10 @@ const statusShapes: Readonly<Record<StatusStyle, Markup>> = {
   down: markup`<path class="cross" d="M9 4l8 8m0 -8l-8 8"/>`,
 };
 
-/** Creates one legend entry per role status, using the system's own terms. */
+/**
+ * Creates one legend entry per role status, using the system's own terms. A status has a name
+ * (`as`), a drawing style (`look`) and an optional description (`meaning`).
+ */
 export function createStatusLegend(statuses: readonly StatusInterval[]): readonly LegendEntry[] {
   const lookByMeaning = new Map(statuses.map(({ as, look, meaning = as }) => [meaning, look]));
   return Object.entries(statusShapes).flatMap(([look, shape]) =>

@@ -35,17 +35,17 @@ export function drawLifeLine(
 `;
 }
 
-function drawSegment(look: StatusStyle, x: number, top: number, height: number): Markup {
+function drawSegment(statusStyle: StatusStyle, x: number, top: number, height: number): Markup {
   const bar = (width: number, style: string): Markup =>
     markup`<rect class="${style}" x="${x - width / 2}" y="${top}" width="${width}" height="${height}"/>`;
-  if (look === "serving") return bar(8, "solid");
-  if (look === "striped") return markup`${bar(8, "solid")}${bar(8, "diagonal")}`;
-  if (look === "paused") return markup`${bar(8, "still")}${bar(8, "vertical")}`;
-  if (look === "underlined") return bar(8, "hollow");
-  if (look === "electing") return bar(6, "hollow");
-  if (look === "dashed") return bar(6, "hollow doubtful");
-  if (look === "recovering") return bar(4, "dashed");
-  if (look === "down") return markup`<path class="gone" d="M${x} ${top}v${height}"/>`;
+  if (statusStyle === "serving") return bar(8, "solid");
+  if (statusStyle === "striped") return markup`${bar(8, "solid")}${bar(8, "diagonal")}`;
+  if (statusStyle === "paused") return markup`${bar(8, "still")}${bar(8, "vertical")}`;
+  if (statusStyle === "underlined") return bar(8, "hollow");
+  if (statusStyle === "electing") return bar(6, "hollow");
+  if (statusStyle === "dashed") return bar(6, "hollow doubtful");
+  if (statusStyle === "recovering") return bar(4, "dashed");
+  if (statusStyle === "down") return markup`<path class="gone" d="M${x} ${top}v${height}"/>`;
   return bar(2.4, "solid");
 }
 
@@ -59,7 +59,10 @@ const glyphs: Readonly<Record<DrawnMark["kind"], string>> = {
   resume: "M-3 -4L4 0L-3 4z",
 };
 
-/** The maximum width (`room`) and preferred side of a mark's label. */
+/**
+ * The maximum width (`room`) and preferred side of the label of a mark, which is a local event of a
+ * role.
+ */
 export interface MarkLabelOptions {
   readonly room: number;
   readonly side: "left" | "right";
@@ -86,22 +89,22 @@ function drawMarkLabel(
   { room, side }: MarkLabelOptions,
   space: LabelSpace,
 ): Markup {
-  const word = fitText(text, room, characterWidth);
-  const width = word.length * characterWidth;
-  if (word === "") return markup``;
+  const label = fitText(text, room, characterWidth);
+  const width = label.length * characterWidth;
+  if (label === "") return markup``;
   const [top, bottom] = [y - 5, y + 5];
   const boxes = {
     left: { left: x - 9 - width, right: x - 9, top, bottom },
     right: { left: x + 9, right: x + 9 + width, top, bottom },
   };
   const sides = side === "left" ? (["left", "right"] as const) : (["right", "left"] as const);
-  // The time column is to the left of the first lifeline.
-  const open = sides.filter((one) => boxes[one].left > plotLeft);
-  const chosen = space.claim(open.map((one) => boxes[one]));
+  // Exclude a side on which the label would reach the time column, left of the first lifeline.
+  const allowedSides = sides.filter((one) => boxes[one].left > plotLeft);
+  const chosen = space.claim(allowedSides.map((one) => boxes[one]));
   if (chosen === undefined) return markup``;
-  return open[chosen] === "left"
-    ? markup`<text x="${x - 9}" y="${y + 3.5}" text-anchor="end">${word}</text>`
-    : markup`<text x="${x + 9}" y="${y + 3.5}">${word}</text>`;
+  return allowedSides[chosen] === "left"
+    ? markup`<text x="${x - 9}" y="${y + 3.5}" text-anchor="end">${label}</text>`
+    : markup`<text x="${x + 9}" y="${y + 3.5}">${label}</text>`;
 }
 
 const characterWidth = 5.2;

@@ -41,6 +41,10 @@ function dropSharedWords(names: readonly string[], maxLength: number): readonly 
   return texts;
 }
 
+/**
+ * Tries each position for the ellipsis, and chooses the one that keeps the most names distinct.
+ * Ties go to the position nearest the middle.
+ */
 function elideMiddles(texts: readonly string[], maxLength: number): readonly string[] {
   const candidates = Array.from({ length: maxLength }, (_, head) =>
     texts.map((text) => elide(text, head, maxLength)),

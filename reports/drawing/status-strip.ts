@@ -59,15 +59,19 @@ export function selectDrawableStatuses(
   const inside = statuses.filter((status) => overlaps(status, span));
   if (inside.length <= maxSegments) return inside;
   const minDuration = (span.until - span.from) / maxSegments;
-  let covered = span.from;
+  let drawnUntil = span.from;
   return inside.flatMap((status) => {
-    if (status.until - covered < minDuration) return [];
-    const drawn = { ...status, from: Math.min(status.from, covered) };
-    covered = status.until;
+    if (status.until - drawnUntil < minDuration) return [];
+    const drawn = { ...status, from: Math.min(status.from, drawnUntil) };
+    drawnUntil = status.until;
     return [drawn];
   });
 }
 
+/**
+ * Formats a tooltip. `as` is the status name, `epoch` is the system's word for a ballot, and
+ * `label` identifies the ballot.
+ */
 export function formatStatusTitle({ role, as, epoch, label, from, until }: StatusInterval): string {
   const ballot = epoch === undefined || label === "" ? "" : `, ${epoch} ${label}`;
   const length = lengthText(until - from);
@@ -87,6 +91,7 @@ function drawSegment(
   return markup`<g class="${color}"><title>${formatStatusTitle(status)}</title>${drawShape(status, left, width, middle)}</g>`;
 }
 
+/** Draws a status segment in the style that `look` names. `as` is the status name. */
 function drawShape(
   { as, look, label }: StatusInterval,
   left: number,

@@ -60,9 +60,9 @@ export function createAnimationSheet(id: string, length: number, still: number):
       const frames = `0%,${percent(from)}{opacity:0;${at(start)}}${percent(from + 0.05)}{opacity:1}${percent(until)}{opacity:1;${at(end)}}${percent(until + 0.25)},to{opacity:0;${at(end)}}`;
       return add("opacity:0", "linear", frames);
     },
-    drawn(from, until, shares, ring) {
+    drawn(from, until, shares, ringLength) {
       const [first, last] = shares.map(
-        (share) => `stroke-dasharray:${round(share * ring)} ${round(ring)}`,
+        (share) => `stroke-dasharray:${round(share * ringLength)} ${round(ringLength)}`,
       );
       return add(
         `${first}`,

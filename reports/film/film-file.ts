@@ -1,6 +1,6 @@
 /**
- * Renders an animation as a standalone SVG file that plays without scripts. Its steps are listed
- * below it, so that it is also readable as a still image.
+ * Renders an animation (a `Film`) as a standalone SVG file that plays without scripts. Its steps
+ * are listed below it, so that it is also readable as a still image.
  */
 
 import { instantText } from "../../properties/number-text.ts";
@@ -24,6 +24,7 @@ const [margin, top] = [20, 52];
 
 export function renderAnimationFile(film: Film): string {
   const times = computeAnimationTimes(film);
+  // The still frame shows the last step once all of its events have happened.
   const still = times.steps.at(-1)!.settled;
   const { body, layout, sheet } = drawAnimationStage({ film, times, id: "f", still });
   const below = top + layout.height;

@@ -1,6 +1,7 @@
 /**
- * The positions of roles in an animation. Each zone is a column with storage roles at the top,
- * intermediaries such as routers in the middle, and clients at the bottom.
+ * The positions of roles in an animation (a `Film`). Each zone is a column. A role's `part` selects
+ * its row: storage roles ("keeper") at the top, intermediaries such as routers ("between") in the
+ * middle, and clients at the bottom.
  */
 
 import type { Film, FilmRole } from "../../properties/result.ts";

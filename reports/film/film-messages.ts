@@ -12,7 +12,7 @@ const pathOffset = 9;
 
 /**
  * Returns the path from the sender's edge to the receiver's edge, or undefined if either role is
- * not drawn.
+ * not drawn. The path of a dropped message ends 62% of the way there.
  */
 export function computeMessagePath(
   { from, to, fate }: DrawnMessage,

@@ -23,20 +23,20 @@ export function drawOperationOrder(
   const instants = operations.flatMap(({ invoked, completed }) =>
     completed === undefined ? [invoked] : [invoked, completed],
   );
-  const order: readonly number[] = [...new Set(instants)].sort((one, other) => one - other);
-  const step = Math.min(maxStep, (width - left - 10) / Math.max(order.length - 1, 1));
+  const eventTimes: readonly number[] = [...new Set(instants)].sort((one, other) => one - other);
+  const step = Math.min(maxStep, (width - left - 10) / Math.max(eventTimes.length - 1, 1));
   const x = (at: number | undefined): number =>
-    at === undefined ? width - 10 : left + order.indexOf(at) * step;
+    at === undefined ? width - 10 : left + eventTimes.indexOf(at) * step;
   const boxes = operations.map((operation, index) => {
     const { request, invoked, completed, process, outcome } = operation;
     const [from, until] = [x(invoked), x(completed)];
-    const look = violating.has(request) ? "wrong" : outcome;
+    const styleName = violating.has(request) ? "wrong" : outcome;
     const text =
       outcome === "ok"
         ? formatRequest(operation)
         : `${formatRequest(operation)}: ${formatOutcome(operation)}`;
     const y = index * rowHeight + 8;
-    return markup`<text class="film-status" x="0" y="${y + 19}" text-anchor="start">${process}</text><g class="film-asked is-${look}"><title>${formatOperation(operation)}</title><rect x="${from}" y="${y}" width="${until - from}" height="28" rx="4"/><text x="${from + 9}" y="${y + 19}">${fitText(text, until - from - 14, 8)}</text></g>${drawGap(operations[index - 1], operation, { x, y })}`;
+    return markup`<text class="film-status" x="0" y="${y + 19}" text-anchor="start">${process}</text><g class="film-asked is-${styleName}"><title>${formatOperation(operation)}</title><rect x="${from}" y="${y}" width="${until - from}" height="28" rx="4"/><text x="${from + 9}" y="${y + 19}">${fitText(text, until - from - 14, 8)}</text></g>${drawGap(operations[index - 1], operation, { x, y })}`;
   });
   const height = operations.length * rowHeight + 8;
   return markup`<figure class="film-order"><figcaption>The same requests in event order (not to scale).</figcaption><svg viewBox="0 0 ${width} ${height}" role="group" aria-label="${countOf(operations.length, "request")} in event order">${boxes}</svg></figure>`;

@@ -1,4 +1,4 @@
-/** Draws a role in an animation, with its status, its copy of the item and its lease. */
+/** Draws a role in an animation (a `Film`), with its status, its copy of the item and its lease. */
 
 import { lengthText } from "../../properties/number-text.ts";
 import type { Film, StatusInterval } from "../../properties/result.ts";
@@ -12,6 +12,7 @@ export interface RolePeriod {
   readonly from: number;
   readonly until: number;
   readonly status: StatusInterval | undefined;
+  /** The role's copy of the item, as display text. */
   readonly copy: string;
 }
 
@@ -39,24 +40,34 @@ export function listRolePeriods(
   }));
 }
 
+/**
+ * Draws a client as a small circle, an intermediary such as a router ("between") as a box, and a
+ * replica as a circle that holds its copy of the item. In a status, `look` is the visual style and
+ * `as` is the status text.
+ */
 export function drawRole(
   { x, y, radius, part, name }: RolePosition,
   { status, copy }: Pick<RolePeriod, "status" | "copy">,
   ballots: readonly number[],
 ): Markup {
   if (part === "between") {
-    const half = Math.max(estimateTextWidth(name) * 0.65 + 10, radius);
-    return markup`<rect class="film-between" x="${x - half}" y="${y - radius}" width="${half * 2}" height="${radius * 2}" rx="6"/><text class="film-name" x="${x}" y="${y + 5}">${name}</text>`;
+    const halfWidth = Math.max(estimateTextWidth(name) * 0.65 + 10, radius);
+    return markup`<rect class="film-between" x="${x - halfWidth}" y="${y - radius}" width="${halfWidth * 2}" height="${radius * 2}" rx="6"/><text class="film-name" x="${x}" y="${y + 5}">${name}</text>`;
   }
   const label = markup`<text class="film-name" x="${x}" y="${y + radius + (part === "client" ? 17 : 25)}">${name}</text>`;
   if (part === "client") {
     return markup`<circle class="film-client" cx="${x}" cy="${y}" r="${radius}"/>${label}`;
   }
-  const { look = "standby", as = "", label: epoch = "", ballot = 0 } = status ?? {};
-  const isDown = look === "down";
+  const {
+    look: style = "standby",
+    as: statusText = "",
+    label: epoch = "",
+    ballot = 0,
+  } = status ?? {};
+  const isDown = style === "down";
   const cross =
     isDown && markup`<path class="film-cross" d="M${x - 16} ${y - 16}l32 32m0 -32l-32 32"/>`;
-  return markup`<g class="${getBallotClass(ballot, ballots)} is-${look}"><circle class="film-core" cx="${x}" cy="${y}" r="${radius}"/>${cross}${!isDown && markup`<text class="film-copy${copy.length > 5 && " is-long"}" x="${x}" y="${y + 6}">${fitText(copy, radius * 2 - 8, copy.length > 5 ? 7.2 : 9)}</text>`}${label}<text class="film-status" x="${x}" y="${y + radius + 41}">${isDown ? as : `${as} ${epoch}`.trim()}</text></g>`;
+  return markup`<g class="${getBallotClass(ballot, ballots)} is-${style}"><circle class="film-core" cx="${x}" cy="${y}" r="${radius}"/>${cross}${!isDown && markup`<text class="film-copy${copy.length > 5 && " is-long"}" x="${x}" y="${y + 6}">${fitText(copy, radius * 2 - 8, copy.length > 5 ? 7.2 : 9)}</text>`}${label}<text class="film-status" x="${x}" y="${y + radius + 41}">${isDown ? statusText : `${statusText} ${epoch}`.trim()}</text></g>`;
 }
 
 /** Returns the remaining time of a role's lease in µs, or 0 if it has no valid lease. */

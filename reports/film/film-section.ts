@@ -10,6 +10,7 @@ import { filmPageStyle, filmPictureStyle } from "./film-style.ts";
 import { computeAnimationTimes } from "./film-times.ts";
 
 export interface AnimationInput {
+  /** The recorded animation. */
   readonly film: Film;
   /** All operations of the run. Those that the animation covers are drawn below it. */
   readonly operations: readonly Operation[];
@@ -49,12 +50,18 @@ export function renderAnimationSection({ film, operations, caseName }: Animation
   const violating = new Set(film.steps.flatMap((step) => (step.isWrong ? step.requests : [])));
   const drawn = operations.filter(({ request }) => requestIds.has(request));
   const times = computeAnimationTimes(film);
-  const still = times.steps.at(-1)!.settled;
-  const { body, layout, sheet } = drawAnimationStage({ film, times, id: "f", still });
-  // Jumping to a step shows its final state, except that a waiting step shows the wait.
+  const stillFrameTime = times.steps.at(-1)!.settled;
+  const { body, layout, sheet } = drawAnimationStage({
+    film,
+    times,
+    id: "f",
+    still: stillFrameTime,
+  });
+  // For each step, list its start time and the time to which a jump seeks. A jump shows the step's
+  // final state, except that a step without messages shows the wait.
   const seconds = times.steps.map(({ from, settled, instants }, index) => {
-    const waits = film.steps[index]!.messages.length === 0;
-    return `${from.toFixed(2)} ${((waits ? instants[0]![1] : settled) + 0.3).toFixed(2)}`;
+    const isWaitStep = film.steps[index]!.messages.length === 0;
+    return `${from.toFixed(2)} ${((isWaitStep ? instants[0]![1] : settled) + 0.3).toFixed(2)}`;
   });
   return markup`<section class="film" id="film" data-steps="${seconds.join(" ")}" data-length="${times.length.toFixed(2)}">
 <h2>${film.title}${caseName !== undefined && markup` <span class="soft">· ${caseName}</span>`}</h2>

@@ -1,4 +1,8 @@
-/** Draws an animation as one animated SVG image. */
+/**
+ * Draws an animation (a `Film`) as one animated SVG image. `times.second(t)` converts a simulated
+ * time to playback seconds. `sheet.shown`, `sheet.moved` and `sheet.drawn` return CSS classes that
+ * show, move or progressively draw an element during a playback interval.
+ */
 
 import { instantText } from "../../properties/number-text.ts";
 import type { Film, FilmStep } from "../../properties/result.ts";
@@ -66,6 +70,10 @@ function drawNetworkPartitions({ film, layout, sheet, times }: DrawingContext): 
 export const drawPartitionLine = (x: number, { height }: FilmLayout): Markup =>
   markup`<path class="film-cut" d="M${x} 0V${height}"/>`;
 
+/**
+ * Returns the x coordinate between each pair of adjacent zones that are in different groups of a
+ * network partition.
+ */
 export function findPartitionLinePositions(
   { zones }: FilmLayout,
   groups: readonly (readonly string[])[],
@@ -83,10 +91,10 @@ export function findPartitionLinePositions(
 function drawStep(step: FilmStep, times: StepTimes, drawing: DrawingContext): Markup {
   const { film, layout, sheet, ballots } = drawing;
   const roles = [...layout.places].flatMap(([role, position]) =>
-    listRolePeriods(role, film, step.from, step.until).map((now, index, all) => {
-      const from = index === 0 ? times.from : times.second(now.from);
-      const until = index === all.length - 1 ? times.until : times.second(now.until);
-      return markup`<g class="${sheet.shown(from, until)}">${drawRole(position, now, ballots)}</g>`;
+    listRolePeriods(role, film, step.from, step.until).map((period, index, all) => {
+      const from = index === 0 ? times.from : times.second(period.from);
+      const until = index === all.length - 1 ? times.until : times.second(period.until);
+      return markup`<g class="${sheet.shown(from, until)}">${drawRole(position, period, ballots)}</g>`;
     }),
   );
   const paths = step.messages.map((message) => drawMessagePath(message, times, drawing));
@@ -95,27 +103,30 @@ function drawStep(step: FilmStep, times: StepTimes, drawing: DrawingContext): Ma
 `;
 }
 
+/**
+ * Draws a shrinking ring for each replica ("keeper") that holds a lease at the start of the step.
+ */
 function drawLeases(
   step: FilmStep,
   times: StepTimes,
   { film, layout, sheet }: DrawingContext,
 ): readonly Markup[] {
-  const whole = getLongestLease(film);
+  const longestLease = getLongestLease(film);
   return [...layout.places].flatMap(([role, position]) => {
-    const [first, last] = [
+    const [remainingAtStart, remainingAtEnd] = [
       getRemainingLease(film, role, step.from),
       getRemainingLease(film, role, step.until),
     ];
-    if (first === 0 || position.part !== "keeper") return [];
-    const expiresAt = times.second(step.from + first);
+    if (remainingAtStart === 0 || position.part !== "keeper") return [];
+    const expiresAt = times.second(step.from + remainingAtStart);
     const moving = sheet.drawn(
       times.second(step.from),
       expiresAt,
-      [first / whole, last / whole],
+      [remainingAtStart / longestLease, remainingAtEnd / longestLease],
       getLeaseRingLength(position),
     );
-    const shown = sheet.shown(times.from, last === 0 ? expiresAt : times.until);
-    const ring = drawLeaseRing(position, first, markup` class="film-lease ${moving}"`);
+    const shown = sheet.shown(times.from, remainingAtEnd === 0 ? expiresAt : times.until);
+    const ring = drawLeaseRing(position, remainingAtStart, markup` class="film-lease ${moving}"`);
     return [markup`<g class="${shown}">${ring}</g>`];
   });
 }

@@ -13,6 +13,7 @@ export interface FilmTimes {
 }
 
 export interface StepTimes {
+  /** The playback time in seconds at which the step starts. It ends at `until`. */
   readonly from: number;
   readonly until: number;
   /** The playback time by which all events of the step have happened. */
@@ -55,7 +56,11 @@ function computeStepTimes(film: Film, step: FilmStep, from: number): StepTimes {
   };
 }
 
-/** A typical message latency plays in half a second, and a long wait takes about a second more. */
+/**
+ * Converts a gap between events to playback seconds: 0.08 s, plus up to 0.45 s over the first 300
+ * µs, plus up to 1.2 s over the first 200 ms. A typical message latency thus plays in half a
+ * second, and a long wait takes about a second more.
+ */
 const toPlaybackSeconds = (micros: number): number =>
   0.08 + 0.45 * Math.min(micros / 300, 1) + 1.2 * Math.min(micros / 200_000, 1);
 

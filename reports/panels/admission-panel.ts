@@ -40,8 +40,9 @@ export const renderAdmissionPanel = (view: CaseView): Markup =>
 const maxRows = 8;
 
 /**
- * Tenants that run one after another are phases of one workload. They share a row, with a line at
- * the start of each phase.
+ * Returns the start of each phase if the tenants run one after another, and otherwise undefined.
+ * Such tenants are phases of one workload, so they share a row, with a line at the start of each
+ * phase.
  */
 function findWorkloadPhases(workload: readonly Operation[]): readonly TurningPoint[] | undefined {
   const spans = new Map<string | undefined, { from: number; until: number }>();
@@ -62,8 +63,8 @@ function findWorkloadPhases(workload: readonly Operation[]): readonly TurningPoi
 function renderAdmissionChart({ number, recording }: CaseView, view: TimeView): Markup {
   const { name, span, binWidth } = view;
   const operations = filterWorkloadOperations(recording.operations);
-  const intervals = findWorkloadPhases(operations);
-  const workload = intervals
+  const phaseStarts = findWorkloadPhases(operations);
+  const workload = phaseStarts
     ? operations.map(({ tenant: _, ...operation }) => operation)
     : operations;
   const all = computeTenantRates(workload, span, binWidth);
@@ -79,7 +80,7 @@ function renderAdmissionChart({ number, recording }: CaseView, view: TimeView): 
       span,
       faults: recording.result.faults,
       rows,
-      turns: [...(intervals ?? []), ...(recording.turningPoints ?? [])],
+      turns: [...(phaseStarts ?? []), ...(recording.turningPoints ?? [])],
     }),
     words: [
       renderBinTable(

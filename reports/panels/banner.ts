@@ -23,7 +23,8 @@ ${result.verdict === "broken" && renderNextSteps(result)}</header>
  * request.
  */
 function renderNextSteps({ replay, cases }: RunResult): Markup | undefined {
-  // Neither command accepts a recorded log, and `trace` accepts only settings.
+  // Suggest nothing for a run with `--workload` or `--check`. Neither command accepts a recorded
+  // log. `trace` accepts only settings, so it is suggested only if the run has no other flags.
   if (/ --(workload|check)\b/.test(replay)) return undefined;
   const shrink = [
     replay.replace(" run ", " shrink "),
@@ -81,7 +82,10 @@ ${result.source !== "" && markup`<p class="small soft source">Source: ${result.s
 `;
 }
 
-/** Links to the first unexpected violation, or else to the first expected one. */
+/**
+ * Links to the first unexpected violation, or else to the first expected one. `violation.meant` is
+ * true if the scenario expects the violation.
+ */
 function renderViolationLink(cases: readonly CaseView[]): Markup | undefined {
   const all = cases.flatMap(({ number, violations }) =>
     violations.map((violation) => ({ number, violation })),

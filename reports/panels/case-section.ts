@@ -62,9 +62,9 @@ function renderNavigationBar(view: CaseView, cases: number): Markup {
   const links = listPanels(view).map(
     (one) => markup`<a href="#case-${String(number)}-${one}">${capitalizeFirst(one)}</a>`,
   );
-  const pick = (name: string, text: string, checked: boolean): Markup =>
+  const renderViewOption = (name: string, text: string, checked: boolean): Markup =>
     markup`<label><input type="radio" name="view-${String(number)}" class="pick-${name}"${checked && markup` checked`}>${text}</label>`;
   return markup`<div class="bar"><span class="badge ${verdict}"><span aria-hidden="true">${getVerdictGlyph(verdict)}</span>${cases > 1 ? `case ${number}` : verdict}</span><nav aria-label="Panels${cases > 1 && ` of case ${number}`}">${links}</nav>
-<span class="now" aria-hidden="true"></span><button type="button" class="unzoom" hidden>Reset zoom</button>${highlight && markup`<span class="views" role="radiogroup" aria-label="Time range">${pick("whole", "Whole run", true)}${pick("close", `Close-up ${instantText(highlight.from, 1)} to ${instantText(highlight.until, 1)}`, false)}</span>`}</div>
+<span class="now" aria-hidden="true"></span><button type="button" class="unzoom" hidden>Reset zoom</button>${highlight && markup`<span class="views" role="radiogroup" aria-label="Time range">${renderViewOption("whole", "Whole run", true)}${renderViewOption("close", `Close-up ${instantText(highlight.from, 1)} to ${instantText(highlight.until, 1)}`, false)}</span>`}</div>
 `;
 }

@@ -14,7 +14,9 @@ const kindLabels: Readonly<Record<PropertyResult["kind"], string>> = {
 
 /** The result of a check relative to what the scenario expects. */
 interface CheckOutcome {
+  /** Selects the badge's color and glyph. */
   readonly tone: PropertyResult["verdict"];
+  /** The badge's text. */
   readonly word: string;
   /** The sort order. Results that need attention come first. */
   readonly rank: number;
@@ -47,18 +49,18 @@ export function renderCheckTable(
     .map((property) => ({ property, standing: classifyOutcome(property) }))
     .sort((one, other) => one.standing.rank - other.standing.rank);
   return markup`<div class="wide"><table class="checks"><thead><tr><th scope="col">Outcome</th><th scope="col">Check</th><th scope="col">Expected</th><th scope="col">Found</th><th scope="col" class="number">Checked</th><th scope="col" class="number">First violation</th><th scope="col">Reason</th></tr></thead><tbody>
-${rows.map(({ property, standing }) => renderCheckRow(property, standing, context))}</tbody></table></div>
+${rows.map(({ property, standing: outcome }) => renderCheckRow(property, outcome, context))}</tbody></table></div>
 `;
 }
 
 function renderCheckRow(
   property: PropertyResult,
-  standing: CheckOutcome,
+  outcome: CheckOutcome,
   context: CheckTableContext,
 ): Markup {
   const { name, kind, statement, expected, verdict, checked } = property;
-  const off = standing.rank < 2 ? ` off ${standing.tone}` : "";
-  return markup`<tr class="check${off}"><td><span class="badge ${standing.tone}"><span aria-hidden="true">${getVerdictGlyph(standing.tone)}</span>${standing.word}</span></td>
+  const attentionClass = outcome.rank < 2 ? ` off ${outcome.tone}` : "";
+  return markup`<tr class="check${attentionClass}"><td><span class="badge ${outcome.tone}"><span aria-hidden="true">${getVerdictGlyph(outcome.tone)}</span>${outcome.word}</span></td>
 <td>${statement}<span class="under"><code>${name}</code> · ${kindLabels[kind]}</span></td>
 <td>${expected === "broken" ? markup`<span class="meant">expected to fail</span>` : expected}</td><td>${getVerdictGlyph(verdict)} ${verdict}</td>
 <td class="number">${countText(checked)}</td>

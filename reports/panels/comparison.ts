@@ -17,7 +17,7 @@ export function renderCaseComparison(cases: readonly CaseView[]): Markup {
   const figures = cases.flatMap(selectHeadlineMetrics);
   const scenarioMetrics = figures.filter(({ isAsked }) => isAsked);
   const names = [...new Set([...scenarioMetrics, ...figures].map(({ name }) => name))];
-  const lines: readonly ComparisonRow[] = [
+  const comparisonRows: readonly ComparisonRow[] = [
     { name: "verdict", text: ({ recording }) => renderVerdictBadge(recording.result.verdict) },
     { name: "result", text: renderCaseSummary },
     ...names.map((name) => ({
@@ -33,7 +33,7 @@ export function renderCaseComparison(cases: readonly CaseView[]): Markup {
       cell: ({ text }: ComparisonRow) => text(view),
     })),
   ];
-  return markup`<section id="cases"><h2>The cases side by side</h2><p class="lede">All cases use the same seed, and the same requests and faults unless a case overrides them.</p>${renderMetricBars(cases)}<div class="wide comparison">${renderHtmlTable({ columns, rows: lines })}</div></section>
+  return markup`<section id="cases"><h2>The cases side by side</h2><p class="lede">All cases use the same seed, and the same requests and faults unless a case overrides them.</p>${renderMetricBars(cases)}<div class="wide comparison">${renderHtmlTable({ columns, rows: comparisonRows })}</div></section>
 `;
 }
 

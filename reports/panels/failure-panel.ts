@@ -24,6 +24,10 @@ export const renderFailureExplanation = (run: MinimalRun): Markup =>
 /** Longer lists are unlikely to be read. */
 const maxRows = 12;
 
+/**
+ * Lists the settings, faults and requests of the minimal run. `isLeast` is true if the search
+ * finished, so that every fault and request is necessary.
+ */
 function renderMinimalRun(run: MinimalRun): Markup {
   const { requests, faults, settings, isLeast, before, runs, property } = run;
   const necessary = isLeast ? "✔ yes" : "? unknown";
@@ -50,7 +54,10 @@ function renderMinimalRun(run: MinimalRun): Markup {
 const formatRunSize = (requests: number, faults: number): string =>
   `${countOf(requests, "request")} and ${faults === 0 ? "no faults" : countOf(faults, "fault")}`;
 
-/** Renders the reason for the failure and the operations that conflict. */
+/**
+ * Renders the reason for the failure and the operations that conflict, whose request IDs are in
+ * `shows`.
+ */
 function renderViolation({ reason, operations, shows }: MinimalRun): Markup {
   const violating = new Set(shows);
   const witnesses = operations.filter(({ request }) => violating.has(request));
@@ -59,12 +66,17 @@ function renderViolation({ reason, operations, shows }: MinimalRun): Markup {
 `;
 }
 
-function renderNearestPass({ without, same, broken, passing }: NearestPass): Markup {
+function renderNearestPass({
+  without,
+  same: matchingEventCount,
+  broken,
+  passing,
+}: NearestPass): Markup {
   const rows = [
     ["This run", broken],
     ["Passing run", passing],
   ] as const;
-  return markup`<h3 class="sub">The nearest run that passes</h3><p>It differs only by omitting <code>${without}</code>. ${countOf(same, "event is", "events are")} the same in both runs, and the next one differs:</p>
+  return markup`<h3 class="sub">The nearest run that passes</h3><p>It differs only by omitting <code>${without}</code>. ${countOf(matchingEventCount, "event is", "events are")} the same in both runs, and the next one differs:</p>
 <div class="wide">${renderHtmlTable({
     columns: [
       { head: "Run", cell: ([run]: (typeof rows)[number]) => run },

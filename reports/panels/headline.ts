@@ -68,6 +68,8 @@ function listStandardMetrics(
   { recording: { result, headings }, summary }: CaseView,
   metrics: ReadonlyMap<string, Measure>,
 ): readonly HeadlineMetric[] {
+  // `usual` lists the metrics that the system shows by default at the top of a report, and `names`
+  // holds their labels.
   const { usual = [], names = {} } = headings ?? {};
   const writes = summary.classes.find(({ name }) => name === "writes");
   return [

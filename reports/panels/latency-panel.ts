@@ -67,12 +67,12 @@ function describeSampling(all: readonly Dots[]): string {
     all.reduce((total, dots) => total + pick(dots), 0);
   const [ok, others] = [sum(({ hidden }) => hidden.ok), sum(({ hidden }) => hidden.others)];
   const shown = sum((dots) => dots.ok.length);
-  const rest =
+  const othersNote =
     others === 0
       ? "All failed and unknown requests are drawn."
       : `${countOf(others, "failed or unknown request is", "failed or unknown requests are")} not drawn.`;
-  if (ok === 0) return `All ${countText(shown)} successful requests are drawn. ${rest}`;
-  return `Of ${countText(shown + ok)} successful requests, ${countText(shown)} are drawn: an even sample, plus the slowest in each narrow time slice. ${rest}`;
+  if (ok === 0) return `All ${countText(shown)} successful requests are drawn. ${othersNote}`;
+  return `Of ${countText(shown + ok)} successful requests, ${countText(shown)} are drawn: an even sample, plus the slowest in each narrow time slice. ${othersNote}`;
 }
 
 function renderRateChart(

@@ -15,7 +15,8 @@ import { renderFigure, renderPanel } from "./figure.ts";
 import { renderHtmlTable } from "./table.ts";
 
 /**
- * Each window takes up a screen or two, so only a few are drawn. The trace contains all of them.
+ * The maximum number of windows (recorded time intervals of messages) to draw. Each takes up a
+ * screen or two. The trace contains all of them.
  */
 const maxWindows = 3;
 
@@ -44,18 +45,18 @@ function renderWindow(view: CaseView, window: Window, index: number): readonly M
     listReplicas(view),
     scaleLimits(defaultDiagramLimits, view.detail),
   );
-  const about =
+  const partitionNote =
     window.partitions === undefined
       ? ""
       : ` This diagram shows ${window.partitions.about}, out of ${countOf(others.length + 1, "active partition")}.`;
-  const chosen = drawn.messages.some(({ isChosen }) => isChosen)
+  const highlightNote = drawn.messages.some(({ isChosen }) => isChosen)
     ? " The messages of that request are bold."
     : "";
   return [
     renderFigure({
       view: "messages",
       caption: [
-        `Shown: ${window.why}, ${instantText(window.from)} to ${instantText(window.until)}.${about} Time runs downward in event order, with pauses compressed and times on the left.${chosen} ${describeOmissions(drawn, main)}`,
+        `Shown: ${window.why}, ${instantText(window.from)} to ${instantText(window.until)}.${partitionNote} Time runs downward in event order, with pauses compressed and times on the left.${highlightNote} ${describeOmissions(drawn, main)}`,
       ],
       legend:
         index === 0 && renderLegend(createMessageLegend(recording.windows, ballots.length > 0)),
@@ -77,6 +78,7 @@ const scaleLimits = ({ roles, messages, marks }: DiagramLimits, detail: number):
   marks: Math.round(marks * detail),
 });
 
+/** Returns the roles that have a recorded status (`postures`), which are the replicas. */
 const listReplicas = ({ recording }: CaseView): ReadonlySet<string> =>
   new Set(recording.postures.map(({ role }) => role));
 
@@ -119,7 +121,7 @@ function renderOmittedPartitions(others: readonly PartitionWindow[]): readonly M
 
 function describeOmissions(
   { messages, hidden }: MessageWindow,
-  { from, until, hidden: lost }: Window,
+  { from, until, hidden: unrecordedCount }: Window,
 ): string {
   const parts = [
     hidden.messages > 0 && countOf(hidden.messages, "message"),
@@ -127,13 +129,15 @@ function describeOmissions(
     hidden.roles > 0 && countOf(hidden.roles, "role"),
   ].filter((part) => part !== false);
   const drawn = countOf(messages.length, "message is", "messages are");
-  const rest =
+  const omittedNote =
     parts.length === 0
       ? ""
       : ` Omitted: ${parts.join(", ")}. In each class, those nearest to ${instantText((from + until) / 2)} are kept.`;
-  const unseen =
-    lost === 0 ? "" : ` ${countOf(lost, "more was", "more were")} sent, but not recorded.`;
-  return `${drawn} drawn.${rest}${unseen}`;
+  const unrecordedNote =
+    unrecordedCount === 0
+      ? ""
+      : ` ${countOf(unrecordedCount, "more was", "more were")} sent, but not recorded.`;
+  return `${drawn} drawn.${omittedNote}${unrecordedNote}`;
 }
 
 const renderMessageTable = (messages: readonly DrawnMessage[]): Markup =>

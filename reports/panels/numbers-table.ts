@@ -49,7 +49,10 @@ function renderSuccessRate({ availability: interval }: ClassSummary): Markup | s
   return markup`${shareText(share)}<span class="under">${shareText(low)} to ${shareText(high)}</span>`;
 }
 
-/** Renders attempts, outcomes and latencies by request type, followed by the run's own metrics. */
+/**
+ * Renders attempts, outcomes and latencies by request type, followed by the run's own metrics. Each
+ * of the summary's `classes` is one request type.
+ */
 export function renderNumbers(
   summary: Summary,
   metrics: Readonly<Record<string, Measure>>,

@@ -12,7 +12,11 @@ import { type HtmlColumn, renderHtmlTable } from "./table.ts";
 
 const letters = "ABCDEFGHIJKL";
 
-/** Renders the individual operations around the most significant moment of a run. */
+/**
+ * Renders the individual operations around the most significant moment of a run. If a check failed,
+ * `window.shows` is that check, and `window.ringed` holds the operations that prove the violation
+ * (the witnesses), which the chart circles and labels with letters.
+ */
 export function renderOperationsPanel(view: CaseView): Markup {
   const { window, number } = view;
   return renderPanel(
@@ -55,8 +59,8 @@ function renderWitnesses({ ringed, shows }: OperationsWindow): Markup | undefine
     { head: "Outcome", cell: ([, operation]) => formatOutcome(operation) },
   ];
   const rows = ringed.map((operation, index) => [getWitnessLetter(index), operation] as const);
-  const more = shows.operations.length - ringed.length;
-  return markup`<p class="finding"><b>${shows.name}</b>: ${shows.reason}</p><div class="wide witness">${renderHtmlTable({ columns, rows })}</div>${more > 0 && markup`<p class="small soft note">${countOf(more, "more operation")} in the results.</p>`}
+  const omittedCount = shows.operations.length - ringed.length;
+  return markup`<p class="finding"><b>${shows.name}</b>: ${shows.reason}</p><div class="wide witness">${renderHtmlTable({ columns, rows })}</div>${omittedCount > 0 && markup`<p class="small soft note">${countOf(omittedCount, "more operation")} in the results.</p>`}
 `;
 }
 
@@ -68,6 +72,7 @@ function renderOperationsChart(
 ): Markup {
   const { faults } = recording.result;
   const { operations, ringed, span, points } = window;
+  // `crowded` counts the operations that did not fit in their client's rows.
   const { lanes, crowded } = layOutLanes(operations, span, 30);
   return renderFigure({
     view: "operations",
@@ -118,6 +123,10 @@ function describeSampling(
 
 const maxRows = 120;
 
+/**
+ * Renders the chart's text alternative. `detail` is the fraction of the row limit to use, which is
+ * below 1 when many cases share a page.
+ */
 function renderOperationTable(operations: readonly Operation[], detail: number): Markup {
   const rows = operations.slice(0, Math.round(maxRows * detail));
   const hidden = operations.length - rows.length;

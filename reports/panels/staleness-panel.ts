@@ -56,7 +56,8 @@ function renderSummaryTable(
   rows: readonly StalenessRow[],
   measures: Readonly<Record<string, Measure>>,
 ): Markup {
-  const behind = (head: string, from: number, until?: number): HtmlColumn<StalenessRow> => ({
+  // `row.behind[n]` counts the reads that were n versions behind.
+  const behindColumn = (head: string, from: number, until?: number): HtmlColumn<StalenessRow> => ({
     head,
     number: true,
     cell: (row) =>
@@ -84,10 +85,10 @@ function renderSummaryTable(
         number: true,
         cell: ({ points }) => formatVisibilityTime(points),
       },
-      behind("Up to date", 0, 1),
-      behind("1 behind", 1, 2),
-      behind("2 to 4", 2, 5),
-      behind("5 or more", 5),
+      behindColumn("Up to date", 0, 1),
+      behindColumn("1 behind", 1, 2),
+      behindColumn("2 to 4", 2, 5),
+      behindColumn("5 or more", 5),
       ...(hasSessions(rows) ? sessionColumns : []),
     ],
     rows,
@@ -104,9 +105,10 @@ function formatVisibilityTime(points: readonly VisiblePoint[]): string {
 function renderVisibilityTable(rows: readonly StalenessRow[]): Markup {
   const starts = [...new Set(rows.flatMap(({ visibility }) => visibility.map(([after]) => after)))];
   const formatCell = ({ visibility }: StalenessRow, start: number): string => {
-    const found = visibility.find(([after]) => after === start);
-    if (found === undefined) return "";
-    const [, items, current] = found;
+    const interval = visibility.find(([after]) => after === start);
+    if (interval === undefined) return "";
+    // The number of items read in this interval, and how many of them were up to date.
+    const [, items, current] = interval;
     return `${shareText(current / items)} of ${countText(items)}`;
   };
   return renderHtmlTable({

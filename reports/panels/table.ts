@@ -22,13 +22,13 @@ export function renderHtmlTable<Row>({
   rows,
   attributes,
 }: HtmlTable<Row>): Markup {
-  const style = ({ number }: HtmlColumn<Row>): Markup | false =>
+  const classAttribute = ({ number }: HtmlColumn<Row>): Markup | false =>
     number === true && markup` class="number"`;
   const heads = columns.map(
-    (column) => markup`<th scope="col"${style(column)}>${column.head}</th>`,
+    (column) => markup`<th scope="col"${classAttribute(column)}>${column.head}</th>`,
   );
   const cells = (row: Row): Markup[] =>
-    columns.map((column) => markup`<td${style(column)}>${column.cell(row)}</td>`);
+    columns.map((column) => markup`<td${classAttribute(column)}>${column.cell(row)}</td>`);
   return markup`<table${attributes}>${caption !== undefined && markup`<caption>${caption}</caption>`}<thead><tr>${heads}</tr></thead><tbody>
 ${rows.map(
   (row) => markup`<tr>${cells(row)}</tr>

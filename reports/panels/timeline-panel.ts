@@ -31,6 +31,10 @@ export function renderTimelinePanel(view: CaseView): Markup {
   ]);
 }
 
+/**
+ * Renders one chart, either of the whole run or of a close-up, with tables as its text alternative
+ * (`words`). `byClass` holds the outcomes of attempts for each request type.
+ */
 function renderTimelineChart(view: CaseView, one: TimeView): Markup {
   const { name, span, binWidth, byClass } = one;
   const { recording, highlight } = view;
@@ -38,13 +42,13 @@ function renderTimelineChart(view: CaseView, one: TimeView): Markup {
   const isWholeRun = name === "whole";
   const drawn = selectStatuses(statuses, span);
   const hidden = statuses.filter((status) => overlaps(status, span)).length - drawn.length;
-  const about = isWholeRun
+  const captionStart = isWholeRun
     ? markup`<b>The whole run.</b>`
     : markup`<b>Close-up, ${instantText(span.from, 1)} to ${instantText(span.until, 1)}</b>, ${highlight?.why}.`;
   return renderFigure({
     view: "overview",
     caption: [
-      about,
+      captionStart,
       byClass.length > 0 &&
         ` Each column in the bottom strips shows the outcomes of the attempts that ended in ${lengthText(binWidth)} of simulated time.`,
       hidden > 0 && ` The rows omit ${countOf(hidden, "brief status change")}.`,
@@ -155,6 +159,7 @@ function renderStatusTable(
 ): Markup {
   const rows = statuses.slice(0, maxStatuses);
   const hidden = statuses.length - rows.length;
+  // `epoch` is the system's word for a leadership period, such as "ballot".
   const epoch = statuses.find((status) => status.epoch !== undefined)?.epoch;
   const name = getTimelineRowNoun(ballots);
   return renderHtmlTable({
@@ -163,6 +168,7 @@ function renderStatusTable(
       { head: "From", number: true, cell: ({ from }) => instantText(from) },
       { head: "Until", number: true, cell: ({ until }) => instantText(until) },
       { head: name, cell: ({ role }) => role },
+      // `as` is the name of the status, such as "leader".
       { head: "Status", cell: ({ as }) => as },
       ...(epoch === undefined
         ? []

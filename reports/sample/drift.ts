@@ -12,6 +12,7 @@ import { createSampleStatus } from "./sample-statuses.ts";
 import { createStaleWindow } from "./stale-window.ts";
 
 const clients = 6;
+/** When the workload ends. All times in this file are in µs. */
 const loadEnds = 16_000_000;
 const end = 20_000_000;
 
@@ -106,7 +107,7 @@ const statuses: readonly StatusInterval[] = [
 function createDriftCase(
   sample: SampleHistory,
   drift: string,
-  rest: Partial<CaseRecording["result"]>,
+  overrides: Partial<CaseRecording["result"]>,
 ): CaseRecording {
   return {
     operations: sample.operations,
@@ -127,7 +128,7 @@ function createDriftCase(
         { name: "clock-drift", about: `storage-a, ${drift}`, from: 5_000_000, until: 14_000_000 },
         { name: "one-way-cut", about: "a > b, c", from: 10_000_000, until: 12_700_000 },
       ],
-      ...rest,
+      ...overrides,
     },
   };
 }

@@ -46,6 +46,7 @@ export function createOutageHistory(seed: number, perSecond: number): readonly O
     const invoked = Math.floor(index * mean + random(Math.floor(mean)));
     addAttempts(history, random, createRandomRequest(random, index), invoked, 0, undefined);
   }
+  // Add the final reads that verify the data after the workload.
   for (let key = 0; key < 40; key++) {
     const invoked = loadEnds + 8_000_000 + key * 5_000;
     const get = {
@@ -67,12 +68,12 @@ export function createOutageHistory(seed: number, perSecond: number): readonly O
 }
 
 function createRandomRequest(random: SampleRandom, index: number): SampleRequest {
-  const part = random(100);
-  const kind = part < 50 ? "put" : "get";
+  const percentile = random(100);
+  const kind = percentile < 50 ? "put" : "get";
   return {
     client: random(clients),
     kind,
-    consistency: kind === "put" ? undefined : part < 80 ? "strong" : "eventual",
+    consistency: kind === "put" ? undefined : percentile < 80 ? "strong" : "eventual",
     key: `k${drawSkewed(random, 100)}`,
     argument: kind === "put" ? `v${index}` : undefined,
   };
@@ -83,13 +84,14 @@ function toOperationFields({ client, kind, consistency, key, argument }: SampleR
   return { client, process, kind, consistency, key, argument };
 }
 
+/** Adds an attempt and, if it fails, up to three retries with exponential backoff. */
 function addAttempts(
   history: HistoryWriter,
   random: SampleRandom,
   sampleRequest: SampleRequest,
   invoked: number,
-  number: number,
-  first: RequestId | undefined,
+  attemptIndex: number,
+  firstRequest: RequestId | undefined,
 ): void {
   if (invoked >= loadEnds) return;
   const response = simulateResponse(random, sampleRequest, invoked);
@@ -102,13 +104,13 @@ function addAttempts(
     ...response,
     result,
     invoked,
-    attempt: number,
-    retryOf: first,
+    attempt: attemptIndex,
+    retryOf: firstRequest,
   });
-  if (response.outcome === "ok" || number === 3) return;
-  const pause = 20_000 + random(60_000 << number);
+  if (response.outcome === "ok" || attemptIndex === 3) return;
+  const pause = 20_000 + random(60_000 << attemptIndex);
   const next = (response.completed ?? invoked + timeout) + pause;
-  addAttempts(history, random, sampleRequest, next, number + 1, first ?? request);
+  addAttempts(history, random, sampleRequest, next, attemptIndex + 1, firstRequest ?? request);
 }
 
 function simulateResponse(
@@ -128,6 +130,7 @@ function simulateResponse(
     return { outcome: "fail", completed: invoked + 600 + random(900), error: "no-leader" };
   }
   const silent = random(60) === 0;
+  // The outcome "info" means that the request may or may not have taken effect.
   return { outcome: "info", completed: silent ? undefined : invoked + timeout, error: "time-out" };
 }
 

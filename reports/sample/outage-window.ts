@@ -25,10 +25,13 @@ export function createOutageStatuses(end: number): readonly StatusInterval[] {
   ];
 }
 
+/** Collects the messages and role events (marks) of a sample message diagram. Times are in µs. */
 interface WindowRecorder {
   readonly messages: DrawnMessage[];
   readonly marks: DrawnMark[];
+  /** Returns a random integer below its argument. */
   readonly throwDie: SampleRandom;
+  /** The number of the last simulated event. */
   event: number;
 }
 
@@ -168,18 +171,18 @@ function writeOnce(recorder: WindowRecorder, at: number, index: number): void {
     `router-${zone}`,
     `put ${request} k${index}=v${record}`,
   );
-  const led = send(
+  const atLeader = send(
     recorder,
     routed + 200,
     `router-${zone}`,
     "storage-b",
     `put ${request} k${index}`,
   );
-  send(recorder, led + 20, "storage-b", "storage-a", `append ${record}`);
-  const followed = send(recorder, led + 20, "storage-b", "storage-c", `append ${record}`);
-  mark(recorder, led + 180, "storage-b", "persisted", record);
-  mark(recorder, followed + 150, "storage-c", "persisted", record);
-  const acked = send(recorder, followed + 150, "storage-c", "storage-b", `append-ack ${record}`);
+  send(recorder, atLeader + 20, "storage-b", "storage-a", `append ${record}`);
+  const atFollower = send(recorder, atLeader + 20, "storage-b", "storage-c", `append ${record}`);
+  mark(recorder, atLeader + 180, "storage-b", "persisted", record);
+  mark(recorder, atFollower + 150, "storage-c", "persisted", record);
+  const acked = send(recorder, atFollower + 150, "storage-c", "storage-b", `append-ack ${record}`);
   const done = send(recorder, acked + 20, "storage-b", `router-${zone}`, `done ${request}`);
   send(recorder, done + 50, `router-${zone}`, client, `done ${request}`);
 }

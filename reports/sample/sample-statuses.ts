@@ -1,10 +1,11 @@
 /**
  * Role statuses and message groups for sample runs, as a system with elections would report them.
+ * `look` is the style in which a status is drawn, and `meaning` is its legend text.
  */
 
 import type { MessageGroup, StatusInterval, StatusStyle } from "../../properties/result.ts";
 
-const looks: Readonly<Record<string, Pick<StatusInterval, "look" | "meaning">>> = {
+const statusStyles: Readonly<Record<string, Pick<StatusInterval, "look" | "meaning">>> = {
   leader: { look: "serving", meaning: "leader (one color per ballot)" },
   waiting: { look: "striped", meaning: "elected, waiting for the old lease to expire" },
   candidate: { look: "electing" },
@@ -12,7 +13,10 @@ const looks: Readonly<Record<string, Pick<StatusInterval, "look" | "meaning">>> 
   follower: { look: "standby" },
 };
 
-/** Creates a role's status for an interval, with the ballot of the leader that it knows. */
+/**
+ * Creates a role's status for an interval, with the ballot of the leader that it knows. `as` is the
+ * status name, such as "leader".
+ */
 export const createSampleStatus = (
   role: string,
   from: number,
@@ -24,7 +28,7 @@ export const createSampleStatus = (
   from,
   until,
   as,
-  ...(looks[as] ?? { look: as as StatusStyle }),
+  ...(statusStyles[as] ?? { look: as as StatusStyle }),
   epoch: "ballot",
   ballot,
   label: ["", "1.a", "2.b"][ballot] ?? "",
@@ -38,6 +42,6 @@ const kindsByGroup: Readonly<Record<MessageGroup, string>> = {
 };
 
 export function findMessageGroup(kind: string): { readonly group?: MessageGroup } {
-  const found = Object.entries(kindsByGroup).find(([, names]) => names.split(" ").includes(kind));
-  return found === undefined ? {} : { group: found[0] as MessageGroup };
+  const entry = Object.entries(kindsByGroup).find(([, names]) => names.split(" ").includes(kind));
+  return entry === undefined ? {} : { group: entry[0] as MessageGroup };
 }

@@ -1,6 +1,7 @@
 import type { DrawnMark, DrawnMessage, Window } from "../../properties/result.ts";
 import { findMessageGroup } from "./sample-statuses.ts";
 
+/** One message: it is sent at `at` and takes `took` to arrive, both in µs. */
 interface Hop {
   readonly at: number;
   readonly took: number;

@@ -10,7 +10,11 @@ export interface Article {
 
 const markdownParser = new MarkdownIt();
 
-/** @param linkTo resolves a link target, or returns undefined to render only the link's text */
+/**
+ * Renders a Markdown page, with an anchor for each heading.
+ *
+ * @param linkTo resolves a link target, or returns undefined to render only the link's text
+ */
 export function renderArticle(
   text: string,
   linkTo: (target: string) => string | undefined,

@@ -51,7 +51,11 @@ export const getComparisonFileName = (name: string): string => toFileName(`compa
 
 const toFileName = (name: string): string => `${encodeURIComponent(name)}.html`;
 
-/** @param up the relative path from the page's folder to the site root */
+/**
+ * Renders the navigation links.
+ *
+ * @param up the relative path from the page's folder to the site root
+ */
 const renderNavigation = ({ hasPlayground }: Pick<Site, "hasPlayground">, up = ""): Markup =>
   markup`<p class="eyebrow"><a href="${up}index.html">Scenarios</a> · <a href="${up}claims.html">Claims</a> · <a href="${up}bugs.html">Injected bugs</a> · <a href="${up}docs/index.html">Documentation</a>${hasPlayground && markup` · <a href="${up}playground.html">Playground</a>`}</p>`;
 
@@ -143,9 +147,9 @@ function renderScenarioLinks(
 ): MarkupPart {
   if (names.length === 0) return "no scenario";
   return names.map((name, index) => {
-    const found = pagesByName.get(name);
-    const link = found === undefined ? name : markup`<a href="${toFileName(name)}">${name}</a>`;
-    return markup`${index > 0 && ", "}${link}${found !== undefined && found.verdict !== "holds" && ` (${found.verdict})`}`;
+    const page = pagesByName.get(name);
+    const link = page === undefined ? name : markup`<a href="${toFileName(name)}">${name}</a>`;
+    return markup`${index > 0 && ", "}${link}${page !== undefined && page.verdict !== "holds" && ` (${page.verdict})`}`;
   });
 }
 

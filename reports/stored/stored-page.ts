@@ -14,14 +14,17 @@ export const storedPageMarker = '<header data-page="stored">';
 /** The maximum number of characters in all rows, which keeps the page below 2 MB. */
 const budget = 1_500_000;
 
-/** Returns how many leading entries fit in the size budget. */
+/**
+ * Returns how many leading entries fit in the size budget, allowing 250 characters of markup per
+ * row.
+ */
 function countEntriesThatFit(entries: readonly StoredEntry[]): number {
   let remaining = budget;
-  const first = entries.findIndex(({ name, options, sentence = "", page = "" }) => {
+  const firstOverBudget = entries.findIndex(({ name, options, sentence = "", page = "" }) => {
     remaining -= 250 + name.length + options.length + sentence.length + page.length;
     return remaining < 0;
   });
-  return first < 0 ? entries.length : first;
+  return firstOverBudget < 0 ? entries.length : firstOverBudget;
 }
 
 const style = `

@@ -1,6 +1,6 @@
 /** The style sheet for charts. Class names describe what a shape means, not its color. */
 
-const families = ["kill", "pause", "cut", "packet", "disk", "clock", "other"] as const;
+const faultFamilies = ["kill", "pause", "cut", "packet", "disk", "clock", "other"] as const;
 const ballotColors = ["b0", "b1", "b2", "b3", "b4", "b5"] as const;
 const messageGroups = ["request", "replication", "membership", "background"] as const;
 
@@ -19,7 +19,7 @@ svg text{paint-order:stroke}
 .diagonal{fill:url(#diagonal)}.vertical{fill:url(#vertical)}.dots{fill:url(#dots)}
 .ok.fill{fill:var(--ok-fill)}.unknown.fill{fill:var(--unknown)}.failed.fill{fill:var(--failed)}
 .fault .tint{opacity:.17}.fault .edge{fill:none;opacity:.75}.fault .band{opacity:.62}.band-name,.in-band{fill:var(--soft)}.in-band{fill:var(--ink)}
-${joinRules(families, (name) => `.${name} .tint,.${name} .band{fill:var(--${name})}.${name} .edge{stroke:var(--${name})}`)}
+${joinRules(faultFamilies, (name) => `.${name} .tint,.${name} .band{fill:var(--${name})}.${name} .edge{stroke:var(--${name})}`)}
 .ballot{--ballot:var(--faint)}${joinRules(ballotColors, (name) => `.ballot.${name}{--ballot:var(--${name})}`)}
 .ballot .solid{fill:var(--ballot)}.ballot .hollow{fill:var(--paper);stroke:var(--ballot);stroke-width:1.4}.ballot .doubtful{stroke-dasharray:3 2}.gone{stroke:var(--faint);stroke-width:1.5;stroke-dasharray:1.5 4}
 .ballot .still{fill:var(--faint)}.ballot .dashed{fill:none;stroke:var(--ballot);stroke-dasharray:3 3}

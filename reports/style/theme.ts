@@ -1,6 +1,7 @@
 /**
- * Semantic colors. Blue, orange and pink (ok, unknown and failed) remain distinguishable for
- * color-blind readers. Ballots use six other colors.
+ * The color variables of the light theme. Blue, orange and pink (ok, unknown and failed) remain
+ * distinguishable for color-blind readers. Ballots (leader terms) use six other colors, `--b0` to
+ * `--b5`.
  */
 
 const light = `
@@ -21,6 +22,6 @@ const dark = `
 --kill:#a86f80;--pause:#8874b8;--cut:#a38747;--packet:#83a044;--disk:#8e8270;--clock:#4f9c84;--other:#6d7682;
 --background:#8b95a3;--replication:#2ca698;--membership:#9a7ed6;--request:#6ca8f0;`;
 
-/** Printing always uses the light theme. */
+/** The CSS that selects the light or dark theme. Printing always uses the light theme. */
 export const theme = `:root{color-scheme:light dark;${light}}
 @media screen and (prefers-color-scheme:dark){:root{${dark}}}`;

@@ -5,7 +5,14 @@ import { type Markup, markup } from "../escape.ts";
 import { renderHtmlTable } from "../panels/table.ts";
 import type { CoverageView } from "./sweep-view.ts";
 
-/** Renders the combined coverage of all runs and whether it is still growing. */
+/**
+ * Renders the combined coverage of all runs and whether it is still growing.
+ *
+ * A feature is one distinct thing that a run reached: a role's state transition (`moves`), a
+ * replication group's state (`groups`) or a named coverage point (`marks`). `marksNeverLeft` lists
+ * the coverage points that no run reached, and `sometimes` lists the properties that at least one
+ * run must satisfy.
+ */
 export function renderCoverageSection(coverage: CoverageView, runs: number): Markup {
   const { growth, moves, groups, marks, plateau, marksNeverLeft, sometimes } = coverage;
   const features = growth.at(-1) ?? 0;
@@ -17,11 +24,11 @@ ${marksNeverLeft.length > 0 && markup`<details><summary>${countOf(marksNeverLeft
   markup`<div class="wide">${renderHtmlTable({
     columns: [
       { head: "Must be reached in some run", cell: ({ property }) => property },
-      { head: "In", cell: ({ scenario, case: inCase }) => `${scenario}, ${inCase}` },
+      { head: "In", cell: ({ scenario, case: caseName }) => `${scenario}, ${caseName}` },
       {
         head: "Runs",
         number: true,
-        cell: ({ met, runs: of }) => `${countText(met)} of ${countText(of)}`,
+        cell: ({ met, runs: totalRuns }) => `${countText(met)} of ${countText(totalRuns)}`,
       },
     ],
     rows: sometimes,
@@ -33,6 +40,7 @@ ${marksNeverLeft.length > 0 && markup`<details><summary>${countOf(marksNeverLeft
 const [top, bottom] = [16, 150];
 const maxPoints = 400;
 
+/** Draws a line chart of `growth`, the cumulative number of features after each run. */
 export function drawCoverageGrowth(growth: readonly number[]): Markup {
   const total = growth.at(-1) ?? 0;
   const x = scaleLinear([0, growth.length], [plotLeft, plotRight]);

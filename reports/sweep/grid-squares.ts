@@ -6,13 +6,17 @@ import type { SeedResult, SeedRun, SweepView } from "./sweep-view.ts";
 
 /** The results of a range of consecutive seeds. The cell is colored by the worst result. */
 export interface GridSquare {
+  /** The first seed of the range. */
   readonly first: number;
+  /** The last seed of the range, inclusive. */
   readonly last: number;
+  /** The number of seeds in the range that were run. */
   readonly runs: number;
-  /** Undefined if none of the seeds was run. */
+  /** The worst result in the range, or undefined if none of the seeds was run. */
   readonly result: SeedResult | undefined;
-  /** The number of runs with that result. `run` is the first of them. */
+  /** The number of runs with the worst result. */
   readonly count: number;
+  /** The first run with the worst result. */
   readonly run: SeedRun | undefined;
 }
 

@@ -8,6 +8,7 @@ import { type Markup, markup } from "../escape.ts";
 import type { GridShape, GridSquare } from "./grid-squares.ts";
 import type { SeedResult } from "./sweep-view.ts";
 
+/** One scenario's name and grid cells. */
 export interface GridRows {
   readonly name: string;
   readonly cells: readonly GridSquare[];
@@ -15,10 +16,12 @@ export interface GridRows {
 
 /** The geometry of the grid. The browser script uses it too. */
 export interface GridLayout {
+  /** The left edge of the first column. Row labels are drawn to the left of it. */
   readonly left: number;
+  /** The distance from the start of one cell to the start of the next. */
   readonly step: number;
   readonly columns: number;
-  /** The top edge of each scenario's first row. */
+  /** The top edge of each scenario's first row, followed by the bottom edge of the grid. */
   readonly tops: readonly number[];
 }
 
@@ -46,7 +49,7 @@ export function layOutGrid(scenarios: readonly GridRows[], { columns }: GridShap
 export function drawSeedGrid(scenarios: readonly GridRows[], shape: GridShape): Markup {
   const layout = layOutGrid(scenarios, shape);
   const height = layout.tops.at(-1)! + 4;
-  const drawn = (["holds", "unknown", "broken", "crash", "none"] as const).map((result) => {
+  const paths = (["holds", "unknown", "broken", "crash", "none"] as const).map((result) => {
     const lines = scenarios.flatMap(({ cells }, index) =>
       buildPathSegments(cells, result, layout, index),
     );
@@ -56,11 +59,16 @@ export function drawSeedGrid(scenarios: readonly GridRows[], shape: GridShape): 
   });
   const size = layout.step - 1.5;
   return markup`<svg id="grid" viewBox="0 0 ${chartWidth} ${height}" role="img" aria-label="Seeds by result; the form below says the same in words" style="--cell:${String(size)};--gap:1.5">
-${drawAxis(scenarios, shape, layout)}${drawn}<rect id="ring" class="ring" width="${size + 3}" height="${size + 3}" visibility="hidden"/></svg>`;
+${drawAxis(scenarios, shape, layout)}${paths}<rect id="ring" class="ring" width="${size + 3}" height="${size + 3}" visibility="hidden"/></svg>`;
 }
 
+/** The results that are drawn with a pattern on top of their color. */
 const patterned: ReadonlySet<string> = new Set(["unknown", "broken", "crash"]);
 
+/**
+ * Returns one SVG path segment for each stretch of adjacent cells in a row that have the `wanted`
+ * result.
+ */
 function buildPathSegments(
   cells: readonly GridSquare[],
   wanted: SeedResult | "none",
@@ -81,7 +89,7 @@ function buildPathSegments(
     if (isWanted) {
       const y = tops[scenario]! + (Math.floor(from / columns) + 0.5) * step;
       const x = left + (from % columns) * step;
-      // Omit the gap after the last cell.
+      // Subtract 1.5, the gap between cells, so that the segment ends with its last cell.
       lines.push(
         `M${formatCoordinate(x)} ${formatCoordinate(y)}h${formatCoordinate((until - from) * step - 1.5)}`,
       );
@@ -99,17 +107,17 @@ function drawAxis(
   { left, step, tops }: GridLayout,
 ): Markup {
   const [{ cells } = { cells: [] }] = scenarios;
-  const first = cells[0]?.first ?? 0;
+  const firstSeed = cells[0]?.first ?? 0;
   const rows = Math.ceil(cells.length / columns);
-  const every = columns / 10;
+  const columnsPerLabel = columns / 10;
   // When rows are labeled by scenario, each column covers the same seeds in every scenario.
-  const heads = Array.from({ length: 10 }, (_, index) => index * every)
+  const columnLabels = Array.from({ length: 10 }, (_, index) => index * columnsPerLabel)
     .filter((column) => column < cells.length && (rows === 1 || scenarios.length > 1))
     .map(
       (column) =>
-        markup`<text class="tick" x="${left + column * step}" y="${axisHeight - 7}">${countText(first + column * seeds)}</text>`,
+        markup`<text class="tick" x="${left + column * step}" y="${axisHeight - 7}">${countText(firstSeed + column * seeds)}</text>`,
     );
-  const names =
+  const rowLabels =
     scenarios.length > 1
       ? scenarios.map(
           ({ name }, index) =>
@@ -119,9 +127,9 @@ function drawAxis(
           .filter((row) => step > 12 || row % 5 === 0)
           .map(
             (row) =>
-              markup`<text class="tick" x="${left - 8}" y="${tops[0]! + (row + 0.5) * step + 4}" text-anchor="end">${countText(first + row * columns * seeds)}</text>`,
+              markup`<text class="tick" x="${left - 8}" y="${tops[0]! + (row + 0.5) * step + 4}" text-anchor="end">${countText(firstSeed + row * columns * seeds)}</text>`,
           );
-  return markup`<g class="axis">${heads}${names}</g>
+  return markup`<g class="axis">${columnLabels}${rowLabels}</g>
 `;
 }
 
@@ -135,12 +143,12 @@ const resultLabels: Readonly<Record<SeedResult | "none", string>> = {
 
 /** Renders a legend of the results that occur in the grid. */
 export function renderGridLegend(scenarios: readonly GridRows[]): Markup {
-  const found = new Set(
+  const presentResults = new Set(
     scenarios.flatMap(({ cells }) => cells.map(({ result }) => result ?? "none")),
   );
   return renderLegend(
     (["holds", "unknown", "broken", "crash", "none"] as const)
-      .filter((result) => found.has(result))
+      .filter((result) => presentResults.has(result))
       .map((result) => ({
         shape: markup`<g style="--cell:14;--gap:1.5"><path class="seeds ${result}" d="M6 8h14"/>${patterned.has(result) && markup`<path class="seeds over-${result}" d="M6 8h14"/>`}</g>`,
         text: resultLabels[result],

@@ -1,4 +1,7 @@
-/** Renders a sweep as one page: a summary, a grid of seeds, and each kind of failure. */
+/**
+ * Renders a sweep, which runs scenarios on many seeds, as one page: a summary, a grid of seeds, and
+ * each kind of failure.
+ */
 
 import { describeSearchEvidence } from "../../properties/evidence.ts";
 import { countOf, countText, instantText } from "../../properties/number-text.ts";
@@ -29,15 +32,15 @@ const style = `
 export function renderSweepPage(view: SweepView): string {
   const { scenarios, seeds, verdict, version, command } = view;
   const name = scenarios.length === 1 ? scenarios[0]!.name : countOf(scenarios.length, "scenario");
-  const span =
+  const seedRangeText =
     seeds.first === seeds.last
       ? `seed ${seeds.first}`
       : `seeds ${seeds.first} to ${countText(seeds.last)}`;
   return renderPlainPage(
-    `${getVerdictGlyph(verdict)} ${name}, ${span}: quorate sweep`,
+    `${getVerdictGlyph(verdict)} ${name}, ${seedRangeText}: quorate sweep`,
     markup`${trusted(sweepPageMarker)}<style>${trusted(style)}</style>
 <p class="eyebrow">${version} · sweep</p>
-<h1>${name} on ${span}</h1>
+<h1>${name} on ${seedRangeText}</h1>
 <div class="verdict ${verdict}">${renderVerdictBadge(verdict, capitalizeFirst(verdict))}<div><p class="answer">${summarizeSweep(view)}</p><p class="cause">${describeSweepConfidence(view)}</p></div></div>
 </header>${patternSheet}${renderGridSection(view)}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
 <section><h2>This sweep</h2><p class="replay source"><code id="again">${command}</code><button type="button" data-copy="again" hidden>Copy</button></p>
@@ -74,8 +77,9 @@ function renderGridSection(view: SweepView): Markup {
       ? "Each square is one seed"
       : `Each square is ${shape.seeds} seeds, colored by the worst result`;
   const [first] = scenarios;
-  const start = first?.runs.find(({ result }) => result !== "holds") ?? first?.runs[0];
-  const command = first === undefined ? "" : first.replay.join(String(start?.seed ?? seeds.first));
+  const initialRun = first?.runs.find(({ result }) => result !== "holds") ?? first?.runs[0];
+  const command =
+    first === undefined ? "" : first.replay.join(String(initialRun?.seed ?? seeds.first));
   return markup`<section id="seeds"><h2>Every seed</h2><p class="lede">${caption}. Select a square to see the command that reproduces it.</p>
 ${renderGridLegend(rows)}<div class="wide" tabindex="0">${drawSeedGrid(rows, shape)}</div>
 <form id="choice" hidden><label${scenarios.length === 1 && markup` hidden`}>Scenario<select name="scenario">${scenarios.map(({ name }, index) => markup`<option value="${String(index)}">${name}</option>`)}</select></label><label>Seed<input type="number" name="seed" min="${String(seeds.first)}" max="${String(seeds.last)}"></label><button type="button" id="earlier">Earlier failure</button><button type="button" id="later">Next failure</button></form>
@@ -88,8 +92,9 @@ ${renderGridLegend(rows)}<div class="wide" tabindex="0">${drawSeedGrid(rows, sha
 const letters = { holds: "h", broken: "b", unknown: "u", crash: "c" } as const;
 
 /**
- * Encodes one letter per cell, plus details for cells that failed, are incomplete or have a stored
- * report.
+ * Encodes the grid for the browser script. `cells` has one letter per cell, or "-" if the cell was
+ * not run. `more` maps a cell's index to its details, for cells that failed, are incomplete or have
+ * a stored report.
  */
 function encodeCells(cells: readonly GridSquare[]) {
   const more = cells.flatMap(({ first, last, runs, result, count, run }, index) => {
@@ -103,20 +108,27 @@ function encodeCells(cells: readonly GridSquare[]) {
   };
 }
 
-const formatCheckName = ({ property, case: inCase }: Omit<FailedCheck, "scenario">): string =>
-  inCase === "" ? property : `${property} (${inCase})`;
+const formatCheckName = ({ property, case: caseName }: Omit<FailedCheck, "scenario">): string =>
+  caseName === "" ? property : `${property} (${caseName})`;
 
-/** Hundreds of failure kinds most likely share one cause. The results file lists them all. */
+/**
+ * The maximum number of failure kinds on the page. Hundreds of kinds most likely share one cause,
+ * and the results file lists them all.
+ */
 const maxFailureKinds = 40;
 
+/**
+ * Lists each kind of failure, and then the `idle` checks, which should have failed in a control run
+ * but never did.
+ */
 function renderFailureSection({ failures, idle, scenarios }: SweepView): Markup | undefined {
   if (failures.length + idle.length === 0) return undefined;
-  const isOne = scenarios.length === 1;
+  const isSingleScenario = scenarios.length === 1;
   const more = failures.length - maxFailureKinds;
   return markup`<section id="failures"><h2>Failures by kind</h2><p class="lede">Failures of the same check in the same case probably have one cause.</p>
-${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failure, index, isOne))}${more > 0 && markup`<p class="note">${countOf(more, "more kind")} of failure: see results.jsonl.</p>`}${idle.map(
+${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failure, index, isSingleScenario))}${more > 0 && markup`<p class="note">${countOf(more, "more kind")} of failure: see results.jsonl.</p>`}${idle.map(
   ({ scenario, ...check }) =>
-    markup`<article class="failure unknown"><h3>${renderVerdictBadge("unknown", "did not fail")} ${!isOne && `${scenario}: `}${formatCheckName(check)}</h3><p>This check passed on every seed of a control run in which it should fail, so it may be unable to detect the problem.</p></article>
+    markup`<article class="failure unknown"><h3>${renderVerdictBadge("unknown", "did not fail")} ${!isSingleScenario && `${scenario}: `}${formatCheckName(check)}</h3><p>This check passed on every seed of a control run in which it should fail, so it may be unable to detect the problem.</p></article>
 `,
 )}</section>
 `;
@@ -124,15 +136,18 @@ ${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failu
 
 const resultLabels = { broken: "failed", unknown: "inconclusive", crash: "crashed" } as const;
 
-function renderFailure(failure: FailureKind, index: number, isOne: boolean): Markup {
+function renderFailure(failure: FailureKind, index: number, isSingleScenario: boolean): Markup {
   const { result, scenario, runs, smallestSeed, soonest, shrunk } = failure;
   const tone = result === "unknown" ? "unknown" : "broken";
   const link = (seed: number): Markup => {
-    const query = new URLSearchParams({ ...(isOne ? {} : { scenario }), seed: String(seed) });
+    const query = new URLSearchParams({
+      ...(isSingleScenario ? {} : { scenario }),
+      seed: String(seed),
+    });
     return markup`<a href="#${query.toString()}">${String(seed)}</a>`;
   };
   const id = `replay-${index + 1}`;
-  return markup`<article class="failure ${tone}"><h3>${renderVerdictBadge(tone, resultLabels[result])} ${!isOne && `${scenario}: `}${formatCheckName(failure)}</h3>
+  return markup`<article class="failure ${tone}"><h3>${renderVerdictBadge(tone, resultLabels[result])} ${!isSingleScenario && `${scenario}: `}${formatCheckName(failure)}</h3>
 <p>Occurred on ${countOf(runs, "seed")} (lowest: ${link(smallestSeed)}). The earliest failure was on seed ${link(soonest.seed)}${result !== "crash" && `, at ${instantText(soonest.at)}`}: ${soonest.reason}</p>
 <p class="replay"><code id="${id}">${soonest.replay}</code><button type="button" data-copy="${id}" hidden>Copy</button></p>${shrunk && renderShrunkRun(shrunk)}</article>
 `;

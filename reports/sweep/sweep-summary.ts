@@ -6,14 +6,14 @@ import type { FailureKind, SeedResult, SweepView, SweptScenario } from "./sweep-
 export function summarizeSweep(view: SweepView): string {
   const { scenarios, runs, idle } = view;
   if (runs === 0) return "No seeds were run.";
-  const [only] = scenarios;
+  const [firstScenario] = scenarios;
   const crashed = countSweepRuns(view, "crash");
   const crashNote = crashed === 0 ? "" : ` Quorate itself crashed in ${countOf(crashed, "run")}.`;
   const broken = scenarios.filter((each) => hasResult(each, "broken"));
   if (broken.length > 0) {
     return (
       (scenarios.length === 1
-        ? describeFailedChecks(view, only!)
+        ? describeFailedChecks(view, firstScenario!)
         : describeFailedScenarios(scenarios, broken)) + crashNote
     );
   }
@@ -26,11 +26,14 @@ export function summarizeSweep(view: SweepView): string {
   if (unknown > 0) {
     return `No check failed, but a check was inconclusive in ${countText(unknown)} of ${countOf(runs, "run")}.`;
   }
+  // `idle` lists the checks that should have failed in a control run but passed on every seed.
   if (idle.length > 0) {
     return `All checks passed ${scope}, but ${idle[0]!.property} was expected to fail in a control run and never did.`;
   }
-  const empty = view.evidence && explainEmptySearch(view.evidence);
-  return empty === undefined ? `All checks passed ${scope}.` : `Nothing was tested: ${empty}`;
+  const emptySearchReason = view.evidence && explainEmptySearch(view.evidence);
+  return emptySearchReason === undefined
+    ? `All checks passed ${scope}.`
+    : `Nothing was tested: ${emptySearchReason}`;
 }
 
 /**

@@ -1,4 +1,7 @@
-/** The input of the sweep page, as plain data. */
+/**
+ * The input of the sweep page, as plain data. A sweep runs one or more scenarios on a range of
+ * seeds.
+ */
 
 import type { SearchEvidence } from "../../properties/evidence.ts";
 import type { Verdict } from "../../properties/property.ts";
@@ -12,6 +15,7 @@ export interface SweepView {
   readonly command: string;
   readonly seeds: { readonly first: number; readonly last: number };
   readonly verdict: Verdict;
+  /** The number of completed runs, out of `planned`. */
   readonly runs: number;
   readonly planned: number;
   /**
@@ -22,6 +26,7 @@ export interface SweepView {
   readonly failures: readonly FailureKind[];
   /** Checks that were expected to fail in a control run but passed on every seed. */
   readonly idle: readonly FailedCheck[];
+  /** A summary of what the runs tested. */
   readonly evidence?: SearchEvidence;
   /** Missing if coverage was not measured. */
   readonly coverage?: CoverageView;
@@ -54,6 +59,7 @@ export interface FailedCheck {
 /** A group of failures that probably have the same cause. */
 export interface FailureKind extends FailedCheck {
   readonly result: Exclude<SeedResult, "holds">;
+  /** The number of runs with this failure. */
   readonly runs: number;
   readonly smallestSeed: number;
   /** The run that failed earliest in simulated time. */
@@ -77,13 +83,24 @@ export interface ShrunkView {
 }
 
 export interface CoverageView {
-  /** The cumulative number of distinct coverage features after each run, in sweep order. */
+  /**
+   * The cumulative number of distinct coverage features after each run, in sweep order. A feature
+   * is a state transition, a replication group state or a coverage point.
+   */
   readonly growth: readonly number[];
+  /** The number of distinct state transitions that roles made. */
   readonly moves: number;
+  /** The number of distinct replication group states that were reached. */
   readonly groups: number;
+  /** The number of distinct coverage points that were reached under faults. */
   readonly marks: number;
-  /** The number of final runs that added no coverage. */
+  /** The number of runs at the end of the sweep that added no coverage. */
   readonly plateau: number;
+  /** The names of the coverage points that no run reached. */
   readonly marksNeverLeft: readonly string[];
+  /**
+   * The properties that at least one run must satisfy. `met` counts the runs that satisfied each
+   * property, out of `runs`.
+   */
   readonly sometimes: readonly (FailedCheck & { readonly runs: number; readonly met: number })[];
 }

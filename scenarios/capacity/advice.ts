@@ -38,6 +38,7 @@ export interface TrialOutcome {
 
 /** A possible fix, and the outcome of the workload with it. */
 export interface TestedFix extends TrialOutcome {
+  /** A short description of the fix, such as "on-demand mode". */
   readonly what: string;
   /** The flags that the fix sets. */
   readonly flags: WorkloadFlagValues;
@@ -46,6 +47,7 @@ export interface TestedFix extends TrialOutcome {
 }
 
 export interface CapacityAdvice<Fix = TestedFix> {
+  /** The outcome of the workload without any fix. */
   readonly asItIs: TrialOutcome;
   /** Fixes that serve more requests, or as many at a lower cost. The best is first. */
   readonly cures: readonly Fix[];
@@ -54,6 +56,7 @@ export interface CapacityAdvice<Fix = TestedFix> {
 }
 
 interface Trial extends TrialOutcome {
+  /** The throttling in this run, and the capacity that would have avoided it. */
   readonly suffered: ThrottlingSummary;
 }
 
@@ -72,7 +75,10 @@ export interface AdviceOptions {
 
 /** Simulates the workload with a given set of flags. */
 export interface TrialRunner {
-  /** False for a request log or a preset, whose keys and read consistency a fix cannot change. */
+  /**
+   * True for a randomly generated workload. False for a request log or a preset, whose keys and
+   * read consistency a fix cannot change.
+   */
   readonly isDrawn: boolean;
   /** The run without a fix, if it has already been simulated. */
   readonly before?: CaseRecording | undefined;
@@ -90,9 +96,12 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
     isDrawn: true,
     run(load) {
       const told = parseWorkloadFlags(load);
-      const own = myTable.about!(applyTableOverrides(table, told.table));
+      // `about` builds the my-table scenario for the given table.
+      const tableScenario = myTable.about!(applyTableOverrides(table, told.table));
       const scenario =
-        Object.keys(told.load).length === 0 ? own : applyWorkloadOverrides(own, told.load);
+        Object.keys(told.load).length === 0
+          ? tableScenario
+          : applyWorkloadOverrides(tableScenario, told.load);
       const settings = { seed, changes: {}, mode: "fast", record: false, usage: true } as const;
       return runScenario(scenario, settings).recording.cases[0]!;
     },
@@ -106,23 +115,24 @@ export function testFixes(
 ): CapacityAdvice {
   const { table, load = {}, prices = defaultPrices, onTrial } = options;
   const told = createFixContext(table, load, isDrawn);
-  const first = summarizeTrial(before ?? run(load), told, prices);
-  const { suffered, ...asItIs } = first;
-  const isWell = first.served === first.requests;
-  const cures = isWell ? listCostSavings(suffered, told) : listFixes(suffered, told);
+  const baseline = summarizeTrial(before ?? run(load), told, prices);
+  const { suffered, ...asItIs } = baseline;
+  const isFullyServed = baseline.served === baseline.requests;
+  const cures = isFullyServed ? listCostSavings(suffered, told) : listFixes(suffered, told);
   const tried = cures.map((cure): TestedFix => {
     onTrial?.(cure.what);
-    const changed = applyFix(load, cure);
+    const fixedLoad = applyFix(load, cure);
     const { suffered: _, ...outcome } = summarizeTrial(
-      run(changed),
-      createFixContext(table, changed, isDrawn),
+      run(fixedLoad),
+      createFixContext(table, fixedLoad, isDrawn),
       prices,
     );
-    return { what: cure.what, flags: cure.flags, load: changed, ...outcome };
+    return { what: cure.what, flags: cure.flags, load: fixedLoad, ...outcome };
   });
+  // A fix helps if it serves over 0.1% more requests, or at least as many at over 1% less cost.
   const helps = (one: TrialOutcome): boolean =>
-    one.served > first.served * 1.001 ||
-    (one.served >= first.served && (one.month ?? 0) < (first.month ?? 0) * 0.99);
+    one.served > baseline.served * 1.001 ||
+    (one.served >= baseline.served && (one.month ?? 0) < (baseline.month ?? 0) * 0.99);
   return {
     asItIs,
     cures: tried.filter(helps).sort(compareOutcomes),
@@ -130,6 +140,10 @@ export function testFixes(
   };
 }
 
+/**
+ * Sorts by the share of requests served, highest first. If the shares differ by less than 0.05
+ * percentage points, the cheaper outcome comes first.
+ */
 const compareOutcomes = (one: TrialOutcome, other: TrialOutcome): number =>
   Math.round(1_000 * (other.served / other.requests - one.served / one.requests)) ||
   (one.month ?? 0) - (other.month ?? 0);
@@ -144,8 +158,11 @@ function createFixContext(
   load: WorkloadFlagValues,
   isDrawn: boolean,
 ): FixContext {
-  const bare = { name: "my-table", capacity: { mode: "on-demand" }, indexes: [] } as const;
-  const table = applyTableOverrides({ ...bare, ...described }, parseWorkloadFlags(load).table);
+  const defaultTable = { name: "my-table", capacity: { mode: "on-demand" }, indexes: [] } as const;
+  const table = applyTableOverrides(
+    { ...defaultTable, ...described },
+    parseWorkloadFlags(load).table,
+  );
   return { table, load, isDrawn };
 }
 
@@ -156,29 +173,35 @@ function summarizeTrial(
 ): Trial {
   const requests = measures.requests?.value ?? 0;
   const served = Math.round(requests * (measures.requestsServed?.value ?? 0));
-  const waits = ["writeLatencyP99", "eventualReadLatencyP99", "strongReadLatencyP99"].flatMap(
-    (name) => measures[name]?.value ?? [],
-  );
+  const p99Latencies = [
+    "writeLatencyP99",
+    "eventualReadLatencyP99",
+    "strongReadLatencyP99",
+  ].flatMap((name) => measures[name]?.value ?? []);
   const bill = usage && monthlyBill(usage, list);
-  const way = table.capacity.mode === "provisioned" ? "provisioned" : "onDemand";
-  const whole = served === 0 ? 1 : requests / served;
+  const billingMode = table.capacity.mode === "provisioned" ? "provisioned" : "onDemand";
+  // Usage is scaled up by this factor to estimate the capacity needed to serve every request.
+  const demandFactor = served === 0 ? 1 : requests / served;
   return {
     requests,
     served,
-    waited: waits.length === 0 ? undefined : Math.max(...waits),
-    month: bill?.month[way],
+    waited: p99Latencies.length === 0 ? undefined : Math.max(...p99Latencies),
+    month: bill?.month[billingMode],
     suffered: {
       refused: countThrottlesByReason(measures),
       needs: new Map(
         (usage?.busiest ?? []).map(({ of, read, write }) => [
           of,
-          { read: read * whole, write: write * whole },
+          { read: read * demandFactor, write: write * demandFactor },
         ]),
       ),
     },
   };
 }
 
+/**
+ * Collects the nonzero throttle counts from the metrics named `refusedTable…` and `refusedIndex…`.
+ */
 const countThrottlesByReason = (
   measures: CaseRecording["result"]["measures"],
 ): ThrottlingSummary["refused"] =>

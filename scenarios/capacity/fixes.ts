@@ -6,6 +6,7 @@ import type { DescribedTable } from "../engine/described-table.ts";
 import type { WorkloadFlagValues } from "../inputs/workload/workload-flag-parser.ts";
 
 export interface ThrottlingFix {
+  /** A short description of the fix, for display. */
   readonly what: string;
   /** The flags to add to the run, by name. */
   readonly flags: WorkloadFlagValues;
@@ -31,6 +32,7 @@ interface CapacityRates {
 
 export interface FixContext {
   readonly table: Pick<DescribedTable, "name" | "capacity" | "indexes">;
+  /** The workload and capacity flags of the run. */
   readonly load: WorkloadFlagValues;
   /**
    * True for a generated workload. A request log has fixed keys and read consistency, which no flag
@@ -48,24 +50,27 @@ export function listFixes(
   context: FixContext,
 ): readonly ThrottlingFix[] {
   const { refused } = throttling;
-  const limits = [...refused.keys()];
-  const hit = (pattern: RegExp): boolean => limits.some((limit) => pattern.test(limit));
+  const reasons = [...refused.keys()];
+  const hasReason = (pattern: RegExp): boolean => reasons.some((reason) => pattern.test(reason));
   const { table } = context;
   const isProvisioned = table.capacity.mode === "provisioned";
   const fixes: ThrottlingFix[] = [];
-  const hitProvisionedLimit = hit(/ProvisionedThroughput/);
-  if (hitProvisionedLimit && !hit(/^Table/)) fixes.push(...raiseIndexCapacity(throttling, context));
+  const hitProvisionedLimit = hasReason(/ProvisionedThroughput/);
+  if (hitProvisionedLimit && !hasReason(/^Table/))
+    fixes.push(...raiseIndexCapacity(throttling, context));
   if (hitProvisionedLimit) fixes.push(onDemand, ...raiseCapacity(throttling, context));
-  if (hit(/MaxOnDemand/)) fixes.push(removeOnDemandMaximum(context));
-  if (hit(/KeyRange/)) {
+  if (hasReason(/MaxOnDemand/)) fixes.push(removeOnDemandMaximum(context));
+  // A KeyRange reason means that a single partition exceeded its throughput limit.
+  if (hasReason(/KeyRange/)) {
     if (!isProvisioned) fixes.push(...raiseWarmThroughput(throttling, context));
-    if (context.isDrawn && hit(/^Table/)) fixes.push(shardPartitionKeys);
-    if (context.isDrawn && hit(/^Index/)) fixes.push(...shardIndexKey(context));
+    if (context.isDrawn && hasReason(/^Table/)) fixes.push(shardPartitionKeys);
+    if (context.isDrawn && hasReason(/^Index/)) fixes.push(...shardIndexKey(context));
   }
-  if (hit(/^Index/) && table.indexes.some(({ projection }) => projection !== "keys-only")) {
+  if (hasReason(/^Index/) && table.indexes.some(({ projection }) => projection !== "keys-only")) {
     fixes.push(keysOnlyProjection);
   }
-  if (hit(/Read/) && context.isDrawn && context.load.reads === "strong") fixes.push(eventualReads);
+  if (hasReason(/Read/) && context.isDrawn && context.load.reads === "strong")
+    fixes.push(eventualReads);
   return fixes;
 }
 
@@ -115,6 +120,7 @@ function provisionForPeak(
   ];
 }
 
+/** Returns two fixes: provisioning for the peak, and auto scaling up to the peak. */
 function raiseCapacity(
   throttling: ThrottlingSummary,
   context: FixContext,
@@ -162,10 +168,15 @@ function raiseIndexCapacity(
 const describeAutoScaling = (units: readonly string[]): string =>
   units.length === 0 ? "auto scaling for the GSIs" : `auto scaling up to ${units.join(" and ")}`;
 
+/**
+ * Returns the RCU and WCU to provision for the table. `index` is the highest requirement of any
+ * index, or undefined if the table has no GSI.
+ */
 function computeRequiredCapacity({ needs }: ThrottlingSummary, { table }: FixContext) {
   let [read, write] = [1, 1];
   let index: CapacityRates | undefined;
   for (const [name, need] of needs) {
+    // A name with a slash identifies an index.
     if (name.includes("/")) {
       index = {
         read: Math.max(index?.read ?? 1, unitsToProvision(need.read)),
@@ -197,7 +208,7 @@ function raiseWarmThroughput(
   { table }: FixContext,
 ): readonly ThrottlingFix[] {
   const need = needs.get(table.name);
-  const isWriteThrottled = [...refused.keys()].some((limit) => /Write/.test(limit));
+  const isWriteThrottled = [...refused.keys()].some((reason) => /Write/.test(reason));
   const units = need === undefined ? 0 : addHeadroom(isWriteThrottled ? need.write : need.read);
   // A new on-demand table already supports this much throughput.
   if (units <= (isWriteThrottled ? 4_000 : 12_000)) return [];

@@ -1,4 +1,7 @@
-/** The released names of renamed scenarios. Commands and stored runs may still use them. */
+/**
+ * Maps the old name of each renamed scenario to its current name. Commands and stored runs may
+ * still use the old names.
+ */
 export const scenarioAliases: ReadonlyMap<string, string> = new Map([
   ["a-batch-that-is-done-in-part", "batch-write-unprocessed-items"],
   ["a-burst-on-saved-capacity", "burst-capacity"],

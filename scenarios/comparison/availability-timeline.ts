@@ -8,17 +8,24 @@ import { findPartitionSide, type ZonePartition } from "./zone-partitions.ts";
 
 interface TimelineInput {
   readonly requests: readonly LogicalRequest[];
+  /** The reads that returned stale data. */
   readonly stale: readonly Operation[];
+  /** The network partitions between zones. */
   readonly cuts: readonly ZonePartition[];
   /** Maps a client address to its zone. */
   readonly zoneOf: ReadonlyMap<string, string>;
   /** In µs, like the next two fields. */
   readonly deadline: number;
+  /** The time at which the workload ends. */
   readonly loadEnds: number;
+  /** The length of one time window. */
   readonly window: number;
 }
 
-/** A request is counted in the window of its first attempt. */
+/**
+ * Counts, for each row and time window, the requests sent (`asked`) and those served with fresh or
+ * stale data. A request is counted in the window of its first attempt.
+ */
 export function buildAvailabilityTimeline(input: TimelineInput): readonly OutcomeSeries[] {
   const { requests, stale, deadline, loadEnds, window } = input;
   const staleRequests = new Set(stale.map(({ request }) => request));
@@ -60,12 +67,14 @@ function createRowSelector({
   cuts,
   zoneOf,
 }: TimelineInput): (asked: LogicalRequest) => string | undefined {
-  const cutsWithMajority = cuts.filter(({ majority }) => majority !== undefined);
-  if (cutsWithMajority.length === 0) return ({ first }) => (isWrite(first) ? "writes" : "reads");
+  const partitionsWithMajority = cuts.filter(({ majority }) => majority !== undefined);
+  if (partitionsWithMajority.length === 0)
+    return ({ first }) => (isWrite(first) ? "writes" : "reads");
   return ({ first }) => {
-    const cut =
-      cutsWithMajority.find(({ until }) => first.invoked < until) ?? cutsWithMajority.at(-1)!;
-    const side = findPartitionSide(cut, zoneOf.get(first.process) ?? "");
+    const partition =
+      partitionsWithMajority.find(({ until }) => first.invoked < until) ??
+      partitionsWithMajority.at(-1)!;
+    const side = findPartitionSide(partition, zoneOf.get(first.process) ?? "");
     return side && `${side} side`;
   };
 }

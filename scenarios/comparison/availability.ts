@@ -9,6 +9,7 @@ import { isServed, type LogicalRequest } from "./requests.ts";
 import { findPartitionSide, type ZonePartition } from "./zone-partitions.ts";
 
 export interface AvailabilityContext {
+  /** The network partitions between zones. */
   readonly cuts: readonly ZonePartition[];
   readonly faults: readonly { readonly from: number; readonly until: number }[];
   /** Maps a client address to its zone. */
@@ -29,28 +30,28 @@ export function computeAvailability(
   const { cuts, faults, zoneOf, deadline } = context;
   const tally = createTally();
   const healedAt = Math.max(0, ...faults.map(({ until }) => until));
-  const lastCut = cuts.findLast(({ majority }) => majority !== undefined);
-  for (const asked of requests) {
-    const { invoked, process } = asked.first;
-    const served = isServed(asked, deadline);
+  const lastPartition = cuts.findLast(({ majority }) => majority !== undefined);
+  for (const requested of requests) {
+    const { invoked, process } = requested.first;
+    const served = isServed(requested, deadline);
     const zone = zoneOf.get(process) ?? "";
     tally.add("availability", served);
     if (faults.length === 0) continue;
-    if (lastCut === undefined) {
+    if (lastPartition === undefined) {
       if (invoked >= healedAt) tally.add("availabilityAfterFaults", served);
       else if (faults.some((fault) => isWithin(fault, invoked, deadline))) {
         tally.add("availabilityDuringFaults", served);
       }
       continue;
     }
-    const lastSide = findPartitionSide(lastCut, zone);
+    const lastSide = findPartitionSide(lastPartition, zone);
     if (invoked >= healedAt && lastSide !== undefined)
       tally.add(`${metricNames[lastSide]}After`, served);
-    const cut = cuts.find((each) => isWithin(each, invoked, deadline));
-    const side = cut && findPartitionSide(cut, zone);
+    const partition = cuts.find((each) => isWithin(each, invoked, deadline));
+    const side = partition && findPartitionSide(partition, zone);
     if (side === undefined) continue;
     tally.add(metricNames[side], served);
-    tally.add(`${isWrite(asked.first) ? "write" : "read"}${metricSuffixes[side]}`, served);
+    tally.add(`${isWrite(requested.first) ? "write" : "read"}${metricSuffixes[side]}`, served);
   }
   return tally.shares();
 }
@@ -75,9 +76,9 @@ function createTally() {
     },
     shares: (): Measures =>
       Object.fromEntries(
-        [...counts].map(([name, { served, asked }]): [string, Measure] => [
+        [...counts].map(([name, { served, asked: requested }]): [string, Measure] => [
           name,
-          { value: served / asked, unit: "share" },
+          { value: served / requested, unit: "share" },
         ]),
       ),
   };

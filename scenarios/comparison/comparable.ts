@@ -14,7 +14,7 @@ export function explainNotComparable(scenario: Scenario): string | undefined {
   const names = [...new Set(cases.map(({ system }) => system.name))];
   const listedNames = names.filter((name) => listedSystems.some((listed) => listed.name === name));
   if (listedNames.length > 1) return undefined;
-  // A user-written scenario may compare the user's own system.
+  // A user-written scenario, which has no `topic`, may compare the user's own system.
   if (listedNames.length === 0 && topic === undefined) return undefined;
   if (listedNames.length === 0) return `is about ${names.join(" and ")}, which is not a database`;
   const [first] = cases;

@@ -41,7 +41,11 @@ export interface CompareOptions {
 /** Number of time windows in the report's timeline. */
 const windowCount = 100;
 
-/** @throws RangeError with a user-facing message if the scenario cannot be deployed on a system */
+/**
+ * Runs the scenario on each contender.
+ *
+ * @throws RangeError with a user-facing message if the scenario cannot be deployed on a system
+ */
 export function compare(
   scenario: Scenario,
   contenders: readonly Contender[],
@@ -78,14 +82,20 @@ function runContender(
   const matchingCase = findCaseForSystem(world.scenario, defaultSystem.name);
   const system = (matchingCase?.system ?? defaultSystem).with(changes) as SystemUnderTest;
   const script = level === undefined ? world.script : withConsistencyLevel(world.script, level);
+  // `world.like` is the case that supplies the workload. The empty check name keeps none of its
+  // expectations.
   const buildScenario = (chosen: SystemUnderTest, faults: readonly FaultSpec[]): Scenario =>
     scriptedScenario(world.scenario, { ...world.like, system: chosen }, { ...script, faults }, "");
   const [faultFree] = prepare(buildScenario(system, []), { seed, changes: {} });
   const { deployment, placements } = faultFree!.assembled;
-  const { faults, lacks } = translateFaults(script.faults, world.assembled.deployment, deployment);
+  const { faults, lacks: missingMachines } = translateFaults(
+    script.faults,
+    world.assembled.deployment,
+    deployment,
+  );
   const roles = [...new Set(placements.map(({ role }) => role))];
-  const watch = createRunMonitor(system, roles);
-  const { recording } = runScenario(buildScenario(withRunMonitor(system, watch), faults), {
+  const monitor = createRunMonitor(system, roles);
+  const { recording } = runScenario(buildScenario(withRunMonitor(system, monitor), faults), {
     seed,
     changes: {},
     mode: "fast",
@@ -93,7 +103,7 @@ function runContender(
     onProgress,
   });
   return {
-    ...summarizeSystemRun(name, world, watch.seen(), recording.result.cases[0]!),
-    ...(lacks.length === 0 ? {} : { lacks }),
+    ...summarizeSystemRun(name, world, monitor.seen(), recording.result.cases[0]!),
+    ...(missingMachines.length === 0 ? {} : { lacks: missingMachines }),
   };
 }

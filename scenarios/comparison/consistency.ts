@@ -109,19 +109,19 @@ const summarizeOperation = (operation: Operation): ComparedOperation => {
  */
 export function countDivergentKeys(
   load: readonly Operation[],
-  cuts: readonly ZonePartition[],
+  partitions: readonly ZonePartition[],
   zoneOf: ReadonlyMap<string, string>,
 ): number | undefined {
-  if (cuts.length === 0) return undefined;
+  if (partitions.length === 0) return undefined;
   const divergent = new Set<string>();
-  for (const { from, until, groupOf } of cuts) {
-    const writers = new Map<string, number>();
+  for (const { from, until, groupOf } of partitions) {
+    const firstWriterGroup = new Map<string, number>();
     for (const operation of load) {
       const { key, outcome, invoked, completed = until, process } = operation;
       if (!isWrite(operation) || outcome !== "ok" || invoked < from || completed >= until) continue;
       const group = groupOf.get(zoneOf.get(process) ?? "");
       if (group === undefined) continue;
-      if ((writers.get(key) ?? group) === group) writers.set(key, group);
+      if ((firstWriterGroup.get(key) ?? group) === group) firstWriterGroup.set(key, group);
       else divergent.add(key);
     }
   }

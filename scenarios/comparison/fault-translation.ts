@@ -31,6 +31,7 @@ export function translateFaults(
       isApplicable = false;
       return name;
     };
+    // A fault field that has `names` set holds machine or zone names, which must be translated.
     const renamed = Object.entries(faultShapes[spec.kind].fields).flatMap(([name, { names }]) => {
       const value = (spec as unknown as Readonly<Record<string, unknown>>)[name];
       return names === undefined || value === undefined
@@ -48,6 +49,10 @@ const mapNames = (value: unknown, translateName: (name: string) => string): unkn
     ? value.map((each) => mapNames(each, translateName))
     : translateName(String(value));
 
+/**
+ * Returns a function that maps a machine name in `from` to its counterpart in `to`, or to undefined
+ * if there is none. Zone names and client machines are unchanged.
+ */
 function createMachineMapper(
   from: Deployment,
   to: Deployment,

@@ -20,7 +20,10 @@ export function groupIntoRequests(operations: readonly Operation[]): readonly Lo
   return [...requests.values()];
 }
 
-/** A failed condition check counts as served. */
+/**
+ * True if the request succeeded within the deadline, measured from its first attempt. A failed
+ * condition check counts as served.
+ */
 export const isServed = ({ first, last }: LogicalRequest, deadline: number): boolean =>
   (last.outcome === "ok" || last.error === "condition-failed") &&
   (last.completed ?? Number.POSITIVE_INFINITY) - first.invoked <= deadline;

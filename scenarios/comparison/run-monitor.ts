@@ -7,6 +7,7 @@ import type { AnyRole } from "../../sim/kernel/role.ts";
 
 export interface RunMonitor {
   readonly recorder: Recorder;
+  /** Returns the observations. They are complete only after the run has ended. */
   seen(): RunObservations;
 }
 

@@ -35,9 +35,9 @@ export function createSeedCollector(): SeedCollector {
         const entry = systems.get(name) ?? { series: new Map(), verdicts: emptyVerdictCounts() };
         systems.set(name, entry);
         entry.verdicts[linearizable.verdict] += 1;
-        for (const [figure, { value, unit }] of Object.entries(figures)) {
-          const series = entry.series.get(figure) ?? { unit, values: new Map() };
-          entry.series.set(figure, series);
+        for (const [metricName, { value, unit }] of Object.entries(figures)) {
+          const series = entry.series.get(metricName) ?? { unit, values: new Map() };
+          entry.series.set(metricName, series);
           series.values.set(comparison.seed, value);
         }
       }
@@ -84,11 +84,13 @@ const computeDifferences = (
   Object.fromEntries(
     [...current].flatMap(([name, { unit, values }]) => {
       const others = baseline.get(name)?.values;
-      const pairs = [...values].flatMap(([seed, value]) => {
+      const differences = [...values].flatMap(([seed, value]) => {
         const other = others?.get(seed);
         return other === undefined ? [] : [value - other];
       });
-      return pairs.length === 0 ? [] : [[name, computeConfidenceInterval(pairs, unit)] as const];
+      return differences.length === 0
+        ? []
+        : [[name, computeConfidenceInterval(differences, unit)] as const];
     }),
   );
 
@@ -118,7 +120,10 @@ function clampInterval(interval: Interval): Interval {
   return { ...interval, low: Math.max(0, low), high: Math.min(max, high) };
 }
 
-/** The 97.5 % quantile of Student's t, to 0.001 up to 30 degrees of freedom and to 0.002 above. */
+/**
+ * Returns the 97.5% quantile of Student's t. It is accurate to 0.001 up to 30 degrees of freedom
+ * (from the table), and to 0.002 above that (by approximation).
+ */
 const studentQuantile = (degreesOfFreedom: number): number =>
   quantiles[degreesOfFreedom - 1] ?? 1.96 + 2.4 / degreesOfFreedom;
 

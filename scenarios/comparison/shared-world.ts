@@ -21,6 +21,7 @@ export interface SharedWorld {
   readonly script: Script;
   /** A hash of all requests, including their clients and times. */
   readonly hash: string;
+  /** The network partitions between zones. */
   readonly cuts: readonly ZonePartition[];
   /** Maps a client address to its zone. */
   readonly zoneOf: ReadonlyMap<string, string>;
@@ -39,11 +40,11 @@ const minMachinesPerZone = 2;
  * @throws RangeError with a user-facing message if the scenario cannot be deployed
  */
 export function buildSharedWorld(scenario: Scenario, seed: number): SharedWorld {
-  const like = scenario.compared ?? scenario.cases.find(isSound) ?? scenario.cases[0]!;
+  const baseCase = scenario.compared ?? scenario.cases.find(isSound) ?? scenario.cases[0]!;
   const { topology, settle = defaultSettle } = scenario;
   const zones = topology.zones.map(withMinMachines);
   const resizedScenario = { ...scenario, topology: { ...topology, zones } };
-  const [prepared] = prepare({ ...resizedScenario, cases: [like] }, { seed, changes: {} });
+  const [prepared] = prepare({ ...resizedScenario, cases: [baseCase] }, { seed, changes: {} });
   const { assembled } = prepared!;
   const { schedule, phases, clientGroups } = assembled;
   const faultFree = { ...assembled, schedule: [], faults: [] };
@@ -51,7 +52,7 @@ export function buildSharedWorld(scenario: Scenario, seed: number): SharedWorld 
   const operations = recorded.operations.flatMap(splitBatch).map(assignPutValue);
   return {
     scenario: resizedScenario,
-    like,
+    like: baseCase,
     assembled,
     script: { ...recorded, operations, faults: schedule },
     hash: hashOperations(operations),

@@ -23,8 +23,9 @@ import type { SharedWorld } from "./shared-world.ts";
 import { hasOnlyWrites, hasWritten, measureWriteOutage } from "./write-outage.ts";
 
 /**
- * A system that supports none of the requests has no metrics. A metric that was not measured is
- * omitted, not 0.
+ * Builds the summary: the metrics (`figures`), the failed checks (`broken`) and the availability
+ * timeline (`course`). A system that supports none of the requests has no metrics. A metric that
+ * was not measured is omitted, not 0.
  */
 export function summarizeSystemRun(
   name: string,
@@ -39,17 +40,17 @@ export function summarizeSystemRun(
   const unsupported = [...new Set(requests.filter(isUnsupported).map(describeRequestKind))];
   const broken = properties
     .filter(({ verdict }) => verdict === "broken")
-    .map(({ name: promise, reason }) => `${promise}: ${reason}`);
+    .map(({ name: checkName, reason }) => `${checkName}: ${reason}`);
   if (supported.length === 0) {
     const reason = "the system supports none of these requests";
     const result = { verdict: "unknown", reason, operations: [] } as const;
     return { name, figures: {}, linearizable: result, checks: [], unsupported, broken, course: [] };
   }
-  const { cuts, zoneOf, assembled, window } = world;
+  const { cuts: partitions, zoneOf, assembled, window } = world;
   const { faults, clientSettings, phases } = assembled;
   const { loadEnds } = phases;
   const stale = findStaleReads(load);
-  const partitionContext = { cuts, zoneOf, deadline: clientSettings.timeout };
+  const partitionContext = { cuts: partitions, zoneOf, deadline: clientSettings.timeout };
   return {
     name,
     figures: {
@@ -91,17 +92,18 @@ const runHistoryChecks = ({ expect }: Case, history: History): readonly Compared
   });
 
 /**
- * The caller omits these metrics if no write was acknowledged, because none could have been lost.
+ * Computes the metrics for divergence, stale reads and lost writes. The caller omits them if no
+ * write was acknowledged, because none could have been lost.
  */
 const computeWriteMetrics = (
   load: readonly Operation[],
   stale: readonly Operation[],
-  { cuts, zoneOf }: SharedWorld,
-  { history, unequal }: RunObservations,
+  { cuts: partitions, zoneOf }: SharedWorld,
+  { history, unequal: divergentAtEnd }: RunObservations,
   measures: Measures,
 ): Measures => ({
-  ...countMetric("divergentKeys", countDivergentKeys(load, cuts, zoneOf)),
-  ...countMetric("divergentKeysAtEnd", unequal),
+  ...countMetric("divergentKeys", countDivergentKeys(load, partitions, zoneOf)),
+  ...countMetric("divergentKeysAtEnd", divergentAtEnd),
   ...computeReadFraction("staleReads", stale, load),
   ...pickMetrics(measures, ["lost"]),
   ...countMetric("lostIncrements", countLostIncrements(history)),

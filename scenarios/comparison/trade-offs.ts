@@ -27,9 +27,13 @@ export function measureTradeOffs(
 ): TradeOffs {
   const faultFree = withoutFaults(scenario);
   const partition = isolateOneZone(scenario);
-  const otherwise = compare(faultFree, contenders, options);
-  const inCut = compare(stretchScenario(faultFree, options.seed, partition), contenders, options);
-  const { tool, version, seed, requests, deadline } = otherwise;
+  const normalOperation = compare(faultFree, contenders, options);
+  const duringPartition = compare(
+    stretchScenario(faultFree, options.seed, partition),
+    contenders,
+    options,
+  );
+  const { tool, version, seed, requests, deadline } = normalOperation;
   return {
     tool,
     version,
@@ -37,13 +41,13 @@ export function measureTradeOffs(
     seed,
     requests,
     deadline,
-    cut: inCut.faults[0]!,
+    cut: duringPartition.faults[0]!,
     systems: contenders.map(({ name, system }, index): TradeOff => {
       const listed = listedSystems.find((each) => each.name === system.name);
       return {
         name,
-        inCut: inCut.systems[index]!,
-        otherwise: otherwise.systems[index]!,
+        inCut: duringPartition.systems[index]!,
+        otherwise: normalOperation.systems[index]!,
         ...(listed?.classified === undefined ? {} : { classified: listed.classified }),
       };
     }),
@@ -85,7 +89,7 @@ function isolateOneZone({ name, topology: { zones } }: Scenario): Cut {
 
 /** Stretches the scenario's request times to fill the longer run, and adds the partition. */
 function stretchScenario(scenario: Scenario, seed: number, partition: Cut): Scenario {
-  const { script, like } = buildSharedWorld(scenario, seed);
+  const { script, like: baseCase } = buildSharedWorld(scenario, seed);
   const length = (2 * partitionDuration) as Duration;
   const operations = script.operations.map((operation) => ({
     ...operation,
@@ -93,10 +97,10 @@ function stretchScenario(scenario: Scenario, seed: number, partition: Cut): Scen
   }));
   const stretched = scriptedScenario(
     scenario,
-    like,
+    baseCase,
     { ...script, operations, length, faults: [partition] },
     "",
   );
-  const others = scenario.cases.filter((scenarioCase) => scenarioCase !== like);
+  const others = scenario.cases.filter((scenarioCase) => scenarioCase !== baseCase);
   return { ...stretched, cases: [...stretched.cases, ...others] };
 }

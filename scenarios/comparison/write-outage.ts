@@ -15,7 +15,7 @@ export const hasWritten = (operations: readonly Operation[]): boolean =>
 
 /**
  * True if every request is part of a write, so that each read is the first step of a
- * read-modify-write.
+ * read-modify-write. A read with `move` is a step of a money transfer.
  */
 export const hasOnlyWrites = ({ operations }: Script): boolean =>
   operations.every(

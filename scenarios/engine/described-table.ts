@@ -57,7 +57,9 @@ export interface DescribedCapacity {
 }
 
 export interface DescribedScaling {
+  /** The minimum capacity units. */
   readonly least: number;
+  /** The maximum capacity units. */
   readonly most: number;
   /** Target utilization, as a fraction. Defaults to 0.7. */
   readonly target?: number;

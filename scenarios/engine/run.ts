@@ -143,7 +143,10 @@ function describeOverrides(
   return overrides.length === 0 ? {} : { changes: [{ name: "changed settings", text }] };
 }
 
-/** Lists the distinct metric names that the scenario's claims print. */
+/**
+ * Lists the distinct names of the metrics (`figures`) that are printed for the scenario's claims,
+ * which are the statements that it demonstrates.
+ */
 function listClaimMetrics({ figures = {} }: Scenario): Pick<RunRecording["result"], "figures"> {
   const names = [...new Set(Object.values(figures).flat())];
   return names.length === 0 ? {} : { figures: names };

@@ -23,15 +23,20 @@ export interface Topology {
   /** One-way delay of a message. */
   readonly withinZone: Distribution;
   readonly acrossZones: Distribution;
+  /** One-way delays for specific pairs of zones, which override `acrossZones`. */
   readonly pairs?: Readonly<Record<string, Distribution>>;
   /** Bytes per second of one link. */
   readonly bandwidth?: number;
 }
 
-/** The expected result of one check in one case. */
+/**
+ * The expected result of one check in one case. "holds" means that the check passes, and "broken"
+ * that it fails.
+ */
 export interface Expectation {
   readonly property: Property;
   readonly expected: "holds" | "broken";
+  /** For an expected failure, the reason that the check fails. */
   readonly because: string | undefined;
 }
 
@@ -43,7 +48,10 @@ export interface Case {
   readonly name?: string;
   readonly system: System;
   readonly expect: readonly Expectation[];
-  /** Replaces the scenario's faults, as the next three fields replace the scenario's values. */
+  /**
+   * Replaces the scenario's faults. `workload`, `tenants` and `duration` likewise replace the
+   * scenario's values.
+   */
   readonly faults?: readonly FaultSpec[];
   readonly workload?: Workload;
   readonly tenants?: readonly Tenant[];
@@ -56,10 +64,11 @@ export interface Case {
   readonly isUnderAnotherLoad?: true;
   /** Set by `modifyCase`: the faults, workload or length are not those that the case was written for. */
   readonly modified?: {
-    /** The faults are among the changes. */
+    /** Set if the faults were changed. */
     readonly faults?: true;
     /** The original case expected a check to fail. */
     readonly expectedFailure?: true;
+    // The expectations that were removed because they apply only to the unmodified case.
     readonly dropped: readonly SkippedCheck[];
   };
 }
@@ -95,7 +104,10 @@ export interface Scenario {
    */
   readonly answer?: (figures: Figures) => ScenarioAnswer;
   readonly source: string;
-  /** IDs of the claims that the scenario demonstrates, such as "W2" or "F1". */
+  /**
+   * IDs of the claims that the scenario demonstrates, such as "W2" or "F1". A claim is a statement
+   * about the real system's behavior.
+   */
   readonly claims: readonly string[];
   /**
    * Metric names by claim ID, or under "–" if there is no claim. A claim's summary line prints the

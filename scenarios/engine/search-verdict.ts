@@ -45,8 +45,8 @@ export interface SearchVerdict {
 }
 
 /**
- * Returns the verdict of one seed. Expected failures are ignored, because a control run need not
- * fail on every seed.
+ * Returns the verdict of one seed. Expected failures are ignored, because a case that is meant to
+ * fail (a control run) need not fail on every seed.
  */
 export function seedVerdict({ cases }: Pick<RunResult, "cases">): Verdict {
   const promised = cases
@@ -75,7 +75,9 @@ export class SearchTotals {
   private readonly evidence = new EvidenceTotals();
   private readonly verdicts = { holds: 0, broken: 0, unknown: 0 };
   private readonly byScenario = new Map<string, { runs: number; blocked: number }>();
+  /** The expected failures that did not occur on at least one seed, by check. */
   private readonly idle = new Map<string, ScenarioCheck>();
+  /** The expected failures that occurred on at least one seed. */
   private readonly shown = new Set<string>();
 
   add(outcome: SeedOutcome): void {
@@ -105,8 +107,8 @@ export class SearchTotals {
   }
 
   /**
-   * Random faults occasionally stop a system before it does anything. Such a run is unknown, but it does not decide
-   * the verdict of a search in which at least 99% of the scenario's runs were checked.
+   * Returns the number of unknown runs to ignore. Random faults occasionally stop a system before
+   * it does anything. Such runs are ignored if they are at most 1% of each scenario's runs.
    */
   private countToleratedRuns(): number {
     const counts = [...this.byScenario.values()];
@@ -121,6 +123,10 @@ export function decideSearch(outcomes: readonly SeedOutcome[]): SearchVerdict {
   return totals.decide();
 }
 
+/**
+ * True if the run had faults and its only undecided check is "system-checked", which means that the
+ * system did nothing that could be checked.
+ */
 const isBlockedByFaults = ({ verdict, unknown, evidence }: SeedOutcome): boolean =>
   verdict === "unknown" &&
   (evidence?.faults ?? 0) > 0 &&

@@ -11,8 +11,8 @@ export interface FileKind {
 
 const table = { flag: "--table", instead: "it to be passed with --table" } as const;
 const metrics = { flag: "--workload", instead: "it to be passed with --workload" } as const;
-const log = "a request log with time, operation and key, or CloudTrail data events";
-const rate = `${log}; or pass the request rate with --rate, such as 25/s`;
+const expectedLog = "a request log with time, operation and key, or CloudTrail data events";
+const expectedLogOrRate = `${expectedLog}; or pass the request rate with --rate, such as 25/s`;
 
 /**
  * The most specific patterns come first, because a template may contain text that matches later
@@ -41,16 +41,19 @@ const kinds: readonly (readonly [mark: RegExp, kind: FileKind])[] = [
   [/"eventSource"\s*:|"Records"\s*:\s*\[/, { is: "a CloudTrail log", ...metrics }],
   [
     /"(?:PutRequest|DeleteRequest)"\s*:/,
-    { is: "batch-write-item input, which has no timestamps", instead: log },
+    { is: "batch-write-item input, which has no timestamps", instead: expectedLog },
   ],
   [
     /^\s*\{\s*"Item"\s*:\s*\{/,
     {
       is: "a table export, which contains items instead of requests",
-      instead: `${log}; or describe the workload with --rate and --item-bytes`,
+      instead: `${expectedLog}; or describe the workload with --rate and --item-bytes`,
     },
   ],
-  [/^\[AWS \w+ \d{3} /m, { is: "an AWS SDK log, which has no request timestamps", instead: log }],
+  [
+    /^\[AWS \w+ \d{3} /m,
+    { is: "an AWS SDK log, which has no request timestamps", instead: expectedLog },
+  ],
   [
     /^(?:recordcount|operationcount|readproportion|updateproportion)\s*=/m,
     {
@@ -59,15 +62,21 @@ const kinds: readonly (readonly [mark: RegExp, kind: FileKind])[] = [
         "one of preset:ycsb-a to preset:ycsb-f, or its parameters passed with --writes and --keys",
     },
   ],
-  [/^metric_name,timestamp,metric_value/, { is: "k6 output, which has no keys", instead: rate }],
+  [
+    /^metric_name,timestamp,metric_value/,
+    { is: "k6 output, which has no keys", instead: expectedLogOrRate },
+  ],
   [
     /^"?Timestamp"?,"?User Count/,
-    { is: "a Locust statistics file, which has no keys", instead: rate },
+    { is: "a Locust statistics file, which has no keys", instead: expectedLogOrRate },
   ],
-  [/^timeStamp,elapsed,label/, { is: "JMeter output, which has no keys", instead: rate }],
+  [
+    /^timeStamp,elapsed,label/,
+    { is: "JMeter output, which has no keys", instead: expectedLogOrRate },
+  ],
   [
     /^\d{4}-\d\d-\d\d[ T][\d:.,]+\S*\s+(?:\[[^\]]*\]\s+)?(?:TRACE|DEBUG|INFO|WARN|ERROR)\b/m,
-    { is: "an application log", instead: `${log}, in columns or as JSON` },
+    { is: "an application log", instead: `${expectedLog}, in columns or as JSON` },
   ],
 ];
 

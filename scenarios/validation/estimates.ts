@@ -5,7 +5,9 @@
 
 export interface Estimate {
   readonly value: number;
+  /** The lower bound of the confidence interval. */
   readonly from: number;
+  /** The upper bound of the confidence interval. */
   readonly until: number;
 }
 

@@ -19,7 +19,7 @@ export interface ModelMetric<Config, Run> {
   /** A description such as "the fraction of reads that see the write". */
   readonly about: string;
   readonly unit: string;
-  /** Returns undefined if the run has no data for the metric. */
+  /** Computes the metric from a run. Returns undefined if the run has no data for it. */
   readonly of: (run: Run, config: Config) => Estimate | undefined;
 }
 
@@ -34,6 +34,7 @@ export interface Model<Table extends Settings, Run> {
   /** Returns an error message, without a final period, if the settings are inconsistent. */
   readonly refuse?: (config: Values<Table>) => string | undefined;
   readonly run: (config: Values<Table>, sample: SampleOptions) => Run;
+  /** The model's metrics, by name. */
   readonly measures: Readonly<Record<string, ModelMetric<Values<Table>, Run>>>;
 }
 

@@ -11,6 +11,7 @@ export interface Measurement {
   readonly model: string;
   /** Setting overrides for the model. */
   readonly with: Readonly<Record<string, string | number | boolean>>;
+  /** The name of one of the model's metrics. */
   readonly measure: string;
   readonly samples: number;
 }
@@ -50,8 +51,9 @@ export interface CheckedRow {
 }
 
 /**
- * The verdict is unknown if the confidence intervals allow a difference both inside and outside the
- * tolerance.
+ * Returns "holds" if the difference between the measured and expected values is certainly within
+ * the tolerance, and "broken" if it is certainly outside. Returns "unknown" if the confidence
+ * intervals allow both, or if an estimate is missing.
  */
 export function checkRow(
   { tolerance, side }: Pick<Row, "tolerance" | "side">,

@@ -16,6 +16,7 @@ export interface ValidationOptions {
 
 /** A measurement with its model's resolved settings. */
 interface ResolvedMeasurement {
+  /** The measurement as the row specifies it. */
   readonly figure: Measurement;
   readonly model: AnyModel;
   readonly config: Readonly<Record<string, unknown>>;
@@ -66,7 +67,10 @@ export function validate(
 const listMeasurements = (row: Row): readonly Measurement[] =>
   typeof row.published === "number" ? [row] : [row, row.published];
 
-/** Identifies a run by its settings as written, in the model's order. */
+/**
+ * Returns a key that is equal for measurements that can share a run. It uses the settings as
+ * written, in the model's order, except those that affect only the metrics (`model.measured`).
+ */
 function runKey({ figure, model }: ResolvedMeasurement): string {
   const names = Object.keys(model.settings).filter((name) => !model.measured.includes(name));
   return JSON.stringify([figure.model, figure.samples, names.map((name) => figure.with[name])]);

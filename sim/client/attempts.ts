@@ -1,13 +1,17 @@
 /**
  * The life cycle of a request's attempts: sending, responses, timeouts and retries. Every attempt
  * is recorded in the history.
+ *
+ * An attempt's `errand` is the logical request that it belongs to. That request's `first` is the ID
+ * of its first attempt, and `paid` is the retry quota spent on the current one. The "audit" phase
+ * is the final reads, which start at `auditAt`, after the workload has ended.
  */
 
 import type { Duration, LocalTime } from "../kernel/time.ts";
-import { emptyBucketMap, insert, lookUp } from "../parts/bucket-map.ts";
-import type { Condition, Value } from "../parts/condition.ts";
+import { emptyBucketMap, insert } from "../parts/bucket-map.ts";
+import type { Value } from "../parts/condition.ts";
 import { onBatchResponse, startBatch } from "./batches.ts";
-import { type AnyCall, type Call, resolveCondition } from "./call.ts";
+import type { AnyCall, Call } from "./call.ts";
 import {
   type Attempt,
   type ClientEffects,
@@ -25,15 +29,15 @@ import {
 import { planFirstStep, planFollowUp } from "./follow-up.ts";
 import { beginTransaction, onSessionResponse } from "./interactive.ts";
 import { itemName, toItemKey } from "./item-key.ts";
-import type { Done, Rejected, Request, RequestId, Response } from "./operation.ts";
+import type { Done, Rejected, Response } from "./operation.ts";
 import { scheduleThinkTime } from "./pacing.ts";
 import { buildRequest } from "./request-builder.ts";
 import { classifyError, computeBackoffRange, earnQuota, spendQuota } from "./retry.ts";
 import type { ErrorClass, ErrorName } from "./retry-policy.ts";
 import { ensureTimeoutTimer, sendOrQueue, sendQueued, updateRateLimiter } from "./send-queue.ts";
 import { rereadAccount } from "./transfer-steps.ts";
-import { applySetChange, type SetRead } from "./workload/word-sets.ts";
 import { needsLastSeenValues } from "./workload/workload.ts";
+import { attachVersionContext, resolveCurrentCondition, valueToPut } from "./write-inputs.ts";
 
 /** Starts a new request. */
 export function startRequest(
@@ -59,56 +63,19 @@ export function sendAttempt(
   logicalRequest.first ??= id;
   if (logicalRequest.round !== undefined) logicalRequest.round.first ??= id;
   const { call } = logicalRequest;
-  const first = logicalRequest.round?.first ?? logicalRequest.first;
+  const firstAttemptId = logicalRequest.round?.first ?? logicalRequest.first;
   const request = attachVersionContext(
     state,
     buildRequest(
       call,
       id,
-      valueToPut(state, logicalRequest, first),
+      valueToPut(state, logicalRequest, firstAttemptId),
       resolveCurrentCondition(state, call),
     ),
     logicalRequest.read,
   );
   effects.note(createInvokedFact(state, logicalRequest, request));
   sendOrQueue(state, { errand: logicalRequest, request }, at, effects);
-}
-
-/** Attaches to a write the version context that the store last returned to this client. */
-function attachVersionContext(
-  { contexts }: ClientState,
-  request: Request,
-  read?: SetRead,
-): Request {
-  if (contexts === undefined) return request;
-  const { kind } = request;
-  if (kind !== "put" && kind !== "update" && kind !== "delete") return request;
-  const context = read === undefined ? lookUp(contexts, itemName(request)) : read.context;
-  // Mutating is safe because the request has not been sent, and copying it to add a field is slow.
-  if (context !== undefined) (request as { context?: string }).context = context;
-  return request;
-}
-
-function resolveCurrentCondition(state: ClientState, call: Call): Condition | undefined {
-  if (!("condition" in call) || call.condition === undefined) return undefined;
-  return resolveCondition(call.condition, getLastSeenValue(state, call));
-}
-
-function getLastSeenValue({ seen, setup }: ClientState, call: Call): Value | undefined {
-  const name = itemName(call);
-  return lookUp(seen, name) ?? setup.found?.get(name);
-}
-
-/**
- * Returns the value for a put: an explicit value, a modification of the value read, or by default
- * the ID of the first attempt.
- */
-function valueToPut(state: ClientState, { call, read }: LogicalRequest, first: RequestId): Value {
-  if (call.kind !== "put") return first;
-  if (call.change !== undefined && read !== undefined)
-    return applySetChange(read, call.change, first);
-  if (call.adds === undefined) return call.value ?? first;
-  return Number(getLastSeenValue(state, call) ?? 0) + call.adds;
 }
 
 /** Times out overdue attempts. Their outcome is recorded as unknown. */
@@ -137,8 +104,8 @@ export function onResponse(
   const attempt = state.pending.get(response.request);
   if (attempt === undefined) {
     if (state.batches !== undefined && onBatchResponse(state, response, at, effects)) return;
-    // The response may also be late, in which case the attempt has timed out and is already
-    // recorded as unknown.
+    // The response belongs to an interactive transaction, or it is late. A late response is
+    // ignored, because its attempt has timed out and is already recorded as unknown.
     if (state.sessions !== undefined) onSessionResponse(state, response, effects);
     return;
   }
@@ -164,10 +131,11 @@ function onErrorResponse(
       ? retryCanceledTransaction(state, logicalRequest, response)
       : undefined;
   if (nextRound !== undefined && state.setup.workload.retries && at < state.setup.auditAt) {
-    const { first, round } = nextRound;
+    const { first: firstAttemptId, round } = nextRound;
+    // Round 2 is the first retry, and retries are numbered from 0.
     const wait = computeBackoffRange(state.setup.settings, "transient", round!.number - 2);
-    state.waiting.set(`retry-${first}`, nextRound);
-    return effects.setTimer(`retry-${first}`, ...wait);
+    state.waiting.set(`retry-${firstAttemptId}`, nextRound);
+    return effects.setTimer(`retry-${firstAttemptId}`, ...wait);
   }
   onError(state, logicalRequest, response.reason, at, effects);
 }

@@ -97,6 +97,7 @@ export type WriteCall =
   | (ConditionalCall & {
       readonly kind: "update";
       readonly add: number;
+      // Attributes to set. All others are unchanged.
       readonly sets?: Attributes;
     })
   | (ConditionalCall & { readonly kind: "delete" });
@@ -108,7 +109,9 @@ interface CallTarget extends ItemKey {
 
 interface ConditionalCall extends CallTarget {
   readonly condition: WriteRequirement | undefined;
+  /** An additional condition that the item has these attribute values. */
   readonly requires?: Attributes;
+  /** If the condition fails, the response includes the existing item. */
   readonly returnsOld?: true;
   readonly consistency?: Consistency;
   /** For a put whose key is first allocated from a counter. */

@@ -58,8 +58,12 @@ export interface TransactionRound {
 /** A request as the application sees it, across all its attempts. */
 export interface LogicalRequest {
   readonly call: Call;
-  /** In a closed loop, the worker that sent it. In a log with reserved IDs, its entry. */
+  /**
+   * In a closed loop, the worker that sent the request. For a recorded workload with reserved IDs,
+   * the number of its log entry.
+   */
   readonly worker: number | undefined;
+  /** "load" for the workload, or "audit" for the final reads. */
   readonly phase: "load" | "audit";
   /**
    * The ID of the first attempt, which is also the value that a put writes. Undefined until it is
@@ -82,6 +86,7 @@ export interface LogicalRequest {
 
 /** An attempt in flight. */
 export interface Attempt {
+  /** The logical request that this attempt belongs to. */
   readonly errand: LogicalRequest;
   readonly request: RequestId;
   readonly deadline: LocalTime;
@@ -89,6 +94,7 @@ export interface Attempt {
 
 /** An attempt that is waiting for a connection. */
 export interface QueuedAttempt {
+  /** The logical request that this attempt belongs to. */
   readonly errand: LogicalRequest;
   readonly request: Request;
 }
@@ -102,6 +108,10 @@ export interface Session {
   readonly parts: PartOperation[];
   /** Number of failed steps that were skipped. Defaults to 0. */
   skipped?: number;
+  /**
+   * The client waits for the response to BEGIN in "open", to a step in "asking", and to COMMIT in
+   * "committing". "thinking" is the pause between requests.
+   */
   phase: "open" | "thinking" | "asking" | "committing";
   /** The request whose response is awaited. Undefined during think time. */
   waitsFor: RequestId | undefined;
@@ -140,9 +150,11 @@ export interface ClientState {
   sessions?: Map<RequestId, Session>;
   /** Absent until the first batch. */
   batches?: Map<RequestId, PendingBatch>;
+  /** The remaining retry quota tokens. */
   quota: number;
   /** State of the adaptive retry mode. Absent if the mode is off or no attempt has finished. */
   sendingRate?: SendingRate;
+  /** The number of final reads started so far. */
   audited: number;
   /** True if a timer is set for the earliest deadline. */
   watching: boolean;

@@ -1,6 +1,7 @@
 /**
  * The client role, shared by all systems. It sends requests, waits for responses, retries with the
- * published backoff, and eventually gives up.
+ * published backoff, and eventually gives up. At `auditAt`, it makes final reads (the "audit") of
+ * its assigned keys and of the items that it created (`keys.made`).
  *
  * Its workload comes from `load.ts` and uses the role's random picks, while retry delays use timer
  * randomness. The requests, and with open-loop arrivals their times, therefore do not depend on the

@@ -133,7 +133,7 @@ export function describeAny(item: unknown): string {
   return typeof kind === "string" ? `${kind} ${text}` : text;
 }
 
-/** Responses have a request ID, and requests also have a key. */
+/** True for a client request or response. Both have a request ID, and a request also has a key. */
 const isOperation = (item: unknown): item is Request | Batch | Response => {
   const { kind, request, key } = (item ?? {}) as Readonly<Record<string, unknown>>;
   if (typeof kind !== "string" || typeof request !== "number") return false;

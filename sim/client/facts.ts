@@ -18,6 +18,7 @@ import type {
   TransactWrite,
 } from "./operation.ts";
 
+/** Recorded when an attempt is sent. */
 export interface Invoked {
   readonly kind: "invoked";
   readonly client: number;
@@ -51,6 +52,10 @@ export interface TransactionSteps {
   readonly parts: readonly PartOperation[];
 }
 
+/**
+ * Recorded when an attempt gets a response or times out. Most fields mean the same as in
+ * `Operation` (`history.ts`).
+ */
 export interface Completed {
   readonly kind: "completed";
   readonly request: RequestId;

@@ -1,6 +1,7 @@
 /**
  * Multi-step requests: fetching the next page, writing under an allocated ID, and
- * read-modify-write.
+ * read-modify-write. A request's `following` is the write to send once its response arrives. A page
+ * call's `follow` is true if the client fetches all further pages.
  */
 
 import type { LocalTime } from "../kernel/time.ts";
@@ -23,6 +24,7 @@ export function planFirstStep(call: Call): Pick<LogicalRequest, "call" | "follow
   }
   if (call.idFrom === undefined) return { call };
   const { counter } = call.idFrom;
+  // The counter's value counts as 8 bytes.
   const bytes = counter.key.length + 8;
   return {
     call: { kind: "update", ...counter, condition: undefined, add: 1, bytes },
@@ -49,10 +51,10 @@ export function planFollowUp(
     return { ...next, call: following, read: parseSetResponse(response) };
   }
   if (following !== undefined && typeof response.value === "number") {
-    const numbered = withAllocatedId(following, response.value);
+    const callWithId = withAllocatedId(following, response.value);
     if (state.keys.made !== undefined)
-      rememberCreatedItem(state.keys.made, toCreatedItem(numbered));
-    return { ...next, call: numbered };
+      rememberCreatedItem(state.keys.made, toCreatedItem(callWithId));
+    return { ...next, call: callWithId };
   }
   const last = response.page?.last;
   if (last === undefined || !isPageCall(call) || !call.follow) return undefined;

@@ -3,6 +3,10 @@
  * the client may pause between steps while others wait for its locks. The history records each as
  * one operation. They are not retried automatically, because the application would have to repeat
  * its reads.
+ *
+ * A session is one transaction in progress, and `parts` lists its completed steps. Its phase is
+ * "open" while it waits for the response to BEGIN, and "asking" while it waits for a step's
+ * response. The outcome "info" means unknown.
  */
 
 import type { Duration } from "../kernel/time.ts";
@@ -66,7 +70,7 @@ export function onSessionResponse(
       session.skipped = (session.skipped ?? 0) + 1;
       return startThinkTime(session, effects);
     }
-    // The transaction is still open on the server.
+    // Abort explicitly, because a failed condition leaves the transaction open on the server.
     if (response.reason === "condition-failed") abort(state, session, effects);
     const isUnknown = response.kind === "failed" && session.phase === "committing";
     endSession(state, session, isUnknown ? "info" : "fail", response.reason, effects);
@@ -104,7 +108,9 @@ function startThinkTime(session: Session, effects: ClientEffects): void {
   effects.setTimer(sessionTimerName(session), shortest, longest);
 }
 
-/** Think time is over, or the request timed out. */
+/**
+ * Sends the next step when think time is over, or ends the transaction if its request timed out.
+ */
 export function onSessionTimer(state: ClientState, timer: string, effects: ClientEffects): void {
   const session = listSessions(state).find((each) => sessionTimerName(each) === timer);
   if (session === undefined) return;
@@ -154,7 +160,8 @@ function sendNextStep(state: ClientState, session: Session, effects: ClientEffec
 }
 
 /**
- * A store that orders writes at commit time returns the version of each put in the commit response.
+ * Returns each step's value and version. A store that orders writes at commit time reports the
+ * version of each put only in the commit response (`committed`).
  */
 function withVersions(
   parts: readonly PartOperation[],

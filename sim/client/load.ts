@@ -56,7 +56,10 @@ export function onWorkloadTimer(
     scheduleNextArrival(arrivals, state, at, effects);
 }
 
-/** A client that restarts skips the requests that were due earlier, so it never uses a reserved ID twice. */
+/**
+ * Positions a recorded workload that has reserved request IDs. A client that restarts skips the
+ * requests that were due earlier, so it never uses a reserved ID twice.
+ */
 function resumeScript(state: ClientState, workload: RecordedWorkload, at: LocalTime): void {
   if (workload.reservedIds === undefined) return;
   const { peer, peers, clients } = state.setup;

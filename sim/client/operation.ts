@@ -9,8 +9,9 @@ import type { FailReason, RejectReason, Throttle } from "./error-reasons.ts";
 export type { FailReason, RejectReason, Throttle };
 
 /**
- * Identifies one attempt, uniquely within a run: `count * clients + client`. A retry gets a new ID,
- * so that a late response cannot be mistaken for the current one.
+ * Identifies one attempt, uniquely within a run. It is the client's attempt count times the number
+ * of clients, plus the client's index. A retry gets a new ID, so that a late response cannot be
+ * mistaken for the current one.
  */
 export type RequestId = number & { readonly brand: "RequestId" };
 
@@ -110,6 +111,7 @@ export interface ResultSelection {
 /** Reads the items of one partition key in sort key order. */
 export interface Query extends BaseRequest, ResultSelection {
   readonly kind: "query";
+  /** The condition that the sort keys must satisfy. */
   readonly wanted: SortKeyCondition;
   /** Reads in descending sort key order. */
   readonly backwards: boolean;

@@ -1,6 +1,6 @@
 /**
  * The definition of a write outage that reports, charts and checks share: a write is pending and
- * none is acknowledged.
+ * none is acknowledged. Only the workload's own writes (phase "load") count.
  */
 
 import type { Duration, SimTime } from "../kernel/time.ts";
@@ -24,18 +24,23 @@ export function longestOutage(history: History, from: SimTime, until: SimTime): 
   );
   let longest: Outage = { from, until: from, length: 0 as Duration };
   const invocations = writes[Symbol.iterator]();
-  let next = invocations.next().value;
-  let last = from;
+  let nextWrite = invocations.next().value;
+  let previousAck = from;
+  // The latest completion time of the writes invoked up to the previous acknowledgment.
   let waitingUntil = Number.NEGATIVE_INFINITY;
-  for (const moment of acknowledgmentTimes(writes, from, until)) {
-    for (; next !== undefined && next.invoked <= last; next = invocations.next().value) {
-      waitingUntil = Math.max(waitingUntil, next.completed ?? Number.POSITIVE_INFINITY);
+  for (const ackTime of acknowledgmentTimes(writes, from, until)) {
+    for (
+      ;
+      nextWrite !== undefined && nextWrite.invoked <= previousAck;
+      nextWrite = invocations.next().value
+    ) {
+      waitingUntil = Math.max(waitingUntil, nextWrite.completed ?? Number.POSITIVE_INFINITY);
     }
-    const outageStart = waitingUntil > last ? last : (next?.invoked ?? moment);
-    if (moment - outageStart > longest.length) {
-      longest = { from: outageStart, until: moment, length: (moment - outageStart) as Duration };
+    const outageStart = waitingUntil > previousAck ? previousAck : (nextWrite?.invoked ?? ackTime);
+    if (ackTime - outageStart > longest.length) {
+      longest = { from: outageStart, until: ackTime, length: (ackTime - outageStart) as Duration };
     }
-    last = moment;
+    previousAck = ackTime;
   }
   return longest;
 }
@@ -49,7 +54,8 @@ function* acknowledgmentTimes(
   const inFlight = new EarliestFirst<SimTime>();
   for (const { outcome, invoked, completed = invoked } of writes) {
     if (outcome !== "ok" || completed < from || completed > until) continue;
-    // No later invocation can be acknowledged before this time.
+    // Writes are in order of invocation, so no later write can be acknowledged before this one was
+    // invoked. Acknowledgments up to that time can be yielded now.
     while ((inFlight.time ?? Number.POSITIVE_INFINITY) <= invoked) yield inFlight.take();
     inFlight.put(completed, completed);
   }

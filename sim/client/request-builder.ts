@@ -97,14 +97,18 @@ const pickResultSelection = ({ filter, projection }: PageCall): ResultSelection 
   ...(projection === undefined ? {} : { projection }),
 });
 
-function buildTransaction(call: TransactCall, id: RequestId, first: Value): TransactRequest {
+function buildTransaction(
+  call: TransactCall,
+  id: RequestId,
+  firstAttemptId: Value,
+): TransactRequest {
   const { key } = call;
   if (call.kind === "transact-get") {
     return { kind: "transact-get", request: id, key, items: call.items };
   }
   const actions = call.actions.map((action) =>
-    action.kind === "put" ? { ...action, value: action.value ?? first } : action,
+    action.kind === "put" ? { ...action, value: action.value ?? firstAttemptId } : action,
   );
-  const token = call.token ? { token: `t${first}` } : {};
+  const token = call.token ? { token: `t${firstAttemptId}` } : {};
   return { kind: "transact-write", request: id, key, actions, ...token };
 }

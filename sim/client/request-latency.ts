@@ -39,15 +39,15 @@ export function forEachCallerLatency(
   /** Requests that have not succeeded yet, with their start time and their latency so far. */
   const open = new Map<RequestId, { readonly since: number; waited: number }>();
   for (const { request, retryOf, invoked, completed, outcome } of attempts) {
-    const first = retryOf ?? request;
-    const before = retryOf === undefined ? undefined : open.get(first);
+    const firstAttemptId = retryOf ?? request;
+    const before = retryOf === undefined ? undefined : open.get(firstAttemptId);
     const since = before?.since ?? invoked;
     if (completed === undefined) continue;
     if (outcome === "ok") {
-      open.delete(first);
+      open.delete(firstAttemptId);
       onSuccess(completed - since, since);
     } else if (before === undefined) {
-      open.set(first, { since, waited: completed - since });
+      open.set(firstAttemptId, { since, waited: completed - since });
     } else before.waited = completed - since;
   }
   for (const { waited } of open.values()) onFailure(waited);
@@ -65,21 +65,21 @@ export interface CallerRequest extends Pick<Operation, "invoked" | "completed" |
  */
 export function groupAttemptsByRequest(attempts: readonly Operation[]): readonly CallerRequest[] {
   const calls = new Map<RequestId, CallerRequest>();
-  const firsts = new Map<RequestId, Operation>();
+  const firstAttempts = new Map<RequestId, Operation>();
   for (const attempt of attempts) {
     const { request, retryOf, completed, outcome } = attempt;
     const before = retryOf === undefined ? undefined : calls.get(retryOf);
     if (retryOf === undefined || before === undefined) {
-      const first = retryOf ?? request;
-      calls.set(first, attempt);
-      firsts.set(first, attempt);
+      const firstAttemptId = retryOf ?? request;
+      calls.set(firstAttemptId, attempt);
+      firstAttempts.set(firstAttemptId, attempt);
       continue;
     }
     calls.set(retryOf, {
       invoked: before.invoked,
       completed: completed ?? before.completed,
       outcome,
-      attempts: [...(before.attempts ?? [firsts.get(retryOf)!]), attempt],
+      attempts: [...(before.attempts ?? [firstAttempts.get(retryOf)!]), attempt],
     });
   }
   return [...calls.values()];

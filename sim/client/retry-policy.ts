@@ -32,7 +32,9 @@ export interface Sdks {
   readonly usual: string;
   /** Each SDK's overrides of the default settings. */
   readonly figures: Readonly<Record<string, Partial<ClientSettings>>>;
+  /** The description of the `client.sdk` setting. */
   readonly meaning: string;
+  /** Where the SDKs' values are documented. */
   readonly source: string;
 }
 

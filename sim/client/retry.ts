@@ -26,10 +26,10 @@ export function computeBackoffRange(
   kind: ErrorClass,
   retry: number,
 ): readonly [Duration, Duration] {
-  const longest = computeMaxBackoff(settings, kind, retry);
+  const maxBackoff = computeMaxBackoff(settings, kind, retry);
   const jitter = kind === "throttling" ? settings.throttlingJitter : settings.retryJitter;
-  const fixed = { full: 0, half: Math.floor(longest / 2), none: longest }[jitter];
-  return [fixed as Duration, longest];
+  const minBackoff = { full: 0, half: Math.floor(maxBackoff / 2), none: maxBackoff }[jitter];
+  return [minBackoff as Duration, maxBackoff];
 }
 
 /** Returns the maximum delay before retry number `retry` (zero-based). */

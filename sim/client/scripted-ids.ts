@@ -1,6 +1,7 @@
 /**
- * Request IDs in a shrunk run. An ID is also the value that a put writes, and systems hash and compare
- * it, so each scripted request keeps the IDs that it had in the original run.
+ * Request IDs in a shrunk run, which is a failing run that has been reduced to fewer requests and
+ * replays them from a log. An ID is also the value that a put writes, and systems hash and compare
+ * it, so each replayed request keeps the IDs that it had in the original run.
  */
 
 import type { RequestId } from "./operation.ts";

@@ -1,4 +1,7 @@
-/** Sends attempts when a connection is free and the client's rate limiter allows it. */
+/**
+ * Sends attempts when a connection is free and the client's rate limiter allows it. An attempt's
+ * `errand` is the request that it belongs to.
+ */
 
 import { after, type Duration, type LocalTime } from "../kernel/time.ts";
 import type { ClientEffects, ClientState, QueuedAttempt } from "./client-state.ts";
@@ -11,7 +14,8 @@ export function sendOrQueue(
   at: LocalTime,
   effects: ClientEffects,
 ): void {
-  // Final reads bypass the queue and the rate limiter.
+  // The final reads that verify the data after a run (phase "audit") bypass the queue and the rate
+  // limiter.
   const skipsQueue = attempt.errand.phase === "audit";
   if (
     hasFreeConnection(state) &&
@@ -24,7 +28,7 @@ export function sendOrQueue(
   state.queued.push(attempt);
 }
 
-/** Each request in flight uses its own connection. */
+/** Each request in flight uses its own connection. A `sockets` setting of 0 means unlimited. */
 const hasFreeConnection = ({ pending, setup: { settings } }: ClientState): boolean =>
   settings.sockets === 0 || pending.size < settings.sockets;
 
@@ -48,7 +52,10 @@ export function updateRateLimiter(state: ClientState, isThrottled: boolean, at: 
   state.sendingRate = adaptSendingRate(state.sendingRate, isThrottled, at);
 }
 
-/** The timeout starts now, so time spent waiting for a connection does not count. */
+/**
+ * Sends the attempt to the system's entry point. The timeout starts now, so time spent waiting for
+ * a connection does not count.
+ */
 function send(
   state: ClientState,
   { errand, request }: QueuedAttempt,
@@ -62,6 +69,7 @@ function send(
   ensureTimeoutTimer(state, settings.timeout, effects);
 }
 
+/** Sets the timeout timer unless it is already set (`state.watching`). */
 export function ensureTimeoutTimer(
   state: ClientState,
   wait: Duration,

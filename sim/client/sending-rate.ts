@@ -17,7 +17,9 @@ export interface SendingRate {
   holds: boolean;
   /** Number of requests that can be sent immediately. */
   tokens: number;
+  /** When the tokens were last refilled. */
   filledAt: number;
+  /** The allowed rate, at which tokens are refilled. */
   fill: number;
   /** The rate at the latest throttling error, and the time of that error. */
   best: number;
@@ -30,7 +32,9 @@ export interface SendingRate {
 
 /** Fraction of the rate that remains after a throttling error. */
 const decreaseFactor = 0.7;
+/** The scale factor of the cubic recovery curve. */
 const steepness = 0.4;
+/** The weight of the newest sample in the measured rate. */
 const smoothing = 0.8;
 const minRate = 0.5;
 
@@ -55,18 +59,18 @@ export function adaptSendingRate(
   const now = toSeconds(at);
   const rate = previous ?? createRateState(now);
   updateMeasuredRate(rate, now);
-  let next: number;
+  let targetRate: number;
   if (isThrottled) {
     rate.best = rate.holds ? Math.min(rate.measured, rate.fill) : rate.measured;
     rate.throttledAt = now;
     rate.holds = true;
-    next = rate.best * decreaseFactor;
+    targetRate = rate.best * decreaseFactor;
   } else {
     const since = now - rate.throttledAt - computeRecoveryTime(rate);
-    next = steepness * since * since * since + rate.best;
+    targetRate = steepness * since * since * since + rate.best;
   }
   refill(rate, now);
-  rate.fill = Math.max(Math.min(next, 2 * rate.measured), minRate);
+  rate.fill = Math.max(Math.min(targetRate, 2 * rate.measured), minRate);
   rate.tokens = Math.min(rate.tokens, Math.max(rate.fill, 1));
   return rate;
 }

@@ -3,6 +3,8 @@
  * transfer, each put is conditional on the value read and stores the transfer's ID in the account.
  * A client that does not know whether its write succeeded looks for that ID instead of writing
  * again. In an unchecked transfer, each put overwrites any concurrent change.
+ *
+ * In the code, a `Move` is a transfer in progress, and a `mark` is a transfer ID.
  */
 
 import type { Value } from "../parts/condition.ts";
@@ -36,10 +38,10 @@ export function readAccount(move: Move): GetCall {
 export function nextTransferStep(
   call: Call,
   value: Value | undefined,
-  first: RequestId | undefined,
+  firstRequestId: RequestId | undefined,
 ): Call | undefined {
   if (call.kind === "get" && call.move !== undefined) {
-    return planWrite({ ...call.move, mark: call.move.mark ?? `t${first}` }, value);
+    return planWrite({ ...call.move, mark: call.move.mark ?? `t${firstRequestId}` }, value);
   }
   if (call.kind === "put" && call.move !== undefined) return startCredit(call.move);
   return undefined;

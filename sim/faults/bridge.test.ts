@@ -22,6 +22,7 @@ test("one machine can be the bridge while the rest of its zone is partitioned", 
 test("a bridge that is also on a side is rejected", (t) => {
   t.throws(() => bridge({ sides: [["a"], ["b"]], bridge: "b", ...faultWindow }), {
     instanceOf: RangeError,
-    message: 'bridge: "b" is listed twice; expected each machine or zone on only one side, or as the bridge.',
+    message:
+      'bridge: "b" is listed twice; expected each machine or zone on only one side, or as the bridge.',
   });
 });

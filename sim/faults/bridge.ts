@@ -14,6 +14,9 @@ export interface Bridge {
   readonly until: Duration;
 }
 
+/**
+ * The fault's definition: `does` describes its effect, and `clash` validates its fields together.
+ */
 export const bridgeShape: FaultShape<Bridge> = {
   kind: "bridge",
   does:
@@ -56,6 +59,7 @@ export function bridgeFault(spec: Bridge): Fault {
     begin: (world) => assertPlacesExist(world, groups.flat()),
     filter(from, to, verdict) {
       const [one, other] = [findGroupIndex(from, groups), findGroupIndex(to, groups)];
+      // Groups 0 and 1 are the two sides, and group 2 is the bridge.
       const across = (one === 0 && other === 1) || (one === 1 && other === 0);
       if (across) verdict.drop = true;
     },

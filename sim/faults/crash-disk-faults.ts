@@ -22,7 +22,11 @@ export const createCrashDiskHandlers = (
   end: (world) => applyCrashBehavior(world, spec.machine, activeCrashFaults.end(world, spec)),
 });
 
-/** A torn write takes precedence over lost writes, because a lost record cannot be torn. */
+/**
+ * Sets what a crash does to the machine's unflushed writes: it tears one ("torn"), keeps none
+ * ("nothing") or keeps a random prefix ("drawn"). A torn write takes precedence over lost writes,
+ * because a lost record cannot be torn.
+ */
 function applyCrashBehavior(
   world: FaultActions,
   machine: string,

@@ -51,8 +51,13 @@ export const cutFault = (spec: Cut): Fault => ({
   zones: [],
   begin: (world) => assertPlacesExist(world, spec.groups.flat()),
   filter(from, to, verdict) {
-    const [one, other] = [findGroupIndex(from, spec.groups), findGroupIndex(to, spec.groups)];
-    if (one !== -1 && other !== -1 && one !== other) verdict.drop = true;
+    const [senderGroup, receiverGroup] = [
+      findGroupIndex(from, spec.groups),
+      findGroupIndex(to, spec.groups),
+    ];
+    // An index of -1 means that the machine is in no group.
+    if (senderGroup !== -1 && receiverGroup !== -1 && senderGroup !== receiverGroup)
+      verdict.drop = true;
   },
 });
 

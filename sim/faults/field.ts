@@ -14,6 +14,10 @@ export type Between = readonly [readonly Place[], readonly Place[]];
 /** The parsed value, or a noun phrase for what was expected, such as "the name of a machine". */
 type ParseResult<T> = { readonly value: T } | { readonly expected: string };
 
+/**
+ * What happens if a field is omitted: the fault is rejected ("refused"), the field gets a default,
+ * or it stays undefined ("left-out"), which has the meaning given in `means`.
+ */
 export type WhenAbsent<T> =
   | { readonly kind: "refused" }
   | { readonly kind: "default"; readonly value: T; readonly source: string }
@@ -49,7 +53,7 @@ export const instantField = (meaning: string): Field<Duration> => ({
       : { expected: "a whole number of microseconds, 0 or more" },
 });
 
-/** Twice this value still fits in a 32-bit random draw. */
+/** The maximum duration, in µs. Twice this value still fits in a 32-bit random draw. */
 const halfAnHour = 1_800_000_000;
 
 /** A duration from `least` to half an hour. */

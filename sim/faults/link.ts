@@ -50,5 +50,9 @@ const resolution = 1_000_000;
 export const drawFaultChance = (share: number, random: RandomStream): boolean =>
   isInShare(share, random.below(resolution));
 
+/**
+ * True if `draw`, a random integer below one million, falls within the fraction `share` of that
+ * range.
+ */
 export const isInShare = (share: number, draw: number): boolean =>
   draw < Math.round(share * resolution);

@@ -14,6 +14,10 @@ export interface LostUnsyncedWrites {
   readonly until: Duration;
 }
 
+/**
+ * The fault's definition for the schedule parser and the reference. `does` describes its effect,
+ * and `clash` checks that its fields are consistent.
+ */
 export const lostUnsyncedWritesShape: FaultShape<LostUnsyncedWrites> = {
   kind: "lost-unsynced-writes",
   does:

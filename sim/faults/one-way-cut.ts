@@ -14,6 +14,10 @@ export interface OneWayCut {
   readonly until: Duration;
 }
 
+/**
+ * The fault's definition for the schedule parser and the reference. `does` describes its effect,
+ * and `clash` checks that its fields are consistent.
+ */
 export const oneWayCutShape: FaultShape<OneWayCut> = {
   kind: "one-way-cut",
   does:

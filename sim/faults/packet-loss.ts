@@ -19,6 +19,10 @@ export interface PacketLoss {
   readonly until: Duration;
 }
 
+/**
+ * The fault's definition for the schedule parser and the reference. `does` describes its effect,
+ * and `clash` checks that its fields are consistent.
+ */
 export const packetLossShape: FaultShape<PacketLoss> = {
   kind: "packet-loss",
   does: "Each message is lost independently with this probability.",

@@ -12,6 +12,10 @@ export interface Pause {
   readonly until: Duration;
 }
 
+/**
+ * The fault's definition for the schedule parser and the reference. `does` describes its effect,
+ * and `clash` checks that its fields are consistent.
+ */
 export const pauseShape: FaultShape<Pause> = {
   kind: "pause",
   does:

@@ -15,6 +15,10 @@ export interface Priorities {
   readonly until: Duration;
 }
 
+/**
+ * The fault's definition for the schedule parser and the reference. `does` describes its effect,
+ * and `clash` checks that its fields are consistent.
+ */
 export const prioritiesShape: FaultShape<Priorities> = {
   kind: "priorities",
   does:

@@ -26,6 +26,8 @@ const formatRow = (cells: readonly string[]): string =>
   `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`;
 
 function formatDefault({ whenAbsent }: Field<unknown>): string {
+  // "refused" means that the field is required, and "left-out" that it is optional and has no
+  // default.
   switch (whenAbsent.kind) {
     case "refused":
       return "none (required)";

@@ -21,6 +21,10 @@ export interface Reordering {
   readonly until: Duration;
 }
 
+/**
+ * The fault's definition for the schedule parser and the reference. `does` describes its effect,
+ * and `clash` checks that its fields are consistent.
+ */
 export const reorderingShape: FaultShape<Reordering> = {
   kind: "reordering",
   does:

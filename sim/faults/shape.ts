@@ -40,8 +40,8 @@ export function parseFaultSpec<Spec extends { readonly kind: string }>(
   }
   // Every field has been validated, so the record has the fault's type.
   const spec = parsed as unknown as Spec;
-  const clash = shape.clash?.(spec);
-  if (clash !== undefined) throw new RangeError(`${where}: ${clash}.`);
+  const inconsistency = shape.clash?.(spec);
+  if (inconsistency !== undefined) throw new RangeError(`${where}: ${inconsistency}.`);
   return spec;
 }
 
@@ -62,6 +62,6 @@ function readField(name: string, field: Field<unknown>, input: RawFields, where:
   if (value === undefined && field.whenAbsent.kind === "left-out") return undefined;
   const result = field.read(value);
   if ("value" in result) return result.value;
-  const found = value === undefined ? "missing" : JSON.stringify(value);
-  throw new RangeError(`${where}: "${name}" is ${found}; expected ${result.expected}.`);
+  const actualText = value === undefined ? "missing" : JSON.stringify(value);
+  throw new RangeError(`${where}: "${name}" is ${actualText}; expected ${result.expected}.`);
 }

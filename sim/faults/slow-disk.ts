@@ -14,6 +14,10 @@ export interface SlowDisk {
   readonly until: Duration;
 }
 
+/**
+ * The fault's definition for the schedule parser and the reference. `does` describes its effect,
+ * and `clash` checks that its fields are consistent.
+ */
 export const slowDiskShape: FaultShape<SlowDisk> = {
   kind: "slow-disk",
   does: "Disk appends, flushes and reads take this many times as long. Overlapping factors multiply.",

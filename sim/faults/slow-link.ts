@@ -22,6 +22,10 @@ export interface SlowLink {
 
 const jepsenSource = "Jepsen, which draws from a normal distribution";
 
+/**
+ * The fault's definition for the schedule parser and the reference. `does` describes its effect,
+ * and `clash` checks that its fields are consistent.
+ */
 export const slowLinkShape: FaultShape<SlowLink> = {
   kind: "slow-link",
   does:

@@ -13,6 +13,10 @@ export interface TornWrite {
   readonly until: Duration;
 }
 
+/**
+ * The fault's definition for the schedule parser and the reference. `does` describes its effect,
+ * and `clash` checks that its fields are consistent.
+ */
 export const tornWriteShape: FaultShape<TornWrite> = {
   kind: "torn-write",
   does:

@@ -42,7 +42,9 @@ test("places in nested lists are looked up among both machines and zones", (t) =
         [oneWayCut({ senders: ["storage-a"], receivers: ["b", "d"], ...spell })],
         known,
       ),
-    { message: /"receivers" refers to the unknown machine or zone "d"; expected a, b, c, storage-a/ },
+    {
+      message: /"receivers" refers to the unknown machine or zone "d"; expected a, b, c, storage-a/,
+    },
   );
   t.throws(
     () => validateFaultTargets([packetLoss({ between: [["a"], ["storage-z"]], ...spell })], known),

@@ -12,6 +12,10 @@ export interface ZoneOutage {
   readonly until: Duration;
 }
 
+/**
+ * The fault's definition for the schedule parser and the reference. `does` describes its effect,
+ * and `clash` checks that its fields are consistent.
+ */
 export const zoneOutageShape: FaultShape<ZoneOutage> = {
   kind: "zone-outage",
   does:

@@ -1,6 +1,11 @@
 /**
  * Handles events that are due. Each is held during a pause, discarded, queued for a CPU, or
  * delivered to a role.
+ *
+ * An event is a `slot`, an index into the parallel arrays of `run.pending`. There, `what` holds its
+ * message or timer name, and `value` holds its send time or fetch ticket. `machine.stalled` is the
+ * total time that the machine has been paused, and `link.lastServed` is when the link's last
+ * message finishes processing, excluding that paused time.
  */
 
 import { InvariantViolation } from "./assert.ts";
@@ -74,6 +79,7 @@ export class Delivery {
     pending.queue.requeue(finishAt, slot);
   }
 
+  /** Delivers a message whose CPU service time has elapsed. */
   onServed(slot: number, link: Link): void {
     const { pending, now } = this.run;
     const { machine } = link.to;
@@ -147,7 +153,8 @@ export class Delivery {
     const { run } = this;
     const { pending, now } = run;
     if (!link.to.started) {
-      // Observers of the start must count the message that triggers it as still in flight.
+      // Start the role first. `atTheDoor` makes observers of the start count this message as still
+      // in flight.
       this.network.atTheDoor = 1;
       this.starter.instance(link.to, pending.cause[slot]!);
       this.network.atTheDoor = 0;
@@ -170,6 +177,7 @@ export class Delivery {
     this.dispatcher.handle(link.to, this.arrival);
   }
 
+  /** Notifies observers of a delivery. */
   private tell(link: Link, message: AnyMessage, sentAt: number, fate: "copy" | "delivered"): void {
     const { observers, now, current } = this.run;
     const [from, to] = [link.from.address, link.to.address];

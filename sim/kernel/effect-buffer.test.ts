@@ -48,6 +48,8 @@ test("a timer's bounds must be integers with min <= max", (t) => {
 
 test("picking from zero options is rejected", (t) => {
   for (const count of [0, -1, 1.5]) {
-    t.throws(() => new EffectBuffer().pick(count), { message: `pick(${count}) is invalid: expected an integer of at least 1` });
+    t.throws(() => new EffectBuffer().pick(count), {
+      message: `pick(${count}) is invalid: expected an integer of at least 1`,
+    });
   }
 });

@@ -48,6 +48,7 @@ const zeroDuration = 0 as Duration;
  */
 export class EffectBuffer implements Effects<AnyMessage, unknown> {
   count = 0;
+  /** The effects of the current event. Only the first `count` entries are valid. */
   readonly written: AnyEffect[] = [];
   /** The random stream of the current role, used for picks. */
   chooser: { below(count: number): number } | undefined;
@@ -73,7 +74,10 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
   private readonly cancels = new Pool<CancelTimer>(() => ({ kind: "cancel-timer", timer: "" }));
   private readonly marks = new Pool<Mark>(() => ({ kind: "mark", name: "" }));
   private readonly notes = new Pool<Note>(() => ({ kind: "note", fact: emptyMessage }));
-  /** Reusable arrays of every length so far, which are lent to observers. */
+  /**
+   * One reusable array for each length so far. `effects` returns these to observers instead of
+   * allocating.
+   */
   private readonly lent: AnyEffect[][] = [];
 
   clear(): void {

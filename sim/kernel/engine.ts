@@ -33,6 +33,7 @@ export class Engine {
   private readonly parts: EngineParts;
   /** The event count at which to check the limits next. */
   private nextLook: number;
+  /** The virtual time of the last limit check, or -1 before the first. */
   private lookedAt = -1;
 
   constructor(parts: EngineParts) {
@@ -90,6 +91,10 @@ export class Engine {
     if (run.events > this.nextLook) this.look();
   }
 
+  /**
+   * Throws if the run has exceeded its event limit, or if virtual time has not advanced since the
+   * last check.
+   */
   private look(): void {
     const { run, maxEvents } = this.parts;
     if (run.events > maxEvents) {
@@ -109,6 +114,7 @@ export class Engine {
   private handle(slot: number): void {
     const { run, network, delivery } = this.parts;
     const { instances } = this.parts.registry;
+    // `who` is the index of the link, role, machine or fault, depending on the event's kind.
     const target = run.pending.who[slot]!;
     switch (run.pending.kind[slot]) {
       case eventKinds.message:
@@ -134,6 +140,7 @@ export class Engine {
     }
   }
 
+  /** Handles a machine start, or the start or end of a fault. */
   private handleRare(slot: number, target: number): void {
     const { run, machines, faults, dispatcher, starter } = this.parts;
     const kind = run.pending.kind[slot]!;
@@ -141,6 +148,7 @@ export class Engine {
     run.pending.release(slot);
     if (kind === eventKinds.start) {
       const machine = machines[target]!;
+      // `downs` and `pauses` count the active faults that keep the machine down or paused.
       const canStart = machine.downs === 0 && machine.pauses === 0;
       if (canStart && !machine.running) starter.machine(machine, cause);
       return;
@@ -150,6 +158,7 @@ export class Engine {
     else faults.end(target);
   }
 
+  /** Adds the run's current location to the error and returns it. */
   private located(error: unknown): unknown {
     this.parts.dispatcher.locate(error);
     return error;

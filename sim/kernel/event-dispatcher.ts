@@ -31,6 +31,7 @@ export class EventDispatcher {
   private readonly buffer = new EffectBuffer();
   private instance: RoleInstance | undefined;
   private event: Event<AnyMessage, unknown> | undefined;
+  /** The activity to name in an error while no role is running. */
   private doing = "";
 
   constructor(parts: {
@@ -84,6 +85,7 @@ export class EventDispatcher {
       this.finish(instance, this.checker.handle(instance, event));
       return;
     }
+    // A role has a `shadow` only if it last ran in check mode, so take it out of that mode.
     if (instance.shadow !== undefined) this.checker.leave(instance);
     const buffer = this.emptyBuffer(instance);
     instance.role.handle(instance.state, event, buffer);

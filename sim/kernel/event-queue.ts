@@ -18,6 +18,7 @@ export class EventQueue {
    */
   private keys = new Float64Array(2 * initialCapacity);
   private slots = new Int32Array(initialCapacity);
+  /** The next sequence number, which keeps simultaneous events in insertion order. */
   private asked = 0;
 
   /** Indexed by slot: 1 if the event was canceled but is still in the heap. */
@@ -173,6 +174,7 @@ export class EventQueue {
     }
   }
 
+  /** Releases the slot of a canceled event that has left the heap. */
   private bury(slot: number): void {
     this.dead[slot] = 0;
     this.deadCount--;

@@ -91,6 +91,10 @@ export class FaultDriver {
     return `${fault.name} ${fault.about}`;
   }
 
+  /**
+   * Gives the network the active faults that filter messages. `judge` is the deprecated name of
+   * `filter`.
+   */
   private chooseFilters(): void {
     this.network.filters = this.faults.filter(
       ({ fault, inForce }) => inForce && (fault.filter ?? fault.judge) !== undefined,

@@ -191,6 +191,7 @@ test("check mode detects a host that requests a different role on the second exe
     1: (effects) => effects.host({ address: address(`g${hidden++}`), role: "guest", setup: {} }),
   });
   t.throws(() => simulateHosting({ a: fickle }, 5, { mode: "check" }), {
-    message: /^a is nondeterministic: effect 1 differs between two executions of the same event: first .*"g0"/,
+    message:
+      /^a is nondeterministic: effect 1 differs between two executions of the same event: first .*"g0"/,
   });
 });

@@ -114,7 +114,10 @@ test("only hostable role types can be hosted, and only at a free address", (t) =
     refusal(hostAt("x", "ghost"), some),
     'a tried to host role "ghost", expected one of the hostable roles: guest',
   );
-  t.is(refusal(hostAt("x")), 'a tried to host role "guest", expected one of the hostable roles: none');
+  t.is(
+    refusal(hostAt("x")),
+    'a tried to host role "guest", expected one of the hostable roles: none',
+  );
   t.is(refusal(hostAt("b"), some), 'a tried to host a role at "b", but that address is in use');
   t.is(refusal(hostAt("a"), some), 'a tried to host a role at "a", but that address is in use');
   t.is(

@@ -21,6 +21,7 @@ export class Hosts {
   private readonly run: Run;
   private readonly registry: RoleRegistry;
   private readonly network: Network;
+  /** The hostable role types, by name. */
   private readonly kinds: ReadonlyMap<string, AnyRole>;
 
   constructor(run: Run, registry: RoleRegistry, network: Network, hostable: readonly AnyRole[]) {
@@ -41,8 +42,8 @@ export class Hosts {
     }
     const existing = this.registry.find(address);
     if (existing !== undefined) {
-      // A role that replays its log after a crash repeats host requests that have already been
-      // applied.
+      // Ignore a repeated request. A role that replays its log after a crash repeats host requests
+      // that have already been applied.
       if (existing.machine === caller.machine && existing.role === role) return;
       throw new InvariantViolation(
         `${caller.address} tried to host a role at "${address}", but that address is in use`,

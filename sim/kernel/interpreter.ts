@@ -8,7 +8,11 @@ import type { Run } from "./run.ts";
 import type { Duration } from "./time.ts";
 import { noIndex, traceCodes } from "./trace/trace.ts";
 
-/** Applies the effects that a handler requested, in order. */
+/**
+ * Applies the effects that a handler requested, in order. Disk operations and timers become future
+ * events in `run.pending`, which stores each event's details in arrays indexed by slot. Each disk
+ * event records the role's epoch, so that a crash invalidates it.
+ */
 export class Interpreter {
   private readonly run: Run;
   private readonly network: Network;
@@ -21,8 +25,8 @@ export class Interpreter {
   }
 
   interpret(instance: RoleInstance, buffer: EffectBuffer): void {
-    for (let at = 0; at < buffer.count; at++) {
-      const effect = buffer.written[at]!;
+    for (let index = 0; index < buffer.count; index++) {
+      const effect = buffer.written[index]!;
       switch (effect.kind) {
         case "send":
           this.network.send(instance, effect.to, effect.message, effect.bytes);
@@ -67,17 +71,21 @@ export class Interpreter {
     checkpoint: boolean,
   ): void {
     const { pending, now, current, draws } = this.run;
-    const done = Math.max(instance.log.lastDone, instance.machine.disk.flushed(now, bytes, draws));
-    instance.log.lastDone = done;
+    // A role's writes complete in order, so this one cannot finish before the previous one.
+    const completionTime = Math.max(
+      instance.log.lastDone,
+      instance.machine.disk.flushed(now, bytes, draws),
+    );
+    instance.log.lastDone = completionTime;
     instance.log.append(record, checkpoint);
-    const slot = pending.add(done, eventKinds.flushed, instance.index, current);
+    const slot = pending.add(completionTime, eventKinds.flushed, instance.index, current);
     pending.epoch[slot] = instance.epoch;
   }
 
   private fetch(instance: RoleInstance, ticket: number): void {
     const { pending, now, current, draws } = this.run;
-    const done = instance.machine.disk.read(now, draws);
-    const slot = pending.add(done, eventKinds.fetched, instance.index, current);
+    const completionTime = instance.machine.disk.read(now, draws);
+    const slot = pending.add(completionTime, eventKinds.fetched, instance.index, current);
     pending.epoch[slot] = instance.epoch;
     pending.value[slot] = ticket;
   }
@@ -91,14 +99,16 @@ export class Interpreter {
       wait = draws?.timerDelay(timer, min, max, delays) ?? min + delays.below(max - min + 1);
     }
     const { clock } = instance.machine;
-    const target = clock.count(now) + wait;
+    // The deadline is on the machine's monotonic clock. `whenCounted` converts it to simulation
+    // time.
+    const deadline = clock.count(now) + wait;
     const slot = pending.add(
-      clock.whenCounted(target, now),
+      clock.whenCounted(deadline, now),
       eventKinds.timer,
       instance.index,
       current,
     );
-    pending.value[slot] = target;
+    pending.value[slot] = deadline;
     pending.what[slot] = timer;
     instance.timers.set(timer, slot);
   }

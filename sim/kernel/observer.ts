@@ -32,6 +32,7 @@ export interface RoleView<State, DiskRecord> {
  */
 export interface Traffic {
   readonly sent: number;
+  /** The number of duplicates that the network created. */
   readonly copied: number;
   readonly delivered: number;
   readonly dropped: number;
@@ -65,6 +66,7 @@ export interface World {
  * observer call.
  */
 export interface Move<State, Message, DiskRecord> {
+  /** The role that handled the event. */
   readonly who: RoleView<State, DiskRecord>;
   /** Undefined for a start or restart. */
   readonly event: Event<Message, DiskRecord> | undefined;

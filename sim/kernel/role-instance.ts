@@ -46,11 +46,13 @@ export class RoleInstance {
   /** Outgoing links, by destination address. */
   readonly links: Map<Address, Link>;
   private readonly run: Run;
+  /** The cached view for observers. */
   private shown: RoleView<unknown, unknown> | undefined;
-  // The streams are created on first use, because most roles of a large table never need random
-  // numbers.
+  // The random streams are created on first use, because most roles of a large table never need
+  // random numbers.
   private drawnDelays: RandomStream | undefined;
   private drawnPicks: RandomStream | undefined;
+  /** The number of times the machine had crashed before this role was hosted. */
   private readonly crashesBefore: number;
 
   /**
@@ -60,19 +62,19 @@ export class RoleInstance {
    */
   constructor(
     index: number,
-    occupant: RoleInstanceSpec,
+    spec: RoleInstanceSpec,
     machine: Machine,
     run: Run,
     crashesBefore = 0,
     earlier?: RoleInstance,
   ) {
     this.index = index;
-    this.address = occupant.address;
-    this.role = occupant.role;
-    this.setup = occupant.setup;
-    this.lazy = occupant.lazy ?? false;
+    this.address = spec.address;
+    this.role = spec.role;
+    this.setup = spec.setup;
+    this.lazy = spec.lazy ?? false;
     this.machine = machine;
-    this.log = new DiskLog(occupant.disk ?? []);
+    this.log = new DiskLog(spec.disk ?? []);
     this.crashesBefore = crashesBefore;
     this.epoch = (earlier?.epoch ?? 0) + 1;
     this.links = earlier?.links ?? new Map();

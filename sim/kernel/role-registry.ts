@@ -19,10 +19,11 @@ export class RoleRegistry {
   readonly machines: ReadonlyMap<string, Machine>;
   private readonly run: Run;
   /**
-   * Entries are never removed, because the trace identifies an address by its index for the whole
-   * run.
+   * Maps each address to its index. Entries are never removed, because the trace identifies an
+   * address by its index for the whole run.
    */
   private readonly indices = new Map<Address, number>();
+  /** The placements of lazy roles that have not been instantiated yet. */
   private readonly waiting = new Map<Address, Placement>();
 
   constructor(run: Run, machines: ReadonlyMap<string, Machine>, placements: readonly Placement[]) {
@@ -56,8 +57,8 @@ export class RoleRegistry {
   }
 
   /** Creates a role on a running machine. The address must be free. */
-  host(occupant: RoleInstanceSpec, machine: Machine): RoleInstance {
-    return this.put(occupant, machine, machine.crashes);
+  host(spec: RoleInstanceSpec, machine: Machine): RoleInstance {
+    return this.put(spec, machine, machine.crashes);
   }
 
   /** Removes the instance and frees its address. */
@@ -85,11 +86,11 @@ export class RoleRegistry {
     return roles.push(address) - 1;
   }
 
-  private put(occupant: RoleInstanceSpec, machine: Machine, crashesBefore = 0): RoleInstance {
-    const index = this.indexOf(occupant.address);
+  private put(spec: RoleInstanceSpec, machine: Machine, crashesBefore = 0): RoleInstance {
+    const index = this.indexOf(spec.address);
     const instance = new RoleInstance(
       index,
-      occupant,
+      spec,
       machine,
       this.run,
       crashesBefore,

@@ -149,7 +149,9 @@ test("a run that exceeds maxEvents is reported as nonterminating", (t) => {
     handle: (_, _event, effects) => effects.send(b, { kind: "echo" }),
   });
   const simulation = simulate({ b: echo }, { maxEvents: 1_000 });
-  t.throws(() => simulation.runUntil(at(seconds(1))), { message: /exceeded the limit of 1000 events at 0 µs/ });
+  t.throws(() => simulation.runUntil(at(seconds(1))), {
+    message: /exceeded the limit of 1000 events at 0 µs/,
+  });
 });
 
 test("a run in which time stops advancing is terminated", (t) => {

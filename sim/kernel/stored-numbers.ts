@@ -2,6 +2,7 @@ import { NumberColumn } from "./number-column.ts";
 import type { Scratch } from "./scratch.ts";
 
 interface PagingOptions {
+  /** The number of pages to cache in memory. */
   readonly pagesAtHand?: number;
   /** The maximum number of rows per page. `scratch.held` can lower it. */
   readonly longestPage?: number;
@@ -20,6 +21,7 @@ export class StoredNumbers {
    * positions.
    */
   private readonly atHand: ({ page: number; readonly rows: Float64Array } | undefined)[];
+  /** The last page, which stays in memory until it is full. */
   private readonly filling: Float64Array;
 
   constructor(
@@ -57,9 +59,9 @@ export class StoredNumbers {
     for (let from = 0; from < this.length; from += this.pageLength) {
       const page = this.pageOf(from);
       const rows = Math.min(this.pageLength, this.length - from);
-      columns.forEach((column, number) => {
+      columns.forEach((column, columnIndex) => {
         for (let row = 0; row < rows; row += 1) {
-          column.put(from + row, page[row * this.columns + number]!);
+          column.put(from + row, page[row * this.columns + columnIndex]!);
         }
       });
     }

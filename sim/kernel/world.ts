@@ -23,6 +23,10 @@ export class RunningWorld implements World {
    * order.
    */
   private readonly found = new Map<AnyRole, RunningInstances>();
+  /**
+   * The value of `run.generation` for which the cache is valid. That value changes whenever a role
+   * stops.
+   */
   private generation = -1;
 
   constructor(run: Run, network: Network, registry: RoleRegistry) {
@@ -101,6 +105,7 @@ export class CurrentStep implements Step, Move<unknown, AnyMessage, unknown> {
   number = 0;
   private instance: RoleInstance | undefined;
   private buffer: EffectBuffer | undefined;
+  /** The cached effect list, built on first use. */
   private listed: readonly Effect<AnyMessage, unknown>[] | undefined;
 
   set(

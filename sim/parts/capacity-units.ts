@@ -79,9 +79,9 @@ export const replayedActionUnits = (before: number, after: number): number =>
 
 /**
  * Returns the WCU charged for a single write whose condition failed. The guide's example charges
- * for the larger item. AWS's cost calculator measured the existing item, or the new item if none
- * existed. We charge a put for the larger of the two, and an update or delete for the existing
- * item.
+ * for the larger of the existing and the new item. Measurements for AWS's cost calculator found a
+ * charge for the existing item, or for the new item if none existed. We charge a put for the larger
+ * of the two, and an update or delete for the existing item.
  */
 export const failedConditionWriteUnits = (
   kind: "put" | "update" | "delete",
@@ -96,8 +96,8 @@ export const failedConditionWriteUnits = (
 export type EntrySize = number | undefined;
 
 /**
- * Returns the WCU that a write consumes on one index. A GSI is charged itself; for an LSI, the
- * table is charged. `change` applies if the entry exists both before and after the write.
+ * Returns the WCU that a write consumes on one index. A GSI uses its own capacity, and an LSI uses
+ * the table's. `change` applies if the entry exists both before and after the write.
  */
 export function indexWriteUnits(
   before: EntrySize,

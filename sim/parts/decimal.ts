@@ -14,10 +14,10 @@ const numberPattern = /^([+-]?)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d{1,9}))?$/;
 export function parseDecimal(text: string): Decimal | undefined {
   const [, sign, whole = "", fraction = "", exponent = "0"] = numberPattern.exec(text) ?? [];
   if (sign === undefined || whole + fraction === "") return undefined;
-  const leading = (whole + fraction).replace(/^0+/, "");
-  const digits = trimTrailingZeros(leading);
+  const withoutLeadingZeros = (whole + fraction).replace(/^0+/, "");
+  const digits = trimTrailingZeros(withoutLeadingZeros);
   if (digits === "") return { negative: false, digits, exponent: 0 };
-  const point = whole.length - (whole.length + fraction.length - leading.length);
+  const point = whole.length - (whole.length + fraction.length - withoutLeadingZeros.length);
   return { negative: sign === "-", digits, exponent: Number(exponent) + point };
 }
 

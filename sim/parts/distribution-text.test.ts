@@ -65,8 +65,7 @@ const examples: readonly {
       { weight: 3, of: rare },
       { weight: 1, of: shifted({ by: ms(2), of: constant(ms(3)) }) },
     ]),
-    words:
-      "75 % (90 % (always 1ms), 10 % (exponential, mean 5ms)), 25 % (2ms plus (always 3ms))",
+    words: "75 % (90 % (always 1ms), 10 % (exponential, mean 5ms)), 25 % (2ms plus (always 3ms))",
   },
 ];
 

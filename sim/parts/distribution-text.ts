@@ -102,6 +102,7 @@ function parse(text: string): Distribution {
 }
 
 function parseWeightedPart(text: string): { readonly weight: number; readonly of: Distribution } {
+  // A mixture part is "<weight> of <distribution>".
   const [, weight = "", of = ""] = /^(\d\S*) of (.*)$/.exec(text.trim()) ?? [];
   return { weight: Number(weight), of: parse(of.trim()) };
 }

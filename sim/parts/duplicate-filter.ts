@@ -1,6 +1,7 @@
 /**
- * Drops network duplicates by ID, as a TCP connection would. Unlike `replay-window.ts` it needs no sequence
- * numbers and never drops a message that is only late.
+ * Drops network duplicates by ID, as a TCP connection would. Unlike `replay-window.ts`, it needs no
+ * sequence numbers and never drops a message that is only late. IDs are kept in two generations,
+ * and each rotation discards `older` and replaces it with `recent`.
  */
 
 import { type LocalTime, seconds } from "../kernel/time.ts";
@@ -11,7 +12,10 @@ export interface DuplicateFilter {
   rotatedAt: number;
 }
 
-/** An ID is remembered until both limits are passed, so neither a burst nor a clock jump evicts it early. */
+/**
+ * The generations rotate only when `recent` has `minIds` IDs and is `minAge` old, so neither a
+ * burst nor a clock jump evicts an ID early.
+ */
 const minIds = 64;
 const minAge = seconds(1);
 

@@ -8,7 +8,10 @@ const units: readonly (readonly [name: string, micros: number])[] = [
   ["us", 1],
 ];
 
-/** Days are parsed but not printed: stored settings say "24h". */
+/**
+ * The units accepted when parsing. Days are never printed, because stored settings write one day as
+ * "24h".
+ */
 const parsedUnits: typeof units = [["d", 86_400_000_000], ...units];
 
 /**
@@ -30,8 +33,8 @@ export function parseDuration(text: string): Duration | undefined {
  */
 export function formatDuration(length: Duration): string {
   for (const [name, micros] of units) {
-    const isShort = (length * 1_000) % micros === 0;
-    if (Math.abs(length) >= micros && isShort) return `${length / micros}${name}`;
+    const hasAtMostThreeDecimals = (length * 1_000) % micros === 0;
+    if (Math.abs(length) >= micros && hasAtMostThreeDecimals) return `${length / micros}${name}`;
   }
   return "0s";
 }

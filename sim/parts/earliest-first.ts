@@ -1,5 +1,6 @@
 interface Entry<T> {
   readonly time: number;
+  /** The insertion number, which breaks ties between equal times. */
   readonly count: number;
   readonly item: T;
 }

@@ -17,8 +17,8 @@ const singleBucketCapacity = 64;
 export function getBucketIndex(key: string, count: number): number {
   if (count <= 1) return 0;
   const { length } = key;
-  // Apply FNV-1a to both ends only, because long keys differ in their leading hash or their
-  // trailing number.
+  // For a key longer than 16 characters, apply FNV-1a to the first and last 8 only. Long keys
+  // differ in their leading hash or their trailing number.
   const head = length <= 16 ? length : 8;
   let hash = fnvOffsetBasis ^ length;
   for (let index = 0; index < head; index += 1) {

@@ -62,14 +62,14 @@ export function findTokenIndex({ positions }: HashRing, position: number): numbe
  */
 export function listOwnersFrom(ring: HashRing, position: number, count = ring.size): number[] {
   const { owners, size } = ring;
-  const found = new Set<number>();
+  const distinctOwners = new Set<number>();
   const wanted = Math.min(count, size);
   for (
     let at = findTokenIndex(ring, position);
-    found.size < wanted;
+    distinctOwners.size < wanted;
     at = (at + 1) % owners.length
   ) {
-    found.add(owners[at]!);
+    distinctOwners.add(owners[at]!);
   }
-  return [...found];
+  return [...distinctOwners];
 }

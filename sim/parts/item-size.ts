@@ -24,6 +24,9 @@ export function isKeyTooLong(role: keyof typeof keyLimits, text: string): boolea
  * Returns the size that is compared with the 400 KB limit for an update that sets one attribute.
  * `size` is the size of the updated item, and `keySize` is the size of its key attributes,
  * including their names.
+ *
+ * The result is the larger of two sizes: the item itself, and the item without its key plus an
+ * overhead of 3 bytes for the update and 19 bytes for the attribute that it sets.
  */
 export const updateSize = (size: number, keySize: number): number =>
   Math.max(size, size - keySize + 3 + 19);
@@ -36,9 +39,9 @@ export const storedBytes = (size: number, inGlobalTable = false): number =>
   size + 100 + (inGlobalTable ? 48 : 0);
 
 /**
- * A number takes one byte, plus one if it is negative, plus one per two digits, rounded up
- * separately on each side of the decimal point. Leading and trailing zeros are trimmed: 100 and
- * 0.001 have one digit, and 100.5 has three and one.
+ * Returns the size of a number: one byte, plus one if it is negative, plus one per two digits,
+ * rounded up separately on each side of the decimal point. Leading and trailing zeros are trimmed,
+ * so 100 and 0.001 each have one digit. 100.5 has three digits before the point and one after it.
  */
 export function numberSize(text: string): number {
   const { negative, digits, exponent } = parseDecimal(text) ?? {

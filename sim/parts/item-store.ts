@@ -30,8 +30,8 @@ export type ItemRequestResult =
   | {
       readonly kind: "done";
       /**
-       * The item before the request (`before`) and after it (`item`). Undefined if the item does
-       * not exist.
+       * The item before the request, or undefined if it did not exist. `item` is the item after the
+       * request.
        */
       readonly before: StoredItem | undefined;
       readonly item: StoredItem | undefined;
@@ -44,6 +44,7 @@ export type ItemRequestResult =
 
 export const emptyStore = (): ItemStore => ({ items: new Map(), writes: 0 });
 
+/** Executes a single-item read or write against the store. */
 export function carryOut(store: ItemStore, request: Get | Write): ItemRequestResult {
   const before = store.items.get(itemName(request));
   if (request.kind === "get") {
@@ -112,6 +113,7 @@ export function readStorePage({ items }: ItemStore, request: PageRequest, maxIte
 interface Row {
   /** The encoded key, which determines the storage order. */
   readonly place: string;
+  /** The item's full key. */
   readonly of: ItemKey;
   readonly item: StoredItem;
 }

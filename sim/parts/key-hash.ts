@@ -70,9 +70,10 @@ const readWord = (bytes: readonly number[], at: number): number => {
   if (at + 3 < length) {
     return bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
   }
-  let found = 0;
-  for (let index = length - 1; index >= at; index -= 1) found = (found << 8) | bytes[index]!;
-  return found;
+  let partialWord = 0;
+  for (let index = length - 1; index >= at; index -= 1)
+    partialWord = (partialWord << 8) | bytes[index]!;
+  return partialWord;
 };
 
 /** Makes every output bit depend on every input bit. */

@@ -51,16 +51,21 @@ export function removeKey(keys: KeyPages, key: string): void {
   const at = findPageIndex(keys, key);
   const page = keys.pages[at];
   if (page === undefined) return;
-  const rest = page.toSpliced(findPosition(page, key), 1);
-  keys.pages[at] = rest;
-  if (rest.length >= maxKeysPerPage / 4) return;
+  const remainingKeys = page.toSpliced(findPosition(page, key), 1);
+  keys.pages[at] = remainingKeys;
+  // Merge a page that is less than a quarter full with a neighbor, if the result is at most half
+  // full. An empty page is always merged.
+  if (remainingKeys.length >= maxKeysPerPage / 4) return;
   const previousPage = keys.pages[at - 1];
   const nextPage = keys.pages[at + 1];
-  if (previousPage !== undefined && previousPage.length + rest.length <= maxKeysPerPage / 2)
+  if (
+    previousPage !== undefined &&
+    previousPage.length + remainingKeys.length <= maxKeysPerPage / 2
+  )
     mergePages(keys, at - 1);
-  else if (nextPage !== undefined && nextPage.length + rest.length <= maxKeysPerPage / 2)
+  else if (nextPage !== undefined && nextPage.length + remainingKeys.length <= maxKeysPerPage / 2)
     mergePages(keys, at);
-  else if (rest.length === 0) mergePages(keys, Math.max(0, at - 1));
+  else if (remainingKeys.length === 0) mergePages(keys, Math.max(0, at - 1));
 }
 
 /** Removes all keys greater than or equal to `from` and returns them in order. */
@@ -68,11 +73,11 @@ export function removeKeysFrom(keys: KeyPages, from: string): string[] {
   const at = findPageIndex(keys, from);
   const page = keys.pages[at] ?? [];
   const position = findPosition(page, from);
-  const kept = position === 0 ? at : at + 1;
+  const keptPageCount = position === 0 ? at : at + 1;
   const removed = [...page.slice(position), ...keys.pages.slice(at + 1).flat()];
-  const whole = keys.pages.slice(0, at);
-  keys.pages = position === 0 ? whole : [...whole, page.slice(0, position)];
-  keys.starts = keys.starts.slice(0, kept);
+  const earlierPages = keys.pages.slice(0, at);
+  keys.pages = position === 0 ? earlierPages : [...earlierPages, page.slice(0, position)];
+  keys.starts = keys.starts.slice(0, keptPageCount);
   return removed;
 }
 

@@ -12,6 +12,7 @@ export interface MerkleTree {
 }
 
 export interface NodeHash {
+  /** The node's index in the tree. */
   readonly place: number;
   readonly hash: number;
 }

@@ -10,10 +10,13 @@ export function findNearestName(input: string, valid: readonly string[]): string
   let best: string | undefined;
   let bestDistance = Number.POSITIVE_INFINITY;
   for (const name of valid) {
-    const whole = name.toLowerCase();
-    const last = whole.slice(whole.lastIndexOf(".") + 1);
-    const editDistance = Math.min(distance(lowercaseInput, whole), distance(lowercaseInput, last));
-    if (editDistance < bestDistance && isRelated(lowercaseInput, whole, editDistance))
+    const lowercaseName = name.toLowerCase();
+    const last = lowercaseName.slice(lowercaseName.lastIndexOf(".") + 1);
+    const editDistance = Math.min(
+      distance(lowercaseInput, lowercaseName),
+      distance(lowercaseInput, last),
+    );
+    if (editDistance < bestDistance && isRelated(lowercaseInput, lowercaseName, editDistance))
       [best, bestDistance] = [name, editDistance];
   }
   const maxDistance = Math.max(2, Math.floor(input.length / 3));
@@ -21,8 +24,9 @@ export function findNearestName(input: string, valid: readonly string[]): string
 }
 
 /**
- * Two edits turn almost any short word into another. If half of the letters must change, the names are
- * related only if letters were swapped or left out, as in "rnu" for "run" and "ls" for "list".
+ * True if the names are similar enough for a suggestion. Two edits turn almost any short word into
+ * another. So if half of the letters must change, the names are related only if letters were
+ * swapped or left out, as in "rnu" for "run" and "ls" for "list".
  */
 const isRelated = (input: string, name: string, edits: number): boolean =>
   2 * edits < input.length || [...input].every((letter) => name.includes(letter));
@@ -35,10 +39,10 @@ function findShortestContaining(fragment: string, valid: readonly string[]): str
   if (fragment.length < 3) return undefined;
   const maxTypos = Math.floor(fragment.length / 4);
   const matches = valid.filter((name) => {
-    const whole = name.toLowerCase();
+    const lowercaseName = name.toLowerCase();
     return (
-      whole.includes(fragment) ||
-      listPrefixes(whole).some((part) => distance(fragment, part) <= maxTypos)
+      lowercaseName.includes(fragment) ||
+      listPrefixes(lowercaseName).some((part) => distance(fragment, part) <= maxTypos)
     );
   });
   return matches.sort((one, other) => one.length - other.length)[0];
@@ -63,7 +67,10 @@ export function suggestNearest(input: string, valid: readonly string[]): string 
   return name === undefined ? `expected ${oneOf(valid)}` : `the nearest is "${name}"`;
 }
 
-/** Follows a list of all valid names: `; the nearest is java`, or nothing if none is close. */
+/**
+ * Returns the text to append to a list of all valid names: `; the nearest is java`, or an empty
+ * string if no name is close.
+ */
 export function nearestSuffix(input: string, valid: readonly string[]): string {
   const name = findNearestName(input, valid);
   return name === undefined ? "" : `; the nearest is ${name}`;

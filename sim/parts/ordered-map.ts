@@ -99,11 +99,11 @@ export function entriesBetween<Value>(
   to: string | undefined,
   { limit = Number.POSITIVE_INFINITY, backwards = false }: RangeReadOptions = {},
 ): Entry<Value>[] {
-  const found: Entry<Value>[] = [];
-  if (limit <= 0) return found;
-  const visit = (key: string, value: Value): boolean => found.push([key, value]) < limit;
+  const entries: Entry<Value>[] = [];
+  if (limit <= 0) return entries;
+  const visit = (key: string, value: Value): boolean => entries.push([key, value]) < limit;
   visitBetween(map, from, to, visit, backwards);
-  return found;
+  return entries;
 }
 
 /** Returns a new array of all entries, sorted by key in code unit order. */

@@ -3,6 +3,10 @@
  * Observers use it to track in-progress work in runs of any length.
  */
 export class RecentMap<Key, Value> {
+  /**
+   * The capacity of one generation. When `young` reaches it, `young` replaces `old` and a new
+   * generation starts.
+   */
   private readonly most: number;
   private young = new Map<Key, Value>();
   private old = new Map<Key, Value>();

@@ -16,7 +16,9 @@ const lsn = (position: number) => position as Lsn;
 test("a record that would leave a gap is rejected", (t) => {
   const log = emptyLog(lsn(5));
   append(log, { lsn: lsn(5) });
-  t.throws(() => append(log, { lsn: lsn(7) }), { message: /record 7: it would leave a gap after the last record, 5/ });
+  t.throws(() => append(log, { lsn: lsn(7) }), {
+    message: /record 7: it would leave a gap after the last record, 5/,
+  });
 });
 
 test("overwriting a record leaves the rest of the log unchanged", (t) => {
@@ -27,7 +29,9 @@ test("overwriting a record leaves the rest of the log unchanged", (t) => {
     recordsBetween(log, 1, 3).map(({ tag }) => tag),
     ["a", "B", "c"],
   );
-  t.throws(() => overwrite(log, { lsn: lsn(4), tag: "d" }), { message: /position 4: the log has no record there/ });
+  t.throws(() => overwrite(log, { lsn: lsn(4), tag: "d" }), {
+    message: /position 4: the log has no record there/,
+  });
 });
 
 type Action =

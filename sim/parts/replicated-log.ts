@@ -101,12 +101,12 @@ export function recordsBetween<R extends Positioned>(
   from: number,
   to: number,
 ): R[] {
-  const found: R[] = [];
+  const records: R[] = [];
   for (let lsn = Math.max(from, log.first); lsn <= Math.min(to, log.last); lsn += 1) {
     const record = recordAt(log, lsn);
     if (record === undefined)
       throw new InvariantViolation(`the log is missing the record at position ${lsn}`);
-    found.push(record);
+    records.push(record);
   }
-  return found;
+  return records;
 }

@@ -90,14 +90,14 @@ const computeRangeEnd = (index: number, ranges: number): number =>
 
 /** Derives `count` pseudorandom 32-bit positions deterministically from a name. */
 function derivePositions(name: string, count: number): number[] {
-  const found: number[] = [];
-  for (let block = 0; found.length < count; block += 1) {
+  const positions: number[] = [];
+  for (let block = 0; positions.length < count; block += 1) {
     const hash = keyHash(`${name}#${block}`);
-    for (let at = 0; at < 32 && found.length < count; at += 8) {
-      found.push(Number.parseInt(hash.slice(at, at + 8), 16));
+    for (let at = 0; at < 32 && positions.length < count; at += 8) {
+      positions.push(Number.parseInt(hash.slice(at, at + 8), 16));
     }
   }
-  return found;
+  return positions;
 }
 
 /**

@@ -71,7 +71,7 @@ function requireKnownBug(bug: string, bugTable: InjectedBugTable): string {
   return bug;
 }
 
-function createUnknownNameError(what: string, name: string, names: readonly string[]): RangeError {
-  if (names.length === 0) return new RangeError(`unknown ${what} "${name}": this system has none`);
-  return new RangeError(`unknown ${what} "${name}"${didYouMean(name, names)}`);
+function createUnknownNameError(noun: string, name: string, names: readonly string[]): RangeError {
+  if (names.length === 0) return new RangeError(`unknown ${noun} "${name}": this system has none`);
+  return new RangeError(`unknown ${noun} "${name}"${didYouMean(name, names)}`);
 }

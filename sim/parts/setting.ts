@@ -93,6 +93,7 @@ export const count = ({
   },
 });
 
+/** Defines a setting that is a fraction from 0 to 1. */
 export const share = (definition: SettingDefinition<number>): Setting<number> => ({
   ...definition,
   unit: "share",
@@ -140,6 +141,7 @@ export interface DisplayedSetting {
   readonly isDefault: boolean;
   readonly meaning: string;
   readonly source: string;
+  /** The reason that the setting has no effect in this run. Omitted if it takes effect. */
   readonly unused?: string;
 }
 

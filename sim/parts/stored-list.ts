@@ -50,6 +50,7 @@ function asArray<T>(rows: Rows<T>, selection: RowSelection, length: number): rea
   });
 }
 
+/** True if the property key starts with a digit (character codes 48 to 57). */
 const isIndexKey = (key: string | symbol): key is string =>
   typeof key === "string" && key.charCodeAt(0) >= 48 && key.charCodeAt(0) <= 57;
 
@@ -62,9 +63,9 @@ type Visit<T, Result> = (item: T, index: number) => Result;
 function createScanMethods<T>(rows: Rows<T>, selection: RowSelection) {
   /** Visits the selected rows until `visit` returns true, and returns whether it did. */
   const scan = (visit: (item: T, index: number, row: number) => boolean): boolean => {
-    let place = 0;
-    for (let row = nextRow(selection, 0, rows.length); row < rows.length; place += 1) {
-      if (visit(rows.at(row), place, row)) return true;
+    let listIndex = 0;
+    for (let row = nextRow(selection, 0, rows.length); row < rows.length; listIndex += 1) {
+      if (visit(rows.at(row), listIndex, row)) return true;
       row = nextRow(selection, row + 1, rows.length);
     }
     return false;
@@ -77,9 +78,9 @@ function createScanMethods<T>(rows: Rows<T>, selection: RowSelection) {
   };
   return {
     *[pieces](): Generator<readonly T[], void> {
-      const all = rows.pieces?.();
-      if (all === undefined) yield [...this];
-      for (const { items, placeOf } of all ?? []) {
+      const groups = rows.pieces?.();
+      if (groups === undefined) yield [...this];
+      for (const { items, placeOf } of groups ?? []) {
         yield selection === undefined
           ? items
           : items.filter((_, at) => isSelected(selection, placeOf(at)));
@@ -112,9 +113,9 @@ function createScanMethods<T>(rows: Rows<T>, selection: RowSelection) {
     flatMap<Result>(transform: Visit<T, Result | readonly Result[]>): Result[] {
       const results: Result[] = [];
       forEach((item, index) => {
-        const some = transform(item, index);
-        if (Array.isArray(some)) for (const each of some) results.push(each);
-        else results.push(some as Result);
+        const mapped = transform(item, index);
+        if (Array.isArray(mapped)) for (const each of mapped) results.push(each);
+        else results.push(mapped as Result);
       });
       return results;
     },
@@ -162,6 +163,7 @@ function nextRow(selection: RowSelection, from: number, end: number): number {
   if (selection === undefined) return from;
   let row = from;
   while (row < end && !isSelected(selection, row)) {
+    // Skip eight rows at once if their whole byte is unselected.
     row = selection[row >> 3] === 0 ? ((row >> 3) + 1) << 3 : row + 1;
   }
   return Math.min(row, end);
@@ -174,6 +176,7 @@ function createRowLocator<T>(
   length: number,
 ): (index: number) => number {
   if (selection === undefined) return (index) => index;
+  // The last list index visited and its row. Both are -1 before the first.
   let [at, row] = [-1, -1];
   return (index) => {
     if (index < at) [at, row] = [-1, -1];

@@ -44,8 +44,8 @@ function mergeTwoClocks(one: VectorClock, other: VectorClock): VectorClock {
   let index = 0;
   for (const entry of one) {
     while (index < other.length && other[index]!.node < entry.node) latest.push(other[index++]!);
-    const same = other[index]?.node === entry.node ? other[index++]! : entry;
-    latest.push(same.count > entry.count ? same : entry);
+    const counterpart = other[index]?.node === entry.node ? other[index++]! : entry;
+    latest.push(counterpart.count > entry.count ? counterpart : entry);
   }
   while (index < other.length) latest.push(other[index++]!);
   return latest;
@@ -63,7 +63,8 @@ export function updateClockEntry(
 ): VectorClock {
   const others = clock.filter(({ node }) => node !== entry.node);
   if (others.length + 1 < limit) return [...others, entry].sort(byName);
-  // A merged clock can exceed the limit by more than one entry.
+  // Keep only the newest entries, so that the result has `limit - 1` including this node's. A
+  // merged clock can exceed the limit by more than one entry.
   const latest = others.toSorted((one, other) => other.at - one.at || byName(other, one));
   return [...latest.slice(0, limit - 2), entry].sort(byName);
 }

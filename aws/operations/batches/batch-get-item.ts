@@ -23,8 +23,10 @@ const maxResponseBytes = 16 * 1024 * 1024;
 /** The reads requested from one table. */
 interface TableReads {
   readonly name: string;
+  /** The part of the request for this table, as the client sent it. */
   readonly asked: TableRequest;
   readonly keys: readonly Document[];
+  /** The attributes to return, or undefined for the whole item. */
   readonly paths: readonly Path[] | undefined;
 }
 
@@ -36,22 +38,24 @@ export const batchGetItem: Handler<"BatchGetItem"> = async (request, context) =>
     throw invalid("Too many items requested for the BatchGetItem call");
   }
   const now = context.region.now();
-  const placed = parts.map((part) => {
+  const locatedReads = parts.map((part) => {
     const table = requireUsableTable(context.account, part.name, now);
     const places = part.keys.map((key) => locateKey(table, key));
     checkDistinct(places);
     return { ...part, places };
   });
-  const read = await Promise.all(placed.map((part) => readTable(context, part)));
-  const hasAllFailed = read.every(({ got }) => got.every((result) => result instanceof Error));
-  if (hasAllFailed) throw read[0]!.got[0];
+  const tableResults = await Promise.all(locatedReads.map((part) => readTable(context, part)));
+  const hasAllFailed = tableResults.every(({ got: results }) =>
+    results.every((result) => result instanceof Error),
+  );
+  if (hasAllFailed) throw tableResults[0]!.got[0];
   let bytes = 0;
   const responses: [string, Document[]][] = [];
   const unprocessed: [string, object][] = [];
-  for (const { name, asked, got, paths } of read) {
+  for (const { name, asked, got: results, paths } of tableResults) {
     const items: Document[] = [];
     const unprocessedKeys: unknown[] = [];
-    for (const [index, result] of got.entries()) {
+    for (const [index, result] of results.entries()) {
       const item = result instanceof Error ? undefined : result.item;
       if (result instanceof Error || bytes > maxResponseBytes)
         unprocessedKeys.push(asked.Keys[index]!.json);
@@ -69,9 +73,9 @@ export const batchGetItem: Handler<"BatchGetItem"> = async (request, context) =>
     ...(capacityDetail === undefined || capacityDetail === "NONE"
       ? {}
       : {
-          ConsumedCapacity: read.map(({ name, got }) =>
+          ConsumedCapacity: tableResults.map(({ name, got: results }) =>
             describeConsumed(capacityDetail, name, {
-              table: got.reduce(
+              table: results.reduce(
                 (sum, result) => sum + (result instanceof Error ? 0 : result.units),
                 0,
               ),
@@ -96,12 +100,12 @@ async function readTable<Placed extends TableReads & { readonly places: readonly
   part: Placed,
 ): Promise<Placed & { readonly got: readonly ReadResult[] }> {
   const consistency = part.asked.ConsistentRead === true ? "strong" : "eventual";
-  const got = await Promise.all(
+  const results = await Promise.all(
     part.places.map(async (place): Promise<ReadResult> => {
       const response = await region.ask({ kind: "get", ...place, consistency });
       if (response.kind !== "done") return toRetryableError(response);
       return { item: parseStoredItem(response.value), units: getConsumedUnits(response) };
     }),
   );
-  return { ...part, got };
+  return { ...part, got: results };
 }

@@ -18,7 +18,9 @@ const maxWrites = 25;
 
 /** One put or delete. For a delete, `item` is the key. */
 interface Write {
+  /** The table name. */
   readonly name: string;
+  /** The request as the client sent it. */
   readonly sent: WriteRequest;
   readonly item: Document;
   readonly isPut: boolean;
@@ -105,10 +107,10 @@ function describeCollectionMetrics(
   { ReturnItemCollectionMetrics: detail }: ApiRequest<"BatchWriteItem">,
   writes: readonly LocatedWrite[],
 ): object {
-  const withLocals = writes.filter(({ table }) => table.locals.length > 0);
-  if (detail !== "SIZE" || withLocals.length === 0) return {};
+  const withLsis = writes.filter(({ table }) => table.locals.length > 0);
+  if (detail !== "SIZE" || withLsis.length === 0) return {};
   return {
-    ItemCollectionMetrics: byTable(withLocals, ({ table, item }) =>
+    ItemCollectionMetrics: byTable(withLsis, ({ table, item }) =>
       describeItemCollection(table, item),
     ),
   };

@@ -62,10 +62,10 @@ export function convertLegacyConditions(
   operator: "AND" | "OR" | undefined,
 ): Condition | undefined {
   if (conditions === undefined) return undefined;
-  const all = Object.entries(conditions).map(([name, entry]) =>
+  const converted = Object.entries(conditions).map(([name, entry]) =>
     toCondition(name, validateComparison(entry)),
   );
-  return combineConditions(all, operator);
+  return combineConditions(converted, operator);
 }
 
 /** Validates the values against the operator, and converts them to their stored form. */
@@ -101,10 +101,10 @@ export function convertExpected({
   ConditionalOperator: operator,
 }: Pick<ApiRequest<"PutItem">, "Expected" | "ConditionalOperator">): Condition | undefined {
   if (expected === undefined) return undefined;
-  const all = Object.entries(expected).map(([name, entry]) =>
+  const converted = Object.entries(expected).map(([name, entry]) =>
     toCondition(name, parseExpectedValue(name, entry)),
   );
-  return combineConditions(all, operator);
+  return combineConditions(converted, operator);
 }
 
 function parseExpectedValue(name: string, entry: Expected[string]): LegacyComparison {

@@ -1,4 +1,8 @@
-/** Converts the legacy `AttributeUpdates` parameter to the same actions as an update expression. */
+/**
+ * Converts the legacy `AttributeUpdates` parameter to the same actions as an update expression.
+ * `isOlder` marks an action as legacy, because it then has its own error message for a type
+ * mismatch.
+ */
 
 import type { UpdateAction } from "../../../sim/systems/dynamodb/documents/expression.ts";
 import { invalidValue } from "../api-error.ts";

@@ -8,8 +8,9 @@ import { invalid } from "../api-error.ts";
 type Request = Readonly<Record<string, unknown>>;
 
 interface ParameterGroups {
-  /** In the order in which AWS lists them in errors. */
+  /** The names of the expression parameters, in the order in which AWS lists them in errors. */
   readonly expressions: readonly string[];
+  /** The names of the legacy parameters. */
   readonly older?: readonly string[];
 }
 
@@ -31,8 +32,8 @@ export function checkParameterMix(
   }
   const withValues = expressions.filter((name) => name !== "ProjectionExpression");
   if (values === undefined || filterPresent(withValues).length > 0) return;
-  const are = withValues.length > 1 ? "are" : "is";
+  const verb = withValues.length > 1 ? "are" : "is";
   throw invalid(
-    `ExpressionAttributeValues can only be specified when using expressions: ${withValues.join(" and ")} ${are} null`,
+    `ExpressionAttributeValues can only be specified when using expressions: ${withValues.join(" and ")} ${verb} null`,
   );
 }

@@ -9,7 +9,9 @@ export type CapacityDetail = "INDEXES" | "TOTAL" | "NONE" | undefined;
 /** The capacity that one request consumed on one table and its LSIs and GSIs. */
 export interface ConsumedUnits {
   readonly table: number;
+  /** The units consumed on each LSI, by index name. */
   readonly locals?: Readonly<Record<string, number>>;
+  /** The units consumed on each GSI, by index name. */
   readonly globals?: Readonly<Record<string, number>>;
 }
 

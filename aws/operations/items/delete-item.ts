@@ -9,6 +9,7 @@ import { selectReturnValues } from "./return-values.ts";
 import { buildWriteResponse, sendWrite } from "./single-write.ts";
 
 export const deleteItem: Handler<"DeleteItem"> = async (request, context) => {
+  // Expressions cannot be combined with the legacy (`older`) parameters.
   checkParameterMix(request, {
     expressions: ["ConditionExpression"],
     older: ["Expected", "ConditionalOperator"],

@@ -81,7 +81,8 @@ function checkContent(
 }
 
 /**
- * An item may omit an index's key attributes, but they must not be empty or have the wrong type.
+ * Validates an item's LSI (`locals`) and GSI (`globals`) keys. An item may omit an index's key
+ * attributes, but they must not be empty or have the wrong type.
  */
 export function checkIndexKeys(table: Table, item: Document): void {
   for (const { IndexName, KeySchema } of [...table.globals, ...table.locals]) {

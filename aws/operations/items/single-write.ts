@@ -24,16 +24,16 @@ type Request = Pick<
 
 export async function sendWrite(
   { region }: Context,
-  place: ItemLocation,
+  location: ItemLocation,
   change: DocumentChange,
   { ReturnValuesOnConditionCheckFailure: onFailure }: Request,
 ): Promise<WriteResult> {
   const { write } = change;
   const bytes = write.kind === "put" ? documentSize(write.item) : JSON.stringify(change).length;
-  const response = await region.ask({ kind: "change-document", ...place, change, bytes });
+  const response = await region.ask({ kind: "change-document", ...location, change, bytes });
   if (response.kind === "done") {
     const { value: after, before, units = 0 } = response;
-    return { place, before, after, units };
+    return { place: location, before, after, units };
   }
   if (response.kind === "rejected") {
     if (response.reason === "condition-failed") {
@@ -49,6 +49,7 @@ interface CompletedWrite {
   readonly table: Table;
   /** The item or its key. */
   readonly item: Document;
+  /** The result of the write: the stored item before and after it, and the consumed units. */
   readonly left: WriteResult;
   /** The attributes that `ReturnValues` selected. */
   readonly returned: Document | undefined;

@@ -1,5 +1,6 @@
 /**
- * Breaks down the capacity that a write consumed by index, because the Region reports only totals.
+ * Computes how much of a write's capacity each index consumed, because the simulated Region reports
+ * only totals.
  */
 
 import type { Value } from "../../../sim/parts/condition.ts";

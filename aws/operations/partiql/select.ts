@@ -42,9 +42,9 @@ interface SelectPage {
 }
 
 /**
- * The partition keys of an `IN` condition share a page as long as each query finishes. With
- * `Limit`, each key gets its own page, because the limit counts evaluated items and a page does not
- * report that number.
+ * Returns one page of results. An `IN` condition runs one query per partition key, and their
+ * results share a page as long as each query finishes. With `Limit`, each key gets its own page,
+ * because the limit counts evaluated items and a page does not report that number.
  */
 export async function select(
   context: Context,

@@ -18,12 +18,12 @@ export interface KeyCondition {
 const parameterName = "KeyConditionExpression";
 
 export function parseKeyConditions(condition: Condition): readonly KeyCondition[] {
-  const found =
+  const keyConditions =
     condition.kind === "and"
       ? condition.conditions.flatMap(parseKeyConditions)
       : [parseKeyCondition(condition)];
-  const names = new Set(found.map(({ name }) => name));
-  if (names.size === found.length) return found;
+  const names = new Set(keyConditions.map(({ name }) => name));
+  if (names.size === keyConditions.length) return keyConditions;
   throw invalid("KeyConditionExpressions must only contain one condition per key");
 }
 
@@ -103,13 +103,13 @@ const operators = {
 } as const;
 
 export function parseLegacyKeyConditions(conditions: LegacyConditions): readonly KeyCondition[] {
-  const found = Object.entries(conditions).map(([name, condition]): KeyCondition => {
+  const keyConditions = Object.entries(conditions).map(([name, condition]): KeyCondition => {
     const { operator, values } = validateComparison(condition);
     if (!(operator in operators)) {
       throw invalid("Attempted conditional constraint is not an indexable operation");
     }
     return { name, operator: operators[operator as keyof typeof operators], values };
   });
-  if (found.length === 1 || found.length === 2) return found;
+  if (keyConditions.length === 1 || keyConditions.length === 2) return keyConditions;
   throw invalid("Conditions can be of length 1 or 2 only");
 }

@@ -15,6 +15,7 @@ import type { ReadSchema } from "./schema.ts";
 
 export interface QueryKeyRange {
   readonly key: string;
+  /** The range of sort keys. */
   readonly wanted: SortKeyCondition;
 }
 
@@ -29,9 +30,9 @@ export function computeKeyRange(
     if (condition === undefined) throw missingKeyError(name);
     return condition;
   });
-  const known = [...partition, ...sort];
+  const keyNames = [...partition, ...sort];
   const missing = sort.find((name) => !byName.has(name));
-  if (conditions.some(({ name }) => !known.includes(name))) {
+  if (conditions.some(({ name }) => !keyNames.includes(name))) {
     throw missing === undefined
       ? invalid("Query key condition not supported")
       : missingKeyError(missing);

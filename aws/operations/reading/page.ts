@@ -57,7 +57,7 @@ export function createResultView(
   return { filter, paths, isCount: select === "COUNT" };
 }
 
-/** Duplicate attribute names are rejected before the table is looked up. */
+/** Rejects duplicate attribute names. This happens before the table is looked up. */
 export function checkAttributeNames(names: readonly string[] | undefined): void {
   const seen = new Set<string>();
   for (const name of names ?? []) {
@@ -115,6 +115,7 @@ export interface PageRequest {
   /** Absent for a scan. */
   readonly keys?: QueryKeyRange;
   readonly backwards?: boolean;
+  /** For a parallel scan, the segment's `index` and the total number of segments (`of`). */
   readonly segment?: { readonly index: number; readonly of: number } | undefined;
   readonly start: Document | undefined;
   readonly limit: number | undefined;
@@ -153,12 +154,14 @@ function buildPageResponse(
   const show = view.show ?? ((item) => (paths === undefined ? item : projectDocument(item, paths)));
   const matching =
     filter === undefined ? scanned : scanned.filter((item) => satisfies(item, filter));
-  const end = last === undefined ? undefined : scanned[scanned.length - 1];
+  const lastEvaluatedItem = last === undefined ? undefined : scanned[scanned.length - 1];
   return {
     ...(isCount ? {} : { Items: matching.map(show) }),
     Count: matching.length,
     ScannedCount: scanned.length,
-    ...(end === undefined ? {} : { LastEvaluatedKey: extractLastEvaluatedKey(schema, end) }),
+    ...(lastEvaluatedItem === undefined
+      ? {}
+      : { LastEvaluatedKey: extractLastEvaluatedKey(schema, lastEvaluatedItem) }),
     ...consumedCapacityField(
       describeConsumed(
         request.ReturnConsumedCapacity,

@@ -24,8 +24,8 @@ export function resolveReadSchema(table: Table, index: string | undefined): Read
   if (index === undefined) return { table, ...splitKeySchema(table.keys) };
   const local = table.locals.find(({ IndexName }) => IndexName === index);
   const global = table.globals.find(({ IndexName }) => IndexName === index);
-  const found = local ?? global;
-  if (found === undefined) {
+  const indexDefinition = local ?? global;
+  if (indexDefinition === undefined) {
     throw invalid(`The table does not have the specified index: ${index}`);
   }
   if (global?.work?.status === "CREATING") {
@@ -33,15 +33,15 @@ export function resolveReadSchema(table: Table, index: string | undefined): Read
   }
   return {
     table,
-    ...splitKeySchema(found.KeySchema),
-    index: { name: index, isGlobal: local === undefined, projection: found.Projection },
+    ...splitKeySchema(indexDefinition.KeySchema),
+    index: { name: index, isGlobal: local === undefined, projection: indexDefinition.Projection },
   };
 }
 
 export function splitKeySchema(keys: KeySchema): Pick<ReadSchema, "partition" | "sort"> {
-  const named = (type: string): string[] =>
+  const namesOfType = (type: string): string[] =>
     keys.filter(({ KeyType }) => KeyType === type).map(({ AttributeName }) => AttributeName);
-  return { partition: named("HASH"), sort: named("RANGE") };
+  return { partition: namesOfType("HASH"), sort: namesOfType("RANGE") };
 }
 
 /**

@@ -56,6 +56,8 @@ function check(
   const report = (constraint: string): void => {
     if (violations.length >= maxViolations) return;
     const valueText = value === undefined ? "null" : `'${formatLikeJava(shape, value)}'`;
+    // For `isTerse` constraints, DynamoDB omits the value and uses the member's name as it was
+    // sent.
     const where =
       shape.limits?.isTerse === true
         ? `at '${parent.sent}${name}'`

@@ -39,6 +39,7 @@ class BoundedText {
   }
 }
 
+/** `shape.of` is the element shape of a list or map, or the member shapes of a structure. */
 function write(text: BoundedText, shape: AnyShape, value: unknown): void {
   if (value === undefined) return text.add("null");
   switch (shape.kind) {

@@ -6,10 +6,18 @@ import type { AnyShape, Members } from "./shape.ts";
 
 type Json = Readonly<Record<string, unknown>>;
 
+/**
+ * Parses a request body against its schema (`shape`), and throws the same SerializationException as
+ * AWS for a value of the wrong type. Null values and unknown members are dropped.
+ */
 export function readRequest(shape: Members, json: unknown): Json {
   return read(shape, json) as Json;
 }
 
+/**
+ * Parses one value. The kinds "text", "flag", "whole" and "members" are a string, a Boolean, an
+ * integer and a structure. `shape.of` is the schema of a list's or map's elements.
+ */
 function read(shape: AnyShape, json: unknown): unknown {
   switch (shape.kind) {
     case "text":
@@ -45,8 +53,8 @@ function readMembers({ all, name }: Members, json: unknown): Json {
 }
 
 /**
- * The copy is built from entries, because the keys come from the caller and may include
- * "__proto__".
+ * Parses each value of a map. The result is built with `Object.fromEntries` instead of assignment,
+ * because the keys come from the caller and may include "__proto__".
  */
 function readMap(of: AnyShape, json: unknown): Json {
   if (!isRecord(json)) throw collectionTypeError(json, "java.util.Map");
@@ -58,7 +66,7 @@ function readMap(of: AnyShape, json: unknown): Json {
   );
 }
 
-const flags = new Map([
+const booleanStrings = new Map([
   ["TRUE", true],
   ["1", true],
   ["YES", true],
@@ -70,7 +78,7 @@ const flags = new Map([
 /** AWS accepts certain strings as Booleans. */
 function parseBoolean(json: unknown): boolean {
   if (typeof json !== "string") return throwTypeError(json, "Boolean");
-  const parsed = flags.get(json.toUpperCase());
+  const parsed = booleanStrings.get(json.toUpperCase());
   if (parsed === undefined) throw serializationError("Unexpected token received from parser");
   return parsed;
 }

@@ -17,13 +17,13 @@ import {
 
 const namePattern = "[a-zA-Z0-9_.-]+";
 const tableName = text({ least: 1, most: 255, pattern: namePattern });
-const newName = text({ least: 3, most: 255, pattern: namePattern });
-const indexName = newName;
+const strictName = text({ least: 3, most: 255, pattern: namePattern });
+const indexName = strictName;
 const table = required(tableName);
 
 const capacity = choice("INDEXES", "TOTAL", "NONE");
-const metrics = choice("SIZE", "NONE");
-const returned = choice("ALL_NEW", "UPDATED_OLD", "ALL_OLD", "NONE", "UPDATED_NEW");
+const itemCollectionMetrics = choice("SIZE", "NONE");
+const returnValues = choice("ALL_NEW", "UPDATED_OLD", "ALL_OLD", "NONE", "UPDATED_NEW");
 const onFailure = choice("ALL_OLD", "NONE");
 const operator = choice("OR", "AND");
 const comparison = choice(
@@ -71,7 +71,7 @@ const onDemand = members("OnDemandThroughput", {
   MaxReadRequestUnits: integer(),
   MaxWriteRequestUnits: integer(),
 });
-const warm = members("WarmThroughput", {
+const warmThroughput = members("WarmThroughput", {
   ReadUnitsPerSecond: integer(),
   WriteUnitsPerSecond: integer(),
 });
@@ -97,7 +97,7 @@ const globalIndex = members("GlobalSecondaryIndex", {
   Projection: required(projection),
   ProvisionedThroughput: throughput,
   OnDemandThroughput: onDemand,
-  WarmThroughput: warm,
+  WarmThroughput: warmThroughput,
 });
 const localIndex = members("LocalSecondaryIndex", {
   IndexName: required(indexName),
@@ -162,7 +162,7 @@ export const requests = {
   }),
   BatchWriteItem: members("BatchWriteItemInput", {
     ReturnConsumedCapacity: capacity,
-    ReturnItemCollectionMetrics: metrics,
+    ReturnItemCollectionMetrics: itemCollectionMetrics,
     RequestItems: map(
       list(
         members("WriteRequest", {
@@ -175,7 +175,7 @@ export const requests = {
   }),
   CreateTable: members("CreateTableInput", {
     AttributeDefinitions: required(definitions),
-    TableName: requiredByName(newName),
+    TableName: requiredByName(strictName),
     BillingMode: billing,
     ProvisionedThroughput: throughput,
     KeySchema: required(list(keyElement, { least: 1, most: 2 })),
@@ -187,13 +187,13 @@ export const requests = {
     TableClass: tableClass,
     DeletionProtectionEnabled: flag,
     OnDemandThroughput: onDemand,
-    WarmThroughput: warm,
+    WarmThroughput: warmThroughput,
   }),
   DeleteItem: members("DeleteItemInput", {
     ReturnConsumedCapacity: capacity,
     TableName: table,
-    ReturnValues: returned,
-    ReturnItemCollectionMetrics: metrics,
+    ReturnValues: returnValues,
+    ReturnItemCollectionMetrics: itemCollectionMetrics,
     Key: required(item),
     ConditionalOperator: operator,
     Expected: expected,
@@ -231,7 +231,7 @@ export const requests = {
     ExpressionAttributeNames: names,
   }),
   ListTables: members("ListTablesInput", {
-    ExclusiveStartTableName: newName,
+    ExclusiveStartTableName: strictName,
     Limit: integer({ least: 1, most: 100 }),
   }),
   ListTagsOfResource: members("ListTagsOfResourceInput", {
@@ -241,8 +241,8 @@ export const requests = {
   PutItem: members("PutItemInput", {
     ReturnConsumedCapacity: capacity,
     TableName: table,
-    ReturnItemCollectionMetrics: metrics,
-    ReturnValues: returned,
+    ReturnItemCollectionMetrics: itemCollectionMetrics,
+    ReturnValues: returnValues,
     Item: required(item),
     ConditionalOperator: operator,
     Expected: expected,
@@ -325,15 +325,15 @@ export const requests = {
       ),
     ),
     ReturnConsumedCapacity: capacity,
-    ReturnItemCollectionMetrics: metrics,
+    ReturnItemCollectionMetrics: itemCollectionMetrics,
     ClientRequestToken: text({ least: 1, most: 36 }),
   }),
   UntagResource: members("UntagResourceInput", { ResourceArn: text(), TagKeys: list(text()) }),
   UpdateItem: members("UpdateItemInput", {
     ReturnConsumedCapacity: capacity,
     TableName: table,
-    ReturnItemCollectionMetrics: metrics,
-    ReturnValues: returned,
+    ReturnItemCollectionMetrics: itemCollectionMetrics,
+    ReturnValues: returnValues,
     Key: required(item),
     ConditionalOperator: operator,
     Expected: expected,
@@ -354,7 +354,7 @@ export const requests = {
           IndexName: required(indexName),
           ProvisionedThroughput: throughput,
           OnDemandThroughput: onDemand,
-          WarmThroughput: warm,
+          WarmThroughput: warmThroughput,
         }),
         Create: members("CreateGlobalSecondaryIndexAction", {
           Projection: required(projection),
@@ -362,7 +362,7 @@ export const requests = {
           ProvisionedThroughput: throughput,
           KeySchema: required(indexKeys),
           OnDemandThroughput: onDemand,
-          WarmThroughput: warm,
+          WarmThroughput: warmThroughput,
         }),
         Delete: members("DeleteGlobalSecondaryIndexAction", { IndexName: required(indexName) }),
       }),
@@ -372,7 +372,7 @@ export const requests = {
     TableClass: tableClass,
     DeletionProtectionEnabled: flag,
     OnDemandThroughput: onDemand,
-    WarmThroughput: warm,
+    WarmThroughput: warmThroughput,
   }),
   UpdateTimeToLive: members("UpdateTimeToLiveInput", {
     TableName: table,

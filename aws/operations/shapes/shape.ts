@@ -13,6 +13,7 @@ export interface Limits {
   readonly most?: number;
   /** A regular expression that must match the entire string. */
   readonly pattern?: string;
+  /** The allowed values of an enumeration. */
   readonly values?: readonly string[];
   /**
    * For some newer checks, DynamoDB's message omits the value and uses the member's name as it was
@@ -21,27 +22,35 @@ export interface Limits {
   readonly isTerse?: true;
 }
 
+/**
+ * A shape without nested shapes: a string ("text"), a Boolean ("flag"), an integer ("whole"), an
+ * attribute value or an item.
+ */
 interface Simple {
   readonly kind: "text" | "flag" | "whole" | "value" | "item";
 }
 
 interface ListOf {
   readonly kind: "list";
+  /** The shape of each element. */
   readonly of: AnyShape;
 }
 
 interface MapOf {
   readonly kind: "map";
+  /** The shape of each value. */
   readonly of: AnyShape;
   readonly keys?: Limits;
   /** Constraints on each value, which AWS reports as violations of the map. */
   readonly lengths?: Limits;
 }
 
+/** A structure with named members. */
 export interface Members {
   readonly kind: "members";
   /** The Java class name, which appears in error messages. */
   readonly name: string;
+  /** The shape of each member, by name. */
   readonly of: Readonly<Record<string, AnyShape>>;
   /** The entries of `of`, computed once instead of for every request. */
   readonly all: readonly (readonly [name: string, shape: AnyShape])[];
@@ -50,13 +59,14 @@ export interface Members {
 export type AnyShape = (Simple | ListOf | MapOf | Members) & {
   readonly limits?: Limits;
   /**
-   * Absent for an optional member. "by-name" means that AWS has a special message for a missing
-   * value.
+   * Set for a required member. "by-name" means that AWS has a special message for a missing value.
    */
   readonly isNeeded?: true | "by-name";
 };
 
-/** A shape whose parsed JSON has the type `Value`. */
+/**
+ * A shape whose parsed JSON has the type `Value`. The `read` field exists only to carry that type.
+ */
 export type Shape<Value> = AnyShape & { readonly read?: Value };
 type RequiredShape<Value> = Shape<Value> & { readonly isNeeded: true | "by-name" };
 

@@ -29,11 +29,18 @@ export const describeStream: Handler<"DescribeStream"> = async (request, context
   };
 };
 
+/**
+ * Returns the stream's status. `work` is the table's control plane operation in progress, if any.
+ */
 const getStreamStatus = ({ stream, work }: Table): string => {
   if (stream?.isOn === true) return work === undefined ? "ENABLED" : "ENABLING";
   return work === undefined ? "DISABLED" : "DISABLING";
 };
 
+/**
+ * Converts a shard to its API form. The internal ID ends in ":<position>", and the shard's records
+ * start after that log position. `to` is the last position of a closed shard.
+ */
 const describeShard = ({ id, parent, to }: ShardInfo) => ({
   ShardId: formatShardId(id),
   ...(parent === undefined ? {} : { ParentShardId: formatShardId(parent) }),

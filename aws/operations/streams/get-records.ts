@@ -32,6 +32,7 @@ export const getRecords: Handler<"GetRecords"> = async (request, context) => {
       eventSource: "aws:dynamodb",
       awsRegion: context.account.region,
       dynamodb: describeChange(source, record, receivedAt[index]!),
+      // `byService` means that DynamoDB itself made the change, such as a TTL delete.
       ...(record.byService === true
         ? { userIdentity: { PrincipalId: "dynamodb.amazonaws.com", Type: "Service" } }
         : {}),

@@ -8,6 +8,10 @@ export interface StreamIterator {
   readonly iterator: ShardIterator;
 }
 
+/**
+ * Encodes an iterator as "<stream ARN>|1|<base64 JSON>". The JSON holds the shard, the position
+ * after which to read, and the time at which the iterator was issued.
+ */
 export const encodeIterator = ({ stream, iterator }: StreamIterator): string =>
   `${stream}|1|${btoa(JSON.stringify([iterator.shard, iterator.after, iterator.issued]))}`;
 

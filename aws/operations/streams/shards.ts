@@ -20,14 +20,14 @@ export async function listShards(
  * shards with the same start.
  */
 export function formatShardId(id: string): string {
-  const from = id.slice(id.lastIndexOf(":") + 1);
-  return `shardId-${from.padStart(20, "0")}-${keyHash(id).slice(0, 8)}`;
+  const startPosition = id.slice(id.lastIndexOf(":") + 1);
+  return `shardId-${startPosition.padStart(20, "0")}-${keyHash(id).slice(0, 8)}`;
 }
 
 export async function findShardId(context: Context, table: string, name: string): Promise<string> {
   const shards = await listShards(context, table);
-  const found = shards.find(({ id }) => formatShardId(id) === name);
-  if (found !== undefined) return found.id;
+  const shard = shards.find(({ id }) => formatShardId(id) === name);
+  if (shard !== undefined) return shard.id;
   throw notFound(`Requested resource not found: Shard: ${name} not found`);
 }
 

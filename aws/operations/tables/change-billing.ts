@@ -1,4 +1,8 @@
-/** Applies the billing mode and provisioned throughput changes of an `UpdateTable` request. */
+/**
+ * Applies the billing mode and provisioned throughput changes of an `UpdateTable` request.
+ * `table.globals` holds the GSIs, and `billing.switched` is the time of the last switch to
+ * on-demand mode.
+ */
 
 import { ms } from "../../../sim/kernel/time.ts";
 import { recordDecrease } from "../../../sim/systems/dynamodb/control-plane/decreases.ts";
@@ -67,7 +71,10 @@ const unchangedThroughputError = ({
     `The provisioned throughput for the table will not change. The requested value equals the current value. Current ReadCapacityUnits provisioned for the table: ${read}. Requested ReadCapacityUnits: ${read}. Current WriteCapacityUnits provisioned for the table: ${write}. Requested WriteCapacityUnits: ${write}. Refer to the Amazon DynamoDB Developer Guide for current limits and how to request higher limits.`,
   );
 
-/** A switch to provisioned mode must also specify the capacity of each GSI. */
+/**
+ * Returns the GSIs with the capacity that the request gives them. A switch to provisioned mode must
+ * specify the capacity of every GSI.
+ */
 function applyIndexCapacity(table: Table, request: ApiRequest<"UpdateTable">): Table["globals"] {
   const throughputByIndex = new Map(
     (request.GlobalSecondaryIndexUpdates ?? []).flatMap(({ Update: update }) =>

@@ -14,6 +14,11 @@ interface UpdateTiming {
   readonly delays: ControlPlaneDelays;
 }
 
+/**
+ * Applies the request's GSI updates. `table.globals` and `table.locals` are the GSIs and LSIs. An
+ * index's `work` is its control plane operation in progress, and `fills` means that the operation
+ * also waits for a backfill.
+ */
 export function applyIndexUpdates(table: Table, request: Request, timing: UpdateTiming): Table {
   const updates = request.GlobalSecondaryIndexUpdates ?? [];
   const names = updates.map(getIndexName);
@@ -41,18 +46,18 @@ export function applyIndexUpdates(table: Table, request: Request, timing: Update
 }
 
 function getIndexName({ Create, Update: update, Delete }: Update): string {
-  const found = Create ?? update ?? Delete;
-  if (found !== undefined) return found.IndexName;
+  const action = Create ?? update ?? Delete;
+  if (action !== undefined) return action.IndexName;
   throw invalidValue(
     "One of GlobalSecondaryIndexUpdate.Update, GlobalSecondaryIndexUpdate.Create, GlobalSecondaryIndexUpdate.Delete must not be null",
   );
 }
 
 function applyIndexUpdate(table: Table, update: Update, { now, delays }: UpdateTiming): Table {
-  const { Create: created, Delete: deleted, Update: altered } = update;
+  const { Create: created, Delete: deleted, Update: updated } = update;
   const name = getIndexName(update);
   const existing = table.globals.find(({ IndexName }) => IndexName === name);
-  const put = (index: GlobalIndex): Table => ({
+  const withIndex = (index: GlobalIndex): Table => ({
     ...table,
     globals: existing
       ? table.globals.map((one) => (one === existing ? index : one))
@@ -69,14 +74,14 @@ function applyIndexUpdate(table: Table, update: Update, { now, delays }: UpdateT
     const globals = [...table.globals, created];
     checkKeys(keys, definitions, { ...(locals.length === 0 ? {} : { locals }), globals });
     const until = now + delays.createIndex;
-    return put({ ...created, work: { status: "CREATING", until, fills: true } });
+    return withIndex({ ...created, work: { status: "CREATING", until, fills: true } });
   }
   if (existing === undefined) throw notFound("Requested resource not found");
   if (deleted !== undefined) {
-    return put({ ...existing, work: { status: "DELETING", until: now + delays.update } });
+    return withIndex({ ...existing, work: { status: "DELETING", until: now + delays.update } });
   }
-  const { ProvisionedThroughput, OnDemandThroughput } = altered!;
-  return put({
+  const { ProvisionedThroughput, OnDemandThroughput } = updated!;
+  return withIndex({
     ...existing,
     ...(ProvisionedThroughput === undefined ? {} : { ProvisionedThroughput }),
     ...(OnDemandThroughput === undefined ? {} : { OnDemandThroughput }),

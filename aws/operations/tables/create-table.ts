@@ -13,14 +13,15 @@ type Request = ApiRequest<"CreateTable">;
 
 export const createTable: Handler<"CreateTable"> = (request, context) => {
   const { account, region } = context;
-  const { TableName: name, LocalSecondaryIndexes: locals } = request;
+  const { TableName: name, LocalSecondaryIndexes: lsis } = request;
   const billing = parseBilling(request);
   checkIndexCapacity(request);
-  const globals = request.GlobalSecondaryIndexes;
-  checkKeys(request.KeySchema, request.AttributeDefinitions, { locals, globals });
+  const gsis = request.GlobalSecondaryIndexes;
+  checkKeys(request.KeySchema, request.AttributeDefinitions, { locals: lsis, globals: gsis });
   const tags = parseTags(request);
   const now = region.now();
   if (findTableAt(account, name, now) !== undefined) throw inUse(`Table already exists: ${name}`);
+  // The table and its GSIs stay in the CREATING status until the simulated delay has passed.
   const work: PendingOperation = { status: "CREATING", until: now + account.delays.create };
   const arn = `arn:aws:dynamodb:${account.region}:${account.id}:table/${name}`;
   const streamSpecification = request.StreamSpecification;
@@ -32,8 +33,8 @@ export const createTable: Handler<"CreateTable"> = (request, context) => {
     definitions: request.AttributeDefinitions,
     keys: request.KeySchema,
     billing,
-    locals: locals ?? [],
-    globals: (globals ?? []).map((index): GlobalIndex => ({ ...index, work })),
+    locals: lsis ?? [],
+    globals: (gsis ?? []).map((index): GlobalIndex => ({ ...index, work })),
     ...(streamSpecification === undefined ? {} : createTableStream(arn, streamSpecification, now)),
     tags,
     isProtected: request.DeletionProtectionEnabled ?? false,

@@ -20,7 +20,10 @@ export const deleteTable: Handler<"DeleteTable"> = ({ TableName: name }, { accou
   return { TableDescription: describeTable(deleting, now) };
 };
 
-/** Rejects the request if the table is already being created, updated or deleted. */
+/**
+ * Rejects the request if the table has an operation in progress (`work`), which means that it is
+ * being created, updated or deleted.
+ */
 export function checkIdle({ name, work }: Table): void {
   if (work === undefined) return;
   const action = { CREATING: "created", UPDATING: "updated", DELETING: "deleted" }[work.status];

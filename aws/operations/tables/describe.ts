@@ -1,4 +1,8 @@
-/** Returns the `TableDescription` that `DescribeTable` and related operations respond with. */
+/**
+ * Returns the `TableDescription` that `DescribeTable` and related operations respond with. In a
+ * `Table`, `locals` and `globals` are the LSIs and GSIs, `work` is the control plane operation in
+ * progress, and `counted` holds the latest item counts and sizes.
+ */
 
 import { ms, toMs } from "../../../sim/kernel/time.ts";
 import { decreasesToday } from "../../../sim/systems/dynamodb/control-plane/decreases.ts";
@@ -86,7 +90,10 @@ const describeThroughput = (
   WriteCapacityUnits,
 });
 
-/** A table that was never in on-demand mode has no billing mode summary. */
+/**
+ * Returns the billing mode summary. `switched` is the time of the last switch to on-demand mode. A
+ * table that was never in on-demand mode has no summary.
+ */
 function describeBilling({ mode, switched }: Billing): object {
   if (mode === "PROVISIONED" && switched === undefined) return {};
   const since =

@@ -5,6 +5,7 @@ import type { GlobalIndexDefinition, KeySchema, LocalIndex, Table } from "./tabl
 
 type Definitions = Table["definitions"];
 
+/** A table's LSIs (`locals`) and GSIs (`globals`). */
 interface Indexes {
   readonly locals?: readonly LocalIndex[] | undefined;
   readonly globals?: readonly GlobalIndexDefinition[] | undefined;
@@ -22,8 +23,8 @@ export function checkKeys(keys: KeySchema, definitions: Definitions, indexes: In
   }
   checkSchema(keys, definitions);
   const names = new Set<string>();
-  if (locals !== undefined) checkLocals(locals, keys, definitions, names);
-  if (globals !== undefined) checkGlobals(globals, definitions, names);
+  if (locals !== undefined) checkLsis(locals, keys, definitions, names);
+  if (globals !== undefined) checkGsis(globals, definitions, names);
   const used = new Set(
     [keys, ...[...(locals ?? []), ...(globals ?? [])].map(({ KeySchema }) => KeySchema)].flatMap(
       listAttributeNames,
@@ -38,7 +39,7 @@ export function checkKeys(keys: KeySchema, definitions: Definitions, indexes: In
   );
 }
 
-function checkLocals(
+function checkLsis(
   locals: readonly LocalIndex[],
   keys: KeySchema,
   definitions: Definitions,
@@ -68,7 +69,7 @@ function checkLocals(
   throw invalidValue(`Number of LocalSecondaryIndexes exceeds per-table limit of ${maxLsis}`);
 }
 
-function checkGlobals(
+function checkGsis(
   globals: readonly GlobalIndexDefinition[],
   definitions: Definitions,
   names: Set<string>,
@@ -84,7 +85,7 @@ function checkGlobals(
 }
 
 /**
- * The HASH attributes must come before the RANGE attributes.
+ * Validates one key schema. The HASH attributes must come before the RANGE attributes.
  *
  * @param maxPerKey the maximum number of attributes of each key type
  */
@@ -104,9 +105,11 @@ function checkSchema(keys: KeySchema, definitions: Definitions, maxPerKey = 1): 
     throw invalid("Invalid KeySchema: The first KeySchemaElement is not a HASH key type");
   }
   const firstRangeIndex = keys.findIndex(({ KeyType }) => KeyType === "RANGE");
-  const ranges = firstRangeIndex === -1 ? 0 : keys.length - firstRangeIndex;
-  const isInOrder = keys.slice(keys.length - ranges).every(({ KeyType }) => KeyType === "RANGE");
-  if (isInOrder && ranges <= maxPerKey && keys.length - ranges <= maxPerKey) return;
+  const rangeCount = firstRangeIndex === -1 ? 0 : keys.length - firstRangeIndex;
+  const isInOrder = keys
+    .slice(keys.length - rangeCount)
+    .every(({ KeyType }) => KeyType === "RANGE");
+  if (isInOrder && rangeCount <= maxPerKey && keys.length - rangeCount <= maxPerKey) return;
   throw invalid("Invalid KeySchema: The second KeySchemaElement is not a RANGE key type");
 }
 

@@ -1,4 +1,7 @@
-/** Converts an API table to the specification that the simulated Region uses. */
+/**
+ * Converts an API table to the specification that the simulated Region uses. `locals` and `globals`
+ * are the LSIs and GSIs, and an index's `work` is its control plane operation in progress.
+ */
 
 import type { Capacity, IndexSpec, TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { splitKeySchema } from "../reading/schema.ts";
@@ -37,6 +40,7 @@ function toCapacity(
     const { ReadCapacityUnits: read, WriteCapacityUnits: write } = throughput ?? billing.throughput;
     return { mode: "provisioned", read, write };
   }
+  // In the API, -1 means that there is no maximum.
   const { MaxReadRequestUnits: maxRead = -1, MaxWriteRequestUnits: maxWrite = -1 } = onDemand ?? {};
   return {
     mode: "on-demand",
@@ -45,6 +49,7 @@ function toCapacity(
   };
 }
 
+/** Converts an index definition. `shows` lists the projected attributes. */
 function toIndexSpec(
   { keys, definitions }: Table,
   { IndexName: name, KeySchema, Projection }: LocalIndex | GlobalIndex,

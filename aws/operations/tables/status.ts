@@ -1,6 +1,6 @@
 /**
  * Looks up tables, first applying any control plane operations that have completed by the given
- * time.
+ * time. The `work` field of a table or a GSI (in `globals`) holds its operation in progress.
  */
 
 import type { Account } from "../account.ts";
@@ -23,14 +23,18 @@ export function findTableAt({ tables }: Account, name: string, now: number): Tab
     ...(work === undefined || isDone(work, now) ? {} : { work }),
     globals: table.globals.flatMap((index) => {
       if (!isDone(index.work, now)) return [index];
-      const { work: done, ...idle } = index;
-      return done?.status === "DELETING" ? [] : [idle];
+      const { work: done, ...activeIndex } = index;
+      return done?.status === "DELETING" ? [] : [activeIndex];
     }),
   };
   tables.set(name, settled);
   return settled;
 }
 
+/**
+ * Whether the operation has completed. An index creation that waits for a backfill (`fills`) is
+ * completed by `progress.ts` instead.
+ */
 const isDone = (work: PendingOperation | undefined, now: number): boolean =>
   work !== undefined && work.until <= now && work.fills !== true;
 

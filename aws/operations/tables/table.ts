@@ -20,15 +20,18 @@ export type GlobalIndexDefinition = NonNullable<
 /** A control plane operation in progress on a table or index. Times are Unix milliseconds. */
 export interface PendingOperation {
   readonly status: "CREATING" | "UPDATING" | "DELETING";
+  /** The time at which the operation completes. */
   readonly until: number;
   /** Set for a new index, whose creation also waits for its backfill to complete. */
   readonly fills?: true;
 }
 
 export interface GlobalIndex extends GlobalIndexDefinition {
+  /** The operation in progress. Absent if the index is active. */
   readonly work?: PendingOperation;
 }
 
+/** The control plane's metadata for one table. Times are Unix milliseconds. */
 export interface Table {
   readonly name: string;
   readonly arn: string;
@@ -37,15 +40,21 @@ export interface Table {
   readonly definitions: CreateTableRequest["AttributeDefinitions"];
   readonly keys: KeySchema;
   readonly billing: Billing;
+  /** The LSIs. */
   readonly locals: readonly LocalIndex[];
+  /** The GSIs. */
   readonly globals: readonly GlobalIndex[];
   readonly stream?: TableStream;
+  /** The TTL setting. `since` is the time at which it was last changed. */
   readonly expiry?: { readonly attribute: string; readonly isOn: boolean; readonly since: number };
   readonly tags: Readonly<Record<string, string>>;
+  /** Whether deletion protection is enabled. */
   readonly isProtected: boolean;
   readonly class: string;
+  /** Whether the table is encrypted with a KMS key instead of the default AWS owned key. */
   readonly isOwnKey: boolean;
   readonly onDemand?: CreateTableRequest["OnDemandThroughput"];
+  /** The operation in progress. Absent if the table is active. */
   readonly work?: PendingOperation;
   /** The latest item counts and sizes. Absent before the first count. */
   readonly counted?: TableCounts;
@@ -60,8 +69,11 @@ export interface TableCounts {
 export interface Billing {
   readonly mode: "PROVISIONED" | "PAY_PER_REQUEST";
   readonly throughput: Throughput;
+  /** The time of the last throughput increase. */
   readonly increased?: number;
+  /** The record of throughput decreases, which are limited per day. */
   readonly decreased?: Decreases;
+  /** The time of the last switch to on-demand mode. */
   readonly switched?: number;
 }
 

@@ -21,10 +21,10 @@ export const updateTable: Handler<"UpdateTable"> = (request, context) => {
   checkIdle(table);
   const { delays } = account;
   const work = { status: "UPDATING", until: now + delays.update } as const;
-  const billed = applyBillingUpdate(table, request, now);
-  const indexed = applyIndexUpdates(billed, request, { now, delays });
+  const withBilling = applyBillingUpdate(table, request, now);
+  const withIndexes = applyIndexUpdates(withBilling, request, { now, delays });
   const changed: Table = {
-    ...indexed,
+    ...withIndexes,
     ...applyStreamUpdate(table, request, now),
     isProtected: request.DeletionProtectionEnabled ?? table.isProtected,
     class: request.TableClass ?? table.class,

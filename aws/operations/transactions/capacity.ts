@@ -7,6 +7,7 @@ import type { Done } from "../../../sim/client/operation.ts";
 import { type CapacityDetail, describeConsumed, getConsumedUnits } from "../items/capacity.ts";
 
 interface Cost {
+  /** The name of the item's table. */
   readonly name: string;
   /** The item's weight relative to the other items. */
   readonly units: number;

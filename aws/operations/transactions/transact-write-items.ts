@@ -24,15 +24,18 @@ type TransactItem = ApiRequest<"TransactWriteItems">["TransactItems"][number];
 
 /** One parsed action of a transaction. */
 interface Action {
+  /** The table name. */
   readonly name: string;
   readonly change: DocumentChange;
   /** The item or its key. */
   readonly item: Document;
+  /** Whether a failed condition returns the existing item (ALL_OLD). */
   readonly showsItem: boolean;
 }
 
 interface LocatedAction extends Action {
   readonly table: Table;
+  /** The item's location in the simulated Region. */
   readonly place: ItemLocation;
 }
 
@@ -69,12 +72,12 @@ export const transactWriteItems: Handler<"TransactWriteItems"> = async (request,
   };
 };
 
-function parseAction(sent: TransactItem): Action {
-  const entries = Object.entries(sent);
+function parseAction(transactItem: TransactItem): Action {
+  const entries = Object.entries(transactItem);
   if (entries.length !== 1) {
     throw invalid("TransactItems can only contain one of Check, Put, Update or Delete");
   }
-  const { ConditionCheck: check, Put: put, Update: update, Delete: deletion } = sent;
+  const { ConditionCheck: check, Put: put, Update: update, Delete: deletion } = transactItem;
   const action = (check ?? put ?? update ?? deletion)!;
   checkParameterMix(action, {
     expressions: [...(update === undefined ? [] : ["UpdateExpression"]), "ConditionExpression"],

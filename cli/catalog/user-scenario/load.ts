@@ -75,12 +75,12 @@ export function getDefaultExport({ default: exported }: { readonly default?: unk
  * the user's project.
  */
 async function enableTypeScript(file: string, path: string): Promise<void> {
-  const canRead = (process.features as { readonly typescript?: unknown }).typescript;
+  const hasNativeTypeScript = (process.features as { readonly typescript?: unknown }).typescript;
   const isCompiled = extname(import.meta.url) === ".js";
-  if (!/\.[cm]?ts$/.test(file) || canRead || !isCompiled) return;
+  if (!/\.[cm]?ts$/.test(file) || hasNativeTypeScript || !isCompiled) return;
   try {
-    const { resolve: find } = createRequire(file);
-    const tsx = find("tsx/package.json");
+    const { resolve: resolveFromUserFile } = createRequire(file);
+    const tsx = resolveFromUserFile("tsx/package.json");
     const { exports } = JSON.parse(readFileSync(tsx, "utf8"));
     const api = resolve(dirname(tsx), exports["./esm/api"].import.default);
     const { register } = await import(pathToFileURL(api).href);

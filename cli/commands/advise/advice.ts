@@ -1,4 +1,8 @@
-/** Runs capacity advice for a command line, and formats it for the terminal. */
+/**
+ * Computes capacity advice for a run and formats it for the terminal. Each possible fix is tried in
+ * a separate run, called a trial. In the result, `asItIs` is the outcome of the current
+ * configuration, `cures` are the fixes that helped, and `others` are the fixes that did not.
+ */
 
 import { defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import { countText, dollarText, measureText, shareText } from "../../../properties/number-text.ts";
@@ -27,6 +31,7 @@ import type { RunRequest } from "../run/run-request.ts";
 import { runSeed } from "../run/run-seed.ts";
 
 export interface FixResult extends TrialOutcome {
+  /** A description of the fix, such as "on-demand mode". */
   readonly what: string;
   /** The flags that apply the fix, as typed on a command line. */
   readonly flags: string;
@@ -53,6 +58,8 @@ export function computeAdvice(
       `cannot advise on ${base.name}, because it defines its own tables: expected a run of my-table`,
     );
   }
+  // `asked` holds the run's parameters. `input` is a request log or preset, whose keys a fix cannot
+  // change.
   const { asked, prices, input } = request;
   const withLoad = (load: WorkloadFlagValues): RunParameters =>
     Object.keys(load).length === 0 ? asked : { ...asked, load };
@@ -90,27 +97,27 @@ export function renderAdvice(
 ): string {
   const paragraph = (sentence: string): string =>
     indented(table([[{ text: sentence }]], width - 2));
-  const head = `\n${paint.bold("possible fixes")}\n`;
+  const heading = `\n${paint.bold("possible fixes")}\n`;
   if (fixes.length + others.length === 0) {
     const why =
       asItIs.served === asItIs.requests
         ? "All requests were served, and no cheaper configuration is available to try."
         : "No table setting can raise the limits that throttled these requests.";
-    return head + paragraph(why);
+    return heading + paragraph(why);
   }
   const rows: readonly (readonly string[])[] = [
     ["current configuration", ...formatOutcome(asItIs), ""],
-    ...fixes.map((one) => [one.what, ...formatOutcome(one), one.flags]),
-    ...others.map((one) => [`no improvement: ${one.what}`, ...formatOutcome(one), one.flags]),
+    ...fixes.map((fix) => [fix.what, ...formatOutcome(fix), fix.flags]),
+    ...others.map((fix) => [`no improvement: ${fix.what}`, ...formatOutcome(fix), fix.flags]),
   ];
-  const heads = ["", "served", "p99 latency", "per month", "flags"];
+  const columnTitles = ["", "served", "p99 latency", "per month", "flags"];
   const cells: readonly (readonly Cell[])[] = [
-    heads.map((text) => ({ text, paint: paint.dim })),
+    columnTitles.map((text) => ({ text, paint: paint.dim })),
     ...rows.map((row) => row.map((text) => ({ text }))),
   ];
-  const widths = heads.map((_, column) => widestCell(cells, column) + 2);
+  const widths = columnTitles.map((_, column) => widestCell(cells, column) + 2);
   return (
-    head +
+    heading +
     indented(renderColumns(cells, widths)) +
     paragraph(
       "Each fix ran with the same workload and seed. Monthly costs are extrapolated from this run.",
@@ -123,6 +130,7 @@ export function renderAdvice(
   );
 }
 
+/** `waited` is the p99 latency in ms, and `month` is the monthly cost in dollars. */
 const formatOutcome = ({ requests, served, waited, month }: TrialOutcome): readonly string[] => [
   requests === served ? `all ${countText(requests)}` : shareText(served / requests),
   waited === undefined ? "–" : measureText({ value: waited, unit: "ms" }),

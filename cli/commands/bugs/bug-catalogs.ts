@@ -37,7 +37,7 @@ const rank = (system: string): number => (system === defaultSystem ? 0 : 1);
 
 /**
  * Loads the bugs of one system without loading any other system. The first bug is the system's
- * canary.
+ * canary: a bug that the checks must always catch.
  */
 export async function loadSystemBugs(system: string): Promise<readonly ListedBug[]> {
   const known = listSystemsWithBugs();

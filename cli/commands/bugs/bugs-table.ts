@@ -33,14 +33,18 @@ export function renderBugsTable(
   );
 }
 
+/**
+ * `reproduction` is the search with the bug's own scenario, `priorities` is the search with random
+ * scheduling priorities, and `everyOrder` is the exhaustive search of event orderings.
+ */
 function createRow(report: NamedReport, maxSeeds: number, paint: Paint): readonly Cell[] {
   const { bug, reproduction, everyOrder, shrunk, falseAlarms } = report;
   const isCaughtCleanly = reproduction.seeds !== null && falseAlarms.length === 0;
   return [
     { text: bug, ...(isCaughtCleanly ? {} : { paint: paint.verdict.broken }) },
     { text: formatSeeds(reproduction, maxSeeds) },
-    ...[report.randomFaults, report.priorities, report.guided].map((effort) => ({
-      text: effort === null ? "–" : formatSeeds(effort, maxSeeds),
+    ...[report.randomFaults, report.priorities, report.guided].map((searchCost) => ({
+      text: searchCost === null ? "–" : formatSeeds(searchCost, maxSeeds),
     })),
     { text: everyOrder?.states == null ? "–" : countText(everyOrder.states) },
     { text: reproduction.events === null ? "–" : countText(reproduction.events) },
@@ -56,8 +60,8 @@ const formatSeeds = ({ seeds }: SearchCost, maxSeeds: number): string =>
   seeds === null ? `> ${countText(maxSeeds)}` : countText(seeds);
 
 /**
- * Lists the check that must catch the bug, other checks that catch it, and checks that fail without
- * it.
+ * Lists the check that must catch the bug, the other checks that catch it, and the checks that fail
+ * even without the bug.
  */
 const listFailedChecks = ({
   caughtBy,

@@ -15,8 +15,8 @@ export interface NamedReport extends BugReport {
 }
 
 /**
- * The verdict is broken if a check misses a canary or reports a false alarm, and unknown if any
- * other bug was not found.
+ * The verdict is broken if a check misses a canary or fails without a bug (a false alarm). It is
+ * unknown if any other bug was not found, in which case `reproduction.seeds` is null.
  */
 export function computeBugsVerdict(
   canaries: readonly Canary[],

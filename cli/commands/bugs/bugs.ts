@@ -26,6 +26,7 @@ interface Flags {
   readonly system?: string;
   readonly bug?: readonly string[];
   readonly seeds?: string;
+  /** Restricts the search to replication protocol bugs. */
   readonly main?: true;
   /** Set to false by `--no-swarm`, `--no-explore` and `--no-shrink`, respectively. */
   readonly swarm: boolean;
@@ -166,6 +167,7 @@ function searchForBugs(
 interface BugSearchOutcome {
   readonly reports: readonly NamedReport[];
   readonly canaries: readonly Canary[];
+  /** The max number of seeds for each search. */
   readonly most: number;
   readonly verdict: Verdict;
   readonly sentence: string;
@@ -177,8 +179,8 @@ function renderOutcome(
   { reports, canaries, most: maxSeeds, verdict, sentence }: BugSearchOutcome,
   paint: Paint,
 ): string {
-  const word = paint.verdict[verdict](paint.bold(verdict));
-  const verdictLine = `verdict: ${word} — ${sentence}\n`;
+  const verdictText = paint.verdict[verdict](paint.bold(verdict));
+  const verdictLine = `verdict: ${verdictText} — ${sentence}\n`;
   if (quiet) return verdictLine;
   const canaryLines = canaries.map(
     ({ bug, caughtBy, caught }) =>

@@ -15,13 +15,14 @@ export function renderCheckedFile(
   width: number,
 ): string {
   const { verdict, sentence } = outcome;
-  const mark = paint.verdict[verdict](`${verdictSymbols[verdict]} ${verdict}`);
+  const verdictLabel = paint.verdict[verdict](`${verdictSymbols[verdict]} ${verdict}`);
   const label = of === undefined ? file : `${file}, ${of}`;
-  const head = `${mark}  ${paint.bold(printable(label))}  ${model}: ${printable(sentence)}\n`;
+  const head = `${verdictLabel}  ${paint.bold(printable(label))}  ${model}: ${printable(sentence)}\n`;
   const details = "level" in outcome ? listTransactionDetails(outcome) : listObjectDetails(outcome);
   return details.length === 0 ? head : head + indented(renderFields(details, width - 2));
 }
 
+/** `impossible` describes the first operation that cannot be linearized. */
 function listObjectDetails({ impossible, contradiction = [] }: ObjectVerdict): LabeledValues {
   const stuck: LabeledValues = impossible === undefined ? [] : [["cannot linearize", impossible]];
   return [...stuck, ...labelFirst("contradiction", contradiction)];
@@ -31,12 +32,12 @@ function listTransactionDetails({ levels, anomalies }: TransactionVerdict): Labe
   const each = Object.entries(levels).map(([level, verdict]) => {
     return `${verdictSymbols[verdict]} ${level.replaceAll("-", " ")}`;
   });
-  const found = anomalies.slice(0, maxAnomalies).map(({ name, called, proof }) => {
+  const anomalyLines = anomalies.slice(0, maxAnomalies).map(({ name, called, proof }) => {
     return `${name}${called === undefined ? "" : ` (${called})`}: ${proof}`;
   });
   const more =
     anomalies.length > maxAnomalies ? [`and ${anomalies.length - maxAnomalies} more`] : [];
-  return [["levels", each.join(", ")], ...labelFirst("anomaly", [...found, ...more])];
+  return [["levels", each.join(", ")], ...labelFirst("anomaly", [...anomalyLines, ...more])];
 }
 
 /** The maximum number of anomalies to print. `--json` includes all of them. */
@@ -54,15 +55,15 @@ export function summarizeVerdicts(
   const count = (verdict: string): number =>
     checked.filter(({ outcome }) => outcome.verdict === verdict).length;
   const total = checked.length + unreadableCount;
-  const all = `${total} ${total === 1 ? "history" : "histories"}`;
+  const totalText = `${total} ${total === 1 ? "history" : "histories"}`;
   const parts = [
     ...describeCount(count("broken"), "broken"),
     ...describeCount(count("unknown"), "undecided"),
     ...(unreadableCount === 0 ? [] : [`${unreadableCount} could not be read`]),
   ];
   if (parts.length === 0)
-    return `${all} checked, and ${checked.length === 1 ? "it has no" : "none has any"} violations.`;
-  return `of ${all}, ${parts.join(", ")}.`;
+    return `${totalText} checked, and ${checked.length === 1 ? "it has no" : "none has any"} violations.`;
+  return `of ${totalText}, ${parts.join(", ")}.`;
 }
 
 const describeCount = (count: number, label: string): readonly string[] =>

@@ -106,10 +106,10 @@ function runCheck(
   check: () => ReturnType<typeof checkText>,
 ): readonly CheckedFile[] {
   const found = withErrorLocation(name, check);
-  const other = found.find(({ outcome }) => !("level" in outcome));
-  if (level !== undefined && other !== undefined) {
+  const nonTransactional = found.find(({ outcome }) => !("level" in outcome));
+  if (level !== undefined && nonTransactional !== undefined) {
     throw new UsageError(
-      `--level ${level} does not apply to ${name}, which is a ${other.model} history: expected a history of transactions`,
+      `--level ${level} does not apply to ${name}, which is a ${nonTransactional.model} history: expected a history of transactions`,
     );
   }
   return found.map((each) => ({ file: name, ...each }));

@@ -100,9 +100,10 @@ function parseChoice<Name extends string>(
   if (input === undefined) return undefined;
   const found = valid.find((name) => name === input);
   if (found !== undefined) return found;
-  const near = findNearestName(input, valid);
-  const all = `expected ${valid.slice(0, -1).join(", ")} or ${valid.at(-1)}`;
-  const hint = near === undefined ? all : `did you mean ${near}? ${all}`;
+  const nearestName = findNearestName(input, valid);
+  const expectedText = `expected ${valid.slice(0, -1).join(", ")} or ${valid.at(-1)}`;
+  const hint =
+    nearestName === undefined ? expectedText : `did you mean ${nearestName}? ${expectedText}`;
   throw new UsageError(`invalid ${flag} "${input}": ${hint}`);
 }
 

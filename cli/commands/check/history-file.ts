@@ -62,6 +62,7 @@ function read<Content extends string | Uint8Array | Iterable<string>>(
     new UsageError(
       `cannot read ${name}: ${describeSystemError(error)}; expected a history file or the folder of a run`,
     );
+  // Chunks are read lazily, so errors during iteration must also be converted to a UsageError.
   const guarded = function* (chunks: Iterable<string>): Generator<string> {
     const texts = chunks[Symbol.iterator]();
     for (;;) {

@@ -55,7 +55,13 @@ export const compareCommand: CommandFactory = (io, done) =>
       formatExamples(
         {
           type: "npx quorate compare network-partition --systems dynamodb,dynamo --seed 7",
-          get: ["…", "linearizable … yes … no", "…", "report: store/compare-network-partition/…", "…"],
+          get: [
+            "…",
+            "linearizable … yes … no",
+            "…",
+            "report: store/compare-network-partition/…",
+            "…",
+          ],
         },
         {
           type: "npx quorate compare hot-partition",

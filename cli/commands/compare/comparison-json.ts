@@ -39,8 +39,9 @@ const collectUnits = (
   );
 
 /**
- * Converts one system's results to JSON. The time series is omitted, because only the report draws
- * it.
+ * Converts one system's results to JSON. `figures` holds its metrics, `lacks` lists faulted
+ * machines that only other systems have, and `broken` lists its own guarantees that it violated.
+ * The time series is omitted, because only the report draws it.
  */
 export function systemToJson(system: ComparedSystem): object {
   const { figures, linearizable, checks, unsupported, lacks, broken } = system;

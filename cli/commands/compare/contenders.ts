@@ -19,11 +19,13 @@ import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /**
- * Loads only the systems named in `--systems dynamodb,cassandra:ONE`, or all systems by default. A
- * system with several consistency levels is compared at each of its default levels unless one is
- * specified. A user's scenario may add a system of its own.
+ * Loads the contenders, which are the systems to compare, each at one consistency level. It loads
+ * only the systems named in a flag such as `--systems dynamodb,cassandra:ONE`, or all systems by
+ * default. A system with several consistency levels is compared at each of its default levels
+ * unless one is specified. A user's scenario may add a system of its own.
  *
  * @param defaultLevels returns the levels for a system that was named without one
+ *
  * @throws UsageError with the nearest name for an unknown system or level
  */
 export async function loadContenders(
@@ -34,8 +36,10 @@ export async function loadContenders(
   const known = [...listCustomSystems(scenario), ...listedSystems];
   const names = known.map(({ name }) => name);
   const contenders: Contender[] = [];
-  for (const word of systemsFlag === undefined ? names : splitSystemNames(systemsFlag, names)) {
-    const [name = "", level] = word.split(/:(.*)/s);
+  for (const systemSpec of systemsFlag === undefined
+    ? names
+    : splitSystemNames(systemsFlag, names)) {
+    const [name = "", level] = systemSpec.split(/:(.*)/s);
     const listed = known.find((each) => each.name.toLowerCase() === name.toLowerCase());
     if (listed === undefined)
       throw new UsageError(`unknown system "${name}"${didYouMean(name, names)}`);
@@ -65,7 +69,10 @@ function listQueriedIndexes({ compared, workload }: Scenario): readonly QueriedI
   return [{ name: index.name, key: index.by, ...(table === undefined ? {} : { table }) }];
 }
 
-/** Returns the systems that the scenario defines and that are not built in. */
+/**
+ * Returns the systems that the scenario defines and that are not built in. Only cases with no
+ * injected bug and no expected invariant failure (`isSound`) are considered.
+ */
 function listCustomSystems({ cases }: Scenario): readonly ListedSystem[] {
   const custom = new Map<string, ListedSystem>();
   for (const { system } of cases.filter(isSound)) {
@@ -81,8 +88,8 @@ function listCustomSystems({ cases }: Scenario): readonly ListedSystem[] {
 }
 
 function splitSystemNames(systemsFlag: string, names: readonly string[]): readonly string[] {
-  const words = systemsFlag.split(",").map((word) => word.trim());
-  if (words.every((word) => word !== "")) return words;
+  const words = systemsFlag.split(",").map((systemSpec) => systemSpec.trim());
+  if (words.every((systemSpec) => systemSpec !== "")) return words;
   throw new UsageError(
     `invalid --systems "${systemsFlag}": expected comma-separated names, such as ${names.join(",")}`,
   );
@@ -99,6 +106,10 @@ function createContenders(
     : levels.map((text) => createContenderAtLevel(listed, system, text));
 }
 
+/**
+ * Creates a contender for the level named `text`. A level is either a named set of system-wide
+ * settings or a per-request consistency level.
+ */
 function createContenderAtLevel(
   { name, settings = {} }: ListedSystem,
   system: SystemUnderTest,
@@ -109,6 +120,7 @@ function createContenderAtLevel(
     return { name: `${name}:${setting}`, system, changes: settings[setting]! };
   const driver = getSystemDriver(system);
   const level = parseConsistencyLevel(text, driver);
+  // A string result is the name of a level that the system does not have.
   if (typeof level !== "string") return { name: `${name}:${text}`, system, level };
   const known = [...Object.keys(settings), ...listConsistencyLevels(driver)];
   throw new UsageError(`${name} has no consistency level "${level}"${didYouMean(level, known)}`);

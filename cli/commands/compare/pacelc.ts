@@ -22,7 +22,9 @@ import { splitSystemName } from "./table.ts";
 
 /**
  * `--pacelc`: shows what each system gives up during a network partition (availability or
- * consistency) and in normal operation (latency or consistency).
+ * consistency) and in normal operation (latency or consistency). For each system, `inCut` holds the
+ * results with the network partition (`cut`), `otherwise` holds the results without it, and
+ * `classified` is its published PACELC classification.
  */
 export function comparePacelc(io: Io, request: CompareRequest): ExitCode {
   const { scenario, contenders, seed, flags } = request;
@@ -89,13 +91,13 @@ function renderText(
     ["read p50", ({ otherwise }) => formatMetricCell(otherwise, "readLatencyP50")],
     ["stale reads", ({ otherwise }) => formatMetricCell(otherwise, "staleReads")],
   ];
-  const heads = columns.map(([text]): Cell => ({ text, paint: paint.dim }));
+  const headings = columns.map(([text]): Cell => ({ text, paint: paint.dim }));
   const rows = systems.map((system) => columns.map(([, text]): Cell => ({ text: text(system) })));
   const widths = columns.map(
     ([head], column) =>
       Math.max(widestCell(rows, column), ...head.split(" ").map((word) => word.length)) + 2,
   );
-  const classes = systems.flatMap(({ name, classified }) =>
+  const classifications = systems.flatMap(({ name, classified }) =>
     classified === undefined ? [] : [[name.replace(/:.*/, ""), classified] as const],
   );
   return [
@@ -114,10 +116,10 @@ function renderText(
       width,
     ),
     "\n",
-    renderColumns([heads, ...rows], widths),
-    classes.length === 0
+    renderColumns([headings, ...rows], widths),
+    classifications.length === 0
       ? ""
-      : `\npublished PACELC classifications\n${renderFields([...new Map(classes)], width)}`,
+      : `\npublished PACELC classifications\n${renderFields([...new Map(classifications)], width)}`,
     `replay: ${printable(replay)}\n`,
   ].join("");
 }

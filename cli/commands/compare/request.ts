@@ -31,6 +31,7 @@ export interface CompareFlags extends LoadFlags {
 /** A validated request for a comparison. */
 export interface CompareRequest extends ChosenSeed {
   readonly scenario: Scenario;
+  /** The systems to compare, each at one consistency level. */
   readonly contenders: readonly Contender[];
   readonly seeds: SeedRange | undefined;
   readonly flags: CompareFlags;

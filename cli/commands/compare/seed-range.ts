@@ -21,24 +21,25 @@ export function compareSeeds(
   const { flags, scenario } = request;
   const collector = createSeedCollector();
   const progress = createProgress(io, true);
-  let code: ExitCode = exitCode.holds;
+  let overallExitCode: ExitCode = exitCode.holds;
   for (let seed = first; seed <= last; seed += 1) {
     const replay = formatCompareReplay(request, "--seed", String(seed));
     const comparison = compareWithSeed(request, seed, replay, (text) =>
       progress.show(() => `seed ${seed} of ${first} to ${last}, ${text()}`),
     );
     collector.add(comparison);
-    if (computeCompareExitCode(comparison.systems) !== exitCode.holds) code = exitCode.broken;
+    if (computeCompareExitCode(comparison.systems) !== exitCode.holds)
+      overallExitCode = exitCode.broken;
   }
   progress.done();
-  const found = collector.result();
+  const results = collector.result();
   const replay = formatCompareReplay(request, "--seeds", `${first}..${last}`);
   if (flags.json) {
-    io.out.write(`${printableJson(seedComparisonToJson(found, replay), 2)}\n`);
-    return code;
+    io.out.write(`${printableJson(seedComparisonToJson(results, replay), 2)}\n`);
+    return overallExitCode;
   }
   const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
-  const [baseline, ...others] = found.systems;
+  const [baseline, ...others] = results.systems;
   io.out.write(
     [
       renderFields(
@@ -50,7 +51,7 @@ export function compareSeeds(
         width,
       ),
       "\n",
-      renderSeedsTable(found, paint, width),
+      renderSeedsTable(results, paint, width),
       others.length === 0
         ? ""
         : `\n${paint.bold(`difference from ${baseline!.name}, paired by seed`)}\n`,
@@ -58,5 +59,5 @@ export function compareSeeds(
       `replay: ${printable(replay)}\n`,
     ].join(""),
   );
-  return code;
+  return overallExitCode;
 }

@@ -93,7 +93,7 @@ function renderText(
   replay: string,
 ): string {
   const width = getOutputWidth(io.out);
-  const head: (readonly [string, string])[] = [
+  const headerFields: (readonly [string, string])[] = [
     ["scenario", scenario],
     ["question", question],
     ["seed", seedFrom === "given" ? `${seed}` : `${seed} (${seedFrom})`],
@@ -106,13 +106,13 @@ function renderText(
       `${name} ${about}, ${from / 1e6} to ${until / 1e6} s`,
     ]),
   ];
-  const passed = describeInapplicableFaults(systems);
-  if (passed !== undefined) head.push(["", passed]);
+  const inapplicableFaultsNote = describeInapplicableFaults(systems);
+  if (inapplicableFaultsNote !== undefined) headerFields.push(["", inapplicableFaultsNote]);
   const notes = systems.flatMap((system) =>
     listNotes(system).map((note) => [system.name, note] as const),
   );
   return [
-    renderFields(head, width),
+    renderFields(headerFields, width),
     "\n",
     renderComparisonTable(systems, createPaint(io.out, io, flags.color), width),
     notes.length === 0 ? "" : `\n${renderFields(notes, width)}`,

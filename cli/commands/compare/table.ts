@@ -96,17 +96,17 @@ export function splitSystemName(name: string): readonly string[] {
 }
 
 /**
- * A metric that a system lacks is shown as a dash, never as 0. A metric that all systems lack is
- * omitted.
+ * Creates one row per metric. A metric that a system lacks is shown as a dash, never as 0. A metric
+ * that all systems lack is omitted.
  */
 const createMetricRows = <System>(
   systems: readonly System[],
   format: (system: System, name: string) => string | undefined,
 ): Rows =>
-  Object.entries(comparisonMetricLabels).flatMap(([name, words]) => {
+  Object.entries(comparisonMetricLabels).flatMap(([name, label]) => {
     const texts = systems.map((system) => format(system, name));
     if (texts.every((text) => text === undefined)) return [];
-    return [[{ text: words }, ...texts.map((text = "–") => ({ text }))]];
+    return [[{ text: label }, ...texts.map((text = "–") => ({ text }))]];
   });
 
 /** Creates one row for each check that the scenario applies to the client history. */
@@ -144,18 +144,18 @@ function formatInterval(
 }
 
 /**
- * Columns that do not fit in the width continue in another block below, which repeats the row
- * labels.
+ * Renders the table. Columns that do not fit in the width continue in another block below, which
+ * repeats the row labels. Each column's width includes a gap of two spaces.
  */
 function renderInBlocks(rows: Rows, width: number): string {
-  const first = widestCell(rows, 0) + 2;
-  const columns = rows[0]!.length;
+  const labelWidth = widestCell(rows, 0) + 2;
+  const columnCount = rows[0]!.length;
   const blocks: string[] = [];
-  for (let from = 1; from < columns; ) {
-    const widths = [first];
-    let used = first;
+  for (let from = 1; from < columnCount; ) {
+    const widths = [labelWidth];
+    let used = labelWidth;
     let until = from;
-    while (until < columns) {
+    while (until < columnCount) {
       const needed = widestCell(rows, until) + 2;
       if (until > from && used + needed > width) break;
       widths.push(needed);

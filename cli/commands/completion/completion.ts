@@ -78,12 +78,15 @@ async function collectCompletions(io: Io, commands: readonly Command[]): Promise
   };
 }
 
-/** The first word is a command or a scenario. Later words are options, scenarios or files. */
+/**
+ * Generates the bash script. It completes the first word as a command or a scenario, and later
+ * words as options, scenarios or files.
+ */
 function bash({ commands: names, scenarios, options, lists }: Completions): string {
   const cases = Object.entries(options).map(
     ([name, long]) => `    ${name}) words="${long.join(" ")}" ;;`,
   );
-  const listed = lists.map(
+  const choiceCases = lists.map(
     ({ command: name, option, words }) =>
       `    "${name} ${option}") COMPREPLY=($(compgen -P "\${current%"$last"}" -W "${words.join(" ")}" -- "$last")); return ;;`,
   );
@@ -97,7 +100,7 @@ _quorate() {
     return
   fi
   case "\${COMP_WORDS[1]} \${COMP_WORDS[COMP_CWORD-1]}" in
-${listed.join("\n")}
+${choiceCases.join("\n")}
   esac
   case "\${COMP_WORDS[1]}" in
 ${cases.join("\n")}
@@ -124,10 +127,10 @@ function zsh(words: Completions): string {
 }
 
 function fish({ commands: names, scenarios, options, lists }: Completions): string {
-  const first = [...names, "help", ...scenarios].join(" ");
+  const firstWords = [...names, "help", ...scenarios].join(" ");
   return [
     "# fish: quorate completion fish > ~/.config/fish/completions/quorate.fish",
-    `complete -c quorate -f -n __fish_use_subcommand -a "${first}"`,
+    `complete -c quorate -f -n __fish_use_subcommand -a "${firstWords}"`,
     `complete -c quorate -n "not __fish_use_subcommand" -a "${scenarios.join(" ")}"`,
     ...Object.entries(options).flatMap(([name, long]) =>
       long.map(

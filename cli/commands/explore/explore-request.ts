@@ -14,7 +14,9 @@ export interface ExploreFlags {
   readonly machines?: string;
   readonly operations?: string;
   readonly writes?: string;
+  /** The maximum number of link or disk stalls, or "any". */
   readonly delays?: string;
+  /** The maximum total number of timer firings. */
   readonly firings?: string;
   readonly crashes?: string;
   readonly drops?: string;
@@ -33,17 +35,20 @@ export interface ExploreRequest {
   readonly scenario: string;
   readonly group: ExplorableGroup;
   readonly options: ExploreOptions;
+  /** The setting overrides. */
   readonly changes: Changes;
   readonly flags: ExploreFlags;
   /** The command that repeats this exploration. */
   readonly replay: string;
 }
 
-/** More states would need over 2 GB of memory. */
+/** The default limit on the number of states. More states would need over 2 GB of memory. */
 const defaultMaxStates = 20_000_000;
 
 /**
- * Validates the flags and builds the replica group.
+ * Validates the flags and builds the replica group. The group's `players` are its roles.
+ * `group.deployment` is set if the group is a whole deployment, such as a user's protocol, which
+ * has different defaults.
  *
  * @throws UsageError for invalid input
  */
@@ -113,8 +118,8 @@ function readWrites(
 }
 
 /**
- * Without a delay bound, three operations of a quorum protocol have too many orderings to explore
- * completely.
+ * Reads `--delays`. The default is 2 for a whole deployment and no bound otherwise. Without a delay
+ * bound, three operations of a quorum protocol have too many orderings to explore completely.
  */
 function readDelays(
   { deployment }: ExplorableGroup,
@@ -160,8 +165,9 @@ function formatReplayCommand({
   changes,
 }: Omit<ExploreRequest, "replay">): string {
   const words = ["npx", "quorate", "explore", scenario];
-  const isSized = group.deployment === undefined ? !group.isFixed : flags.machines !== undefined;
-  if (isSized) words.push("--machines", `${countMachines(group)}`);
+  const needsMachinesFlag =
+    group.deployment === undefined ? !group.isFixed : flags.machines !== undefined;
+  if (needsMachinesFlag) words.push("--machines", `${countMachines(group)}`);
   words.push("--operations", `${operations}`);
   if (writes !== undefined) words.push("--writes", `${writes}`);
   const delays = bounds.delays ?? flags.delays;
@@ -176,6 +182,10 @@ function formatReplayCommand({
   return words.map(shellQuote).join(" ");
 }
 
+/**
+ * Parses an integer flag in the range from `least` to `most`. Returns `usual` if the flag is
+ * absent.
+ */
 function parseCount(
   flag: string,
   text: string | undefined,

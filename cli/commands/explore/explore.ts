@@ -105,6 +105,10 @@ function exploreOne(io: Io, request: ExploreRequest): ExitCode {
   return exitCode[computeVerdict(exploration)];
 }
 
+/**
+ * The verdict is unknown if the search stopped at a limit (`stoppedBy`) or checked nothing
+ * (`unchecked` gives the reason).
+ */
 const computeVerdict = ({
   broken,
   stoppedBy,

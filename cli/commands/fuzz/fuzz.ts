@@ -15,7 +15,10 @@ interface FuzzFlags extends SweepFlags {
   readonly keepGoing?: true;
 }
 
-/** `quorate fuzz`: a sweep of a scenario that is generated anew for each seed. */
+/**
+ * `quorate fuzz`: runs a sweep (a run for each of many seeds) of a scenario that is generated anew
+ * for each seed.
+ */
 export const fuzzCommand: CommandFactory = (io, done) => {
   const fuzz = createCommand(
     io,
@@ -73,10 +76,14 @@ function toSweepFlags(system: string, flags: FuzzFlags): SweepFlags {
     seeds: seeds ?? `${first}..${Math.min(first + runs - 1, Number.MAX_SAFE_INTEGER)}`,
     ...(time !== undefined && { timeBudget: time }),
     ...(!keepGoing && { stopOnFailure: true }),
-    // `quorate bugs` prints names as SYSTEM/NAME.
+    // Remove the system prefix from the bug name, because `quorate bugs` prints names as
+    // SYSTEM/NAME.
     ...(bug?.startsWith(`${system}/`) && { bug: bug.slice(system.length + 1) }),
   };
 }
 
-/** A sweep keeps a line per run in memory. A timed search plans one run per millisecond, up to this limit. */
+/**
+ * The maximum number of runs in a timed search, which otherwise plans one run per millisecond. The
+ * limit exists because a sweep keeps each run's result in memory.
+ */
 const maxRuns = 100_000;

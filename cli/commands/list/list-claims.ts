@@ -4,7 +4,10 @@ import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { claimGroupLetter } from "../../options/claim-ids.ts";
 import { type Cell, type Paint, renderColumns, widestCell } from "../../terminal/terminal.ts";
 
-/** A claim and the scenarios that demonstrate it. */
+/**
+ * A claim, which is a statement about a system, and the scenarios that demonstrate it. Its ID is a
+ * group letter followed by a number, such as F2.
+ */
 export interface ListedClaim {
   readonly id: string;
   readonly group: string;
@@ -29,8 +32,8 @@ export function renderClaimsList(
 ): string {
   const listed = listClaims(scenarios);
   const rows = listed.flatMap((claim, index) => {
-    const isFirst = listed[index - 1]?.group !== claim.group;
-    return isFirst ? [groupRow(claim, paint), claimRow(claim)] : [claimRow(claim)];
+    const startsGroup = listed[index - 1]?.group !== claim.group;
+    return startsGroup ? [groupRow(claim, paint), claimRow(claim)] : [claimRow(claim)];
   });
   const names = scenarios.map(({ name }) => [{ text: name }]);
   const scenarioWidth = Math.max(12, widestCell(names, 0) + 2);

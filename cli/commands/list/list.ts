@@ -84,20 +84,25 @@ function formatScenarios(
   scenarios: readonly ListedScenario[],
   words: readonly string[],
 ): string {
-  const found = searchScenarios(scenarios, words);
-  if (flags.json) return `${printableJson(found, 2)}\n`;
-  if (words.length === 0) return renderOverview(io, flags, found);
-  return renderDetails(io, flags, sortByRelevance(found, words.join(" ")));
+  const matches = searchScenarios(scenarios, words);
+  if (flags.json) return `${printableJson(matches, 2)}\n`;
+  if (words.length === 0) return renderOverview(io, flags, matches);
+  return renderDetails(io, flags, sortByRelevance(matches, words.join(" ")));
 }
 
 /** A match in the name ranks above one in the question, and the phrase itself above a synonym. */
-function sortByRelevance(scenarios: readonly ListedScenario[], phrase: string): readonly ListedScenario[] {
+function sortByRelevance(
+  scenarios: readonly ListedScenario[],
+  phrase: string,
+): readonly ListedScenario[] {
   const score = ({ name, question }: ListedScenario): number =>
     (containsPhrase(name, phrase) ? 8 : 0) +
     (containsPhrase(question, phrase) ? 4 : 0) +
     (matchesSearchWord(name, phrase) ? 2 : 0) +
     (matchesSearchWord(question, phrase) ? 1 : 0);
-  return scenarios.toSorted((one, other) => score(other) - score(one) || one.name.length - other.name.length);
+  return scenarios.toSorted(
+    (one, other) => score(other) - score(one) || one.name.length - other.name.length,
+  );
 }
 
 /**
@@ -108,18 +113,18 @@ function searchScenarios(
   scenarios: readonly ListedScenario[],
   words: readonly string[],
 ): readonly ListedScenario[] {
-  const named = scenarios.filter(
+  const exactMatches = scenarios.filter(
     ({ name }) => words.length === 1 && name === resolveScenarioAlias(words[0]!),
   );
-  if (named.length > 0) return named;
-  const found = scenarios.filter((scenario) => {
+  if (exactMatches.length > 0) return exactMatches;
+  const matches = scenarios.filter((scenario) => {
     const text = buildSearchText(scenario);
     return (
       words.every((word) => matchesSearchWord(text, word)) ||
       matchesSearchWord(text, words.join(" "))
     );
   });
-  if (found.length > 0) return found;
+  if (matches.length > 0) return matches;
   throw new UsageError(
     `no scenario matches "${words.join(" ")}": try a word such as index or zone, or omit the words to list all ${scenarios.length}`,
   );
@@ -158,13 +163,15 @@ function renderOverview(io: Io, flags: Flags, scenarios: readonly ListedScenario
 function renderDetails(io: Io, flags: Flags, scenarios: readonly ListedScenario[]): string {
   const paint = createPaint(io.out, io, flags.color);
   const blocks = scenarios.map((scenario) => {
+    // `claims` holds the IDs of the statements that the scenario demonstrates. `counterRuns` lists
+    // the checks that are expected to fail, with their cases.
     const { name, question, claims, cases, counterRuns, source } = scenario;
-    const broken = new Set(counterRuns.map((each) => `${each.case}: ${each.property}`));
+    const expectedFailures = new Set(counterRuns.map((each) => `${each.case}: ${each.property}`));
     const rows: readonly (readonly [string, string | readonly string[]])[] = [
       ["question", question],
       ["cases", cases],
       ["claims", claims.join(", ")],
-      ["expected to fail", [...broken]],
+      ["expected to fail", [...expectedFailures]],
       ["source", source],
     ];
     const nonEmptyRows = rows.filter(([, value]) => value.length > 0);

@@ -77,7 +77,9 @@ test("the closest match of a search is listed first [long]", async (t) => {
     ["split brain", "network-partition"],
     ["network partition", "network-partition"],
   ] as const) {
-    const { out } = await createTestCli(t).with({ scenarios }).type("list", ...words.split(" "));
+    const { out } = await createTestCli(t)
+      .with({ scenarios })
+      .type("list", ...words.split(" "));
     t.is(out.split("\n")[0], name, words);
   }
 });

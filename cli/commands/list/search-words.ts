@@ -56,7 +56,8 @@ const synonymGroups: readonly (readonly string[])[] = [
 ];
 
 /** Ignores case, hyphens and spaces. */
-export const containsPhrase = (text: string, phrase: string): boolean => normalize(text).includes(normalize(phrase));
+export const containsPhrase = (text: string, phrase: string): boolean =>
+  normalize(text).includes(normalize(phrase));
 
 /** True if the text contains the word or a synonym. Ignores case, hyphens and spaces. */
 export function matchesSearchWord(text: string, word: string): boolean {

@@ -12,7 +12,9 @@ import { scenarioTemplate } from "./scenario-template.ts";
 interface Template {
   /** Returns the file's contents for the given scenario name. */
   readonly text: (name: string) => string;
+  /** A short description of the template, printed after the file is created. */
   readonly is: string;
+  /** The allowed file extensions. */
   readonly endings: readonly string[];
   /** True if the file can also be run directly with `node`. */
   readonly isProgram?: true;

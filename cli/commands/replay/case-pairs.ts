@@ -20,7 +20,10 @@ export interface PairedCases {
   readonly added: readonly string[];
 }
 
-/** Pairs cases by name. The remaining ones may have been renamed, and are paired in order. */
+/**
+ * Pairs the stored cases with the rerun's cases by name. Cases without a match may have been
+ * renamed, so they are paired in order.
+ */
 export function pairCases(cases: readonly StoredCase[], output: RunOutput): PairedCases {
   const names = output.recording.cases.map(({ result }) => result.name);
   const unpaired = new Set(names.keys());

@@ -9,8 +9,9 @@ export interface TraceDivergence {
   readonly event: number | undefined;
   /** Simulated time in microseconds. */
   readonly time: number | undefined;
-  /** A description of what happened at that point in each run. */
+  /** A description of what happened at that point in the first run. */
   readonly first: string;
+  /** A description of what happened at that point in the second run. */
   readonly second: string;
 }
 
@@ -24,7 +25,10 @@ export function findDivergence(
   return difference && describeDivergence(name, difference.first, difference.second);
 }
 
-/** An undefined record means that its trace has ended. */
+/**
+ * Describes the two records at which the traces differ. An undefined record means that its trace
+ * has ended.
+ */
 export function describeDivergence(
   name: string,
   first: TraceRecord | undefined,

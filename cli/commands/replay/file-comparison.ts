@@ -9,7 +9,10 @@ export type FileComparison =
   | { readonly status: "different"; readonly difference: TraceDivergence }
   | { readonly status: "unavailable"; readonly reason: string };
 
-/** Calls `compare`, which throws if the file cannot be decoded. */
+/**
+ * Calls `compare`, which throws if the file cannot be decoded. A missing or corrupt file is
+ * reported as unavailable.
+ */
 export function compareFile(path: string, compare: () => FileComparison): FileComparison {
   const name = basename(path);
   if (!existsSync(path)) return { status: "unavailable", reason: `${name} is missing` };

@@ -7,7 +7,10 @@ import { compareFile, type FileComparison } from "./file-comparison.ts";
 
 type HistoryEntry = Readonly<Record<string, unknown>>;
 
-/** What a client sent and received. The other fields are annotations for checkers. */
+/**
+ * The fields that record what a client sent and received. `f` is the operation name. All other
+ * fields are annotations for checkers and are not compared.
+ */
 const comparedFields = [
   "time",
   "type",
@@ -25,29 +28,33 @@ const comparedFields = [
   "reasons",
 ];
 
-/** Compares the rerun's requests and responses with the stored `history.jsonl`. A trace has no values. */
+/**
+ * Compares the rerun's requests and responses with the stored `history.jsonl`. This is needed
+ * because a trace does not record values.
+ */
 export const compareHistories = (path: string, pairs: readonly CasePair[]): FileComparison =>
   compareFile(path, () => {
     const rerun = listRerunEntries(pairs);
-    for (const old of readEntries(path)) {
-      const now = rerun.next().value;
-      const field = comparedFields.find((name) => !isPreserved(old[name], now?.[name]));
-      if (field !== undefined) return describeDifference(old, now, field);
+    for (const recorded of readEntries(path)) {
+      const replayed = rerun.next().value;
+      const field = comparedFields.find((name) => !isPreserved(recorded[name], replayed?.[name]));
+      if (field !== undefined) return describeDifference(recorded, replayed, field);
     }
-    // The file may be truncated. If the rerun really is longer, its event count shows that.
+    // The stored history is shorter than the rerun's. That does not count as a difference, because
+    // the file may be truncated. If the rerun really is longer, its event count shows that.
     if (!rerun.next().done) return { status: "unavailable", reason: "history.jsonl ends early" };
     return { status: "same", remarks: [] };
   });
 
 function* readEntries(path: string): Generator<HistoryEntry> {
-  let number = 0;
+  let lineNumber = 0;
   for (const lines of splitIntoLines(readTextChunks(path))) {
     for (const line of lines) {
-      number += 1;
+      lineNumber += 1;
       if (line.trim() === "") continue;
       const entry = tryParseJson(line);
       if (isObject(entry) && typeof entry.time === "number") yield entry;
-      else throw new RangeError(`line ${number} is not a history entry`);
+      else throw new RangeError(`line ${lineNumber} is not a history entry`);
     }
   }
 }
@@ -62,28 +69,34 @@ function* listRerunEntries(pairs: readonly CasePair[]): Generator<HistoryEntry, 
 }
 
 /** Deep equality, except that a later version may add fields to an object. */
-function isPreserved(old: unknown, now: unknown): boolean {
-  if (Array.isArray(old) && Array.isArray(now)) {
-    return old.length === now.length && old.every((each, index) => isPreserved(each, now[index]));
+function isPreserved(recorded: unknown, replayed: unknown): boolean {
+  if (Array.isArray(recorded) && Array.isArray(replayed)) {
+    return (
+      recorded.length === replayed.length &&
+      recorded.every((each, index) => isPreserved(each, replayed[index]))
+    );
   }
-  if (!isObject(old) || !isObject(now)) return old === now;
-  // An absent `result` is not a new field: it means that a transaction found no item.
-  return [...Object.keys(old), "result"].every((name) => isPreserved(old[name], now[name]));
+  if (!isObject(recorded) || !isObject(replayed)) return recorded === replayed;
+  // Always compare `result`. If the stored entry lacks it, the transaction found no item, so it
+  // cannot be treated as a newly added field.
+  return [...Object.keys(recorded), "result"].every((name) =>
+    isPreserved(recorded[name], replayed[name]),
+  );
 }
 
 function describeDifference(
-  old: HistoryEntry,
-  now: HistoryEntry | undefined,
+  recorded: HistoryEntry,
+  replayed: HistoryEntry | undefined,
   field: string,
 ): FileComparison {
   const describe = (entry: HistoryEntry | undefined): string =>
     entry === undefined
       ? "the end of the history"
       : `r${entry.request} ${entry.type} ${entry.f} ${entry.key}, ${field} ${JSON.stringify(entry[field] ?? null)}`;
-  const { case: name, time } = old;
+  const { case: name, time } = recorded;
   const location = { case: String(name), event: undefined, time: Number(time) };
   return {
     status: "different",
-    difference: { ...location, first: describe(old), second: describe(now) },
+    difference: { ...location, first: describe(recorded), second: describe(replayed) },
   };
 }

@@ -30,11 +30,13 @@ export interface Rerun {
 /** The comparison of a recorded run with its rerun, as printed by `replay --json`. */
 export interface ReplayOutcome {
   readonly identical: boolean;
+  /** The result in one sentence. */
   readonly sentence: string;
   readonly scenario: string;
   readonly seed: number;
-  /** The fingerprints of the recorded run (`recorded`) and the rerun (`now`). */
+  /** The fingerprint of the recorded run. A fingerprint is a hash of what happened in a run. */
   readonly recorded: string;
+  /** The fingerprint of the rerun. */
   readonly now: string;
   readonly versions: { readonly recorded: string; readonly now: string };
   /** The evidence for `identical`. Event counts alone are weak evidence. */
@@ -91,8 +93,10 @@ export function runAgain(
  * Resolves a workload path against the working directory, falling back to the run file's folder.
  */
 function resolveWorkloadPath(io: Io, from: string, folder: string): string {
-  const beside = resolve(folder, from);
-  return !existsSync(resolve(io.directory, from)) && existsSync(beside) ? beside : from;
+  const pathInRunFolder = resolve(folder, from);
+  return !existsSync(resolve(io.directory, from)) && existsSync(pathInRunFolder)
+    ? pathInRunFolder
+    : from;
 }
 
 /**

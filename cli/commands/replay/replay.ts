@@ -88,8 +88,8 @@ async function replayShrunk(io: Io, { file, text }: InputFile, flags: Flags): Pr
   if (flags.json) io.out.write(`${printableJson(outcome, 2)}\n`);
   else {
     const paint = createPaint(io.out, io, flags.color);
-    const word = paint.bold(reproduced ? "reproduced" : "not reproduced");
-    const outcomeLine = `${paint.verdict[reproduced ? "holds" : "broken"](word)} — ${printable(sentence)}\n`;
+    const outcomeLabel = paint.bold(reproduced ? "reproduced" : "not reproduced");
+    const outcomeLine = `${paint.verdict[reproduced ? "holds" : "broken"](outcomeLabel)} — ${printable(sentence)}\n`;
     io.out.write(flags.quiet ? outcomeLine : `${formatShrunkScenario(shrunk)}${outcomeLine}`);
   }
   return reproduced ? exitCode.holds : exitCode.broken;

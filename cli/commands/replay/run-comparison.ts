@@ -1,4 +1,9 @@
-/** Decides whether a rerun is identical to a stored run, and states the evidence. */
+/**
+ * Decides whether a rerun is identical to a stored run, and states the evidence. A matching
+ * fingerprint, which is a hash of the run, normally settles it. Otherwise the stored trace and
+ * history are compared to locate the difference. Version 0.1.0 used an older fingerprint, for which
+ * a mismatch proves nothing.
+ */
 
 import { join } from "node:path";
 import { combineFingerprints } from "../../../sim/kernel/trace/fingerprint.ts";
@@ -46,7 +51,8 @@ export function compareRun(stored: StoredRun, { pairs, removed }: PairedCases): 
   const match = identical(
     `${countEvents(pairs)} events gave the recorded fingerprint ${run.fingerprint}.`,
   );
-  // A fingerprint of 0.1.0 does not cover returned values, so its history is compared even after a match.
+  // A match in the current format is conclusive. A fingerprint from version 0.1.0 does not cover
+  // returned values, so the history is compared even after a match.
   if (matches && !isOldFormat) return { ...match, compared, remarks: [] };
 
   const files: FileComparisons = {
@@ -116,7 +122,10 @@ const explainMissing = (file: FileComparison): string =>
     ? `; the first difference cannot be located because ${file.reason}`
     : "";
 
-/** The fingerprints differ, although the stored files show no difference. */
+/**
+ * Explains why the fingerprints differ although the stored files show no difference. It names the
+ * first part of the fingerprint that has changed.
+ */
 function explainFingerprint(
   pairs: readonly CasePair[],
   { trace, history }: FileComparisons,
@@ -138,7 +147,10 @@ function explainFingerprint(
   );
 }
 
-/** No difference was found, but the stored fingerprint cannot confirm that there is none. */
+/**
+ * Decides the result when no difference was found, but a fingerprint from version 0.1.0 cannot
+ * confirm that there is none.
+ */
 function concludeWithoutFingerprint(
   { hasChangedInput }: StoredRun,
   pairs: readonly CasePair[],

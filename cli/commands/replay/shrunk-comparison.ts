@@ -19,6 +19,8 @@ export function compareShrunkRun(
   { recording, fingerprints }: RunOutput,
   failedAt: number | undefined,
 ): ShrunkComparison {
+  // `combined` is the current kind of fingerprint, and `states` is the kind that version 0.1.0
+  // stored.
   const { combined, states } = fingerprints[0]!;
   const { events } = recording.result;
   if (file.fingerprint === combined || file.fingerprint === states) {
@@ -32,6 +34,7 @@ export function compareShrunkRun(
     const phrase = "but with different events or values";
     return { isSame: false, compared: ["event-counts", "fingerprint"], phrase };
   }
+  // `breaks` records the check that failed in the stored run, and when.
   const { at } = file.breaks;
   const phrase = "after the same number of events (the events themselves were not compared)";
   if (at === null || failedAt === undefined)

@@ -6,7 +6,11 @@ interface StoredVersion {
   readonly commit?: string;
 }
 
-/** Version 0.1.0 hashed private state. A match proves that the events are the same; a mismatch proves nothing. */
+/**
+ * True if the file was written by version 0.1.0, whose fingerprint hashed the roles' private state.
+ * A match with such a fingerprint proves that the events are the same, but a mismatch proves
+ * nothing.
+ */
 export const hasStateFingerprint = ({ version }: StoredVersion): boolean => version === "0.1.0";
 
 export const formatStoredVersion = ({ version, commit }: StoredVersion): string =>

@@ -1,4 +1,7 @@
-/** Evaluates the selected claims by running every scenario that demonstrates one of them. */
+/**
+ * Evaluates the selected claims by running every scenario that demonstrates one of them. A claim is
+ * a statement about a database, with an ID such as W2 whose letter names its group.
+ */
 
 import { join } from "node:path";
 import type { Verdict } from "../../../properties/property.ts";
@@ -30,12 +33,19 @@ export interface ClaimResult {
   readonly statement: string;
   readonly scenario: string | null;
   readonly seeds: SeedRange | null;
+  /** The metrics that support the claim. */
   readonly figures: readonly ClaimMetric[];
+  /** The scenario's result in one sentence. */
   readonly sentence: string | null;
-  /** The verdict of the checks that the scenario expects to hold. */
+  /**
+   * The verdict of the checks that the scenario expects to hold, or "not shown" if the claim has no
+   * scenario.
+   */
   readonly verdict: Verdict | "not shown";
+  /** The control runs: checks that must fail, to show that the scenario could refute the claim. */
   readonly counterRuns: readonly ControlRun[];
   readonly replay: string | null;
+  /** The folder in which the run was stored, if any. */
   readonly store: string | null;
 }
 
@@ -86,11 +96,11 @@ export function evaluateClaims(
 ): ClaimsEvaluation {
   const progress = createProgress(io, !plans[0]?.request.flags.quiet);
   try {
-    const parts = plans.map((plan, index) => {
+    const completedPlans = plans.map((plan, index) => {
       const label = `${plan.request.scenario.name} (${index + 1} of ${plans.length})`;
       return { ...plan, evidence: run(io, plan, progress, label) };
     });
-    return collectResults(io, selected, parts);
+    return collectResults(io, selected, completedPlans);
   } finally {
     progress.done();
   }
@@ -105,12 +115,12 @@ export const selectClaimSeed = (io: Io, seedFlag: string | undefined, first: str
 
 function createPlan(io: Io, scenario: Scenario, flags: RunFlags): ClaimRunPlan {
   const seed = selectClaimSeed(io, flags.seed, String(scenario.seeds.first));
-  const ranged = flags.seeds !== undefined;
-  const request = readRequest(io, scenario, ranged ? flags : { ...flags, seed });
-  const one = { first: request.asked.seed, last: request.asked.seed };
+  const hasSeedRange = flags.seeds !== undefined;
+  const request = readRequest(io, scenario, hasSeedRange ? flags : { ...flags, seed });
+  const singleSeed = { first: request.asked.seed, last: request.asked.seed };
   return {
     request,
-    seeds: request.seeds ?? one,
+    seeds: request.seeds ?? singleSeed,
     folder:
       flags.out === undefined
         ? undefined
@@ -135,21 +145,23 @@ function run(io: Io, { request, seeds, folder }: ClaimRunPlan, progress: Progres
 function collectResults(
   io: Io,
   selected: readonly SelectedClaim[],
-  parts: readonly CompletedPlan[],
+  completedPlans: readonly CompletedPlan[],
 ): ClaimsEvaluation {
-  const isShown = (id: string): boolean =>
-    parts.some(({ request }) => request.scenario.claims.includes(id));
-  const missing = selected.filter(({ id }) => !isShown(id));
+  const hasScenario = (id: string): boolean =>
+    completedPlans.some(({ request }) => request.scenario.claims.includes(id));
+  const missing = selected.filter(({ id }) => !hasScenario(id));
   const leftOut = missing.filter(({ byId }) => !byId).map(({ id }) => id);
   const results = selected
     .filter(({ id }) => !leftOut.includes(id))
     .flatMap(({ id }) => {
-      const showing = parts.filter(({ request }) => request.scenario.claims.includes(id));
-      return showing.length === 0
+      const matchingPlans = completedPlans.filter(({ request }) =>
+        request.scenario.claims.includes(id),
+      );
+      return matchingPlans.length === 0
         ? [createUntestedResult(id)]
-        : showing.map((part) => createClaimResult(io, id, part));
+        : matchingPlans.map((completedPlan) => createClaimResult(io, id, completedPlan));
     });
-  const verdicts = parts.map(({ evidence }) => evidence.verdict);
+  const verdicts = completedPlans.map(({ evidence }) => evidence.verdict);
   const unanswered = missing.length > leftOut.length ? (["unknown"] as const) : [];
   return { verdict: worstVerdict([...verdicts, ...unanswered]), claims: results, leftOut };
 }

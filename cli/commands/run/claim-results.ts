@@ -26,6 +26,7 @@ export interface ControlRun {
   readonly property: string;
   /** "broken" is the expected verdict. One failing seed is enough. */
   readonly verdict: Verdict;
+  /** The reason why the scenario expects the check to fail. */
   readonly because: string | null;
   /** The number of seeds with each verdict. */
   readonly seeds: Readonly<Record<Verdict, number>>;
@@ -35,14 +36,16 @@ export interface ControlRun {
 export interface ClaimEvidence {
   readonly scenario: Scenario;
   /**
-   * The verdict of the checks that are expected to hold, including those in control runs, which
-   * would prove nothing otherwise.
+   * The verdict of the checks that are expected to hold. This includes such checks in control runs,
+   * because a control run proves nothing if they fail.
    */
   readonly promised: Verdict;
   /** The overall verdict, which also requires each control run to fail. */
   readonly verdict: Verdict;
   readonly sentence: string;
+  /** The results of the control runs. */
   readonly counterRuns: readonly ControlRun[];
+  /** Returns the metrics that support the claim with this ID. */
   readonly figures: (id: string) => readonly ClaimMetric[];
   /** The replay command of the first failing seed, or of the first seed if none failed. */
   readonly replay: string;
@@ -102,11 +105,11 @@ function summarizeMetric(
   name: string,
   measured: readonly Readonly<Record<string, Measure>>[],
 ): ClaimMetric {
-  const found = measured.flatMap((measures) => measures[name] ?? []);
-  const [first] = found;
+  const measurements = measured.flatMap((measures) => measures[name] ?? []);
+  const [first] = measurements;
   if (first === undefined) return { name, value: null, unit: "" };
-  const one = { name, value: first.value, unit: first.unit };
-  if (measured.length === 1) return one;
-  const values = found.map(({ value }) => value);
-  return { ...one, low: Math.min(...values), high: Math.max(...values) };
+  const metric = { name, value: first.value, unit: first.unit };
+  if (measured.length === 1) return metric;
+  const values = measurements.map(({ value }) => value);
+  return { ...metric, low: Math.min(...values), high: Math.max(...values) };
 }

@@ -25,18 +25,18 @@ export function renderClaimsTable(
     text,
     paint: paint.dim,
   }));
-  const named = claims.map(({ scenario, verdict }) => [
+  const scenarioCells = claims.map(({ scenario, verdict }) => [
     { text: scenario ?? "" },
     { text: formatVerdict(verdict) },
   ]);
-  const before = [idWidth, widestCell([head.slice(1), ...named], 0) + 2, 11];
-  const rest = Math.max(40, width - before.reduce((sum, each) => sum + each, 0));
-  const widths = [...before, Math.floor(rest / 2), Math.ceil(rest / 2)];
+  const fixedWidths = [idWidth, widestCell([head.slice(1), ...scenarioCells], 0) + 2, 11];
+  const remainingWidth = Math.max(40, width - fixedWidths.reduce((sum, each) => sum + each, 0));
+  const widths = [...fixedWidths, Math.floor(remainingWidth / 2), Math.ceil(remainingWidth / 2)];
   const rows = claims.flatMap((claim, index) => {
-    const isSame = claims[index - 1]?.id === claim.id;
-    const shown = createRow(claim, paint, Math.floor(rest / 2) - 2);
+    const isSameClaim = claims[index - 1]?.id === claim.id;
+    const scenarioRow = createRow(claim, paint, Math.floor(remainingWidth / 2) - 2);
     const texts = [{ text: claim.id, paint: paint.bold }, { text: claim.statement }];
-    return isSame ? [shown] : [texts, shown];
+    return isSameClaim ? [scenarioRow] : [texts, scenarioRow];
   });
   return renderColumns([head, ...rows], widths);
 }
@@ -81,9 +81,9 @@ const formatControlRuns = ({ counterRuns }: ClaimResult): readonly string[] =>
 
 function formatControlRun({ case: name, property, verdict, seeds }: ControlRun): string {
   const count = seeds.holds + seeds.broken + seeds.unknown;
-  const on = count === 1 ? "" : ` on ${countText(seeds.broken)} of ${countText(count)} seeds`;
+  const seedNote = count === 1 ? "" : ` on ${countText(seeds.broken)} of ${countText(count)} seeds`;
   const texts = {
-    broken: `failed${on}, as expected`,
+    broken: `failed${seedNote}, as expected`,
     holds: count === 1 ? "did not fail" : `did not fail on any of ${countText(count)} seeds`,
     unknown: "could not be checked",
   };

@@ -4,8 +4,8 @@ import { Trace } from "../../../sim/kernel/trace/trace.ts";
 import { findDivergence, formatDivergence } from "../replay/difference.ts";
 
 /**
- * Check mode is slow, so it covers only the start of a run. This many events are enough to reach
- * every handler.
+ * The number of events to repeat in check mode, which runs every event twice to find handlers with
+ * hidden state. Check mode is slow, and this many events are enough to reach every handler.
  */
 const checkedEvents = 20_000;
 
@@ -21,8 +21,8 @@ export function findDifference(
   first: RunOutput,
 ): string | undefined {
   const again = runScenario(scenario, { ...options, record: true });
-  const differs = compareRuns(first, again);
-  if (differs !== undefined) return `two runs with the same seed differ ${differs}`;
+  const runDifference = compareRuns(first, again);
+  if (runDifference !== undefined) return `two runs with the same seed differ ${runDifference}`;
 
   const maxEvents = Math.min(checkedEvents, options.maxEvents ?? checkedEvents);
   const checked = runScenario(scenario, { ...options, record: true, mode: "check", maxEvents });
@@ -46,8 +46,8 @@ function compareRuns(first: RunOutput, second: RunOutput): string | undefined {
 }
 
 /**
- * Compares only as far as the check-mode run goes. It may stop early at its event limit or because
- * it found an error.
+ * Compares the original run with the check-mode run, up to the end of the latter. The check-mode
+ * run may stop early at its event limit or because it found an error.
  */
 function compareWithCheckMode(
   first: RunOutput,
@@ -59,12 +59,12 @@ function compareWithCheckMode(
     const prefix = truncateTrace(first.traces[index]!, trace.length);
     const divergence = findDivergence(result.name, prefix, trace);
     if (divergence !== undefined) return formatDivergence(divergence, ["fast mode", "check mode"]);
-    const found = result.properties.find(({ name }) => name === "assertions");
-    const wasFound = first.recording.cases[index]!.result.properties.some(
+    const assertionResult = result.properties.find(({ name }) => name === "assertions");
+    const wasInOriginalRun = first.recording.cases[index]!.result.properties.some(
       ({ name }) => name === "assertions",
     );
-    if (found !== undefined && !wasFound && result.events <= maxEvents) {
-      return `in ${result.name}: ${found.reason}`;
+    if (assertionResult !== undefined && !wasInOriginalRun && result.events <= maxEvents) {
+      return `in ${result.name}: ${assertionResult.reason}`;
     }
   }
   return undefined;

@@ -16,6 +16,7 @@ type Line = readonly [name: string, value: string];
  * can be reproduced.
  */
 export function renderRunHeader(request: RunRequest, paint: Paint, width: number): string {
+  // `asked` holds the run parameters that the user requested.
   const { scenario, asked, seedFrom, seeds, flags } = request;
   const seed = seedFrom === "given" ? `${asked.seed}` : `${asked.seed} (${seedFrom})`;
   const differsBySeed = scenario.generate !== undefined && seeds !== undefined;

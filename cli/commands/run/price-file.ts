@@ -26,8 +26,9 @@ const requiredPrices = [
 const allowedPrices: readonly Chargeable[] = [...requiredPrices, "replicated-write-unit"];
 
 /**
- * Prices do not vary between Regions by this factor. Such a value must be for a different quantity,
- * such as a million units.
+ * A price that differs from the built-in one by this factor or more is rejected. Prices do not vary
+ * that much between Regions, so such a value must be for a different quantity, such as a million
+ * units.
  */
 const maxPriceRatio = 100;
 

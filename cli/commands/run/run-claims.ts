@@ -50,8 +50,8 @@ function renderHeader(
 
 function renderSkippedClaims({ leftOut }: ClaimsEvaluation): string {
   if (leftOut.length === 0) return "";
-  const are = leftOut.length === 1 ? "claim is" : "claims are";
-  return `\n${leftOut.length} ${are} skipped for lack of a scenario: ${leftOut.join(", ")}\n`;
+  const subjectAndVerb = leftOut.length === 1 ? "claim is" : "claims are";
+  return `\n${leftOut.length} ${subjectAndVerb} skipped for lack of a scenario: ${leftOut.join(", ")}\n`;
 }
 
 function formatJson(evaluation: ClaimsEvaluation): string {
@@ -81,7 +81,10 @@ function renderSummary(evaluation: ClaimsEvaluation, { quiet }: RunFlags, paint:
   return `${quiet ? "" : "\n"}${lines.join("")}${verdictLine}`;
 }
 
-/** A claim is demonstrated if its checks hold and every control run fails. */
+/**
+ * A claim is demonstrated if its checks hold and every control run (`counterRuns`) fails as
+ * expected.
+ */
 const isDemonstrated = ({ verdict, counterRuns }: ClaimResult): boolean =>
   verdict === "holds" && counterRuns.every((run) => run.verdict === "broken");
 

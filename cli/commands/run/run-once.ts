@@ -22,7 +22,10 @@ import { storeRun } from "./store-run.ts";
 import { renderVerdictBlock, verdictLine } from "./verdict-block.ts";
 import { renderWorkloadSummary } from "./workload-summary.ts";
 
-/** Runs one seed, prints the results and writes the run's folder. */
+/**
+ * Runs one seed, prints the results and writes the run's folder. `request.asked` holds the run's
+ * parameters, and `request.input` holds the workload from `--workload`.
+ */
 export function runOnce(io: Io, request: RunRequest): ExitCode {
   const { scenario, flags } = request;
   const folder = flags.report ? chooseFolder(io, scenario.name, flags.out) : undefined;
@@ -41,6 +44,7 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
   const isBilled = flags.bill === true || flags.prices !== undefined;
   const bills = isBilled && request.prices ? computeBills(cases, request.prices) : undefined;
   const result = { ...output.recording.result, ...(bills && { bill: bills }) };
+  // `request.base` is the scenario before flags were applied. It is set only with `--advise`.
   const advice = request.base && computeAdvice(request.base, request, cases[0]);
   const width = getOutputWidth(io.out);
   if (printsDetails) {
@@ -116,13 +120,15 @@ function renderSummary(
     return `${metricLines}${replayLine}${verdict}`;
   }
   const { events, virtualTime, fingerprint, configHash } = result;
-  const wall = milliseconds / 1_000;
+  const wallSeconds = milliseconds / 1_000;
   const ratio =
-    wall > 0 ? `, ${plainText(virtualTime / 1e6 / wall)} times as fast as real time` : "";
+    wallSeconds > 0
+      ? `, ${plainText(virtualTime / 1e6 / wallSeconds)} times as fast as real time`
+      : "";
   const lines: readonly (readonly [string, string])[] = [
     ...metrics,
     ["ran", `${countText(events)} events in ${lengthText(virtualTime)} of simulated time`],
-    ["took", `${wall.toFixed(1)} s${ratio}`],
+    ["took", `${wallSeconds.toFixed(1)} s${ratio}`],
     ["fingerprint", `${fingerprint}, config ${configHash}`],
     ...(flags.checkDeterminism && !result.sentence.startsWith("Not deterministic")
       ? [["determinism", "the events were identical in a second run and in check mode"] as const]

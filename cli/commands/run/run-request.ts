@@ -24,6 +24,7 @@ export interface RunFlags extends FaultFlags, LoadFlags, SdkFlag {
   readonly json?: true;
   readonly out?: string;
   readonly quiet?: true;
+  /** The names of the metrics to print in the summary. */
   readonly figures?: readonly string[];
   readonly bill?: true;
   readonly advise?: true;
@@ -33,6 +34,7 @@ export interface RunFlags extends FaultFlags, LoadFlags, SdkFlag {
   readonly check?: true;
   readonly checkDeterminism?: true;
   readonly maxEvents?: string;
+  /** The number of random server priority orders per run. */
   readonly pct?: string;
   readonly for?: string;
   readonly mainOnly?: true;
@@ -46,9 +48,12 @@ export interface RunFlags extends FaultFlags, LoadFlags, SdkFlag {
 /** A validated request for a run. */
 export interface RunRequest {
   readonly scenario: Scenario;
+  /** The parameters that determine the run, from which the replay command is built. */
   readonly asked: RunParameters;
+  /** Where the seed came from, such as the command line or a random draw. */
   readonly seedFrom: ChosenSeed["seedFrom"];
   readonly seeds: SeedRange | undefined;
+  /** The workload from `--workload`, if any. */
   readonly input: WorkloadInput | undefined;
   /** The prices for the bill. Absent if no bill was requested. */
   readonly prices?: RegionalPrices;
@@ -79,6 +84,7 @@ export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunReq
   if (flags.out === "") throw new UsageError("--out is empty: expected the path of a folder");
   const prices = flags.prices === undefined ? defaultPrices : readPrices(io, flags.prices);
   const isBilled = flags.bill === true || flags.advise === true || flags.prices !== undefined;
+  // Only a scenario that can be built around the user's table has an `about` function.
   if (flags.advise && scenario.about === undefined) {
     throw new UsageError(
       `--advise works only with my-table: ${scenario.name} defines its own tables`,

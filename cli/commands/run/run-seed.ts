@@ -67,7 +67,7 @@ export function runSeed(
 /**
  * Returns a prefix for the verdict, such as "With bug=old-terms and random faults: ", or an empty
  * string for an unmodified scenario. With a user's own table or workload, settings other than `bug`
- * are part of that setup and are not listed.
+ * are part of that setup and are not listed. `weather` is the intensity of random faults.
  */
 function formatConditionsPrefix({
   changes,

@@ -136,7 +136,9 @@ export const runCommand: CommandFactory = (io, done) =>
         },
         {
           type: "npx quorate run leader-crash --seed 7 --set leaderLease=4s --quiet",
-          get: ["verdict: holds — With leaderLease=4s: A follower took over after a write outage of 3.53 s. It had all 579 acknowledged writes. The new leader cannot serve requests until the old leader's lease has expired."],
+          get: [
+            "verdict: holds — With leaderLease=4s: A follower took over after a write outage of 3.53 s. It had all 579 acknowledged writes. The new leader cannot serve requests until the old leader's lease has expired.",
+          ],
         },
         {
           type: "npx quorate run --claims F1,F3 --quiet",

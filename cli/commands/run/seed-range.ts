@@ -30,6 +30,7 @@ export interface Campaign {
   /** A hash of the fingerprints of all seeds, in order. */
   readonly fingerprint: string;
   readonly verdict: Verdict;
+  /** A one-sentence summary of the verdict. */
   readonly sentence: string;
   readonly seeds: SeedRange & { readonly count: number };
   /** The number of seeds on which a check failed or was undecided. */
@@ -38,6 +39,7 @@ export interface Campaign {
   readonly failureShare: FailureRateInterval;
   /** The first 100 failures. */
   readonly failing: readonly Failure[];
+  /** The verdict counts of each check in each case. */
   readonly rows: readonly TallyRow[];
   readonly events: number;
   readonly evidence: SearchEvidence;
@@ -116,6 +118,10 @@ function createAccumulator() {
   };
 }
 
+/**
+ * `blocked` counts the seeds on which faults left nothing to check. `idle` lists the checks that
+ * were expected to fail but failed on no seed.
+ */
 function describeVerdict(
   { verdict, blocked, idle: [unfailedControl] }: SearchVerdict,
   { broken, unknown }: Campaign["failures"],

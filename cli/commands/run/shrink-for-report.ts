@@ -20,7 +20,7 @@ export function shrinkForReport(
   { scenario, asked, input, flags }: RunRequest,
   result: RunResult,
 ): MinimalRun | undefined {
-  // A replayed request log cannot be shrunk.
+  // A workload from `--workload` (`input`), such as a replayed request log, cannot be shrunk.
   if (result.verdict !== "broken" || flags.shrink === false || input !== undefined)
     return undefined;
   const progress = createProgress(io, !flags.quiet);
@@ -32,8 +32,8 @@ export function shrinkForReport(
         progress.show(() => `shrinking the failure: ${countOf(runs, "smaller run")} tried`),
     });
   } catch {
-    // A protocol may crash with fewer machines. The original run already has its verdict and still
-    // gets a report.
+    // Errors are ignored, because a protocol may crash when shrinking removes machines. The
+    // original run already has its verdict and still gets a report.
     return undefined;
   } finally {
     progress.done();

@@ -39,8 +39,8 @@ function countCase(rows: Map<string, TallyRow>, { name, properties }: CaseResult
 }
 
 /**
- * A check that is expected to hold must hold on every seed. A control run must fail on at least one
- * seed, because otherwise it proves nothing.
+ * A check that is expected to hold must hold on every seed. A check that is expected to fail (in a
+ * control run) must fail on at least one seed, because otherwise it proves nothing.
  */
 export function rowVerdict({ expected, broken, unknown }: TallyRow): Verdict {
   if (expected === "broken") return broken > 0 ? "holds" : "unknown";

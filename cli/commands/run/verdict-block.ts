@@ -36,24 +36,24 @@ export const verdictLine = ({ verdict, sentence, cause }: RunResult, paint: Pain
 
 function renderCase(
   result: CaseResult,
-  figures: readonly string[],
+  keyMetricNames: readonly string[],
   display: DisplayOptions,
 ): string {
   const { paint, width, verbose } = display;
   const { name, verdict, sentence, properties, measures, evidence, warnings = [] } = result;
-  const mark = paint.verdict[verdict](`${verdictSymbols[verdict]} ${verdict}`);
+  const verdictLabel = paint.verdict[verdict](`${verdictSymbols[verdict]} ${verdict}`);
   const head = ["check", "expected", "found", "checked", "reason"].map((text) => ({
     text,
     paint: paint.dim,
   }));
   const rows = verbose ? properties : collapseInvariants(properties);
   const checks = table([head, ...rows.map((each) => checkRow(each, paint))], width - 2);
-  const shown = verbose ? measures : selectKeyMetrics(measures, figures);
+  const shown = verbose ? measures : selectKeyMetrics(measures, keyMetricNames);
   const hiddenCount = Object.keys(measures).filter(
     (each) => !(each in shown) && !faultLatencyMetrics.has(each),
   ).length;
   return [
-    `${paint.bold(printable(name))}  ${mark}\n`,
+    `${paint.bold(printable(name))}  ${verdictLabel}\n`,
     indented(table([[{ text: sentence }]], width - 2)),
     ...warnings.map((text) =>
       indented(table([[{ text: `warning: ${text}`, paint: paint.verdict.unknown }]], width - 2)),
@@ -107,13 +107,14 @@ function renderMetricTable(measures: CaseResult["measures"], width: number): str
     { text: name },
     { text: valueText(name, measure) },
   ]);
-  const pair = widestCell(cells, 0) + widestCell(cells, 1) + 4;
-  if (2 * pair > width + 2) return table(cells, width);
+  // The width of one name and its value, each with two spaces of padding.
+  const pairWidth = widestCell(cells, 0) + widestCell(cells, 1) + 4;
+  if (2 * pairWidth > width + 2) return table(cells, width);
   const half = Math.ceil(cells.length / 2);
-  const none = [{ text: "" }, { text: "" }];
+  const emptyCells = [{ text: "" }, { text: "" }];
   const rows = cells
     .slice(0, half)
-    .map((hiddenCount, index) => [...hiddenCount, ...(cells[half + index] ?? none)]);
+    .map((hiddenCount, index) => [...hiddenCount, ...(cells[half + index] ?? emptyCells)]);
   return table(rows, width);
 }
 

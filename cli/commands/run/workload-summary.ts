@@ -16,21 +16,26 @@ export function renderWorkloadSummary(
   { cases }: RunResult,
   width: number,
 ): string {
+  // `scenario.about` exists only on a scenario that is built around the user's table. `asked.load`
+  // holds the workload flags.
   const isUserWorkload =
     scenario.about !== undefined || asked.load !== undefined || input !== undefined;
-  const [first] = cases;
-  if (!isUserWorkload || first === undefined || cases.length > 1) return "";
-  const lines = workloadSummaryLines(first.measures);
+  const [firstCase] = cases;
+  if (!isUserWorkload || firstCase === undefined || cases.length > 1) return "";
+  const lines = workloadSummaryLines(firstCase.measures);
   return lines.length === 0 ? "" : `${renderFields(lines, width)}\n`;
 }
 
 export function workloadSummaryLines(measures: Measures): readonly Line[] {
   const { requests, requestsServed, streamLagP99: lag, onDemandCostPerMillion: price } = measures;
   if (requests === undefined || requestsServed === undefined) return [];
-  const all = requests.value;
-  const served = Math.round(all * requestsServed.value);
+  const totalRequests = requests.value;
+  const served = Math.round(totalRequests * requestsServed.value);
   return [
-    ["served", `${countText(served)} of ${countText(all)} requests, ${shareText(served / all)}`],
+    [
+      "served",
+      `${countText(served)} of ${countText(totalRequests)} requests, ${shareText(served / totalRequests)}`,
+    ],
     ...listUnserved(measures, "refused"),
     ...listUnserved(measures, "unanswered"),
     ...listLatencies(measures),
@@ -51,7 +56,7 @@ export function workloadSummaryLines(measures: Measures): readonly Line[] {
 
 /**
  * Groups unserved requests by the failure reason of their last attempt, using DynamoDB's names for
- * errors and limits.
+ * errors and limits. Each reason is a metric whose name is `kind` followed by the reason.
  */
 function listUnserved(measures: Measures, kind: "refused" | "unanswered"): readonly Line[] {
   const count = measures[`requests${kind[0]!.toUpperCase()}${kind.slice(1)}`]?.value ?? 0;
@@ -77,7 +82,7 @@ function listLatencies(measures: Measures): readonly Line[] {
   return Object.entries(requestKinds)
     .flatMap(([kind, text]) => {
       const [median, p99, longest] = ["P50", "P99", "Max"].map(
-        (which) => measures[`${kind}Latency${which}`],
+        (statistic) => measures[`${kind}Latency${statistic}`],
       );
       if (median === undefined || p99 === undefined || longest === undefined) return [];
       return [

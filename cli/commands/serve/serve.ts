@@ -28,9 +28,12 @@ interface Flags {
   readonly seed?: string;
   readonly faults?: string;
   readonly lag?: string;
+  /** Makes all reads strongly consistent, with no lag or throttling. */
   readonly calm?: true;
+  /** Delays each response by its simulated latency. */
   readonly asDue?: true;
   readonly script?: string;
+  /** The folder in which tables are saved between runs. */
   readonly keep?: string;
 }
 
@@ -87,6 +90,7 @@ async function serve(io: Io, flags: Flags): Promise<void> {
   const { address, calm = false, asDue = false } = flags;
   const { seed } = chooseSeed(io, flags.seed);
   const port = parsePort(flags.port);
+  // `weather` is the intensity of random faults.
   const { weather, schedule } = readFaultFlags(io, flags);
   const options: ServedOptions = {
     seed,
@@ -149,6 +153,7 @@ async function listen(
   io.out.write(
     `http://${address.includes(":") ? `[${address}]` : address}:${boundPort}, seed ${seed}\n`,
   );
+  // `keepUp` advances the simulated clock, and `keep` saves the tables.
   const clockTimer = setInterval(region.keepUp, 100);
   const saveTimer = setInterval(
     () => void region.keep().catch((error: Error) => warn?.(error.message)),

@@ -20,8 +20,8 @@ import { operation, pinnedDraw, tenant, zone } from "./script-schemas.ts";
 type JsonObject = Readonly<Record<string, unknown>>;
 
 /**
- * The duration is capped because idle time is also slow to simulate: a year takes more than an
- * hour.
+ * 31 days in microseconds. The duration is capped because even idle time is slow to simulate: a
+ * year takes more than an hour.
  */
 const maxDuration = 31 * 86_400_000_000;
 
@@ -70,10 +70,10 @@ export function isScenarioFile(content: string): boolean {
  * @throws UsageError that names the invalid field
  */
 export function parseScenarioFile(content: string, name: string): ScenarioFile {
-  const read = parseWithSchema(scenarioFileSchema, parseJson(content, name), name);
+  const parsed = parseWithSchema(scenarioFileSchema, parseJson(content, name), name);
   // The cast is needed because JSON omits undefined fields, such as the condition of an
   // unconditional call.
-  const file = { ...read, faults: parseFaults(read.faults, name) } as unknown as ScenarioFile;
+  const file = { ...parsed, faults: parseFaults(parsed.faults, name) } as unknown as ScenarioFile;
   validateOperations(file, name);
   validateDraws(file, name);
   // An edited file may list requests out of order.
@@ -97,7 +97,10 @@ function parseFaults(lines: readonly JsonObject[], name: string): FaultLine[] {
   }
 }
 
-/** Rejects requests from unknown clients and requests scheduled after the end of the workload. */
+/**
+ * Rejects requests from unknown clients and requests scheduled after the end of the workload. A
+ * client is identified by its tenant, its zone and its 1-based number in that zone (`seat`).
+ */
 function validateOperations(file: ScenarioFile, name: string): void {
   const { operations, length } = file;
   const tenants = [undefined, ...file.tenants.map((each) => each.name)];
@@ -118,7 +121,10 @@ function validateOperations(file: ScenarioFile, name: string): void {
   }
 }
 
-/** A line that was copied with its ID would make two requests, or two faults, look like one. */
+/**
+ * Validates the IDs that pinned draws (recorded random values) refer to. IDs must be unique,
+ * because a line that was copied with its ID would make two requests, or two faults, look like one.
+ */
 function validateDraws(
   { operations, faults, drawSeed, pinnedDraws = [] }: ScenarioFile,
   name: string,

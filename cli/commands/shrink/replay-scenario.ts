@@ -20,6 +20,7 @@ export interface ScenarioReplay {
   readonly reproduced: boolean;
   /** True if the check failed again and nothing in `compared` differs. */
   readonly identical: boolean;
+  /** Which aspects of the recorded run and the rerun were compared. */
   readonly compared: ShrunkComparison["compared"];
   readonly sentence: string;
   readonly scenario: string;
@@ -74,7 +75,10 @@ export function replayScenario(baseScenario: Scenario, file: ScenarioFile): Scen
   };
 }
 
-/** A result omits checks that had nothing to check, which is common once the bug is fixed. */
+/**
+ * Lists the names of all checks that apply to the case. The result alone is not enough, because it
+ * omits checks that had nothing to check, which is common once the bug is fixed.
+ */
 function listChecks({ system }: Case, { properties, evidence }: CaseResult): string[] {
   const { invariants, guarantees = [] } = getSystemChecks(system);
   const checks = [
@@ -86,7 +90,10 @@ function listChecks({ system }: Case, { properties, evidence }: CaseResult): str
   return [...new Set(checks.map(({ name }) => name)), "assertions"];
 }
 
-/** A check that did not run has not passed. */
+/**
+ * Describes a check that did not fail again. A check that could not run is reported as unchecked,
+ * not as passed.
+ */
 function describePass(property: string, { properties, evidence }: CaseResult): string {
   const unchecked = [
     ...properties.filter(({ verdict }) => verdict === "unknown"),

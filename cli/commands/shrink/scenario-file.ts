@@ -26,6 +26,7 @@ import { readVersion } from "../../version.ts";
 /** All times are simulated times in microseconds. */
 export interface ScenarioFile {
   readonly tool: "quorate";
+  /** Distinguishes this file from a run file. */
   readonly is: "scenario";
   readonly version: string;
   /** The scenario that provides the system and the network. */
@@ -49,24 +50,30 @@ export interface ScenarioFile {
   readonly fingerprint: string;
   readonly events: number;
   readonly shrunkFrom: RunSize;
+  /** The client requests. `says` is a human-readable description. */
   readonly operations: readonly (ScriptOperation & { readonly says: string })[];
   readonly faults: readonly FaultLine[];
   readonly zones: Script["zones"];
   readonly tenants: Script["tenants"];
+  /** The duration of the workload. */
   readonly length: number;
+  /** The idle time between the workload and the final reads. */
   readonly settle: number;
   /** Shrinking ran out of budget. */
   readonly isUnfinished?: true;
+  /** Set if a bug was injected but the check also fails without it. */
   readonly failsWithoutBug?: true;
   /**
    * The seed of all random draws that are not pinned. If it is absent, the run uses sequential
    * random streams.
    */
   readonly drawSeed?: number;
+  /** Random draws whose values are fixed, so that the failure reproduces. */
   readonly pinnedDraws?: readonly (Draw & { readonly says?: string })[];
 }
 
 export interface FaultLine {
+  /** A human-readable description of the fault. */
   readonly says: string;
   /**
    * True if the check passes without this fault. False if shrinking ran out of budget before
@@ -91,7 +98,7 @@ export function createScenarioFile(
   { scenario, seed, changes, table, load }: ShrinkOrigin,
   shrunk: ShrinkResult,
 ): ScenarioFile {
-  const { script, found, result, before, isMinimal } = shrunk;
+  const { script, found: failedCheck, result, before: originalSize, isMinimal } = shrunk;
   const { zones, tenants, length, settle, draws } = script;
   return {
     tool: "quorate",
@@ -103,10 +110,10 @@ export function createScenarioFile(
     changes,
     ...(table === undefined ? {} : { table }),
     ...(load === undefined ? {} : { load }),
-    breaks: { property: found.name, at: found.at ?? null, reason: found.reason },
+    breaks: { property: failedCheck.name, at: failedCheck.at ?? null, reason: failedCheck.reason },
     fingerprint: result.fingerprint,
     events: result.events,
-    shrunkFrom: before,
+    shrunkFrom: originalSize,
     operations: script.operations.map((operation) => ({
       says: formatScriptOperation(operation),
       ...operation,

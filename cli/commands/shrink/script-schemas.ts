@@ -47,6 +47,10 @@ const attributes = v.optional(
 
 const number = v.number("a number");
 const kind = <const Name extends string>(name: Name) => v.literal(name);
+/**
+ * The fields shared by queries and scans. With `follow`, the client requests further pages until
+ * there are no more.
+ */
 const page = {
   ...sizedItem,
   consistency,
@@ -88,6 +92,10 @@ const action = v.variant(
   'an action with a "kind"',
 );
 
+/**
+ * For a put whose key is first allocated from a counter. `becomes` says which part of the key
+ * receives the ID.
+ */
 const idFrom = v.optional(
   looseObjectSchema({
     counter: looseObjectSchema(item),
@@ -96,6 +104,7 @@ const idFrom = v.optional(
   }),
 );
 
+/** A money transfer that the request belongs to. */
 const move = v.optional(
   looseObjectSchema({
     from: looseObjectSchema(item),
@@ -174,6 +183,10 @@ const call = v.variant(
   'a request with a "kind"',
 );
 
+/**
+ * A request that one client sends at time `at`. `seat` is the client's 1-based number within its
+ * zone.
+ */
 export const operation = looseObjectSchema({
   tenant: v.optional(text),
   zone: text,
@@ -183,6 +196,7 @@ export const operation = looseObjectSchema({
   ids: v.optional(listOf(count)),
 });
 
+/** A random draw with a fixed value. It belongs to either a request or a time window. */
 export const pinnedDraw = v.pipe(
   looseObjectSchema({
     request: v.optional(count),

@@ -93,17 +93,18 @@ async function shrinkNamed(io: Io, name: string, flags: Flags): Promise<ExitCode
     resolve(io.directory, flags.out ?? join("store", "shrunk", file));
   checkScenarioPath(io, resolveOutputPath("x.json"));
   const unit = { scenario: name, seed: chooseSeed(io, flags.seed).seed };
-  const line = await runUnit({
+  const seedResult = await runUnit({
     ...unit,
     manner: options,
     scenarios: io.scenarios.href,
     directory: io.directory,
   });
-  if (line.crash !== undefined && isFile(name)) throw new UsageError(line.crash);
-  if (line.crash !== undefined) throw new OwnCrash(line.crash, formatUnitReplay(unit, options));
-  const failures = selectFailures(line, flags);
+  if (seedResult.crash !== undefined && isFile(name)) throw new UsageError(seedResult.crash);
+  if (seedResult.crash !== undefined)
+    throw new OwnCrash(seedResult.crash, formatUnitReplay(unit, options));
+  const failures = selectFailures(seedResult, flags);
   const paint = createPaint(io.out, io, flags.color);
-  if (failures.length === 0) return reportNothingToShrink(io, line, flags, paint);
+  if (failures.length === 0) return reportNothingToShrink(io, seedResult, flags, paint);
   const file = shrinkFirstPossible(failures, (failure) =>
     shrinkFailure(scenario, options, { ...failure, seed: unit.seed }, defaultShrinkBudget),
   );
@@ -121,7 +122,10 @@ async function shrinkNamed(io: Io, name: string, flags: Flags): Promise<ExitCode
   return exitCode.broken;
 }
 
-/** The selected failures, nearest to the cause first. A failure that only the log shows comes last. */
+/**
+ * Returns the failures that match `--case` and `--property`, nearest to the cause first. A failure
+ * that is visible only in the system's log, and not to clients, comes last.
+ */
 const selectFailures = (
   { broken }: SeedLine,
   { case: inCase, property }: Flags,
@@ -164,8 +168,10 @@ function reportNothingToShrink(
       `no failure on this seed matches "${filter}"; the failing checks are ${failingChecks}`,
     );
   }
-  const word = paint.verdict[verdict](paint.bold(verdict));
-  io.out.write(`verdict: ${word} — no check fails on this seed, so there is nothing to shrink.\n`);
+  const verdictText = paint.verdict[verdict](paint.bold(verdict));
+  io.out.write(
+    `verdict: ${verdictText} — no check fails on this seed, so there is nothing to shrink.\n`,
+  );
   return exitCode[verdict];
 }
 

@@ -13,6 +13,7 @@ export interface PlaygroundRequest {
   readonly seed: number;
   /** The leader lease duration. Defaults to the scenario's value. */
   readonly lease?: string;
+  /** The zones to isolate, each with the start time of its network partition in microseconds. */
   readonly cuts: readonly { readonly zone: string; readonly from: number }[];
 }
 
@@ -24,6 +25,7 @@ export interface PlaygroundResponse {
   readonly replay: string;
   /** The value of the leader lease setting, if the system has one. */
   readonly lease: string | undefined;
+  /** The HTML of the run's animation, or an empty string if there is none. */
   readonly film: string;
 }
 
@@ -39,7 +41,7 @@ export function runPlaygroundRequest(
   const chosen = cuts.length === 0 ? scenario : withPartitions(scenario, cuts);
   const { recording } = runScenario(chosen, { seed, changes, mode: "fast", record: true });
   const { question, verdict, sentence, fingerprint, replay, cases } = recording.result;
-  const film = chooseBestAnimation(recording.cases);
+  const animation = chooseBestAnimation(recording.cases);
   return {
     question,
     verdict,
@@ -47,7 +49,7 @@ export function runPlaygroundRequest(
     fingerprint,
     replay,
     lease: cases[0]!.settings.find(({ name }) => name === leaseSetting)?.value,
-    film: film === undefined ? "" : renderAnimationSection(film).markup,
+    film: animation === undefined ? "" : renderAnimationSection(animation).markup,
   };
 }
 

@@ -15,9 +15,9 @@ import { readFileStart, relativeUrl, tryReadFile, walkFolders } from "./folders.
 
 /** Returns all entries under `folder`: first the sweeps by name, then the runs, newest first. */
 export function listStoredEntries(folder: string): readonly StoredEntry[] {
-  const found = [...walkFolders(folder)].flatMap((each) => readEntries(each, folder));
+  const entries = [...walkFolders(folder)].flatMap((each) => readEntries(each, folder));
   const isSweep = ({ kind }: StoredEntry): number => (kind === "sweep" ? 1 : 0);
-  return found.sort(
+  return entries.sort(
     (one, other) =>
       isSweep(other) - isSweep(one) ||
       compare(other.date ?? "", one.date ?? "") ||
@@ -28,7 +28,7 @@ export function listStoredEntries(folder: string): readonly StoredEntry[] {
 
 const compare = (one: string, other: string): number => (one < other ? -1 : one > other ? 1 : 0);
 
-/** A folder may contain both a run and a sweep. */
+/** Returns the entries of one folder, which may contain both a run and a sweep. */
 function readEntries(folder: string, root: string): readonly StoredEntry[] {
   return [readRunEntry(folder, root), readSweepEntry(folder, root)].filter(
     (entry) => entry !== undefined,
@@ -69,17 +69,17 @@ function toComparisonEntry(comparison: unknown): StoredEntry {
 function readSweepEntry(folder: string, root: string): StoredEntry | undefined {
   const path = join(folder, "results.jsonl");
   if (!existsSync(path)) return undefined;
-  const [first = ""] = readFileStart(path).split("\n");
-  if (!first.includes('"is":"sweep"')) return undefined;
+  const [headerLine = ""] = readFileStart(path).split("\n");
+  if (!headerLine.includes('"is":"sweep"')) return undefined;
   return readOrReportError("sweep", relative(root, folder), () => {
-    const { scenarios, seeds, manner } = parseResultsHeader(first, "results.jsonl");
-    const counts = join(folder, "summary.json");
+    const { scenarios, seeds, manner } = parseResultsHeader(headerLine, "results.jsonl");
+    const summaryPath = join(folder, "summary.json");
     return {
       kind: "sweep",
       name: scenarios.length === 1 ? scenarios[0]! : countOf(scenarios.length, "scenario"),
       seeds: `${seeds.first} to ${seeds.last}`,
       options: formatRunOptions(manner),
-      ...(existsSync(counts) ? readOutcome(counts) : computeOutcome(path)),
+      ...(existsSync(summaryPath) ? readOutcome(summaryPath) : computeOutcome(path)),
       ...findPage(folder, "sweep.html", root),
     };
   });
@@ -92,7 +92,10 @@ function computeOutcome(path: string): Pick<StoredEntry, "verdict" | "sentence">
   return { verdict, sentence };
 }
 
-/** Lists an invalid file with its error message, so that it does not prevent listing the others. */
+/**
+ * Returns the entry that `read` produces. If the file is invalid, returns an entry with the error
+ * message instead, so that the other files can still be listed.
+ */
 function readOrReportError(
   kind: StoredEntry["kind"],
   name: string,
@@ -107,8 +110,8 @@ function readOrReportError(
 }
 
 /**
- * Reads only the start of the file. In both results.json and summary.json, the verdict and sentence
- * come first, each on its own line.
+ * Reads the verdict and its one-sentence summary from the start of the file. In both results.json
+ * and summary.json, these fields come first, each on its own line.
  */
 function readOutcome(path: string): Pick<StoredEntry, "verdict" | "sentence"> {
   const beginning = readFileStart(path);

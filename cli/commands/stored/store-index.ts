@@ -42,7 +42,7 @@ export function updateStoreIndex(io: Io): void {
   try {
     writeStoreIndex(io, store);
   } catch (error) {
-    // The run is already stored, and a later update can still list it.
+    // Ignore a usage error. The run is already stored, and a later update can still list it.
     if (!(error instanceof UsageError)) throw error;
   }
 }

@@ -1,4 +1,8 @@
-/** The combined coverage of a sweep's runs. */
+/**
+ * Computes the combined coverage of a sweep's runs. A coverage mark is a named point in protocol
+ * code, reached by a call to `.mark("name")`. A feature is any distinct thing that a run reached,
+ * such as a role transition or a mark under a fault.
+ */
 
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -25,42 +29,40 @@ function findUnreachedMarks(reachedMarks: ReadonlySet<string>): readonly string[
     const names = marks.flatMap(([, ...found]) => found.filter((name) => name !== undefined));
     folders.set(dirname(file), [...(folders.get(dirname(file)) ?? []), ...names]);
   }
-  const exercisedFolders = [...folders.values()].filter((marks) =>
+  const exercised = [...folders.values()].filter((marks) =>
     marks.some((mark) => reachedMarks.has(mark)),
   );
-  return [...new Set(exercisedFolders.flat())].filter((mark) => !reachedMarks.has(mark)).sort();
+  return [...new Set(exercised.flat())].filter((mark) => !reachedMarks.has(mark)).sort();
 }
 
 export interface Coverage {
   /** The number of distinct coverage features across all runs. */
   readonly features: number;
-  /**
-   * Features by kind: role transitions (`moves`), joint states of a replica group (`groups`), and
-   * coverage marks paired with the active fault (`marks`).
-   */
+  /** The number of distinct role transitions. */
   readonly moves: number;
+  /** The number of distinct joint states of a replica group. */
   readonly groups: number;
+  /** The number of distinct pairs of a coverage mark and the active fault. */
   readonly marks: number;
   /** The number of runs at the end of the sweep that added no new coverage. */
   readonly plateau: number;
   /** Coverage marks that no run reached, in modules that the runs did exercise. */
   readonly marksNeverLeft: readonly string[];
-  /** For each `sometimes` property of a scenario, the number of runs that satisfied it. */
+  /** The results of the `sometimes` properties, which must be satisfied in at least one run. */
   readonly sometimes: readonly SometimesCount[];
 }
 
 export interface SometimesCount extends CaseProperty {
   readonly scenario: string;
   readonly runs: number;
+  /** The number of runs that satisfied the property, out of `runs`. */
   readonly met: number;
 }
 
 export function computeCoverage(lines: readonly SeedLine[]): Coverage {
   const inOrder = keepNewFeatures(sortInPlanOrder(lines));
-  const features = inOrder.flatMap(({ reached: exercisedFolders = [] }) => exercisedFolders);
-  const lastNew = inOrder.findLastIndex(
-    ({ reached: exercisedFolders = [] }) => exercisedFolders.length > 0,
-  );
+  const features = inOrder.flatMap(({ reached: exercised = [] }) => exercised);
+  const lastNew = inOrder.findLastIndex(({ reached: exercised = [] }) => exercised.length > 0);
   return {
     features: features.length,
     ...countFeatures(features),
@@ -73,12 +75,12 @@ export function computeCoverage(lines: readonly SeedLine[]): Coverage {
 function countSometimes(lines: readonly SeedLine[]): readonly SometimesCount[] {
   const counts = new Map<string, SometimesCount>();
   for (const { scenario, sometimes = [] } of lines) {
-    for (const { case: inCase, property, met } of sometimes) {
-      const id = JSON.stringify([scenario, inCase, property]);
+    for (const { case: caseName, property, met } of sometimes) {
+      const id = JSON.stringify([scenario, caseName, property]);
       const before = counts.get(id);
       const runs = (before?.runs ?? 0) + 1;
       const metSoFar = (before?.met ?? 0) + (met ? 1 : 0);
-      counts.set(id, { scenario, case: inCase, property, runs, met: metSoFar });
+      counts.set(id, { scenario, case: caseName, property, runs, met: metSoFar });
     }
   }
   return [...counts.values()];

@@ -22,7 +22,10 @@ export interface FailureGroup {
   readonly seeds: readonly number[];
   /** The run that failed earliest in simulated time, which is the easiest to debug. */
   readonly shortest: FailureExample;
-  /** A check that failed nearer to the cause. Absent if this check was the nearest in any run. */
+  /**
+   * The check that failed closer to the root cause, of which this failure is probably a
+   * consequence. Absent if this check was the closest in any run.
+   */
   readonly follows?: string;
 }
 
@@ -38,7 +41,10 @@ interface FailureExample {
 
 const maxSeeds = 10;
 
-/** Failures come before unknown results, causes before consequences, and short examples before long ones. */
+/**
+ * Groups and sorts the failures of a sweep. Failures come before unknown results, causes before
+ * consequences, and short examples before long ones.
+ */
 export function groupFailures(
   plan: SweepPlan,
   lines: readonly SeedLine[],
@@ -58,8 +64,8 @@ type KindedFailure = Failure & Pick<FailureGroup, "kind">;
 /** Returns a key that is the same for all failures in a group. */
 export const groupId = (
   scenario: string,
-  { kind, case: inCase, property }: Pick<FailureGroup, "kind" | "case" | "property">,
-): string => JSON.stringify([scenario, kind, inCase, property]);
+  { kind, case: caseName, property }: Pick<FailureGroup, "kind" | "case" | "property">,
+): string => JSON.stringify([scenario, kind, caseName, property]);
 
 export function listRunFailures({ broken, unknown, crash }: SeedLine): readonly KindedFailure[] {
   return [
@@ -74,7 +80,7 @@ export function listRunFailures({ broken, unknown, crash }: SeedLine): readonly 
 function withFailure(
   known: FailureGroup | undefined,
   { scenario, seed, faults, broken }: SeedLine,
-  { kind, case: inCase, property, reason, at }: KindedFailure,
+  { kind, case: caseName, property, reason, at }: KindedFailure,
   plan: SweepPlan,
 ): FailureGroup {
   const before = known?.shortest;
@@ -86,13 +92,14 @@ function withFailure(
     ...(faults === undefined ? {} : { faults }),
   };
   const seeds = known?.seeds ?? [];
-  const nearest = broken.find((each) => each.case === inCase)?.property;
+  // The first failed check of a case is the one closest to the root cause.
+  const nearest = broken.find((each) => each.case === caseName)?.property;
   const isConsequence = kind === "broken" && nearest !== property;
   const follows = known === undefined ? nearest : known.follows;
   return {
     kind,
     scenario,
-    case: inCase,
+    case: caseName,
     property,
     runs: (known?.runs ?? 0) + 1,
     seeds: seeds.length < maxSeeds ? [...seeds, seed] : seeds,
@@ -103,7 +110,7 @@ function withFailure(
 
 /**
  * Returns the command that reproduces a run. A guided run is reproduced by repeating the search
- * that chose its faults. Its shrunk file also contains them.
+ * that chose its faults. The file of the shrunk run also contains those faults.
  */
 export const formatReproCommand = (
   unit: SweepUnit,

@@ -17,6 +17,10 @@ export interface FinishedRuns {
   at(index: number): SeedLine | undefined;
 }
 
+/**
+ * Creates the tracker. `units` lists the planned runs in order, and `before` holds the results that
+ * are already known.
+ */
 export function trackFinishedRuns(
   units: readonly SweepUnit[],
   before: readonly SeedLine[],
@@ -24,7 +28,7 @@ export function trackFinishedRuns(
   const indexes = new Map(units.map((unit, index) => [unitName(unit), index]));
   const lines = new Map<number, SeedLine>();
   const firstReachedAt = new Map<string, number>();
-  const withNew = (line: SeedLine, index: number): SeedLine => {
+  const keepOnlyNewFeatures = (line: SeedLine, index: number): SeedLine => {
     if (line.reached === undefined) return line;
     const isNew = (feature: string) =>
       index <= (firstReachedAt.get(feature) ?? Number.POSITIVE_INFINITY);
@@ -32,7 +36,7 @@ export function trackFinishedRuns(
   };
   const take = (line: SeedLine): SeedLine => {
     const index = indexes.get(unitName(line))!;
-    const kept = withNew(line, index);
+    const kept = keepOnlyNewFeatures(line, index);
     for (const feature of kept.reached ?? []) firstReachedAt.set(feature, index);
     lines.set(index, kept);
     return kept;
@@ -42,7 +46,7 @@ export function trackFinishedRuns(
     take,
     at(index) {
       const line = lines.get(index);
-      return line && withNew(line, index);
+      return line && keepOnlyNewFeatures(line, index);
     },
   };
 }

@@ -54,17 +54,17 @@ export async function lockFolder(
       if (!(error instanceof Error && "code" in error && error.code === "EEXIST")) throw error;
     }
     const lockContent = readLockFile(path);
-    const other = parseHolder(lockContent);
-    const isDead = other !== undefined && hasEnded(other);
-    if (!isDead && (await hasHeartbeat(path, lockContent))) return other ?? currentProcess;
+    const currentHolder = parseHolder(lockContent);
+    const isDead = currentHolder !== undefined && hasEnded(currentHolder);
+    if (!isDead && (await hasHeartbeat(path, lockContent))) return currentHolder ?? currentProcess;
     removeStaleLock(path, lockContent);
   }
   const workerData = { path, holder, beat };
-  const counter = new Worker(heartbeatScript, { eval: true, execArgv: [], workerData });
-  counter.unref();
+  const heartbeatThread = new Worker(heartbeatScript, { eval: true, execArgv: [], workerData });
+  heartbeatThread.unref();
   return {
     release() {
-      void counter.terminate();
+      void heartbeatThread.terminate();
       rmSync(path, { force: true });
     },
   };

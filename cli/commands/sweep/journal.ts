@@ -24,7 +24,10 @@ export interface Journal {
   discard(): void;
 }
 
-/** Every line survives a process kill. A power failure can lose up to this many lines. */
+/**
+ * The journal is synced to disk after this many lines. Every line survives a process kill, but a
+ * power failure can lose the unsynced lines.
+ */
 const linesPerSync = 64;
 
 /**
@@ -64,7 +67,7 @@ export function isJournal(path: string): boolean {
   return beginning.startsWith(content);
 }
 
-/** A single write call may write only part of the buffer. */
+/** Writes the whole buffer, because a single write call may write only part of it. */
 function writeAll(file: number, bytes: Uint8Array): void {
   for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done);
 }
@@ -93,7 +96,9 @@ function readJournal(path: string, head: string): JournalContents {
   return { before, bytes };
 }
 
-/** The journal of a large sweep does not fit into one string. */
+/**
+ * Reads the file line by line, because the journal of a large sweep does not fit into one string.
+ */
 function readLines(path: string): readonly string[] {
   try {
     const bytes = readFileSync(path);

@@ -45,8 +45,8 @@ export function mergeResults(parts: readonly NamedResults[]): SweepResults {
 }
 
 /**
- * Different versions may run different checks and generate different faults, so their verdicts
- * cannot be combined.
+ * Throws unless both shards were written by the same version. Different versions may run different
+ * checks and generate different faults, so their verdicts cannot be combined.
  */
 function requireSameVersion(
   first: NamedResults,

@@ -9,7 +9,12 @@ import type { SeedRange } from "../../options/seed.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
 import { UsageError } from "../../usage-error.ts";
 
-/** The options that determine a run, apart from its scenario and seed. */
+/**
+ * The options that determine a run, apart from its scenario and seed. `changes` holds the changed
+ * settings, `weather` is the intensity of random faults, `schedule` is a fault schedule, `pct` is
+ * the depth of random message priorities, `for` is the workload's length, and `mainOnly` skips
+ * control runs.
+ */
 export type SharedOptions = Pick<
   RunFile,
   "changes" | "table" | "load" | "weather" | "schedule" | "pct" | "for" | "mainOnly" | "maxEvents"
@@ -30,12 +35,14 @@ export interface SweepPlan {
   readonly untilPlateau?: number;
   /** Whether faults are derived from those of earlier runs that reached new coverage. */
   readonly guided?: true;
-  /** The shard that this sweep runs: number `index` of `of`, counting from 1. */
+  /** The shard that this sweep runs. */
   readonly shard?: Shard;
 }
 
 export interface Shard {
+  /** The shard's number, counting from 1. */
   readonly index: number;
+  /** The total number of shards. */
   readonly of: number;
 }
 

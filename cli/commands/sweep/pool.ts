@@ -7,6 +7,7 @@ import { type RunOrder, runUnit, type WorkerTask } from "./run-unit.ts";
 import type { SeedLine } from "./seed-line.ts";
 
 export interface Pool {
+  /** Performs one run and returns its result. */
   judge(task: WorkerTask): Promise<SeedLine>;
   close(): Promise<void>;
 }
@@ -25,8 +26,7 @@ export interface SweepCallbacks {
 /** The workers that perform runs: threads of this process, or processes on other machines. */
 export interface SweepWorkers {
   /**
-   * Dispatches the orders in sequence, several at a time, and waits for all dispatched runs to
-   * finish.
+   * Dispatches the runs in order, several at a time, and waits for all dispatched runs to finish.
    */
   judgeAll(orders: readonly RunOrder[], callbacks: SweepCallbacks): Promise<void>;
   close(): Promise<void>;
@@ -64,7 +64,8 @@ export async function openLocalWorkers(
   } = io;
   return {
     async judgeAll(orders, callbacks) {
-      // Queue one extra order per worker, so that no worker waits for the main thread.
+      // Keep two runs in flight per worker, so that no worker waits for the main thread. Each lane
+      // dispatches one run at a time.
       const lanes = jobs === 1 ? 1 : Math.min(2 * jobs, orders.length);
       let next = 0;
       const runLane = async (): Promise<void> => {

@@ -2,7 +2,9 @@ import { countText, plainText } from "../../../properties/number-text.ts";
 
 export interface SweepProgress {
   readonly done: number;
+  /** The total number of runs. */
   readonly of: number;
+  /** The number of runs that failed. */
   readonly broken: number;
   /** Wall-clock time spent on the completed runs. */
   readonly milliseconds: number;
@@ -14,12 +16,12 @@ const width = 20;
  * Formats a progress bar: "████████░░░░░░░░░░░░ 412 of 1000, 23.1 per second, 26 s left, 2 broken".
  */
 export function formatProgressBar({ done, of, broken, milliseconds }: SweepProgress): string {
-  const full = of === 0 ? width : Math.floor((width * done) / of);
-  const bar = `${"█".repeat(full)}${"░".repeat(width - full)}`;
+  const filledWidth = of === 0 ? width : Math.floor((width * done) / of);
+  const bar = `${"█".repeat(filledWidth)}${"░".repeat(width - filledWidth)}`;
   const perSecond = milliseconds > 0 ? (1_000 * done) / milliseconds : 0;
-  const left = perSecond > 0 ? `, ${formatTimeLeft((of - done) / perSecond)} left` : "";
+  const timeLeftText = perSecond > 0 ? `, ${formatTimeLeft((of - done) / perSecond)} left` : "";
   const rate = perSecond > 0 ? `, ${plainText(perSecond)} per second` : "";
-  return `${bar} ${countText(done)} of ${countText(of)}${rate}${left}, ${countText(broken)} broken`;
+  return `${bar} ${countText(done)} of ${countText(of)}${rate}${timeLeftText}, ${countText(broken)} broken`;
 }
 
 function formatTimeLeft(seconds: number): string {

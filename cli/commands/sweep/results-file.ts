@@ -24,6 +24,7 @@ import { parseLine, type SeedLine } from "./seed-line.ts";
 /** The first line of the file. */
 export interface ResultsHeader extends SweepPlan {
   readonly tool: "quorate";
+  /** Identifies the file type. */
   readonly is: "sweep";
   readonly version: string;
   readonly commit?: string;
@@ -77,16 +78,16 @@ function compare<T extends string | number>(one: T, other: T): number {
 
 /** @throws UsageError if the file is invalid or is not a sweep's results */
 export function readResults(path: string, name: string): SweepResults {
-  const [first = "", ...rest] = readLines(path, name);
-  const head = parseResultsHeader(first, name);
+  const [headerLine = "", ...resultLines] = readLines(path, name);
+  const head = parseResultsHeader(headerLine, name);
   // Skip blank lines. Editors may add them or remove the final newline.
-  const lines = rest.flatMap((text, index) =>
+  const lines = resultLines.flatMap((text, index) =>
     text.trim() === "" ? [] : [parseLine(text, `${name}, line ${index + 2},`)],
   );
   return { head, lines };
 }
 
-/** The results of a large sweep do not fit into one string. */
+/** Reads the file in chunks, because the results of a large sweep do not fit into one string. */
 function readLines(path: string, name: string): readonly string[] {
   try {
     return [...splitIntoLines(readTextChunks(path))].flat();
@@ -105,8 +106,8 @@ const headerSchema = looseObjectSchema({
 });
 
 /** @throws UsageError if the line is not the header of a sweep's results */
-export function parseResultsHeader(first: string, name: string): ResultsHeader {
-  const head = tryParseJson(first);
+export function parseResultsHeader(headerLine: string, name: string): ResultsHeader {
+  const head = tryParseJson(headerLine);
   if (!isObject(head) || head.tool !== "quorate" || head.is !== "sweep") {
     throw new UsageError(`${name} is not a sweep results file: expected a results.jsonl`);
   }

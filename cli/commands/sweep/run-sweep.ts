@@ -26,7 +26,11 @@ import {
 import type { SweepRequest } from "./sweep-request.ts";
 import { renderFailureGroups, renderScenarioTable, renderSweepVerdict } from "./terminal-output.ts";
 
-/** Performs the remaining runs of the plan, stores the results and prints the summary. */
+/**
+ * Performs the remaining runs of the plan, stores the results and prints the summary. `plan.manner`
+ * holds the options that all runs share. An open-ended sweep runs until its time budget is used up
+ * rather than to a given seed.
+ */
 export async function runSweep(io: Io, request: SweepRequest): Promise<Summary> {
   const { plan, jobs, redis } = request;
   // Connect first, so that nothing is written if the Redis server is unreachable.
@@ -60,8 +64,8 @@ async function sweepInto(
   const outcome = await scheduleRuns(io, request, folder.journal, workers);
   const seconds = (io.now().getTime() - started) / 1_000;
   const { seeds } = request.plan;
-  const last = isOpenEnded ? (outcome.lines.at(-1)?.seed ?? seeds.first) : seeds.last;
-  const plan = { ...request.plan, seeds: { ...seeds, last } };
+  const lastSeed = isOpenEnded ? (outcome.lines.at(-1)?.seed ?? seeds.first) : seeds.last;
+  const plan = { ...request.plan, seeds: { ...seeds, last: lastSeed } };
   const summary = summarizeSweep(plan, outcome.lines);
   const timing: Timing = {
     seconds,
@@ -73,12 +77,12 @@ async function sweepInto(
     io.out.write(renderFindings(io, summary, paint) + renderTiming(io, folder, timing));
   if (
     isOpenEnded &&
-    last === seeds.last &&
+    lastSeed === seeds.last &&
     summary.broken === 0 &&
     seconds * 1_000 < request.budget!
   ) {
     io.err.write(
-      `The search reached its limit of ${countText(countPlannedRuns(plan))} runs early. Continue with --first-seed ${last + 1}.\n`,
+      `The search reached its limit of ${countText(countPlannedRuns(plan))} runs early. Continue with --first-seed ${lastSeed + 1}.\n`,
     );
   }
   const shrunk = await shrinkGroups(io, folder.path, request, summary.groups);
@@ -107,7 +111,7 @@ function renderHeader(
 ): string {
   const { scenarios, seeds, manner, shard } = plan;
   const { changes, weather, schedule, pct, for: length, mainOnly } = manner;
-  const before = journal.before.length;
+  const resumedRunCount = journal.before.length;
   const lines: readonly (readonly [string, string])[] = [
     ["scenarios", scenarios.join(", ")],
     [
@@ -127,8 +131,8 @@ function renderHeader(
     redis === undefined
       ? ["jobs", `${jobs}`]
       : ["workers", `connected to ${formatRedisAddress(redis)}`],
-    ...(before > 0
-      ? [["resumed", `${countText(before)} runs were already complete`] as const]
+    ...(resumedRunCount > 0
+      ? [["resumed", `${countText(resumedRunCount)} runs were already complete`] as const]
       : []),
   ];
   return `${paint.bold(formatVersion(readVersion()))}\n${renderFields(lines, getOutputWidth(io.out))}\n`;
@@ -154,20 +158,23 @@ function renderTiming(io: Io, { path }: SweepFolder, { seconds, runs }: Timing):
   return `\n${renderFields(lines, getOutputWidth(io.out))}`;
 }
 
-/** Formats a sweep's coverage in a few lines. `runs` is the total number of runs. */
+/**
+ * Formats a sweep's coverage in a few lines. `runs` is the total number of runs. `sometimes` lists
+ * the properties that must be satisfied in at least one run.
+ */
 function formatCoverage(coverage: Coverage, runs: number, width: number): string {
   const { features, moves, groups, marks, plateau, marksNeverLeft, sometimes } = coverage;
-  const breakdown = `role transitions: ${countText(moves)}, replica group states: ${countText(groups)}, ${countOf(marks, "coverage point")} under faults`;
+  const breakdown = `${countOf(moves, "role transition")}, ${countOf(groups, "group state")}, ${countOf(marks, "coverage point")} under faults`;
   const lines: readonly (readonly [string, string])[] = [
     ["reached", `${countOf(features, "feature")}: ${breakdown}`],
     ["plateau", `no new coverage in the last ${countText(plateau)} of ${countOf(runs, "run")}`],
     ...(marksNeverLeft.length === 0 ? [] : [["not reached", marksNeverLeft.join(", ")] as const]),
     ...sometimes.map(
-      ({ scenario, case: inCase, property, met, runs: of }) =>
+      ({ scenario, case: caseName, property, met, runs: of }) =>
         [
           "sometimes",
           printable(
-            `${scenario} (${inCase}): ${property} in ${countText(met)} of ${countOf(of, "run")}`,
+            `${scenario} (${caseName}): ${property} in ${countText(met)} of ${countOf(of, "run")}`,
           ),
         ] as const,
     ),

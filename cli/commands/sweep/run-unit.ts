@@ -18,6 +18,7 @@ export interface RunOrder extends SweepUnit {
 
 /** Everything that a worker needs to perform a run. */
 export interface WorkerTask extends RunOrder {
+  /** The options shared by all runs of the sweep. */
   readonly manner: SharedOptions;
   /** The URL of the folder that contains the scenarios. */
   readonly scenarios: string;
@@ -36,8 +37,8 @@ export async function runUnit(task: WorkerTask): Promise<SeedLine> {
   const { scenarios, directory, manner, coverage, faults, scenario: name, seed } = task;
   const unit = { scenario: name, seed };
   const parameters = toRunParameters(unit, manner);
-  const found = await findScenario({ scenarios: new URL(scenarios), directory }, name);
-  const configured = applyScenarioOptions(found, parameters);
+  const baseScenario = await findScenario({ scenarios: new URL(scenarios), directory }, name);
+  const configured = applyScenarioOptions(baseScenario, parameters);
   const scenario = faults === undefined ? configured : withExtraFaults(configured, faults);
   const { options } = createRunOptions({ asked: parameters, input: undefined }, seed, false);
   try {

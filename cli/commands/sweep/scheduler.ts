@@ -35,7 +35,7 @@ export async function scheduleRuns(
   const progress = createProgress(io, !flags.quiet);
   const started = io.now().getTime();
   const elapsed = (): number => io.now().getTime() - started;
-  const left = units.length - journal.before.length;
+  const remainingRuns = units.length - journal.before.length;
   let fresh = 0;
   let broken = 0;
   /** The earliest failure so far. Runs before it in the plan are still needed. */
@@ -61,7 +61,7 @@ export async function scheduleRuns(
         );
         return formatProgressBar({
           done: fresh,
-          of: Math.min(left, runsWithinBudget),
+          of: Math.min(remainingRuns, runsWithinBudget),
           broken,
           milliseconds,
         });
@@ -78,7 +78,7 @@ export async function scheduleRuns(
 
 /**
  * Yields the remaining runs, all at once or, in a guided search, in batches that depend on earlier
- * results.
+ * results. `asked` lists the requested scenarios.
  */
 function* listRemainingBatches(
   { plan, asked }: SweepRequest,
@@ -103,8 +103,9 @@ function* listRemainingBatches(
 }
 
 /**
- * Workers may finish later runs before the run that ends the sweep is reported. Those runs are
- * dropped, so that the result does not depend on the speed of the workers.
+ * Collects the results up to `last`, the index of the run that ended the sweep early. Workers may
+ * already have finished later runs. Those are dropped, so that the result does not depend on the
+ * speed of the workers.
  */
 function collectOutcome(
   units: readonly SweepUnit[],

@@ -25,27 +25,34 @@ import type { SweepUnit } from "./plan.ts";
  */
 export interface SeedLine extends SweepUnit {
   /**
-   * The verdict of the checks that must hold on every seed. A control run need not fail on every
-   * seed.
+   * The verdict of the checks that must hold on every seed. It excludes control runs, which are
+   * cases that are expected to fail a check but need not do so on every seed.
    */
   readonly verdict: Verdict;
   readonly configHash: string;
   readonly fingerprint: string;
   readonly events: number;
-  /** The checks that failed (`broken`) and those that were undecided (`unknown`). */
+  /** The checks that failed. */
   readonly broken: readonly Failure[];
+  /** The checks that were undecided. */
   readonly unknown: readonly Failure[];
-  /** The control runs that failed as intended (`shown`) and those that did not (`idle`). */
+  /** The checks that were expected to fail in a control run and did. */
   readonly shown: readonly CaseProperty[];
+  /** The checks that were expected to fail in a control run but did not. */
   readonly idle: readonly CaseProperty[];
-  /** Absent after a crash, and in results stored by version 0.1.0. */
+  /**
+   * A summary of what the run tested. Absent after a crash, and in results stored by version 0.1.0.
+   */
   readonly evidence?: SeedEvidence;
   /**
    * The coverage features that no earlier run in the plan reached. Absent if coverage was not
    * requested.
    */
   readonly reached?: readonly string[];
-  /** The scenario's `sometimes` properties, including those that this run did not satisfy. */
+  /**
+   * The results of the scenario's `sometimes` properties, which must be satisfied on at least one
+   * seed. It includes those that this run did not satisfy.
+   */
   readonly sometimes?: readonly SometimesResult[];
   /** The faults that guided search added to the scenario's own. */
   readonly faults?: readonly FaultSpec[];
@@ -56,6 +63,7 @@ export interface SeedLine extends SweepUnit {
 }
 
 export interface SometimesResult extends CaseProperty {
+  /** Whether this run satisfied the property. */
   readonly met: boolean;
 }
 
@@ -85,7 +93,7 @@ export function createSeedLine(
 ): SeedLine {
   const { configHash, fingerprint, events, cases } = result;
   const failures = selectProperties(cases, ({ expected }) => expected === "holds");
-  const counterRuns = selectProperties(cases, ({ expected }) => expected === "broken");
+  const controlChecks = selectProperties(cases, ({ expected }) => expected === "broken");
   return {
     scenario,
     seed,
@@ -95,8 +103,8 @@ export function createSeedLine(
     events,
     broken: failures("broken"),
     unknown: failures("unknown"),
-    shown: counterRuns("broken").map(toCaseProperty),
-    idle: [...counterRuns("holds"), ...counterRuns("unknown")].map(toCaseProperty),
+    shown: controlChecks("broken").map(toCaseProperty),
+    idle: [...controlChecks("holds"), ...controlChecks("unknown")].map(toCaseProperty),
     evidence: seedEvidence(cases),
     ...(reached === undefined ? {} : { reached, sometimes: listSometimesResults(cases) }),
   };

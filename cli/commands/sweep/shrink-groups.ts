@@ -19,13 +19,19 @@ export interface ShrunkGroup {
  */
 const budget = 10_000_000;
 
-/** Fuzz runs are short, so this allows a few hundred trials. */
+/**
+ * The event budget for a generated fuzz scenario. Fuzz runs are short, so this allows a few hundred
+ * trials.
+ */
 const fuzzBudget = 1_500_000;
 
 /** At most this many kinds of failure are shrunk. */
 const maxGroups = 5;
 
-/** Shrinks the shortest example of each kind of failure, and writes it into the sweep's folder. */
+/**
+ * Shrinks the shortest example of each kind of failure, and writes it into the sweep's folder. A
+ * failure that is a consequence of another (`follows`) is skipped.
+ */
 export async function shrinkGroups(
   io: Io,
   folder: string,

@@ -14,9 +14,11 @@ import type { CaseProperty, SeedLine } from "./seed-line.ts";
 /** The contents of `quorate sweep --json` and `summary.json`. */
 export interface Summary {
   readonly verdict: Verdict;
+  /** The result in one sentence. */
   readonly sentence: string;
-  /** The number of finished runs (`runs`) and of planned runs across all shards (`planned`). */
+  /** The number of finished runs. */
   readonly runs: number;
+  /** The number of planned runs across all shards. */
   readonly planned: number;
   readonly broken: number;
   readonly unknown: number;
@@ -26,14 +28,20 @@ export interface Summary {
   /** The 95% confidence interval for the fraction of all seeds on which a check fails. */
   readonly failureShare: FailureRateInterval;
   readonly events: number;
-  /** Absent if no run recorded any, as in results stored by version 0.1.0. */
+  /**
+   * A summary of what the runs tested. Absent if no run recorded one, as in results stored by
+   * version 0.1.0.
+   */
   readonly evidence?: SearchEvidence;
   readonly scenarios: readonly ScenarioCount[];
   /** Failures grouped by kind, with the shortest first. */
   readonly groups: readonly FailureGroup[];
   /** Absent if coverage was not requested. */
   readonly coverage?: Coverage;
-  /** Control runs that did not fail on any seed and therefore prove nothing. */
+  /**
+   * Checks that were expected to fail in a control run but did not fail on any seed, and therefore
+   * prove nothing.
+   */
   readonly idle: readonly (CaseProperty & { readonly scenario: string })[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * Manages a sweep's folder, which holds the journal during the sweep and the results and summary
- * afterward.
+ * Manages the folder of a sweep, which runs scenarios on many seeds. During the sweep, the folder
+ * holds a journal of completed runs. Afterward, it holds the results and the summary.
  */
 
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
@@ -107,25 +107,29 @@ const fileNames = {
   page: "sweep.html",
 };
 
-/** Files from an earlier sweep may be replaced, but other files must not be. */
+/**
+ * Throws if the sweep would overwrite a file that no sweep wrote. Files from an earlier sweep may
+ * be replaced.
+ */
 function rejectForeignFiles(path: string, name: string): void {
   const has = (file: string): boolean => existsSync(join(path, file));
   if (has(fileNames.results))
     readResults(join(path, fileNames.results), join(name, fileNames.results));
-  const isSwept = has(fileNames.results) || has(fileNames.journal);
+  const hasEarlierSweep = has(fileNames.results) || has(fileNames.journal);
   rejectForeignPage(path, name);
   const foreignJournal =
     has(fileNames.journal) && !isJournal(join(path, fileNames.journal))
       ? fileNames.journal
       : undefined;
-  const clash =
-    foreignJournal ?? (isSwept ? undefined : [fileNames.summary, fileNames.timing].find(has));
-  if (clash !== undefined) throw foreignFileError(name, clash);
+  const conflictingFile =
+    foreignJournal ??
+    (hasEarlierSweep ? undefined : [fileNames.summary, fileNames.timing].find(has));
+  if (conflictingFile !== undefined) throw foreignFileError(name, conflictingFile);
 }
 
-const foreignFileError = (name: string, clash: string): UsageError =>
+const foreignFileError = (name: string, conflictingFile: string): UsageError =>
   new UsageError(
-    `${name} contains a ${clash} that was not written by a sweep: expected an empty or new folder`,
+    `${name} contains a ${conflictingFile} that was not written by a sweep: expected an empty or new folder`,
   );
 
 function rejectForeignPage(path: string, name: string): void {
@@ -145,7 +149,7 @@ export function storeSweep(
 ): void {
   const text = (value: object): readonly string[] => [`${JSON.stringify(value, undefined, 2)}\n`];
   withFolderWriteError(io, path, () => {
-    // The folder may have been deleted during the sweep.
+    // Create the folder again, because it may have been deleted during the sweep.
     mkdirSync(path, { recursive: true });
     writeResults(join(path, fileNames.results), { head: createResultsHeader(plan), lines });
     replaceFile(join(path, fileNames.summary), text(summary));
@@ -167,6 +171,8 @@ export function writeSweepPage(io: Io, path: string): void {
     join(path, fileNames.results),
     displayPath(io, join(path, fileNames.results)),
   );
+  // The folder's other JSON files may be shrunk scenarios, which are minimal reproductions of
+  // failures.
   const shrunk = readdirSync(path)
     .filter((name) => name.endsWith(".json") && !Object.values(fileNames).includes(name))
     .map((name) => [name, readFileSync(join(path, name), "utf8")] as const)
@@ -196,7 +202,7 @@ function findStoredReports(
   scenarios: readonly string[],
   from: string,
 ): ReadonlyMap<string, string> {
-  const found = scenarios.flatMap((scenario) => {
+  const reportUrls = scenarios.flatMap((scenario) => {
     const folder = join(store, toFileNamePart(scenario));
     return listSubfolders(folder).flatMap((name) => {
       const run = readQuorateJson(join(folder, name, "config.json"));
@@ -205,5 +211,5 @@ function findStoredReports(
       return [[run.fingerprint, relativeUrl(from, report)] as const];
     });
   });
-  return new Map(found);
+  return new Map(reportUrls);
 }

@@ -27,7 +27,7 @@ import { summarizeSweep } from "./summary.ts";
 export interface SweepPageContext {
   /** The sweep's folder, as it is shown to the user. */
   readonly place: string;
-  /** The shrunk scenarios in the folder, by file name. */
+  /** The shrunk scenarios (minimal reproductions of failures) in the folder, by file name. */
   readonly shrunk: ReadonlyMap<string, ScenarioFile>;
   /** The URLs of stored reports, relative to the folder, by run fingerprint. */
   readonly reports: ReadonlyMap<string, string>;
@@ -38,6 +38,7 @@ export function renderSweepResults(
   context: SweepPageContext,
 ): string {
   const { groups, failureShare, ...summary } = summarizeSweep(head, lines);
+  // `idle` lists the control runs that were expected to fail but never did.
   const { verdict, runs, planned, broken, idle, coverage, evidence } = summary;
   const groupIndexes = new Map(groups.map((each, index) => [groupId(each.scenario, each), index]));
   const view: SweepView = {
@@ -89,24 +90,26 @@ function splitReplayCommand(scenario: string, plan: SweepPlan): readonly [string
     string,
     string,
   ];
-  const at = [...one].findIndex((_, index) => one[index] !== other[index]);
-  return [one.slice(0, at), one.slice(at + 1)];
+  const seedOffset = [...one].findIndex((_, index) => one[index] !== other[index]);
+  return [one.slice(0, seedOffset), one.slice(seedOffset + 1)];
 }
 
 function failureView(group: FailureGroup, { place, shrunk }: SweepPageContext): FailureKind {
   const { kind, scenario, case: inCase, property, runs, seeds, shortest } = group;
-  const found = [...shrunk].find(
+  // Find the shrunk scenario for the group's earliest failure (`shortest`). `breaks` names the
+  // check that the file fails.
+  const shrunkEntry = [...shrunk].find(
     ([, file]) =>
       file.scenario === scenario &&
       file.seed === shortest.seed &&
       file.case === inCase &&
       file.breaks.property === property,
   );
-  const minimalRun = found && {
-    file: encodeURIComponent(found[0]),
-    replay: `npx quorate replay ${shellQuote(join(place, found[0]))}`,
-    operations: found[1].operations.map(formatScriptOperation),
-    faults: found[1].faults.map(({ says }) => says),
+  const minimalRun = shrunkEntry && {
+    file: encodeURIComponent(shrunkEntry[0]),
+    replay: `npx quorate replay ${shellQuote(join(place, shrunkEntry[0]))}`,
+    operations: shrunkEntry[1].operations.map(formatScriptOperation),
+    faults: shrunkEntry[1].faults.map(({ says }) => says),
   };
   return {
     result: kind,
@@ -120,7 +123,10 @@ function failureView(group: FailureGroup, { place, shrunk }: SweepPageContext): 
   };
 }
 
-/** Returns the cumulative number of coverage features after each run. */
+/**
+ * Returns the cumulative number of coverage features after each run. A run's `reached` field lists
+ * the features that no earlier run reached.
+ */
 function computeCoverageGrowth(lines: readonly SeedLine[]): readonly number[] {
   let count = 0;
   return sortInPlanOrder(lines).map(({ reached = [] }) => (count += reached.length));

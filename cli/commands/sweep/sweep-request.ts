@@ -16,10 +16,13 @@ import { parseRedisUrl, type RedisAddress } from "./redis/address.ts";
 
 /** The flags that determine a run, apart from its scenario and seed. */
 export interface SharedFlags extends FaultFlags, LoadFlags, SdkFlag {
+  /** The number of random priority orders for the servers. */
   readonly pct?: string;
   readonly bug?: string;
   readonly set?: readonly string[];
+  /** The simulated duration, such as "5s". */
   readonly for?: string;
+  /** Omits the control runs, which are the cases that are expected to fail. */
   readonly mainOnly?: true;
   readonly maxEvents?: string;
 }
@@ -56,7 +59,7 @@ export interface SweepRequest {
   readonly redis: RedisAddress | undefined;
   /** The wall-clock time limit in ms, or undefined for no limit. */
   readonly budget: number | undefined;
-  /** The time budget decides how many seeds run. The plan is only an upper bound. */
+  /** True if the time budget decides how many seeds run. The plan is then only an upper bound. */
   readonly isOpenEnded?: boolean;
   readonly flags: SweepFlags;
 }
@@ -67,11 +70,13 @@ export interface SweepRequest {
  * @throws UsageError for invalid input
  */
 export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFlags): SweepRequest {
-  const manner = readSharedOptions(io, flags);
-  const asked = scenarios.map((scenario) => applyScenarioOptions(scenario, manner));
-  for (const scenario of asked) {
-    const loadEnds = checkChanges(scenario, manner.changes);
-    if (manner.schedule !== undefined) rejectLateFaults(manner.schedule, loadEnds);
+  const sharedOptions = readSharedOptions(io, flags);
+  const configuredScenarios = scenarios.map((scenario) =>
+    applyScenarioOptions(scenario, sharedOptions),
+  );
+  for (const scenario of configuredScenarios) {
+    const loadEnds = checkChanges(scenario, sharedOptions.changes);
+    if (sharedOptions.schedule !== undefined) rejectLateFaults(sharedOptions.schedule, loadEnds);
   }
   const generated = scenarios.find(({ generate }) => generate !== undefined);
   if (flags.guided && generated !== undefined) {
@@ -79,9 +84,10 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
       `--guided varies the faults of one deployment, but ${generated.name} generates a new deployment for each seed`,
     );
   }
-  // This throws for scenarios that have no cases left under random faults.
+  // Validate the scenarios under random faults (`weather`), which guided sweeps use. The call
+  // throws if a scenario has no cases left.
   if (flags.guided)
-    for (const each of scenarios) applyScenarioOptions(each, { weather: 1, ...manner });
+    for (const each of scenarios) applyScenarioOptions(each, { weather: 1, ...sharedOptions });
   if (flags.out === "") throw new UsageError("--out is empty: expected the path of a folder");
   if (flags.redis !== undefined && flags.jobs !== undefined) {
     throw new UsageError(
@@ -98,11 +104,11 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
     plan: {
       scenarios: scenarios.map(({ name }) => name).sort((one, other) => (one < other ? -1 : 1)),
       seeds: parseSeedRange(flags.seeds ?? "1..100"),
-      manner,
+      manner: sharedOptions,
       ...readCoverageOptions(flags),
       ...(flags.shard === undefined ? {} : { shard: parseShard(flags.shard) }),
     },
-    asked,
+    asked: configuredScenarios,
     jobs: parseJobs(flags.jobs),
     redis: flags.redis === undefined ? undefined : parseRedisUrl(flags.redis, io),
     budget:

@@ -39,13 +39,14 @@ export function renderScenarioTable(
 export function renderFailureGroups({ verdict, groups, idle }: Summary, paint: Paint): string {
   const shown = groups.slice(0, maxGroups).map((group) => renderGroup(group, paint));
   const more = groups.length - shown.length;
-  const rest = more > 0 ? [`\nand ${countText(more)} more kinds of failure\n`] : [];
-  // Control runs that never failed would only distract from real failures.
+  const omittedNote = more > 0 ? [`\nand ${countText(more)} more kinds of failure\n`] : [];
+  // `idle` lists the control runs that were expected to fail but never did. They are omitted if the
+  // sweep failed, because they would distract from the real failures.
   const passingControlRuns = (verdict === "broken" ? [] : idle).map(
     ({ scenario, case: inCase, property }) =>
       `\n${paint.verdict.unknown(verdictSymbols.unknown)} ${printable(`${scenario}: ${property} was expected to fail on at least one seed, but never did (${inCase})`)}\n`,
   );
-  return [...shown, ...rest, ...passingControlRuns].join("");
+  return [...shown, ...omittedNote, ...passingControlRuns].join("");
 }
 
 function renderGroup(
@@ -53,16 +54,16 @@ function renderGroup(
   paint: Paint,
 ) {
   const verdict = kind === "unknown" ? "unknown" : "broken";
-  const where = group.case === "" ? "" : ` (${group.case})`;
+  const caseSuffix = group.case === "" ? "" : ` (${group.case})`;
   const more = runs > seeds.length ? ", …" : "";
-  const after = kind === "crash" ? "" : `, at ${instantText(shortest.at)}`;
+  const failureTime = kind === "crash" ? "" : `, at ${instantText(shortest.at)}`;
   return [
-    `\n${paint.verdict[verdict](`${verdictSymbols[verdict]} ${kind}`)} ${paint.bold(printable(`${scenario}: ${property}`))}${printable(where)}\n`,
+    `\n${paint.verdict[verdict](`${verdictSymbols[verdict]} ${kind}`)} ${paint.bold(printable(`${scenario}: ${property}`))}${printable(caseSuffix)}\n`,
     `  in ${countOf(runs, "run")}: ${seeds.length === 1 ? "seed" : "seeds"} ${seeds.join(", ")}${more}\n`,
     group.follows === undefined
       ? ""
       : `  probably a consequence: ${printable(group.follows)} failed first\n`,
-    `  shortest: seed ${shortest.seed}${after}: ${printable(shortest.reason)}\n`,
+    `  shortest: seed ${shortest.seed}${failureTime}: ${printable(shortest.reason)}\n`,
     `  replay: ${printable(shortest.replay)}\n`,
   ].join("");
 }
@@ -73,10 +74,10 @@ function renderGroup(
  */
 export function renderSweepVerdict(summary: Summary, paint: Paint): string {
   const { verdict, sentence, runs, planned, broken, failureShare } = summary;
-  const left = planned - runs;
+  const missingRuns = planned - runs;
   return [
-    left > 0
-      ? `${countText(left)} of ${countText(planned)} planned runs are not included in these results\n`
+    missingRuns > 0
+      ? `${countText(missingRuns)} of ${countText(planned)} planned runs are not included in these results\n`
       : "",
     verdict === "unknown"
       ? ""

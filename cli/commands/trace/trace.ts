@@ -115,6 +115,7 @@ function createLineBuffer(io: Io): { write(line: string): void; flush(): void } 
     flush,
     write(line) {
       buffer += `${line}\n`;
+      // Flush about every 64 KiB.
       if (buffer.length <= 1 << 16) return;
       flush();
       if (io.out.isClosed) throw new OutputClosedError();
@@ -124,7 +125,7 @@ function createLineBuffer(io: Io): { write(line: string): void; flush(): void } 
 
 function readSelection({ scenario, asked, input }: RunRequest, flags: Flags): Selection {
   const { seed, changes } = asked;
-  const replayed = input === undefined ? {} : { workload: input.workload };
+  const workloadOption = input === undefined ? {} : { workload: input.workload };
   const from = parseTime("--from", flags.from);
   const until = parseTime("--until", flags.until);
   if (from !== undefined && until !== undefined && until < from) {
@@ -132,11 +133,11 @@ function readSelection({ scenario, asked, input }: RunRequest, flags: Flags): Se
       `--until ${flags.until} is before --from ${flags.from}: expected a later time`,
     );
   }
-  const caseName = checkNames(scenario, { seed, changes, ...replayed }, flags);
+  const caseName = checkNames(scenario, { seed, changes, ...workloadOption }, flags);
   return {
     seed,
     changes,
-    ...replayed,
+    ...workloadOption,
     caseName,
     ...(from === undefined ? {} : { from }),
     ...(until === undefined ? {} : { until }),
@@ -156,9 +157,11 @@ function checkNames(
   flags: Flags,
 ): string {
   const cases = prepare(scenario, run);
-  const wanted = flags.case ?? cases[0]?.name;
+  const requestedCase = flags.case ?? cases[0]?.name;
   // Accept a case name with or without its system prefix: "asking off" or "dynamodb, asking off".
-  const chosen = cases.find((each) => each.name === wanted || each.chosen.name === wanted);
+  const chosen = cases.find(
+    (each) => each.name === requestedCase || each.chosen.name === requestedCase,
+  );
   if (chosen === undefined) {
     const names = cases.map(({ name }) => name);
     throw new UsageError(`unknown case "${flags.case}"${didYouMean(flags.case ?? "", names)}`);

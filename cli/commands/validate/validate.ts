@@ -23,7 +23,7 @@ interface Flags {
   readonly color: boolean;
 }
 
-const names = validationTables.map(({ name }) => name);
+const tableNames = validationTables.map(({ name }) => name);
 
 /** `quorate validate`: compares simulated results with published measurements. */
 export const validateCommand: CommandFactory = (io, done) =>
@@ -50,20 +50,20 @@ export const validateCommand: CommandFactory = (io, done) =>
     });
 
 /**
- * Sets the choices directly, for help and tab completion. Commander's validation would reject a
- * list of several.
+ * Creates the `--tables` option. It assigns `argChoices` directly, which provides help and tab
+ * completion without Commander's validation. That validation would reject a list of several names.
  */
 function tablesOption(): Option {
   const option = new Option("--tables <names>", "validate only these tables, separated by commas");
-  option.argChoices = names;
+  option.argChoices = tableNames;
   return option;
 }
 
 function selectBuiltInRows(tablesFlag: string | undefined): ValidationOptions {
-  const wanted = tablesFlag?.split(",").map((name) => name.trim()) ?? names;
-  const unknown = wanted.find((name) => !names.includes(name));
+  const wanted = tablesFlag?.split(",").map((name) => name.trim()) ?? tableNames;
+  const unknown = wanted.find((name) => !tableNames.includes(name));
   if (unknown !== undefined) {
-    throw new UsageError(`unknown table "${unknown}"${didYouMean(unknown, names)}`);
+    throw new UsageError(`unknown table "${unknown}"${didYouMean(unknown, tableNames)}`);
   }
   return {
     seed: 1,
@@ -123,10 +123,10 @@ function describeVerdict(rows: readonly CheckedRow[]): string {
   const count = (wanted: string): number => rows.filter(({ verdict }) => verdict === wanted).length;
   const [broken, unknown] = [count("broken"), count("unknown")];
   const holding = count("holds");
-  const are = (figures: number): string => (figures === 1 ? "is" : "are");
+  const isOrAre = (metricCount: number): string => (metricCount === 1 ? "is" : "are");
   return [
-    `${holding} of ${countOf(rows.length, "metric")} ${are(holding)} within tolerance of the published value`,
-    ...(broken === 0 ? [] : [`${broken} ${are(broken)} not`]),
+    `${holding} of ${countOf(rows.length, "metric")} ${isOrAre(holding)} within tolerance of the published value`,
+    ...(broken === 0 ? [] : [`${broken} ${isOrAre(broken)} not`]),
     ...(unknown === 0 ? [] : [`${unknown} had too few samples to decide`]),
   ].join(", ");
 }

@@ -30,6 +30,10 @@ import { describeSystemError, UsageError } from "../../usage-error.ts";
 
 const finite = v.custom<number>((value) => Number.isFinite(value), "a number");
 
+/**
+ * The schema of one measurement. `with` overrides the model's settings, and `measure` names the
+ * metric.
+ */
 const metricFields = {
   model: oneOfThese(Object.keys(validationModels)),
   with: v.optional(
@@ -40,6 +44,10 @@ const metricFields = {
   samples: v.exactOptional(integerInRange(1, maxSamples)),
 };
 
+/**
+ * The schema of one row. `row` is its label, and `published` is the expected value. `side`, if set,
+ * is the only direction in which the measured value may deviate.
+ */
 const rowFields = {
   ...metricFields,
   table: v.optional(text, "your rows"),

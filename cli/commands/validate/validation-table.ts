@@ -24,8 +24,11 @@ export function renderValidationTable(
     const toleranceDigits = countDecimals(tolerance, unit);
     const input =
       typeof published === "number" ? countDecimals(published, unit) : toleranceDigits + 1;
+    // Show as many decimals as the published value has, but at least as many as the tolerance and
+    // at most one more.
     const digits = Math.max(toleranceDigits, Math.min(input, toleranceDigits + 1));
     const format = (value: number): string => formatValue(value, unit, digits);
+    // `side`, if set, is the only direction in which the measured value may deviate.
     const sign = side === undefined ? "±" : side === "above" ? "+" : "−";
     const isUndecided = verdict === "unknown" && measured !== undefined;
     return [
@@ -44,11 +47,14 @@ export function renderValidationTable(
       { text: source, paint: paint.dim },
     ];
   });
-  const all = [head.map((text) => ({ text, paint: paint.dim })), ...cells];
-  const [first = 0, ...others] = head.map((_, column) => widestCell(all, column) + 2);
+  const tableRows = [head.map((text) => ({ text, paint: paint.dim })), ...cells];
+  // Each column's width includes a gap of two spaces.
+  const [descriptionWidth = 0, ...otherWidths] = head.map(
+    (_, column) => widestCell(tableRows, column) + 2,
+  );
   // Only the description column wraps, so that the numbers of a row stay on one line.
-  const availableWidth = width + 2 - others.reduce((sum, each) => sum + each, 0);
-  return `${paint.bold(title)}\n${renderColumns(all, [Math.min(first, Math.max(20, availableWidth)), ...others])}`;
+  const availableWidth = width + 2 - otherWidths.reduce((sum, each) => sum + each, 0);
+  return `${paint.bold(title)}\n${renderColumns(tableRows, [Math.min(descriptionWidth, Math.max(20, availableWidth)), ...otherWidths])}`;
 }
 
 /** Returns the number of decimal places in a value, up to six. */
@@ -60,7 +66,8 @@ function countDecimals(input: number, unit: string): number {
 function formatValue(value: number, unit: string, digits: number): string {
   if (unit === "share") {
     const text = (value * 100).toFixed(digits);
-    // A fraction below 1 must not be rounded up to 100 %.
+    // Show a fraction below 1 that would round to 100 % as a lower bound instead, such as "> 99.9
+    // %".
     return `${value < 1 && Number(text) === 100 ? `> ${(100 - 1 / Number(`1${"0".repeat(digits)}`)).toFixed(digits)}` : text} %`;
   }
   return `${value.toFixed(digits)}${unit === "" ? "" : ` ${unit}`}`;

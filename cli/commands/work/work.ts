@@ -37,18 +37,22 @@ export const workCommand: CommandFactory = (io, done) =>
     )
     .action(async ({ redis, jobs, untilIdle, quiet }: Flags) => {
       const address = parseRedisUrl(redis, io);
-      const slots = parseJobs(jobs);
-      const patience =
+      const jobCount = parseJobs(jobs);
+      const maxIdleMs =
         untilIdle === undefined ? undefined : parseRealTime("--until-idle", untilIdle);
       const where = formatRedisAddress(address);
       const notify = (sentence: string): void => io.err.write(`quorate: ${printable(sentence)}\n`);
       const client = await connectToRedis(address, "wait");
       if (!quiet) {
         io.out.write(
-          `${formatVersion(readVersion())}, connected to ${where}, running ${slots} at a time\n`,
+          `${formatVersion(readVersion())}, connected to ${where}, running ${jobCount} at a time\n`,
         );
       }
-      const runs = await runRedisWorker(io, { client, jobs: slots, patience }, notify);
+      const runs = await runRedisWorker(
+        io,
+        { client, jobs: jobCount, patience: maxIdleMs },
+        notify,
+      );
       if (!quiet) io.out.write(`completed ${countOf(runs, "run")}\n`);
       done(exitCode.holds);
     });

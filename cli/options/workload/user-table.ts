@@ -5,8 +5,8 @@ import type { RunFile } from "../../run-store/run-file.ts";
 import { withUsageErrors } from "../../usage-error.ts";
 
 /**
- * Describes the table from `--table` with the table flags applied. Returns no lines if there is no
- * table file.
+ * Describes the table from `--table` after applying the table flags in `load`. Returns no lines if
+ * there is no table file.
  */
 export const describeUserTable = ({
   table,

@@ -15,6 +15,10 @@ export const cassandraKeepsAcknowledged: FinalProperty = {
   judge: checkCopyCounts,
 };
 
+/**
+ * Checks that each confirmed write is on enough replicas. A confirmation records that a write
+ * reached a quorum, and its `by` field says whether the write was "acknowledged" or "read".
+ */
 export function checkCopyCounts(world: World): Finding {
   const tracker = getTracker(world);
   let checked = 0;

@@ -36,7 +36,8 @@ function findStaleView(
 ): string | undefined {
   const { ring } = getTracker(world);
   const { config, cluster } = state.setup;
-  // Gossip is random, so a brief false conviction is possible even without faults.
+  // Allow time for gossip to spread. Gossip is random, so a node may briefly consider a peer down
+  // even without faults.
   const spreadTime = (8 + cluster.members.length) * config.gossipEvery;
   for (const [peer, { downSince = clock }] of state.peers) {
     if (clock - downSince > spreadTime) return `still considers ${peer} down`;
@@ -45,7 +46,8 @@ function findStaleView(
   if (state.ring !== ring.ring || state.nextRing !== ring.nextRing)
     return "has an outdated view of the ring";
   const status = getRingStatus(state, state.self);
-  // Streaming is retried once per ring delay, and this check runs only after the recovery time.
+  // Require a join or leave to have finished only if there was time for several retries. Streaming
+  // is retried once per ring delay, and this check runs after the recovery time.
   const hadTime =
     3 * config.ringDelay < computeRecoveryTime(config) &&
     world.now - ring.changedAt > computeRecoveryTime(config);

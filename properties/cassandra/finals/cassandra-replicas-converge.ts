@@ -8,7 +8,10 @@ import type { FinalProperty, Finding } from "../../property.ts";
 import { describeRow } from "../copies.ts";
 import { dropPurgeable } from "../rules/last-write-wins.ts";
 
-/** Former replicas keep stale rows, so only the current ones are compared. Tombstones past their grace period are ignored. */
+/**
+ * Compares only the current replicas of each key, because former replicas keep stale rows.
+ * Tombstones past their grace period are ignored.
+ */
 export const cassandraReplicasConverge: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
@@ -41,10 +44,10 @@ export const cassandraReplicasConverge: FinalProperty = {
             dropPurgeable(world.at(address, node)?.state.rows.get(key) ?? emptyRow, purgeBefore),
           ) || "missing",
       );
-      const other = rows.findIndex((row) => row !== rows[0]);
-      if (other !== -1)
+      const differingIndex = rows.findIndex((row) => row !== rows[0]);
+      if (differingIndex !== -1)
         return broken(
-          `${key} is ${rows[0]} on ${replicas[0]} but ${rows[other]} on ${replicas[other]}`,
+          `${key} is ${rows[0]} on ${replicas[0]} but ${rows[differingIndex]} on ${replicas[differingIndex]}`,
         );
     }
     return {

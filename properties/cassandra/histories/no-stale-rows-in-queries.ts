@@ -42,7 +42,10 @@ export const noStaleRowsInQueries: HistoryProperty = {
 const isIndexQuery = ({ kind, outcome, range }: Operation): boolean =>
   kind === "query" && outcome === "ok" && range?.index !== undefined;
 
-/** Converts each row that a query returned into a single-item read. */
+/**
+ * Converts each row that a query returned into a single-item read. A row's `of` field is the key of
+ * its item.
+ */
 const toRowReads = (query: Operation): readonly Operation[] =>
   (query.page?.items ?? []).flatMap(({ of, value }) => {
     if (of === undefined) return [];

@@ -6,6 +6,9 @@ import type { HistoryProperty } from "../../property.ts";
 export const isConditionalWrite = ({ kind, condition }: Operation): boolean =>
   (kind === "put" || kind === "delete") && condition !== undefined;
 
+/**
+ * Finds the keys that have a plain write, which is any write that is not a lightweight transaction.
+ */
 export function findPlainKeys({ operations }: History): ReadonlySet<string> {
   const keys = new Set<string>();
   for (const operation of operations) {
@@ -23,7 +26,8 @@ export const restrictToSerial = (property: HistoryProperty): HistoryProperty => 
     const plain = findPlainKeys(history);
     const operations = history.operations
       .filter((each) => !plain.has(each.key) && (isConditionalWrite(each) || isSerialRead(each)))
-      // The commit level of a conditional write does not affect serial reads.
+      // Treat every remaining operation as linearizable, because the commit level of a conditional
+      // write does not affect serial reads.
       .map((each): Operation => ({ ...each, promised: "linearizable" }));
     return property.judge({ operations });
   },

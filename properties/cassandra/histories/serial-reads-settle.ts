@@ -3,8 +3,9 @@ import type { HistoryProperty } from "../../property.ts";
 import { findTimedOutWrites } from "./timed-out-writes.ts";
 
 /**
- * Clients use a SERIAL read to learn the outcome of a timed-out write, whereas linearizability
- * would let the write take effect at any later time. Only puts of unique values are checked.
+ * Checks that a SERIAL read decides the outcome of a timed-out write. Clients rely on this,
+ * although linearizability alone would let the write take effect at any later time. Only puts of
+ * unique values are checked.
  */
 export const serialReadsSettle: HistoryProperty = {
   kind: "history",
@@ -19,12 +20,15 @@ export const serialReadsSettle: HistoryProperty = {
       const { key, argument } = write;
       checked += 1;
       const misses = afterwards.filter(({ result }) => result !== argument);
-      const settled = misses.reduce((first, read) => Math.min(first, read.completed!), Infinity);
+      const firstMissTime = misses.reduce(
+        (first, read) => Math.min(first, read.completed!),
+        Infinity,
+      );
       const later = afterwards.find(
-        ({ invoked, result }) => invoked > settled && result === argument,
+        ({ invoked, result }) => invoked > firstMissTime && result === argument,
       );
       if (later === undefined) continue;
-      const miss = misses.find((read) => read.completed === settled)!;
+      const miss = misses.find((read) => read.completed === firstMissTime)!;
       const reason = `r${write.request} wrote ${argument} to ${key} and timed out; read r${miss.request} did not return that value, but the later read r${later.request} did`;
       const evidence = [write, miss, later].map(({ request }) => request);
       return { verdict: "broken", checked, reason, operations: evidence };

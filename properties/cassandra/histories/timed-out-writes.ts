@@ -33,8 +33,8 @@ function groupSerialReads(
 }
 
 /**
- * Includes only timeouts reported by the coordinator. After a client-side timeout, the coordinator
- * may still be processing the write.
+ * Finds the puts of unique values for which the coordinator reported a timeout. Client-side
+ * timeouts are excluded, because the coordinator may still be processing the write.
  */
 function findTimedOutPuts(operations: readonly Operation[]): readonly Operation[] {
   const writers = new Map<string, number>();

@@ -14,6 +14,7 @@ import {
 } from "../tracking/cluster-tracker.ts";
 import type { RingView } from "../tracking/ring-tracker.ts";
 
+/** A Paxos ballot, with the latest timestamp of the row that it wrote or read. */
 interface BallotRow {
   readonly ballot: number;
   readonly timestamp: number;
@@ -26,20 +27,33 @@ interface KeyBallots {
   decided: BallotRow | undefined;
   /** The latest completed serial read, with the row that it returned. */
   read?: BallotRow;
+  /** The highest ballot that any round for this key has used. */
   highest: number;
-  /** Rounds up to this ballot may have relied on a promise that was lost, or on an outdated ring. */
+  /**
+   * Rounds up to this ballot are not checked, because they may have relied on a lost promise or an
+   * outdated ring.
+   */
   excused: number;
 }
 
 interface Round extends RingView {
+  /** The replicas that have accepted this round's proposal on disk. */
   readonly acceptors: Set<Address>;
+  /** The number of replicas that can vote in this round. */
   readonly voters: number;
-  /** The first proposal of the write that this round proposes. */
+  /**
+   * The first proposal of this round's write. It comes from an earlier round if this round only
+   * completes another coordinator's proposal.
+   */
   origin?: BallotRow | undefined;
   isCommitted: boolean;
 }
 
-/** After a disk loss or an unsafe ring change, checking resumes with the first ballot above all earlier ones. */
+/**
+ * Follows the Paxos rounds of each key. A commit needs a majority of acceptors, and a row read
+ * under a later ballot must be at least as new as the last committed write. After a disk loss or an
+ * unsafe ring change, checking resumes with the first ballot above all earlier ones.
+ */
 export const cassandraAgreedWritesAreSeen: Invariant = {
   kind: "invariant",
   name: "cassandra-agreed-writes-are-seen",
@@ -84,6 +98,8 @@ class AgreementWatcher implements Watcher {
         .get(`${event.record.proposal.ballot} ${event.record.key}`)
         ?.acceptors.add(state.self);
     }
+    // A round begins when the coordinator sends a prepare, or stores a promise whose recipient
+    // (`tell.to`) is itself.
     let error = this.ring === tracker.ring.ring ? undefined : this.checkHandover();
     for (const effect of effects) {
       const item =
@@ -143,7 +159,8 @@ class AgreementWatcher implements Watcher {
     const known = this.excuseIfStale(key, round);
     const agreed = { ballot, timestamp: getLatestTimestamp(row) };
     if (ballot > (known.agreed?.ballot ?? 0)) known.agreed = agreed;
-    // A serial read that did not see an unfinished write has ruled it out for good.
+    // A serial read that did not see an unfinished write has ruled it out, so that write must never
+    // be committed later.
     const revived =
       known.read && round.origin && this.compare(state, key, round.origin, known.read);
     return revived ?? (known.decided && this.compare(state, key, agreed, known.decided));
@@ -165,6 +182,7 @@ class AgreementWatcher implements Watcher {
   }
 
   private propose(state: NodeState, paxos: PaxosCall): string | undefined {
+    // `isOthers` is true if this round only completes another coordinator's proposal.
     const { key, ballot, row, proposal, isOthers, promises } = paxos;
     const round = this.rounds.get(`${ballot} ${key}`);
     if (round === undefined) return undefined;
@@ -206,6 +224,10 @@ class AgreementWatcher implements Watcher {
     return known;
   }
 
+  /**
+   * Reports a violation if `decided` has a later ballot than the committed write `agreed` but read
+   * an older row.
+   */
   private compare(
     { setup: { config } }: NodeState,
     key: string,

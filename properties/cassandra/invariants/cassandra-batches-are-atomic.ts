@@ -19,7 +19,10 @@ export const cassandraBatchesAreAtomic: Invariant = {
 
   watch(world) {
     const tracker = getTracker(world);
-    /** The batches that each node must still have in its log, by coordinator and call. */
+    /**
+     * The batches that each node must still have in its log, keyed by coordinator and the
+     * coordinator's call number.
+     */
     const logs = new Map<Address, Map<string, LoggedBatch>>();
     /** The number of writes that a node flushed for a batch. */
     const flushed = new Map<string, number>();
@@ -44,6 +47,7 @@ export const cassandraBatchesAreAtomic: Invariant = {
     function checkStart({ self, batches }: NodeState): string | undefined {
       for (const [call, { log, parts, writes }] of batches) {
         if (parts.length === 0) continue;
+        // `log` lists the nodes that must log this batch before it is applied.
         const lacking = log.find(
           (address) => flushed.get(`${address} ${self} ${call}`) !== writes.length,
         );

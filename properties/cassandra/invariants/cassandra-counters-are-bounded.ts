@@ -10,7 +10,11 @@ import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 import { satisfiesLevel } from "../tracking/read-rules.ts";
 
-/** A client's retry counts as another increment. Counters that were deleted or overwritten have no such bounds. */
+/**
+ * Checks each counter read against the lowest and highest values that the requested and
+ * acknowledged updates allow. A client's retry counts as another increment. Counters that were
+ * deleted or overwritten have no such bounds and are skipped.
+ */
 export const cassandraCountersAreBounded: Invariant = {
   kind: "invariant",
   name: "cassandra-counters-are-bounded",
@@ -22,7 +26,10 @@ export const cassandraCountersAreBounded: Invariant = {
 
   watch(world) {
     const tracker = getTracker(world);
-    /** Each counter's value if only the requested decrements, or only the increments, took effect. */
+    /**
+     * For each counter, `min` is its value if only the requested decrements took effect, and `max`
+     * is its value if only the increments did.
+     */
     const requested = new Map<string, { readonly min: number; readonly max: number }>();
     const unbounded = new Set<string>();
     const clocks = new Map<string, number>();
@@ -53,7 +60,8 @@ export const cassandraCountersAreBounded: Invariant = {
           const timestamp = timestamps.get(request.request);
           const holders =
             timestamp === undefined ? undefined : tracker.getLog(key).listHolders(timestamp);
-          // LOCAL levels refer to the leader's data center, which is the coordinator's.
+          // LOCAL levels refer to the data center of the replica that leads the increment, which is
+          // also the coordinator's data center.
           if (holders !== undefined && !satisfiesLevel(holders, tracked.level, who.state)) {
             return `${who.address} acknowledged an increment of ${key} at ${tracked.level} with copies on ${counted(holders.length, "disk")}`;
           }
@@ -72,7 +80,11 @@ export const cassandraCountersAreBounded: Invariant = {
   },
 };
 
-/** Replicas keep the share with the highest clock, so an increment that raises no clock is lost. */
+/**
+ * Checks that each increment raises the clock of a share, which is one node's part of a counter's
+ * sum. Replicas keep the version of each share with the highest clock, so an increment that raises
+ * no clock is lost.
+ */
 function checkShareClocks(
   { event, effects, who }: Move<NodeState, CassandraMessage, CassandraRecord>,
   clocks: Map<string, number>,

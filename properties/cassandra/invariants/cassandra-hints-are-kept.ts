@@ -7,11 +7,12 @@ import type { Invariant, Move } from "../../property.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 
+/** A hint that a node has stored and must keep until replica `to` has the write. */
 interface OwedHint {
   readonly to: Address;
   readonly key: string;
   readonly timestamp: number;
-  /** Hints for one row are merged and expire together, counted from the first. */
+  /** The time of the first hint for this row. Hints for one row are merged and expire together. */
   readonly since: number;
 }
 
@@ -26,7 +27,9 @@ export const cassandraHintsAreKept: Invariant = {
 
   watch(world) {
     const tracker = getTracker(world);
-    /** By the node that holds the hint, then by target and key. */
+    /**
+     * The hints that must still be kept, by the node that holds them and then by target and key.
+     */
     const owed = new Map<Address, Map<string, OwedHint>>();
     let checked = 0;
 

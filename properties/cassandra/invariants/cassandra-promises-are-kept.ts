@@ -9,11 +9,14 @@ import { getTracker } from "../tracking/cluster-tracker.ts";
 /** The latest ballots for one key that a replica has flushed. */
 interface FlushedBallots {
   promised: number;
-  /** Accepted or committed. */
+  /** The latest ballot that the replica has accepted or committed. */
   accepted: number;
 }
 
-/** A replica that loses its disk is held to the promises that it makes afterward. */
+/**
+ * Tracks the ballots that each replica has flushed. A replica that loses its disk must keep only
+ * the promises that it makes afterward.
+ */
 export const cassandraPromisesAreKept: Invariant = {
   kind: "invariant",
   name: "cassandra-promises-are-kept",
@@ -72,7 +75,10 @@ export const cassandraPromisesAreKept: Invariant = {
   },
 };
 
-/** Returns the keys that the record affects. */
+/**
+ * Raises the flushed ballots to those in a disk record, and returns the keys that the record
+ * affects.
+ */
 function recordBallots(
   ballots: Map<string, FlushedBallots>,
   record: CassandraRecord,
@@ -117,7 +123,10 @@ function findForgotten(
   return undefined;
 }
 
-/** A proposal that is older than gc_grace_seconds could restore a row whose tombstone has been purged. */
+/**
+ * Reports a promise that includes a proposal older than gc_grace_seconds. Such a proposal could
+ * restore a row whose tombstone has been purged.
+ */
 function findExpired(
   { self, setup }: NodeState,
   { accepted, committed }: PrepareResponse,

@@ -22,7 +22,7 @@ export const cassandraQueriesSeeAcknowledged: Invariant = {
 
   watch(world) {
     const tracker = getTracker(world);
-    /** By "column=value": the keys that have ever had that value. */
+    /** Maps "column=value" to the keys that have ever had that value in that column. */
     const index = new Map<string, Set<string>>();
     let checked = 0;
     return {
@@ -69,9 +69,14 @@ interface QueryResult {
   readonly who: RoleView<NodeState, unknown>;
   readonly query: Query;
   readonly page: Page;
+  /** The keys that have ever had the queried value. */
   readonly candidates: ReadonlySet<string>;
 }
 
+/**
+ * Checks the limit, order and freshness of the returned rows, and that each matches the query. A
+ * row's `of` field is the key of its item.
+ */
 function checkReturnedRows({
   tracker,
   tracked,
@@ -98,7 +103,8 @@ function checkReturnedRows({
       findRequired(tracker, tracked, confirmations, who.state),
     );
     if (error !== undefined) return error;
-    // The column may come from another write if this one omitted it or has the same timestamp.
+    // Find a write that explains the row. The indexed column may come from another write, if the
+    // write of this value omitted the column or both have the same timestamp.
     const source = mutations.findLast(
       (each) =>
         each.value === value &&

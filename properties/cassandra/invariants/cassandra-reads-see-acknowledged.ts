@@ -11,8 +11,9 @@ import {
 import { checkResult, findRequired, satisfiesLevel } from "../tracking/read-rules.ts";
 
 /**
- * Compares timestamps, which need not follow real time. A lost disk excuses only the writes that began before the
- * loss, and only if the remaining copies no longer overlap the read.
+ * "Newer" refers to write timestamps, which need not follow real time. A lost disk excuses a missed
+ * write only if the write began before the loss and its remaining copies no longer overlap the
+ * read.
  */
 export const cassandraReadsSeeAcknowledged: Invariant = {
   kind: "invariant",
@@ -48,7 +49,10 @@ export const cassandraReadsSeeAcknowledged: Invariant = {
   },
 };
 
-/** Reads are monotonic because blocking read repair puts the result on a quorum before the response. */
+/**
+ * Checks that the result of a read was on a quorum before the response. Blocking read repair
+ * ensures this, which makes reads monotonic.
+ */
 function checkReadRepair(
   tracker: ClusterTracker,
   tracked: TrackedRequest,
@@ -64,7 +68,8 @@ function checkReadRepair(
   if (!satisfiesLevel(holders, level, state)) {
     return `${state.self} returned ${value ?? "no row"} for ${key} at ${level} before read repair finished: only ${holders.join(", ")} had stored it`;
   }
-  // Read repair does not write to pending replicas.
+  // Require later reads to see this result only if the ring is not changing, because read repair
+  // does not write to pending replicas.
   if (state.ring === ring && tracker.ring.isCurrent({ ring, nextRing: ring }))
     tracker.confirm(tracked, key, timestamp);
   return undefined;

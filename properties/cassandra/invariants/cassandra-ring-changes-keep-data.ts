@@ -3,7 +3,10 @@ import type { Invariant } from "../../property.ts";
 import { checkCopyCounts } from "../finals/cassandra-keeps-acknowledged.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 
-/** Checked when the ring changes, before repair or a later write can hide a streaming bug. */
+/**
+ * Counts the copies as soon as the ring changes, before repair or a later write can hide a
+ * streaming bug.
+ */
 export const cassandraRingChangesKeepData: Invariant = {
   kind: "invariant",
   name: "cassandra-ring-changes-keep-data",

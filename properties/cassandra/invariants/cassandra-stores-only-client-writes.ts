@@ -25,6 +25,7 @@ export const cassandraStoresOnlyClientWrites: Invariant = {
         const { event, who } = tracker.observe(step);
         if (event?.kind !== "persisted") return undefined;
         for (const { key, row } of listRows(event.record)) {
+          // Skip counters, whose cells hold per-node shares instead of a written value.
           if (row.cells[0]?.shares !== undefined) continue;
           checked += 1;
           const unknown = describeUnknownPart(row, tracker.getLog(key).mutations);

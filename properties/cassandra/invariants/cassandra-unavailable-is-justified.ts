@@ -12,6 +12,7 @@ export const cassandraUnavailableIsJustified: Invariant = {
     "A coordinator rejects a plain read or write as unavailable only if it sees too few live replicas for the level.",
   source: "Cassandra's manual, consistency levels",
   watches: [node],
+  // Only some runs reject a request as unavailable, so this invariant is omitted from the others.
   onOccasion: true,
 
   watch() {
@@ -22,6 +23,7 @@ export const cassandraUnavailableIsJustified: Invariant = {
       },
       after(step) {
         const { event, effects, who } = step.by(node)!;
+        // An "ask" message carries a request to its coordinator.
         if (event?.kind !== "message" || event.message.kind !== "ask") return undefined;
         const isUnavailable = effects.some(
           (effect) =>

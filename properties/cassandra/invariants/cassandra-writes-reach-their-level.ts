@@ -15,7 +15,8 @@ export const cassandraWritesReachTheirLevel: Invariant = {
     "When a write is acknowledged, as many replicas as its consistency level requires have flushed it or a newer write.",
   source: "Cassandra's manual, consistency levels",
   watches: [node],
-  // A workload of counters has no such writes.
+  // `onOccasion` omits this invariant from runs that give it nothing to check, such as a workload
+  // of only counter updates.
   onOccasion: true,
 
   watch(world) {
@@ -57,9 +58,9 @@ function checkCopies(
   if (!satisfiesLevel(holders, level, state))
     return `with copies on ${counted(holders.length, "disk")} (${holders.join(", ") || "none"})`;
   if (ring === nextRing || state.ring !== ring || state.nextRing !== nextRing) return undefined;
-  // During a ring change, reads may use either ring.
-  for (const each of [ring, nextRing]) {
-    const replicas = getReplicas({ setup: state.setup, ring: each }, key);
+  // During a ring change, reads may use either ring, so the write must reach its level on both.
+  for (const checkedRing of [ring, nextRing]) {
+    const replicas = getReplicas({ setup: state.setup, ring: checkedRing }, key);
     if (
       satisfiesLevel(
         holders.filter((holder) => replicas.includes(holder)),

@@ -1,4 +1,8 @@
-/** The checker's own implementation of Cassandra's last-write-wins merge rules. */
+/**
+ * The checker's own implementation of Cassandra's last-write-wins merge rules. A cell's `stamp` is
+ * its write timestamp, and `expiring.at` is its TTL expiry time. A counter cell has `shares`, one
+ * subtotal per replica.
+ */
 
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { Cell, Row, Shares } from "../../../sim/systems/cassandra/rows.ts";
@@ -14,8 +18,8 @@ export function getLatestTimestamp({ tombstone, cells }: Row): number {
 
 /** Describes why `row` is not a valid result of merging `written` into it, or returns undefined. */
 export function findMergeError(row: Row, written: Row): string | undefined {
-  const deleted = row.tombstone?.stamp ?? Number.NEGATIVE_INFINITY;
-  if (written.tombstone !== undefined && written.tombstone.stamp > deleted) {
+  const tombstoneTimestamp = row.tombstone?.stamp ?? Number.NEGATIVE_INFINITY;
+  if (written.tombstone !== undefined && written.tombstone.stamp > tombstoneTimestamp) {
     return `the delete with timestamp ${written.tombstone.stamp} is missing`;
   }
   for (const { column, stamp, value, shares, expiring } of written.cells) {
@@ -25,16 +29,17 @@ export function findMergeError(row: Row, written: Row): string | undefined {
       if (lost !== undefined) return lost;
       continue;
     }
-    if (stored === undefined ? deleted >= stamp : stored.stamp > stamp) continue;
+    if (stored === undefined ? tombstoneTimestamp >= stamp : stored.stamp > stamp) continue;
     if (stored?.stamp === stamp && stored.value === value) continue;
-    // If two writes have the same timestamp, all replicas must break the tie in the same way.
+    // If two writes have the same timestamp, all replicas must break the tie in the same way: the
+    // later expiry wins, and then the larger value.
     const outlivesBy = (stored?.expiring?.at ?? 0) - (expiring?.at ?? 0);
     if (
       stored?.stamp === stamp &&
       (outlivesBy === 0 ? isLarger(stored.value, value) : outlivesBy > 0)
     )
       continue;
-    return `${value} with timestamp ${stamp} was replaced by ${stored?.value ?? "no value"} with timestamp ${stored?.stamp ?? deleted}`;
+    return `${value} with timestamp ${stamp} was replaced by ${stored?.value ?? "no value"} with timestamp ${stored?.stamp ?? tombstoneTimestamp}`;
   }
   return undefined;
 }
@@ -67,7 +72,7 @@ const isLarger = (
 /** Added to negative numbers so that they sort above all others, as they do in byte order. */
 const signBit = 0x20_0000_0000_0000;
 
-/** Drops the tombstone and the expired cells if their grace period began before this time. */
+/** Drops the tombstone and the expired cells whose grace period began earlier than `before`. */
 export const dropPurgeable = ({ tombstone, cells }: Row, before: number): Row => ({
   tombstone: tombstone !== undefined && tombstone.since >= before ? tombstone : undefined,
   cells: cells.filter(({ expiring }) => (expiring?.at ?? before) >= before),

@@ -61,10 +61,14 @@ export function doLevelsOverlap(reads: WriteLevel, writes: WriteLevel, copies: n
 /** The replicas that respond at one consistency level, in the worst case. */
 export interface Quorum {
   readonly total: number;
+  /** The min number of responding replicas in each data center. */
   readonly byDataCenter: readonly number[];
 }
 
-/** `local` is the index of the coordinator's data center. */
+/**
+ * Computes the quorum for a level. `copies` is the replication factor of each data center, and
+ * `local` is the index of the coordinator's data center.
+ */
 export function computeQuorum(
   level: WriteLevel,
   copies: number,

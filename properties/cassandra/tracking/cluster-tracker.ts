@@ -1,4 +1,4 @@
-/** Follows requests, disks and the ring once per run, on behalf of all Cassandra invariants. */
+/** One step of a node: the event that it handled and the effects that it produced. */
 
 import type { Done, Request, RequestId, Response } from "../../../sim/client/operation.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
@@ -46,10 +46,13 @@ export interface TrackedRequest extends LossCounts, RingView {
   readonly request: Request;
   readonly key: string;
   readonly level: WriteLevel;
+  /** Whether the request uses Paxos: a conditional write or a SERIAL read. */
   readonly isSerial: boolean;
   readonly quorum: Quorum;
   readonly step: number;
+  /** Whether the coordinator's view of the ring was the true ring. */
   readonly knowsRing: boolean;
+  /** The key's confirmations when the request began. */
   readonly confirmations: readonly Confirmation[];
   /** The coordinator's state for a plain read that needs other nodes. */
   readonly read: ReadCall | undefined;
@@ -76,7 +79,7 @@ export class ClusterTracker {
   readonly keys = new Map<string, KeyLog>();
   /** The kinds of quorum that Paxos rounds have used: "all", or a data center. */
   readonly serialQuorums = new Set<string>();
-  /** Known from the first step on. */
+  /** The cluster's setup. It is set during the first step. */
   setup!: NodeSetup;
   /** The latest time that any node's clock has shown. */
   maxClock = 0;
@@ -86,9 +89,10 @@ export class ClusterTracker {
   // These fields describe the current step.
   hasLostData = false;
   begun: TrackedRequest | undefined;
+  /** The mutations that this step created. */
   created: readonly Mutation[] = none;
   completed: readonly CompletedRequest[] = none;
-  /** The Paxos round whose coordinator made a proposal. */
+  /** The Paxos round whose coordinator made a proposal in this step. */
   proposed: PaxosCall | undefined;
 
   private readonly pending = new Map<Address, Map<RequestId, TrackedRequest>>();
@@ -170,6 +174,7 @@ export class ClusterTracker {
   }
 
   private store(address: Address, record: CassandraRecord): void {
+    // A "kept" record is a hint.
     if (record.kind === "kept") {
       const log = this.getLog(record.key);
       log.latestHint = Math.max(log.latestHint, getLatestTimestamp(record.row));
@@ -188,13 +193,17 @@ export class ClusterTracker {
     }
     const { state } = who;
     const { config } = state.setup;
-    const named = resolveLevel("consistency" in request ? request.consistency : undefined, config);
-    const level = toPlainLevel(named);
-    const isSerial = level !== named || ("condition" in request && request.condition !== undefined);
+    const requestedLevel = resolveLevel(
+      "consistency" in request ? request.consistency : undefined,
+      config,
+    );
+    const level = toPlainLevel(requestedLevel);
+    const isSerial =
+      level !== requestedLevel || ("condition" in request && request.condition !== undefined);
     if (isSerial) {
       const isLocal =
         state.setup.cluster.dataCentres.length > 1 &&
-        (level === named ? config.serialWrites : named) === "LOCAL_SERIAL";
+        (level === requestedLevel ? config.serialWrites : requestedLevel) === "LOCAL_SERIAL";
       this.serialQuorums.add(isLocal ? state.setup.cluster.places[who.address]!.dataCentre : "all");
     }
     const key = qualifyKey(request);
@@ -217,7 +226,8 @@ export class ClusterTracker {
       read: state.reads.get(state.calls),
       mutations: this.created,
     };
-    // If a request is executed twice, the first response may belong to the earlier timestamp.
+    // If a request is executed twice, the first execution stays tracked, because the first response
+    // may belong to the earlier timestamp.
     const pending = this.pending.get(who.address)!;
     if (!pending.has(request.request)) pending.set(request.request, this.begun);
   }
@@ -252,7 +262,8 @@ export class ClusterTracker {
         message.kind === "failed" ||
         message.kind === "rejected"
       ) {
-        // Nodes also respond to one another, for counters and batches.
+        // Only responses to clients complete a request. Nodes also respond to one another, for
+        // counters and batches.
         if (!(to in who.state.setup.cluster.places)) this.complete(who.address, message);
       }
     }
@@ -269,7 +280,8 @@ export class ClusterTracker {
     if (row === undefined) return;
     const timestamp = getLatestTimestamp(row);
     if (paxos.isOthers) {
-      // An unfinished proposal is repeated with the timestamp of the new ballot.
+      // This round completes another coordinator's unfinished proposal, which is repeated with the
+      // timestamp of the new ballot.
       const original = this.getLog(paxos.key).mutations.findLast((each) =>
         row.tombstone === undefined
           ? row.cells.every((cell) => isWrittenBy(cell, each))

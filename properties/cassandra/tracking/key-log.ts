@@ -1,4 +1,4 @@
-/** What clients wrote to one key, which nodes stored it, and what was confirmed to clients. */
+/** A write or delete of one key. */
 
 import type { Attributes } from "../../../sim/client/operation.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
@@ -22,10 +22,15 @@ export interface LossCounts {
   readonly unsafeChanges: number;
 }
 
-/** Summarizes the responses that put this key on one kind of quorum between two losses. */
+/**
+ * Summarizes the responses to clients that showed this key to be stored on one kind of quorum.
+ * Responses are merged only if no disk loss or unsafe ring change happened between them.
+ */
 export interface Confirmation extends LossCounts {
   readonly quorum: Quorum;
+  /** Whether the confirmation came from an acknowledged write or from a read. */
   readonly by: "acknowledged" | "read";
+  /** The latest confirmed write timestamp. */
   readonly timestamp: number;
   /** The sum of the acknowledged counter increments. */
   readonly added: number;
@@ -88,7 +93,10 @@ export class KeyLog {
   }
 }
 
-/** Whether a cell has the value and expiry that the mutation gave its column. Timestamps are not compared. */
+/**
+ * Whether a cell has the value and expiry that the mutation gave its column. The column "" holds
+ * the item's main value. Timestamps are not compared.
+ */
 export const isWrittenBy = ({ column, value, expiring }: Cell, mutation: Mutation): boolean =>
   value === (column === "" ? mutation.value : mutation.attributes?.[column]) &&
   (expiring?.at ?? Number.POSITIVE_INFINITY) === mutation.removedAt;

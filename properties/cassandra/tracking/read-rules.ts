@@ -9,7 +9,10 @@ import { hasEnoughReplicas } from "../rules/quorums.ts";
 import type { ClusterTracker, TrackedRequest } from "./cluster-tracker.ts";
 import type { Confirmation, Mutation } from "./key-log.ts";
 
-/** The latest of these confirmations that the read must reflect. */
+/**
+ * Returns the latest confirmation (a write that a client already saw acknowledged or read) that the
+ * read must reflect.
+ */
 export function findRequired(
   tracker: ClusterTracker,
   read: TrackedRequest,
@@ -33,19 +36,20 @@ export function checkResult(
   required: Confirmation | undefined,
 ): string | undefined {
   const log = tracker.getLog(key);
-  const min = required?.timestamp ?? Number.NEGATIVE_INFINITY;
+  const minTimestamp = required?.timestamp ?? Number.NEGATIVE_INFINITY;
   const isLive = (each: Mutation): boolean => each.value === value && each.removedAt > clock;
   const isValid =
     value === undefined
-      ? required === undefined || log.wasRemovedBy(min, tracker.maxClock)
-      : log.mutations.findLastIndex((each) => each.timestamp >= min && isLive(each)) !== -1;
+      ? required === undefined || log.wasRemovedBy(minTimestamp, tracker.maxClock)
+      : log.mutations.findLastIndex((each) => each.timestamp >= minTimestamp && isLive(each)) !==
+        -1;
   if (isValid) return undefined;
   const returned = `${address} returned ${value ?? "no row"} for ${key}`;
   if (required === undefined || (value !== undefined && !log.mutations.some(isLive))) {
     return `${returned}, a value that has expired or was never written`;
   }
-  if (tracker.mayBePurged(key, min, state.setup.config)) return undefined;
-  return `${returned}, although a newer write with timestamp ${min} was ${required.by} before the read began`;
+  if (tracker.mayBePurged(key, minTimestamp, state.setup.config)) return undefined;
+  return `${returned}, although a newer write with timestamp ${minTimestamp} was ${required.by} before the read began`;
 }
 
 /** Whether these nodes are enough for a request at `level` that this coordinator handles. */

@@ -1,4 +1,4 @@
-/** What a client's request means, derived from the request rather than from what the coordinator did. */
+/** Prefixes the key with its table, if there is one. */
 
 import type { Request } from "../../../sim/client/operation.ts";
 import type { SerialLevel, WriteLevel } from "../../../sim/systems/cassandra/levels.ts";

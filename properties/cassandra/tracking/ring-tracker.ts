@@ -12,9 +12,14 @@ import type { Move } from "../../property.ts";
 export type RingView = Pick<NodeState, "ring" | "nextRing">;
 
 export class RingTracker {
+  /** The current members, as space-separated addresses. Empty before the first step. */
   ring = "";
+  /** The members after all pending joins and leaves have completed. */
   nextRing = "";
-  /** Ring changes that could lose data by design: no streaming, concurrent changes, or a lost status. */
+  /**
+   * The number of ring changes that could lose data by design, because of skipped streaming,
+   * concurrent changes or a lost status.
+   */
   unsafeChanges = 0;
   /** When a node last changed its status, or 0. */
   changedAt = 0;
@@ -39,6 +44,7 @@ export class RingTracker {
       event?.kind === "timer" &&
       event.timer === (status === "joining" ? "join" : "leave") &&
       isMoving(status);
+    // A "take-over" message is a joining node's request to stream data from this node.
     const isSource = event?.kind === "message" && event.message.kind === "take-over";
     if (isStreamTimer) this.isStreaming = true;
     if ((isStreamTimer || isSource) && state.ring !== this.ring) this.isChangeUnsafe = true;

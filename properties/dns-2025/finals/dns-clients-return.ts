@@ -22,6 +22,7 @@ export const dnsClientsReturn: FinalProperty = {
     const timeline = buildDnsTimeline(world);
     if (isFinding(timeline)) return timeline;
     const { dns, pools } = timeline;
+    // `dns.empty` lists the periods in which the regional record had no address.
     const restored = dns.empty.at(-1)?.until;
     if (restored === undefined)
       return createUnknownFinding("no DNS record became empty and was then restored");
@@ -31,14 +32,15 @@ export const dnsClientsReturn: FinalProperty = {
       return createUnknownFinding("no request was rejected while the DNS record was empty");
     const { emptyTtl, lookUpLimit } = dns.setup.config;
     const limit = after(restored, (emptyTtl + lookUpLimit) as Duration);
-    const late = affected.find(({ state }) => state.lastRefusal! > limit);
-    if (late !== undefined) {
-      const delay = toSeconds(between(restored, late.state.lastRefusal!)).toFixed(1);
-      const reason = `${late.address} was still rejecting requests ${delay} s after the DNS record was restored at ${formatLogTime(restored)}`;
-      const first = at(limit as number as Duration);
-      return { verdict: "broken", checked, reason, at: first };
+    const latePool = affected.find(({ state }) => state.lastRefusal! > limit);
+    if (latePool !== undefined) {
+      const delay = toSeconds(between(restored, latePool.state.lastRefusal!)).toFixed(1);
+      const reason = `${latePool.address} was still rejecting requests ${delay} s after the DNS record was restored at ${formatLogTime(restored)}`;
+      const violationTime = at(limit as number as Duration);
+      return { verdict: "broken", checked, reason, at: violationTime };
     }
-    // Each zone has one pool, and load balancers named balancer-ZONE-N.
+    // Each zone has one pool. The zones are counted from the load balancers' names, which have the
+    // form balancer-ZONE-N.
     const zones = new Set(dns.setup.balancers.map((address) => address.replace(/-\d+$/, "")));
     if (pools.length < zones.size)
       return createUnknownFinding("a connection pool is down, so its clients were not checked");
@@ -46,11 +48,13 @@ export const dnsClientsReturn: FinalProperty = {
       return createUnknownFinding(
         "the record was emptied several times, and only the last recovery was checked",
       );
-    const idle = affected.find(({ state }) => (state.cached?.addresses.length ?? 0) === 0);
-    if (idle !== undefined)
-      return createUnknownFinding(`${idle.address} has not resolved the endpoint again`);
-    const last = affected.reduce((max, { state }) => Math.max(max, state.lastRefusal!), 0);
-    const reason = `the DNS record was restored at ${formatLogTime(restored)}, and the last request was rejected at ${formatLogTime(last)}`;
+    const unresolvedPool = affected.find(
+      ({ state }) => (state.cached?.addresses.length ?? 0) === 0,
+    );
+    if (unresolvedPool !== undefined)
+      return createUnknownFinding(`${unresolvedPool.address} has not resolved the endpoint again`);
+    const lastRejection = affected.reduce((max, { state }) => Math.max(max, state.lastRefusal!), 0);
+    const reason = `the DNS record was restored at ${formatLogTime(restored)}, and the last request was rejected at ${formatLogTime(lastRejection)}`;
     return { verdict: "holds", checked, reason };
   },
 };

@@ -1,5 +1,10 @@
 /**
- * Reconstructs the timeline of an outage from the logs of the DNS service and the connection pools.
+ * The logs of the DNS service and the connection pools, from which an outage is reconstructed.
+ *
+ * `dns.empty` lists the periods in which the regional record had no address. `dns.late` lists the
+ * attempts by an enactor (a process that applies DNS plans) to apply an outdated plan. In each
+ * attempt, `generation` is the outdated plan, `over` is the newer plan that was in place, and
+ * `isMade` says whether the attempt succeeded.
  */
 
 import { toSeconds } from "../../../sim/kernel/time.ts";
@@ -40,7 +45,7 @@ export const createUnknownFinding = (reason: string): Finding => ({
   reason,
 });
 
-export const isFinding = (found: DnsTimeline | Finding): found is Finding => "verdict" in found;
+export const isFinding = (result: DnsTimeline | Finding): result is Finding => "verdict" in result;
 
 /** True if no enactor was late and no record became empty, so the run did not exercise the race. */
 export const isRaceUntested = ({ dns }: DnsTimeline): boolean =>

@@ -22,17 +22,17 @@ export const dynamoReplicasConverge: FinalProperty = {
     }
     if (checked === 0) return { verdict: "unknown", checked, reason: "no machine has a key" };
 
-    const wanted = views[0]!.state.setup.config.copies;
+    const replicationFactor = views[0]!.state.setup.config.copies;
     for (const [key, versions] of copies) {
-      const other = versions.findIndex((each) => each !== versions[0]);
-      if (other === -1 && versions.length === wanted) continue;
+      const differingIndex = versions.findIndex((each) => each !== versions[0]);
+      if (differingIndex === -1 && versions.length === replicationFactor) continue;
       const holders = views
         .filter(({ state }) => state.keys.has(key))
         .map(({ address }) => address);
       return broken(
-        other === -1
-          ? `${key} is stored on ${holders.join(", ")}, expected ${counted(wanted, "machine")}`
-          : `${key} has version ${versions[0]} on ${holders[0]} but ${versions[other]} on ${holders[other]}`,
+        differingIndex === -1
+          ? `${key} is stored on ${holders.join(", ")}, expected ${counted(replicationFactor, "machine")}`
+          : `${key} has version ${versions[0]} on ${holders[0]} but ${versions[differingIndex]} on ${holders[differingIndex]}`,
       );
     }
     return {

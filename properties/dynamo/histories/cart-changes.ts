@@ -10,6 +10,7 @@ import type { History, Operation } from "../../../sim/client/history.ts";
  * saw.
  */
 export interface CartChange {
+  /** The name of the cart item, such as "pen". */
   readonly thing: string;
   readonly isAdded: boolean;
   readonly write: Operation;
@@ -32,13 +33,13 @@ export function listCartChanges({
   for (const operation of operations) {
     const { key, client, kind, outcome } = operation;
     if (outcome !== "ok" || (kind !== "get" && kind !== "put")) continue;
-    const view = `${client} ${key}`;
-    const before = lastSeenCarts.get(view) ?? new Set();
+    const clientCartKey = `${client} ${key}`;
+    const before = lastSeenCarts.get(clientCartKey) ?? new Set();
     const current =
       kind === "get"
         ? getCartItems(operation)
         : getCartItems({ ...operation, result: operation.argument });
-    lastSeenCarts.set(view, current);
+    lastSeenCarts.set(clientCartKey, current);
     if (kind === "get") continue;
     const list = changes.get(key) ?? [];
     for (const thing of current) {

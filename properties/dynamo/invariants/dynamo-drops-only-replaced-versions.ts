@@ -8,7 +8,10 @@ import type { Invariant } from "../../property.ts";
 import { listHeld } from "../copies.ts";
 import { findDropped } from "../rules/version-replacement.ts";
 
-/** Checks each machine on its own, so another replica or anti-entropy cannot hide a loss. */
+/**
+ * Checks each machine on its own, so that another replica or anti-entropy cannot hide a loss. On
+ * disk, a "keep" record stores versions, and a "delivered" record deletes a hint after its handoff.
+ */
 export const dynamoDropsOnlyReplacedVersions: Invariant = {
   kind: "invariant",
   name: "dynamo-drops-only-replaced-versions",
@@ -20,7 +23,7 @@ export const dynamoDropsOnlyReplacedVersions: Invariant = {
 
   watch() {
     const losses = new DiskLosses();
-    /** By machine, then by key: the versions that it held when it was last checked. */
+    /** For each machine and key, the versions that the machine held when it was last checked. */
     const previous = new Map<Address, Map<string, Versions>>();
     let checked = 0;
 
@@ -68,7 +71,8 @@ export const dynamoDropsOnlyReplacedVersions: Invariant = {
         const { event, effects, who } = move;
         const { address, state } = who;
         if (event === undefined) {
-          // A disk may finish records while its machine crashes.
+          // The machine has just started. Its disk may have finished writing records during the
+          // crash, which no event reported.
           const unreported = who.disk.slice(losses.countFlushed(address));
           if (losses.observe(move) || !previous.has(address)) previous.set(address, new Map());
           return checkAllKeys(state, unreported);

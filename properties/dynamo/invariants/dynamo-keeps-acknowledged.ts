@@ -15,8 +15,11 @@ interface AcknowledgedVersion extends WrittenVersion {
 }
 
 /**
- * Checked when the run ends. Only disks lost after a write began count against it. A handoff may merge two of
- * its W copies, and a truncated clock no longer shows which versions it replaced.
+ * Checks at the end of the run that some machine still has each acknowledged version or a
+ * replacement. A missing version is excused if W machines lost their disks after its write began.
+ * One lost disk is enough if the key was handed off, because a handoff may merge two of the W
+ * copies. A key with a truncated vector clock is also excused, because such a clock no longer shows
+ * which versions it replaced.
  */
 export const dynamoKeepsAcknowledged: Invariant = {
   kind: "invariant",
@@ -32,7 +35,7 @@ export const dynamoKeepsAcknowledged: Invariant = {
     const losses = new DiskLosses();
     const lossesAtStart = new WeakMap<Version, number>();
     const written: AcknowledgedVersion[] = [];
-    /** Includes the last state of machines that are down. */
+    /** The latest state of each machine, including machines that are down. */
     const states = new Map<Address, NodeState>();
     const truncated = new Set<string>();
     const handedOff = new Set<string>();
@@ -48,11 +51,11 @@ export const dynamoKeepsAcknowledged: Invariant = {
         losses.observe(move);
         if (move.event?.kind === "message" && move.event.message.kind === "handed-off")
           handedOff.add(move.event.message.key);
-        const begun = findCreatedVersion(step);
-        if (begun !== undefined) {
-          if (losses.count > 0) lossesAtStart.set(begun.version, losses.count);
-          if (begun.version.clock.length >= state.setup.config.clockLimit - 1)
-            truncated.add(begun.key);
+        const created = findCreatedVersion(step);
+        if (created !== undefined) {
+          if (losses.count > 0) lossesAtStart.set(created.version, losses.count);
+          if (created.version.clock.length >= state.setup.config.clockLimit - 1)
+            truncated.add(created.key);
         }
         for (const { key, version } of acknowledged(step))
           written.push({ key, version, diskLosses: lossesAtStart.get(version) ?? 0 });

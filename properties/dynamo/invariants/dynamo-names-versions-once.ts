@@ -9,24 +9,24 @@ export const dynamoNamesVersionsOnce: Invariant = {
   statement: "No two writes create versions with the same coordinator name and counter.",
   source: "DeCandia et al., SOSP 2007, §4.4: counters distinguish a node's versions",
   watches: [node],
-  // A read-only workload creates no versions.
+  // A read-only workload creates no versions, so it has nothing to check.
   onOccasion: true,
 
   watch() {
-    const names = new Map<string, string>();
+    const keyByVersionName = new Map<string, string>();
     return {
       get checked() {
-        return names.size;
+        return keyByVersionName.size;
       },
       after(step) {
         const stored = findStoredVersion(step);
         if (stored === undefined) return undefined;
         const name = formatVersionId(stored.version);
-        const other = names.get(name);
-        names.set(name, stored.key);
-        return other === undefined
+        const previousKey = keyByVersionName.get(name);
+        keyByVersionName.set(name, stored.key);
+        return previousKey === undefined
           ? undefined
-          : `version name ${name} was used for a write of ${other} and then reused for a write of ${stored.key}`;
+          : `version name ${name} was used for a write of ${previousKey} and then reused for a write of ${stored.key}`;
       },
     };
   },

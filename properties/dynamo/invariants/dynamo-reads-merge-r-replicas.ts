@@ -1,3 +1,10 @@
+/**
+ * Follows each read at its coordinator, collects the replicas' replies ("found" messages), and
+ * checks the response and the read repairs against them. A call is one request that a machine
+ * coordinates. `state.calls` is the number of its latest call, and `state.coordinated` holds the
+ * calls in progress.
+ */
+
 import type { Done, Get, RequestId } from "../../../sim/client/operation.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { counted } from "../../../sim/parts/counted.ts";
@@ -20,7 +27,10 @@ import { findDropped, replaces } from "../rules/version-replacement.ts";
 interface PendingRead {
   readonly request: RequestId;
   readonly key: string;
-  /** The coordinator's list of the machines that it contacted. */
+  /**
+   * The machines that the coordinator contacted. A target with `standsFor` is a substitute for that
+   * unreachable replica.
+   */
   readonly targets: readonly Target[];
   readonly replies: Map<Address, Versions>;
 }
@@ -37,7 +47,7 @@ export const dynamoReadsMergeRReplicas: Invariant = {
   onOccasion: true,
 
   watch() {
-    /** By coordinator, then by call. */
+    /** The reads in progress, by coordinator and call number. */
     const pending = new Map<Address, Map<number, PendingRead>>();
     let checked = 0;
     return {
@@ -88,7 +98,9 @@ export const dynamoReadsMergeRReplicas: Invariant = {
   },
 };
 
-/** Returns undefined if the machine rejected the request or passed it on. */
+/**
+ * Starts tracking a read. Returns undefined if the machine rejected the request or passed it on.
+ */
 function beginRead(
   { who: { state }, effects }: NodeMove,
   { request, table, key: name }: Get,
@@ -100,7 +112,8 @@ function beginRead(
   )
     return undefined;
   const key = table === undefined ? name : `${table}/${name}`;
-  // A read that needs no other machine is already over.
+  // A read that needs no other machine has already finished and has no entry, so the coordinator is
+  // its only target.
   const targets = state.coordinated.get(state.calls)?.asked ?? [
     { node: state.self, standsFor: undefined },
   ];

@@ -34,6 +34,8 @@ export const dynamoRejectionsAreJustified: Invariant = {
           effects,
           who: { state },
         } = step.by(node)!;
+        // If this step created a version, its write is the latest call that the machine
+        // coordinates.
         const write = findCreatedVersion(step) && state.coordinated.get(state.calls);
         if (write !== undefined) return record(write.request, "stored");
         for (const effect of effects) {

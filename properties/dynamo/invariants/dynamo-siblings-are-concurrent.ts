@@ -10,7 +10,7 @@ export const dynamoSiblingsAreConcurrent: Invariant = {
     "The versions of a key that a machine keeps are concurrent: none descends from another.",
   source: "DeCandia et al., SOSP 2007, §4.4; claim D2",
   watches: [node],
-  // Without concurrent writes there are no siblings.
+  // Only runs with concurrent writes have siblings to check.
   onOccasion: true,
 
   watch() {

@@ -10,8 +10,10 @@ import type { Invariant, Step } from "../../property.ts";
 import { findCreatedVersion, findStoredVersion } from "../new-versions.ts";
 
 /**
- * A vector clock that covers too little leaves obsolete siblings. One that covers too much silently
- * replaces versions that the client never saw. A clock at its size limit may lack entries.
+ * Compares each new version's vector clock with the context that its client sent. A clock covers
+ * the versions that it descends from. A clock that covers too few leaves obsolete siblings, and a
+ * clock that covers too many silently replaces versions that the client never saw. A clock at its
+ * size limit may lack entries.
  */
 export const dynamoWritesDescendFromWhatWasRead: Invariant = {
   kind: "invariant",
@@ -24,7 +26,10 @@ export const dynamoWritesDescendFromWhatWasRead: Invariant = {
 
   watch() {
     let checked = 0;
-    /** By key and clock name: the count of the latest version on its coordinator's disk. */
+    /**
+     * For each key and coordinator name in a clock, the counter of the latest version on that
+     * coordinator's disk.
+     */
     const latest = new Map<string, number>();
     return {
       get checked() {
@@ -36,10 +41,10 @@ export const dynamoWritesDescendFromWhatWasRead: Invariant = {
         if (stored !== undefined)
           latest.set(`${stored.key} ${stored.version.node}`, stored.version.count);
         const write = findClientWrite(step);
-        const begun = write === undefined ? undefined : findCreatedVersion(step);
-        if (write === undefined || begun === undefined) return undefined;
+        const created = write === undefined ? undefined : findCreatedVersion(step);
+        if (write === undefined || created === undefined) return undefined;
         checked += 1;
-        const { key, version } = begun;
+        const { key, version } = created;
         const context = toCounters(parseContext(write.context).clock);
         if (
           write.condition !== undefined ||
@@ -50,8 +55,8 @@ export const dynamoWritesDescendFromWhatWasRead: Invariant = {
         const previous = tellsWritesApart ? (latest.get(`${key} ${version.node}`) ?? 0) : 0;
         if (previous > (context.get(version.node) ?? 0))
           return `${formatVersionId(version)} of ${key} replaces ${version.node}:${previous}, which its client had not read`;
-        const mismatch = findClockMismatch(context, begun.version, clockLimit);
-        return mismatch && `${formatVersionId(begun.version)} of ${begun.key} ${mismatch}`;
+        const mismatch = findClockMismatch(context, created.version, clockLimit);
+        return mismatch && `${formatVersionId(created.version)} of ${created.key} ${mismatch}`;
       },
     };
   },

@@ -66,7 +66,11 @@ function listNewlyDurable(step: Step): readonly string[] {
     .map(formatVersionId);
 }
 
-/** Two hints for the same machine would merge into one copy when they are handed off. */
+/**
+ * Checks that a write addresses at most one copy to each replica, directly or as a hint on a
+ * stand-in machine (`standsFor`). Two hints for the same replica would merge into one copy when
+ * they are handed off.
+ */
 function checkStandIns(step: Step): string | undefined {
   const { state } = step.by(node)!.who;
   const write =
@@ -74,10 +78,12 @@ function checkStandIns(step: Step): string | undefined {
       ? undefined
       : findCreatedVersion(step) && state.coordinated.get(state.calls);
   if (write === undefined) return undefined;
-  // A coordinator that is not a replica keeps an extra copy.
-  const homes = write.asked
+  // Leave out the coordinator, because it keeps an extra copy if it is not a replica.
+  const intendedReplicas = write.asked
     .filter((target) => target.node !== state.self)
     .map((target) => target.standsFor ?? target.node);
-  const repeated = homes.find((home, index) => homes.indexOf(home) !== index);
+  const repeated = intendedReplicas.find(
+    (intendedReplica, index) => intendedReplicas.indexOf(intendedReplica) !== index,
+  );
   return repeated && `${state.self} addressed two copies of ${write.key} to ${repeated}`;
 }

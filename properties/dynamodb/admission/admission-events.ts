@@ -25,6 +25,10 @@ export interface AdmissionRequest {
   readonly estimate: number;
 }
 
+/**
+ * One event on a storage node: it started, or it admitted, responded to or throttled the request in
+ * `of`.
+ */
 export type AdmissionEvent =
   | { readonly kind: "started" }
   | { readonly kind: "admitted"; readonly of: AdmissionRequest }
@@ -35,6 +39,7 @@ export type AdmissionEvent =
 export interface NodeAdmissions {
   readonly node: RoleView<NodeState, unknown>;
   readonly config: Config;
+  /** The admission events of one step, in order. */
   readonly passages: readonly AdmissionEvent[];
 }
 

@@ -6,10 +6,13 @@ import { type ReferenceBucket, refillReferenceBucket } from "./reference-bucket.
 export interface LimitUsage {
   /** A description such as "reads of orders". */
   readonly name: string;
+  /** A token bucket of the capacity that remains under the limit. */
   readonly left: ReferenceBucket;
   /** How far `left` may fall below 0. */
   slack: number;
+  /** The number of requests in flight. */
   running: number;
+  /** The peak number of requests in flight. */
   mostRunning: number;
   /** The largest amount, in units, by which a request's cost exceeded its estimate. */
   mostSurprise: number;

@@ -23,6 +23,7 @@ import {
  */
 export interface AdmissionDecision {
   readonly node: string;
+  /** The admission event. The kind "refused" means throttled, and `of` is the request. */
   readonly passage: Extract<AdmissionEvent, { readonly kind: "admitted" | "refused" }>;
   readonly bucket: ReferenceBucket;
   /** The number of tokens that the request needs. */
@@ -63,7 +64,7 @@ function applyEvent(
   nodeBuckets: Map<string, ReferenceBucket>,
   check: (decision: AdmissionDecision, config: Config) => string | undefined,
 ): string | undefined {
-  // A restarted node does not remember what it served before.
+  // A restarted node does not remember what it served before, so its buckets are reset.
   if (event.kind === "started") {
     nodeBuckets.clear();
     return undefined;
@@ -71,6 +72,8 @@ function applyEvent(
   const bucket = getBucket(nodeBuckets, event.of, node.clock, config);
   refillReferenceBucket(bucket, node.clock);
   const tokens = computeTokens(event.of, event.of.estimate, config);
+  // Admission deducted the estimated cost. The response gives the actual cost, so deduct the
+  // difference.
   if (event.kind === "answered") {
     bucket.level -= computeTokens(event.of, event.units, config) - tokens;
     return undefined;
@@ -97,6 +100,10 @@ function getBucket(
   return bucket;
 }
 
+/**
+ * Converts capacity units to tokens. An eventually consistent read costs half a unit and is scaled
+ * so that `eventualReadsPerReplica` such reads per second use up the partition's read limit.
+ */
 const computeTokens = (
   { demand: { kind } }: AdmissionRequest,
   units: number,

@@ -7,6 +7,7 @@ export interface ReferenceBucket {
   /** Units per second. */
   rate: number;
   capacity: number;
+  /** The number of tokens currently in the bucket. It can be negative. */
   level: number;
   /** The time of the last update, in µs on the clock that enforces the limit. */
   at: number;

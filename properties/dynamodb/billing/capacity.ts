@@ -31,7 +31,8 @@ const noChanges: CapacityHistory = { changes: [], length: 0 };
 
 /**
  * Returns the capacity in units per second. If it changed during the workload, such as by auto
- * scaling, the result is the time-weighted mean.
+ * scaling, the result is the time-weighted mean. The result's `basis` is "bought" if all tables are
+ * provisioned, "needed" if all are on-demand, and "both" for a mix.
  */
 export function computeBilledCapacity(
   tables: Tables,
@@ -43,8 +44,8 @@ export function computeBilledCapacity(
   for (const table of tables.values()) {
     const { capacity } = table;
     modes.add(capacity.mode);
-    for (const copy of listReplicaNames(tables, table)) {
-      const needed = computeNeededCapacity(busiest.get(copy));
+    for (const replicaName of listReplicaNames(tables, table)) {
+      const needed = computeNeededCapacity(busiest.get(replicaName));
       const { read, write } = computeMeanCapacity(
         capacity.mode === "provisioned" ? capacity : needed,
         needed,
@@ -69,20 +70,20 @@ interface Rates {
  * on-demand.
  */
 function computeMeanCapacity(
-  first: Rates,
+  initialRates: Rates,
   needed: Rates,
   table: string,
   { changes, length }: CapacityHistory,
 ): Rates {
   const tableChanges = changes.filter((change) => change.table === table && change.at < length);
-  if (tableChanges.length === 0) return first;
-  const parts = [
-    { at: 0, rates: first },
+  if (tableChanges.length === 0) return initialRates;
+  const periods = [
+    { at: 0, rates: initialRates },
     ...tableChanges.map(({ at, rates }) => ({ at, rates: rates.onDemand ? needed : rates })),
   ];
   const sum = { read: 0, write: 0 };
-  for (const [index, { at, rates }] of parts.entries()) {
-    const share = ((parts[index + 1]?.at ?? length) - at) / length;
+  for (const [index, { at, rates }] of periods.entries()) {
+    const share = ((periods[index + 1]?.at ?? length) - at) / length;
     sum.read += rates.read * share;
     sum.write += rates.write * share;
   }
@@ -90,15 +91,16 @@ function computeMeanCapacity(
 }
 
 /**
- * Lists the billed replicas of a table or index. The indexes of a multi-Region table exist in all
- * of its Regions.
+ * Lists the billed replicas of a table or index. An index is named "<table>/<index>", and the
+ * indexes of a multi-Region table exist in all of its Regions.
  */
 function listReplicaNames(tables: Tables, { name }: TableSpec): readonly string[] {
   const table = tables.get(name.split("/")[0]!);
   if (table === undefined || table.name === name) return listBilledReplicas(tables.get(name)!);
-  return listBilledReplicas(table).map((copy) => copy.replace(table.name, name));
+  return listBilledReplicas(table).map((replicaName) => replicaName.replace(table.name, name));
 }
 
+/** Returns the capacity at which the given peak rates would reach the target utilization. */
 function computeNeededCapacity({ read, write } = { read: 0, write: 0 }) {
   const units = (used: number): number =>
     Math.max(minCapacity, Math.ceil((used * 100) / targetUtilization));

@@ -23,6 +23,7 @@ interface Rates {
 }
 
 export interface Consumption {
+  /** The total units by usage category (`what`) and, where it applies, by index (`of`). */
   readonly units: readonly UsedUnits[];
   /**
    * Units per second in the busiest minute, by table or index. Each Region's replica has its own
@@ -43,8 +44,11 @@ const categories: readonly (readonly [what: UsageCategory, kind: "read" | "write
 const minute = 60_000_000;
 
 /**
+ * Totals the units by usage category, and finds the busiest minute of each table and index.
+ *
  * @param length the duration of the workload in µs; a workload shorter than a minute counts as its
  * own busiest minute
+ *
  * @param gsiUnits the units that each GSI was observed to consume, keyed by table and index name
  */
 export function computeConsumption(
@@ -53,22 +57,22 @@ export function computeConsumption(
   length: number,
   gsiUnits: ReadonlyMap<string, number> = new Map(),
 ): Consumption {
-  const spent = new Map<UsageCategory, Map<string, number>>();
+  const unitsByCategory = new Map<UsageCategory, Map<string, number>>();
   const minutes = new Map<string, Map<number, { read: number; write: number }>>();
   for (const operation of operations) {
     const { read, write } = billedUnits(operation);
     if (read + write === 0) continue;
     for (const [what, units, of] of splitByCategory(operation, tables, gsiUnits)) {
-      const sums = spent.get(what) ?? new Map<string, number>();
-      spent.set(what, sums);
+      const sums = unitsByCategory.get(what) ?? new Map<string, number>();
+      unitsByCategory.set(what, sums);
       sums.set(of, (sums.get(of) ?? 0) + units);
     }
-    const number = Math.floor(operation.invoked / minute);
+    const minuteIndex = Math.floor(operation.invoked / minute);
     for (const [resource, kind, units] of splitByResource(operation, tables, gsiUnits)) {
       const of = minutes.get(resource) ?? new Map<number, { read: number; write: number }>();
       minutes.set(resource, of);
-      const sum = of.get(number) ?? { read: 0, write: 0 };
-      of.set(number, sum);
+      const sum = of.get(minuteIndex) ?? { read: 0, write: 0 };
+      of.set(minuteIndex, sum);
       sum[kind] += units;
     }
   }
@@ -78,7 +82,7 @@ export function computeConsumption(
   );
   return {
     units: categories.flatMap(([what, kind]) =>
-      [...(spent.get(what) ?? [])].flatMap(([of, units]) =>
+      [...(unitsByCategory.get(what) ?? [])].flatMap(([of, units]) =>
         units === 0 ? [] : [{ what, ...(of === "" ? {} : { of }), kind, units }],
       ),
     ),
@@ -91,7 +95,7 @@ const findPeakRates = (minutes: readonly Rates[], seconds: number): Rates => ({
   write: minutes.reduce((top, { write }) => Math.max(top, write), 0) / seconds,
 });
 
-/** An index of "" means the base table. */
+/** Units charged to one usage category. An `index` of "" means the base table. */
 type CategoryCharge = readonly [what: UsageCategory, units: number, index: string];
 
 /** Splits the units that `billedUnits` reports into usage categories. */
@@ -106,14 +110,14 @@ function splitByCategory(
     return [[isTransaction ? "transactions, reads" : "reads", units, operation.range?.index ?? ""]];
   }
   const name = getTableName(operation);
-  const locals = (tables.get(name)?.indexes ?? []).filter((index) => !isGlobal(index));
+  const lsis = (tables.get(name)?.indexes ?? []).filter((index) => !isGlobal(index));
   return [
     [isTransaction ? "transactions, writes" : "writes", units - localIndexUnits, ""],
     ...computeGsiShares(name, tables, gsiUnits).map(
       ([index, share]): CategoryCharge => ["copies in indexes", indexUnits * share, index],
     ),
     // A response does not say which of several LSIs consumed the units.
-    ["copies in indexes", localIndexUnits, locals.length === 1 ? locals[0]!.name : "local indexes"],
+    ["copies in indexes", localIndexUnits, lsis.length === 1 ? lsis[0]!.name : "local indexes"],
     ["other Regions", otherRegionUnits, ""],
   ];
 }
@@ -122,8 +126,8 @@ const getTableName = ({ item, parts }: Operation): string =>
   item?.table ?? parts?.[0]?.item.table ?? soleTable;
 
 /**
- * A response reports one total for all GSIs, so it is divided in proportion to their observed
- * consumption.
+ * Returns each GSI's share of the table's GSI units. A response reports one total for all GSIs, so
+ * that total is divided in proportion to their observed consumption.
  */
 function computeGsiShares(
   name: string,
@@ -157,19 +161,22 @@ function splitByResource(
     const queriedIndex = indexTable(name, range?.index ?? "");
     return [[indexes.includes(queriedIndex) ? queriedIndex : name, "read", units]];
   }
-  const others = table === undefined ? [] : listOtherReplicas(table);
+  const otherReplicas = table === undefined ? [] : listOtherReplicas(table);
   return [
     [name, "write", units],
     ...computeGsiShares(name, tables, gsiUnits).map(
       ([index, share]): ResourceCharge => [indexTable(name, index), "write", indexUnits * share],
     ),
-    ...others.map((other): ResourceCharge => [other, "write", otherRegionUnits / others.length]),
+    ...otherReplicas.map(
+      (other): ResourceCharge => [other, "write", otherRegionUnits / otherReplicas.length],
+    ),
   ];
 }
 
 function listOtherReplicas(table: TableSpec): readonly string[] {
   const { replica } = table;
   if (replica === undefined) return listBilledReplicas(table).slice(1);
+  // `of` is the name of the global table.
   const { region, of, regions } = replica;
   return regions
     .filter((other) => other !== region)

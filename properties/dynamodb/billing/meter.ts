@@ -1,4 +1,8 @@
-/** Records the usage that DynamoDB would bill for a run. */
+/**
+ * Records the usage that DynamoDB would bill for a run. `loadEnds` is the time at which the
+ * workload ends. The result's `untold` field lists the charges that cannot be estimated from the
+ * run.
+ */
 
 import type { Done, RequestId } from "../../../sim/client/operation.ts";
 import type { World } from "../../../sim/kernel/observer.ts";
@@ -34,7 +38,8 @@ export function meter(loadEnds: number): Meter {
           if (index !== undefined) gsiUnits.set(index, (gsiUnits.get(index) ?? 0) + units);
           pendingIndexWrites.delete(request);
         }
-        if (now <= loadEnds && fate === "delivered" && isBilled(message)) streamReads += 1;
+        if (now <= loadEnds && fate === "delivered" && isBilledStreamRead(message))
+          streamReads += 1;
       },
     },
     usage: (run) => ({ ...computeUsage(run, changes, gsiUnits), streamReads }),
@@ -42,13 +47,15 @@ export function meter(loadEnds: number): Meter {
 }
 
 /** Replication between Regions also reads streams, but those reads are not billed. */
-const isBilled = (message: AnyMessage): boolean =>
+const isBilledStreamRead = (message: AnyMessage): boolean =>
   message.kind === "get-records" && (message as GetRecords).isReplicator !== true;
 
 /** A capacity change is announced repeatedly, so only its first announcement is recorded. */
 function recordChange(changes: CapacityChange[], { table, rates }: RatesChanged, at: number): void {
-  const known = changes.some((one) => one.table === table && one.rates.version === rates.version);
-  if (!known) changes.push({ table, rates, at });
+  const isRecorded = changes.some(
+    (one) => one.table === table && one.rates.version === rates.version,
+  );
+  if (!isRecorded) changes.push({ table, rates, at });
 }
 
 function computeUsage(
@@ -73,6 +80,7 @@ function computeUsage(
   };
 }
 
+/** Whether the table has indexes and started the run with existing data. */
 const hadIndexes = ({ bytes = 0, indexes = [] }: TableSpec): boolean =>
   bytes > 0 && indexes.length > 0;
 

@@ -24,7 +24,11 @@ export const defaultPrices: RegionalPrices = { region: "us-east-1", list: northV
 /** The same value as in the AWS Pricing Calculator. */
 const hoursOfMonth = 730;
 
-/** Returns undefined if the run had no usage to extrapolate. */
+/**
+ * Computes the monthly bill. Fields named `run` hold amounts for the simulated run, and fields
+ * named `month` hold the same amounts scaled to a month. Returns undefined if the run had no usage
+ * to extrapolate.
+ */
 export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | undefined {
   const { length, units, capacity } = usage;
   if (units.length === 0 || length <= 0) return undefined;
@@ -35,7 +39,9 @@ export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | unde
     const month = run / months;
     const onDemandPrice: Chargeable =
       what === "other Regions" ? "replicated-write-unit" : `on-demand-${kind}-unit`;
-    // Burst capacity lets a table briefly exceed its provisioned capacity at no extra cost.
+    // `paid` is this line's units per second, scaled down if total usage exceeds the provisioned
+    // capacity. Burst capacity lets a table briefly exceed its provisioned capacity at no extra
+    // cost.
     const paid = Math.min(1, capacity[kind] / used[kind]) * (month / secondsOfMonth);
     return {
       what,
@@ -55,7 +61,7 @@ export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | unde
     onDemand: sumCost(lines, "onDemand"),
     provisioned: provisionedAmount + sumCost(otherCosts, "provisioned"),
   };
-  const inUse = provisionedCost(used, prices);
+  const usedCapacityCost = provisionedCost(used, prices);
   return {
     lines,
     committed: applyCommitments(usage, month, sumCost(otherCosts, "onDemand"), prices),
@@ -64,13 +70,17 @@ export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | unde
     run: { onDemand: month.onDemand * months, provisioned: month.provisioned * months },
     capacity,
     use: {
-      now: inUse / provisionedAmount,
-      breakEven: inUse / sumCost(throughputLines, "onDemand"),
+      now: usedCapacityCost / provisionedAmount,
+      breakEven: usedCapacityCost / sumCost(throughputLines, "onDemand"),
     },
   };
 }
 
-/** Applies each commitment's discount. Storage and streams (`otherCosts`) are never discounted. */
+/**
+ * Applies the discount of each commitment (a savings plan or reserved capacity). `off` is the
+ * discount as a fraction, and `block`, if set, is the number of units in which capacity is
+ * reserved. Storage and streams (`otherCosts`) are never discounted.
+ */
 function applyCommitments(
   { capacity, units }: Usage,
   month: CostByMode,
@@ -159,7 +169,7 @@ function listStorageAndStreamLines(
 const sumCost = (lines: readonly CostByMode[], mode: keyof CostByMode): number =>
   lines.reduce((total, line) => total + line[mode], 0);
 
-/** The part of a case's recording that its bill is computed from. */
+/** The data that a bill is computed from, for one case (one variant of a scenario). */
 interface BillableCase {
   readonly result: { readonly name: string };
   readonly usage?: Usage;
@@ -172,18 +182,19 @@ export function computeBills(
   const cases = recordings.flatMap(({ result, usage }): readonly CaseBill[] => {
     const bill = usage && monthlyBill(usage, list);
     if (bill === undefined) return [];
+    // `untold` lists the charges that cannot be estimated from the run.
     const { throttled, attempts, untold } = usage!;
     return [{ case: result.name, ...bill, throttled, attempts, untold }];
   });
   const used = new Set(cases.flatMap(({ lines }) => lines.flatMap(({ pricedBy }) => pricedBy)));
-  const seen = [...used]
+  const priceDates = [...used]
     .map((name) => list[name].asOf)
     .sort((one, other) => (one < other ? -1 : 1));
   const free = [...used].filter((name) => list[name].free > 0);
   return {
     region,
-    pricesFrom: seen[0] ?? "",
-    pricesTo: seen.at(-1) ?? "",
+    pricesFrom: priceDates[0] ?? "",
+    pricesTo: priceDates.at(-1) ?? "",
     free: Object.fromEntries(free.map((name) => [name, list[name].free])),
     notIncluded: ["backups", "data transfer"],
     cases,

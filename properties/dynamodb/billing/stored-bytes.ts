@@ -16,7 +16,8 @@ import { listBilledReplicas } from "./billed-replicas.ts";
 import type { Tables } from "./consumption.ts";
 
 /**
- * Includes the data that existed before the run, whether it was given as items or only as a size.
+ * Returns the total billable bytes. The total includes data that existed before the run, whether it
+ * was given as items (`stored`) or only as a table size.
  */
 export function computeStoredBytes(
   world: World,
@@ -24,13 +25,14 @@ export function computeStoredBytes(
   stored: readonly Stored[],
 ): number {
   let bytes = 0;
-  for (const { bytes: before = 0, ...table } of tables.values()) {
-    bytes += before * listBilledReplicas(table).length;
+  for (const { bytes: initialBytes = 0, ...table } of tables.values()) {
+    bytes += initialBytes * listBilledReplicas(table).length;
   }
   for (const { views } of listReplicationGroups(world)) {
     const storageReplicas = views.filter(({ state }) => state.setup.kind !== "log");
     const [first, ...others] = storageReplicas.map(({ state }) => state);
     if (first === undefined) continue;
+    // Measure the replica that has committed the most.
     const state = others.reduce(
       (best, one) => (one.committed > best.committed ? one : best),
       first,
@@ -46,12 +48,12 @@ function computePartitionBytes(
   table: TableSpec,
 ): number {
   const isIndex = setup.table !== undefined && setup.table !== table.name;
-  const locals = isIndex ? [] : (table.indexes ?? []).filter((index) => !isGlobal(index));
+  const lsis = isIndex ? [] : (table.indexes ?? []).filter((index) => !isGlobal(index));
   let bytes = 0;
   for (const [key, item] of listSortedEntries(items)) {
     if (item.value === undefined || !owns(range, key)) continue;
     bytes += computeBilledItemBytes(item.bytes, table);
-    for (const index of locals) {
+    for (const index of lsis) {
       if (computeExpectedEntry(index, key, item) === undefined) continue;
       bytes += computeBilledItemBytes(entryBytes(index, key, item), table);
     }

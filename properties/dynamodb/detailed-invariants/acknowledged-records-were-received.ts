@@ -3,7 +3,12 @@ import { replica } from "../../../sim/systems/dynamodb/replication-group/replica
 import type { Invariant } from "../../property.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
-/** A record of an earlier leader usually equals the new leader's, so comparing the two logs seldom finds this bug. */
+/**
+ * Tracks the highest position that each follower has received in each ballot, and compares it with
+ * the follower's acknowledgments. Comparing the follower's log with the leader's would seldom find
+ * a false acknowledgment, because a record from an earlier leader usually equals the new leader's
+ * record.
+ */
 export const acknowledgedRecordsWereReceived: Invariant = {
   kind: "invariant",
   name: "acknowledged-records-were-received",
@@ -25,7 +30,7 @@ export const acknowledgedRecordsWereReceived: Invariant = {
         const { message } = event;
         if (message.kind === "append")
           receive(message.ballot, message.previous + message.records.length);
-        // A snapshot replaces the whole log.
+        // A snapshot replaces the whole log, so it counts as receiving every position.
         if (message.kind === "copy" || message.kind === "join" || message.kind === "join-part")
           receive(state.promised, state.log.last);
       }

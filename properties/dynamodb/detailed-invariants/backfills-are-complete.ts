@@ -9,7 +9,11 @@ import { computeExpectedEntry, formatEntryLocation } from "../indexes/expected-e
 import { followCommitted } from "../recorders/committed-records.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
-/** Convergence checks miss an incomplete backfill if a retry or a later write supplies the entry. */
+/**
+ * Collects the index entries as they commit, and checks at the end of a backfill that each
+ * preexisting item has its entry. Convergence checks would miss an incomplete backfill if a retry
+ * or a later write supplied the entry.
+ */
 export const backfillsAreComplete: Invariant = {
   kind: "invariant",
   name: "backfills-are-complete",
@@ -23,6 +27,8 @@ export const backfillsAreComplete: Invariant = {
     return countingWatcher((step, count) => {
       const { table, records = [] } = readCommitted(step) ?? {};
       for (const record of records) {
+        // Only index entries have a `source`, which is the log position of the table write that
+        // produced them.
         if (record.extras?.source !== undefined) {
           const { partition, sort, of } = parseEntryKey(record.key);
           entries.add(`${table} ${formatEntryLocation(partition, sort, of)} = ${record.value}`);
@@ -38,7 +44,14 @@ export const backfillsAreComplete: Invariant = {
   },
 };
 
-/** If the record ends a backfill, lists the entries of the items that are unchanged since it began. */
+/**
+ * If the record ends a backfill, lists the index entries of the items that are unchanged since the
+ * backfill began.
+ *
+ * A "followed" record logs the progress of the log's consumers, and `followed` holds the positions
+ * logged so far. The markers "<index> begun" and "<index> scanned" denote the start and end of a
+ * backfill. An entry's `place` is its location in the index, and `shows` is its projected value.
+ */
 function listBackfilledEntries(
   { setup, followed, items }: Readonly<ReplicaState>,
   { order }: LogRecord,

@@ -1,7 +1,10 @@
 import type { Step } from "../../../sim/kernel/observer.ts";
 import type { Watcher } from "../../property.ts";
 
-/** Builds a watcher from a function that calls `count` once per comparison and returns what is wrong. */
+/**
+ * Builds an invariant's watcher from `check`, which runs after each step. `check` calls `count`
+ * once per comparison that it makes, and returns a description of the violation, or undefined.
+ */
 export function countingWatcher(
   check: (step: Step, count: () => void) => string | undefined,
 ): Watcher {

@@ -33,9 +33,9 @@ export const itemsMatchTheLog: Invariant = {
         event,
         effects,
       } = step.by(replica)!;
-      const before = positions.get(address) ?? 0;
+      const previousPosition = positions.get(address) ?? 0;
       const isRebuilt = event === undefined || effects.some(({ kind }) => kind === "checkpoint");
-      if (state.committed === before && !isRebuilt) return undefined;
+      if (state.committed === previousPosition && !isRebuilt) return undefined;
       positions.set(address, state.committed);
       const { table = "", kind } = state.setup;
       const writes: WritesByKey = tables.get(table) ?? new Map();
@@ -45,7 +45,7 @@ export const itemsMatchTheLog: Invariant = {
         writes.get(record.key)!.push(record);
       }
       if (kind === "log") return undefined;
-      for (const key of listKeys(state, writes, isRebuilt ? undefined : before)) {
+      for (const key of listKeys(state, writes, isRebuilt ? undefined : previousPosition)) {
         count();
         const problem = compareItem(state, key, writes);
         if (problem !== undefined) return `${address} at position ${state.committed} ${problem}`;
@@ -55,10 +55,16 @@ export const itemsMatchTheLog: Invariant = {
   },
 };
 
-/** A child partition continues the positions of its parent, so the writes of a key are in order. */
+/**
+ * The committed writes of each key, in log order. The order holds across splits, because a child
+ * partition continues the log positions of its parent.
+ */
 type WritesByKey = Map<string, LogRecord[]>;
 
-/** Lists the keys written after position `since`, or all keys if more than those may have changed. */
+/**
+ * Lists the keys written after position `since`. Lists all keys if `since` is undefined, or if a
+ * record after it is missing from the log or is a purge.
+ */
 function listKeys(
   state: Readonly<ReplicaState>,
   writes: WritesByKey,

@@ -9,7 +9,11 @@ import { isMajority } from "../../rules/majority.ts";
 import type { ReplicaView } from "../groups/replication-groups.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
-/** `lease-exclusion` needs an election at the right moment. This check fails as soon as one could do harm. */
+/**
+ * Compares how long a leader relies on its lease with how long its followers remember granting it.
+ * The `lease-exclusion` invariant fails only if an election happens at the right moment. This
+ * invariant fails as soon as an election could do harm.
+ */
 export const leasesAreGranted: Invariant = {
   kind: "invariant",
   name: "leases-are-granted",
@@ -32,13 +36,14 @@ export const leasesAreGranted: Invariant = {
       } = who.state;
       const forgetsBefore = (peer: Address, end: number): boolean =>
         remainingGrant(world.at(peer, replica), promised) < end - who.clock;
-      const forgetful = peers.find((peer) =>
+      const forgetfulPeer = peers.find((peer) =>
         forgetsBefore(peer, lastGrant(world, who, peer) + config.leaderLease - config.clockBound),
       );
-      if (forgetful !== undefined) {
-        return `${who.address} relies on a lease of ballot ${formatBallot(promised)} for longer than ${forgetful} remembers granting it`;
+      if (forgetfulPeer !== undefined) {
+        return `${who.address} relies on a lease of ballot ${formatBallot(promised)} for longer than ${forgetfulPeer} remembers granting it`;
       }
-      // Followers take over the grants of a removed member only when they log the change.
+      // Skip the majority check during a membership change. Followers take over the grants of a
+      // removed member only when they log the change.
       if (memberships.length > 1) return undefined;
       const unaware = peers.filter((peer) => forgetsBefore(peer, leaseEnd));
       if (!isMajority(unaware.length, members.length)) return undefined;
@@ -46,7 +51,10 @@ export const leasesAreGranted: Invariant = {
     }),
 };
 
-/** The check runs when a leader uses or renews its lease, and when a follower withdraws its delegation. */
+/**
+ * Returns the leader to check after this step, if any. The check runs when a leader uses or renews
+ * its lease, and when a follower stops delegating the lease to its storage node ("unfollow").
+ */
 function findAffectedLeader(world: World, step: Step): ReplicaView | undefined {
   const { who, event, effects } = step.by(replica)!;
   if (effects.some((effect) => effect.kind === "send" && effect.message.kind === "unfollow")) {
@@ -58,16 +66,22 @@ function findAffectedLeader(world: World, step: Step): ReplicaView | undefined {
   return kind === "forward" || kind === "heartbeat-ack" ? who : undefined;
 }
 
-/** Returns when the last grant that the leader or its node counts for this follower began, on the leader's clock. */
+/**
+ * Returns the start of the latest lease grant from this follower, on the leader's clock. A grant
+ * reaches the leader either directly or, if the lease is delegated, through heartbeats between the
+ * storage nodes. `covered` lists the followers that use node heartbeats, and `node.covers` holds
+ * the delegations that have changed since the run began.
+ */
 function lastGrant(
   world: World,
   { state: { progress, setup, covered } }: ReplicaView,
   peer: Address,
 ): number {
-  const own = progress.get(peer)?.granted ?? Number.NEGATIVE_INFINITY;
+  const directGrant = progress.get(peer)?.granted ?? Number.NEGATIVE_INFINITY;
   const node = setup.node && world.at(setup.node, storageNode)?.state;
   const { partition = "", established } = setup;
-  // The groups that a run starts with have delegated from the beginning.
+  // Groups that exist at the start of the run (`established`) have delegated their leases since
+  // time 0. `node.life` is 0 until the node first restarts.
   const isInitial =
     established === true &&
     node?.life === 0 &&
@@ -76,11 +90,14 @@ function lastGrant(
   const since = isInitial ? 0 : node?.covers.get(partition)?.since.get(getHostAddress(peer));
   const granted = node?.peers.get(getHostAddress(peer))?.granted;
   return since !== undefined && granted !== undefined && granted >= since
-    ? Math.max(own, granted)
-    : own;
+    ? Math.max(directGrant, granted)
+    : directGrant;
 }
 
-/** Returns how long the replica would make a new leader wait. One that is down or joining cannot vote at all. */
+/**
+ * Returns how long the replica would make a new leader wait. The result is infinite if the replica
+ * has delegated this ballot's lease, or if it is down or joining and so cannot vote.
+ */
 function remainingGrant(view: ReplicaView | undefined, ballot: Ballot): number {
   if (view === undefined || view.state.role === "joining" || view.state.delegated === ballot)
     return Number.POSITIVE_INFINITY;

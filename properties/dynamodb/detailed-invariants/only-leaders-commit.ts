@@ -13,22 +13,25 @@ export const onlyLeadersCommit: Invariant = {
   onOccasion: true,
   watch: watchEachGroup(() => {
     const leaders = new Set<string>();
-    let highest = 0;
+    let highestCommitted = 0;
     return countingWatcher((step, count) => {
       const {
         who: { address, state },
         event,
       } = step.by(replica)!;
-      // A leader may commit and hand over in the same step.
+      // Remember whether the replica led before this step, because a leader may commit and hand
+      // over leadership in the same step.
       const wasLeading = leaders.delete(address) && event !== undefined;
       if (isLeading(state)) leaders.add(address);
-      highest = Math.max(highest, state.setup.born ?? 0);
-      if (state.committed <= highest) return undefined;
+      // A partition created by a split starts with its log committed up to `born`, the position of
+      // the split.
+      highestCommitted = Math.max(highestCommitted, state.setup.born ?? 0);
+      if (state.committed <= highestCommitted) return undefined;
       count();
       if (!wasLeading && !isLeading(state)) {
-        return `${address} applied position ${state.committed}, but leaders have committed only up to ${highest}`;
+        return `${address} applied position ${state.committed}, but leaders have committed only up to ${highestCommitted}`;
       }
-      highest = state.committed;
+      highestCommitted = state.committed;
       return undefined;
     });
   }),

@@ -10,34 +10,36 @@ export const quorumReadsRespectLeases: Invariant = {
     "A strong read in one Region never returns a write that a serving leader in another would not return yet.",
   source: "developer guide, global tables (multi-Region strong consistency)",
   watches: [replica],
-  concerns: (first) => first.by(replica)?.who.state.setup.derived?.table.strong !== undefined,
+  concerns: (firstStep) =>
+    firstStep.by(replica)?.who.state.setup.derived?.table.strong !== undefined,
   onOccasion: true,
   watch(world) {
-    const reads = new Set<number>();
+    const quorumReads = new Set<number>();
     return countingWatcher((step, count) => {
       const {
         who: { address, state },
         effects,
       } = step.by(replica)!;
-      for (const request of state.readsHere?.keys() ?? []) reads.add(request);
+      // `readsHere` holds the quorum reads that are waiting for other members.
+      for (const request of state.readsHere?.keys() ?? []) quorumReads.add(request);
       for (const effect of effects) {
         if (
           effect.kind !== "send" ||
           effect.message.kind !== "done" ||
-          !reads.has(effect.message.request)
+          !quorumReads.has(effect.message.request)
         )
           continue;
         count();
         const { request, version = 0 } = effect.message;
-        const stale = state.peers
+        const staleLeader = state.peers
           .flatMap((peer) => world.at(peer, replica) ?? [])
           .find(
             (view) =>
               view.state.committed < version &&
               view.clock < (servesUntil(view, world) ?? view.clock),
           );
-        if (stale !== undefined)
-          return `${address} returned position ${version} for read r${request}, while ${stale.address} still serves position ${stale.state.committed}`;
+        if (staleLeader !== undefined)
+          return `${address} returned position ${version} for read r${request}, while ${staleLeader.address} still serves position ${staleLeader.state.committed}`;
       }
       return undefined;
     });

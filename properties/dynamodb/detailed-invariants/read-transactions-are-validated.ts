@@ -4,7 +4,10 @@ import { transactionCoordinator } from "../../../sim/systems/dynamodb/transactio
 import type { Invariant } from "../../property.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
-/** A coordinator's read of one item. Times count the steps of coordinators. */
+/**
+ * A coordinator's read of one item. `sent` and `received` are logical times that count the steps of
+ * all coordinators.
+ */
 interface ItemRead {
   readonly coordinator: string;
   readonly table: string | undefined;
@@ -14,8 +17,10 @@ interface ItemRead {
 }
 
 /**
- * A history shows a missing validation only if writes to several items fit between the reads of one round. This check
- * needs just one concurrent write. Timestamped reads take a single round, and `writes-follow-readers` checks them.
+ * Checks a coordinator's individual reads when it completes a read transaction. A history reveals a
+ * missing validation only if writes to several items fit between the reads of one round, whereas
+ * this check needs just one concurrent write. Timestamped reads take a single round, and
+ * `writes-follow-readers` checks them.
  */
 export const readTransactionsAreValidated: Invariant = {
   kind: "invariant",
@@ -65,7 +70,11 @@ export const readTransactionsAreValidated: Invariant = {
   },
 };
 
-/** A version is known to be current from the first response that shows it until the last request that finds it. */
+/**
+ * Returns a key whose returned version is not known to be current at the same moment as the others,
+ * or undefined. A version is known to be current from the first response that shows it until the
+ * last request that finds it.
+ */
 function findUnvalidatedKey(
   items: TransactGet["items"],
   { parts }: Done,

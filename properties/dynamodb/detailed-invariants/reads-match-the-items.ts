@@ -16,7 +16,10 @@ import { isServingLeader } from "../invariants/lease-exclusion.ts";
 import { owns } from "../rules/key-range.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
-/** Covers the reads that history checks leave out: eventually consistent reads, filters and indexes. */
+/**
+ * Compares each read response with the items of the replica that served it. This covers the reads
+ * that history checks leave out: eventually consistent reads, filters and indexes.
+ */
 export const readsMatchTheItems: Invariant = {
   kind: "invariant",
   name: "reads-match-the-items",
@@ -33,7 +36,8 @@ export const readsMatchTheItems: Invariant = {
       if (event?.kind === "message" && event.message.kind === "forward") {
         const fetch = effects.find((effect) => effect.kind === "fetch");
         const { request } = event.message;
-        // A quorum read across Regions needs no lease. `linearizable` checks it.
+        // Skip quorum reads across Regions (`readsHere`), which need no lease. The `linearizable`
+        // check covers them.
         if (fetch === undefined || state.readsHere?.has(request.request)) return undefined;
         reads.set(`${address} ${fetch.ticket}`, request);
         if ("consistency" in request && request.consistency === "eventual") {
@@ -90,21 +94,27 @@ function checkPage(
 ): string | undefined {
   const stored = listSortedEntries(items);
   const parseKey = isIndexTable(table ?? "") ? parseEntryKey : parseItemKey;
-  const isSource = (shown: PageItem, key: string, { value, extras }: Item): boolean => {
-    if (value === undefined || value !== shown.value) return false;
+  const isSource = (pageItem: PageItem, key: string, { value, extras }: Item): boolean => {
+    if (value === undefined || value !== pageItem.value) return false;
     if (filter !== undefined && extras?.attributes?.[filter.attribute] !== filter.equals)
       return false;
-    if (table === undefined) return key === shown.key;
+    if (table === undefined) return key === pageItem.key;
     const { partition, sort } = parseKey(key);
-    return partition === shown.key && sort === shown.sort;
+    return partition === pageItem.key && sort === pageItem.sort;
   };
-  const wrong = returned.find((shown) => !stored.some(([key, item]) => isSource(shown, key, item)));
+  const invalidItem = returned.find(
+    (pageItem) => !stored.some(([key, item]) => isSource(pageItem, key, item)),
+  );
   return (
-    wrong &&
-    `returned ${wrong.key}=${wrong.value}, which is not committed or does not pass the filter`
+    invalidItem &&
+    `returned ${invalidItem.key}=${invalidItem.value}, which is not committed or does not pass the filter`
   );
 }
 
+/**
+ * Compares an LSI's entries (in `locals`) with those that the items require. An expected entry's
+ * `place` is its location in the index, and `shows` is its projected value.
+ */
 function checkLocalIndex(
   { setup, items, locals }: Readonly<ReplicaState>,
   name: string,
@@ -112,7 +122,7 @@ function checkLocalIndex(
   const index = setup.derived?.table.indexes?.find((each) => each.name === name);
   const entries = locals?.entries.get(name);
   if (index === undefined || entries === undefined) return `has no LSI ${name}`;
-  const found = new Map(
+  const actual = new Map(
     listSortedEntries(entries).map(([key, { value }]) => {
       const { partition, sort, of } = parseEntryKey(key);
       return [formatEntryLocation(partition, sort, of), value];
@@ -122,7 +132,7 @@ function checkLocalIndex(
     ([key, item]) => computeExpectedEntry(index, key, item) ?? [],
   );
   const isEqual =
-    expected.length === found.size &&
-    expected.every(({ place, shows }) => found.get(place) === shows);
+    expected.length === actual.size &&
+    expected.every(({ place, shows }) => actual.get(place) === shows);
   return isEqual ? undefined : `used LSI ${name}, whose entries do not match the items`;
 }

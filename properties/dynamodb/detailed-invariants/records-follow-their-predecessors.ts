@@ -6,7 +6,8 @@ import { type LogCursors, readNewlyCommitted } from "../recorders/committed-reco
 import { countingWatcher } from "./counting-watcher.ts";
 
 /**
- * A record holds the result of a write, which depends on the records before it. If it commits after
+ * Checks that records commit in the order of the ballots in which they were created. A record holds
+ * the result of a write, which depends on the records before it. If the record commits after
  * different predecessors, it can expose writes that never committed.
  */
 export const recordsFollowTheirPredecessors: Invariant = {
@@ -18,8 +19,8 @@ export const recordsFollowTheirPredecessors: Invariant = {
   onOccasion: true,
   watch: watchEachGroup(() => {
     const cursors: LogCursors = new Map();
-    const creators = new Map<string, number>();
-    let newest = 0;
+    const creationBallots = new Map<string, number>();
+    let newestBallot = 0;
     return countingWatcher((step, count) => {
       const {
         who: { address, state },
@@ -28,15 +29,15 @@ export const recordsFollowTheirPredecessors: Invariant = {
       for (const effect of state.role === "leader" ? effects : []) {
         if (effect.kind !== "persist" || effect.record.kind !== "records") continue;
         for (const record of effect.record.records)
-          if (record.request >= 0) creators.set(nameRecord(record), state.promised);
+          if (record.request >= 0) creationBallots.set(nameRecord(record), state.promised);
       }
       for (const record of readNewlyCommitted(cursors, state)) {
-        const creator = creators.get(nameRecord(record));
-        if (creator === undefined) continue;
+        const creationBallot = creationBallots.get(nameRecord(record));
+        if (creationBallot === undefined) continue;
         count();
-        if (creator < newest)
+        if (creationBallot < newestBallot)
           return `${address} committed r${record.request} at position ${record.lsn}, which is left over from a replaced log`;
-        newest = creator;
+        newestBallot = creationBallot;
       }
       return undefined;
     });

@@ -8,7 +8,10 @@ import { followCommitted } from "../recorders/committed-records.ts";
 import { isLater } from "../rules/last-writer.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
-/** Convergence checks miss a dropped write unless it is the last write of its item. */
+/**
+ * Whenever a replicator finishes a batch, checks that the destination Region has each write.
+ * Convergence checks would miss a dropped write unless it was the last write of its item.
+ */
 export const replicatedWritesAreCommitted: Invariant = {
   kind: "invariant",
   name: "replicated-writes-are-committed",
@@ -23,6 +26,7 @@ export const replicatedWritesAreCommitted: Invariant = {
     return countingWatcher((step, count) => {
       const { table, records = [] } = readCommitted(step) ?? {};
       for (const { key, lsn, extras } of records) {
+        // `extras.global` is the version of a write to a global table.
         if (extras?.global === undefined) continue;
         versions.byPosition.set(`${table} ${key} ${lsn}`, extras.global);
         versions.latest.set(`${table} ${key}`, extras.global);

@@ -23,7 +23,8 @@ export const splitsDivideTraffic: Invariant = {
         if (cause !== "consumption") continue;
         count();
         const keys = [...(requested.get(partition) ?? [])];
-        // A split that isolates a hot item is at its key or directly after it.
+        // The split point `at` must have requested keys on both sides. A split that isolates a hot
+        // item is also valid, and is at that item's key or directly after it.
         if (keys.some((key) => key <= at) && keys.some((key) => key >= at || at.startsWith(key)))
           continue;
         return `${who.address} requested a split of ${partition} at ${JSON.stringify(at)}, which leaves all traffic on one side`;

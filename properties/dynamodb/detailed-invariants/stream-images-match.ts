@@ -15,6 +15,8 @@ export const streamImagesMatch: Invariant = {
   onOccasion: true,
   watch() {
     const readCommitted = followCommitted();
+    // `values` holds each item's last committed value. `images` holds the expected images for each
+    // log position.
     const values = new Map<string, Value | undefined>();
     const images = new Map<string, string>();
     return countingWatcher((step, count) => {
@@ -33,11 +35,11 @@ export const streamImagesMatch: Invariant = {
         if (effect.kind !== "send" || effect.message.kind !== "stream-append") continue;
         for (const { sequence, before, after } of effect.message.records) {
           count();
-          const found = describeImages(before?.value, after?.value);
+          const published = describeImages(before?.value, after?.value);
           const expected =
             images.get(`${partition} ${sequence}`) ?? "no record, because none is committed there";
-          if (found !== expected)
-            return `${who.address} published ${found} at position ${sequence}, expected ${expected}`;
+          if (published !== expected)
+            return `${who.address} published ${published} at position ${sequence}, expected ${expected}`;
         }
       }
       return undefined;

@@ -5,7 +5,12 @@ import { followCommitted, isItemRecord } from "../recorders/committed-records.ts
 import { isLater } from "../rules/last-writer.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
-/** Convergence checks miss a stale write if a newer one overwrites it before the run ends. */
+/**
+ * Compares each committed write with the previous write of the same key. A GSI entry's version is
+ * `extras.source`, the log position of its table write. A global table item's version is
+ * `extras.global`. Convergence checks would miss a stale write if a newer one overwrote it before
+ * the run ended.
+ */
 export const versionsNeverRegress: Invariant = {
   kind: "invariant",
   name: "versions-never-regress",
@@ -33,7 +38,10 @@ export const versionsNeverRegress: Invariant = {
   },
 };
 
-/** A write that has lost its version counts as older. */
+/**
+ * Whether the first record has an older version than the second. A write that has lost its version
+ * counts as older.
+ */
 function isOlder({ extras: next }: LogRecord, { extras: last }: LogRecord): boolean {
   if (last?.global === undefined) return (next?.source ?? 0) < (last?.source ?? 0);
   return next?.global === undefined || isLater(last.global, next.global);

@@ -56,8 +56,9 @@ function checkAcknowledgment(
   if (leader === undefined || !isLeading(leader) || leader.promised !== ballot) return undefined;
   for (let lsn = Math.max(state.committed + 1, leader.log.first); lsn <= upTo; lsn += 1) {
     count();
-    const [own, expected] = [recordAt(state.log, lsn), recordAt(leader.log, lsn)];
-    if (own?.request === expected?.request && own?.key === expected?.key) continue;
+    const [followerRecord, expected] = [recordAt(state.log, lsn), recordAt(leader.log, lsn)];
+    if (followerRecord?.request === expected?.request && followerRecord?.key === expected?.key)
+      continue;
     return `${address} acknowledged position ${lsn}, where its log differs from that of the leader ${to}`;
   }
   return undefined;

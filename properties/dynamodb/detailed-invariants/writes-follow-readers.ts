@@ -4,7 +4,10 @@ import { withTransactions } from "../groups/replica-filters.ts";
 import { followCommitted } from "../recorders/committed-records.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
-/** Checked within one ballot. Across leaders the rule depends on clocks, and `transactions-serializable` checks it. */
+/**
+ * Compares each write's timestamp with the reads that the same leader served in the same ballot.
+ * Across leaders, the rule depends on clocks, and `transactions-serializable` checks that case.
+ */
 export const writesFollowReaders: Invariant = {
   kind: "invariant",
   name: "writes-follow-readers",
@@ -42,15 +45,15 @@ export const writesFollowReaders: Invariant = {
           );
       }
       for (const { key, lsn, extras, deleteStamp } of readCommitted(step)?.records ?? []) {
-        const written = deleteStamp ?? extras?.stamp;
+        const writeStamp = deleteStamp ?? extras?.stamp;
         const item = `${state.setup.table} ${key}`;
-        if (written === undefined || written === lastWritten.get(item)) continue;
-        lastWritten.set(item, written);
+        if (writeStamp === undefined || writeStamp === lastWritten.get(item)) continue;
+        lastWritten.set(item, writeStamp);
         const read = lastRead.get(nameRead(key));
         if (read === undefined) continue;
         count();
-        if (written < read)
-          return `${address} wrote ${JSON.stringify(key)} at position ${lsn} with timestamp ${written}, after a read with timestamp ${read}`;
+        if (writeStamp < read)
+          return `${address} wrote ${JSON.stringify(key)} at position ${lsn} with timestamp ${writeStamp}, after a read with timestamp ${read}`;
       }
       return undefined;
     });

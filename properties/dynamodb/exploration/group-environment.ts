@@ -21,7 +21,8 @@ import { createGroupMemory, type GroupMemory } from "./group-memory.ts";
 
 /**
  * Creates an environment with `operations` alternating puts and strongly consistent gets, on a
- * group of `players` replicas.
+ * group of `players` replicas. `askings` lists the requests that the clients may send next, and
+ * `judge` checks one step and reports any violation in `wrong`.
  */
 export function createGroupEnvironment(
   operations: number,
@@ -57,7 +58,10 @@ function checkStep(
   return { memory: updateMemory(groupStep, calls), wrong };
 }
 
-/** Returns the index of the call that this step starts, or undefined. */
+/**
+ * Returns the index of the call that this step starts, or undefined. `asking` is -1 if no client
+ * request caused the step.
+ */
 function findStartedCall({ asking, event }: SearchStep): number | undefined {
   if (asking < 0 || event?.kind !== "message") return undefined;
   const message = event.message as DynamoMessage;
@@ -77,7 +81,11 @@ function checkLinearizability(calls: GroupMemory["calls"]): string | undefined {
   return wrong === undefined ? undefined : `linearizable: ${wrong}`;
 }
 
-/** Updates the memory after a step. Returns the same object if nothing changed. */
+/**
+ * Updates the memory, which is the environment's own state, after a step. `given` holds the highest
+ * ballot that each replica has promised to others, and `served` is the highest position that any
+ * leader committed while serving. Returns the same object if nothing changed.
+ */
 function updateMemory(
   { step, state, memory }: GroupStep,
   calls: GroupMemory["calls"],

@@ -18,12 +18,13 @@ import type { GroupMemory } from "./group-memory.ts";
 
 /**
  * The input of a check: the step, the acting replica's state before and after it, and the memory of
- * earlier steps.
+ * earlier steps. `step.who` is the index of the acting replica.
  */
 export interface GroupStep {
   readonly step: SearchStep;
   readonly before: ReplicaState | undefined;
   readonly state: ReplicaState;
+  /** The number of replicas in the group. */
   readonly players: number;
   readonly memory: GroupMemory;
 }
@@ -31,6 +32,7 @@ export interface GroupStep {
 interface GroupInvariant {
   /** The name of the invariant that this check restates. */
   readonly name: string;
+  /** Returns a description of the violation, or undefined if the invariant holds. */
   readonly wrongWith: (groupStep: GroupStep) => string | undefined;
 }
 
@@ -91,6 +93,7 @@ function checkCommitPosition({ before, state }: GroupStep): string | undefined {
 }
 
 function checkLeaderCompleteness({ before, state, memory }: GroupStep): string | undefined {
+  // `memory.served` is the highest position that any leader has committed while serving.
   const began = state.role === "leader" && before?.role !== "leader";
   if (!began || state.committed >= memory.served) return undefined;
   return `${state.self} started serving at commit position ${state.committed}, but an earlier leader had committed position ${memory.served}`;
@@ -113,6 +116,7 @@ function checkDurability({ step, state }: GroupStep): string | undefined {
 }
 
 function checkPromises({ step, state, memory }: GroupStep): string | undefined {
+  // `memory.given` holds the highest ballot that each replica has promised to others.
   const promisedBallot = memory.given[step.who] as Ballot;
   if (state.role === "recovering" || state.promised >= promisedBallot) return undefined;
   return `${state.self} had promised ballot ${formatBallot(promisedBallot)} but reverted to ballot ${formatBallot(state.promised)}`;
@@ -131,17 +135,20 @@ export function describeRecordAt({ log }: ReplicaState, lsn: number): string | u
 
 /** Whether replaying the disk from the start leaves the record at its log position. */
 function isOnDisk(disk: readonly unknown[], expected: LogRecord): boolean {
-  let found: LogRecord | undefined;
+  let storedRecord: LogRecord | undefined;
   for (const entry of disk as readonly DiskRecord[]) {
     if (entry.kind === "checkpoint" && entry.upTo >= expected.lsn) return true;
     if (entry.kind !== "records" && entry.kind !== "checkpoint") continue;
     for (const record of entry.records) {
-      if (record.lsn === expected.lsn) found = record;
-      // A leader's internal record discards all previously written records at later positions.
-      else if (record.key === "" && record.lsn < expected.lsn) found = undefined;
+      if (record.lsn === expected.lsn) storedRecord = record;
+      // An empty key identifies a leader's internal record, which discards all previously written
+      // records at later positions.
+      else if (record.key === "" && record.lsn < expected.lsn) storedRecord = undefined;
     }
   }
   return (
-    found !== undefined && found.request === expected.request && found.value === expected.value
+    storedRecord !== undefined &&
+    storedRecord.request === expected.request &&
+    storedRecord.value === expected.value
   );
 }

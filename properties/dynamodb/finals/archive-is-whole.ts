@@ -17,16 +17,17 @@ export const archiveIsWhole: FinalProperty = {
     let checked = 0;
     const logs = new Map<string, readonly ArchivedSegment[]>();
     for (const { state } of world.playing(archive)) {
-      for (const [partition, stored] of state.segments) logs.set(partition, stored);
+      for (const [partition, segments] of state.segments) logs.set(partition, segments);
     }
-    for (const [partition, stored] of logs) {
+    for (const [partition, segments] of logs) {
       const views = listReplicationGroups(world).find(
         (group) => group.partition === partition,
       )?.views;
       const reason =
-        findArchiveGap(partition, stored) ?? findReplicaMismatch(partition, stored, views ?? []);
+        findArchiveGap(partition, segments) ??
+        findReplicaMismatch(partition, segments, views ?? []);
       if (reason !== undefined) return { verdict: "broken", checked, reason };
-      for (const { records, forgotten } of stored) checked += forgotten?.count ?? records.length;
+      for (const { records, forgotten } of segments) checked += forgotten?.count ?? records.length;
     }
     return {
       verdict: checked === 0 ? "unknown" : "holds",
@@ -36,9 +37,16 @@ export const archiveIsWhole: FinalProperty = {
   },
 };
 
-function findArchiveGap(partition: string, stored: readonly ArchivedSegment[]): string | undefined {
+/**
+ * Checks that the archived positions are contiguous. If an old segment's records were discarded,
+ * `forgotten` holds only their range and count.
+ */
+function findArchiveGap(
+  partition: string,
+  segments: readonly ArchivedSegment[],
+): string | undefined {
   let next: number | undefined;
-  for (const { segment, records, forgotten } of stored) {
+  for (const { segment, records, forgotten } of segments) {
     if (forgotten !== undefined && forgotten.count !== forgotten.to - forgotten.from + 1) {
       return `the archive of ${partition} has ${counted(forgotten.count, "record")} for positions ${forgotten.from} to ${forgotten.to}, expected one per position`;
     }
@@ -61,16 +69,22 @@ const listPositions = (records: readonly LogRecord[]): readonly Lsn[] =>
 
 function findReplicaMismatch(
   partition: string,
-  stored: readonly ArchivedSegment[],
+  segments: readonly ArchivedSegment[],
   views: readonly ReplicaView[],
 ): string | undefined {
-  const first = stored[0]?.segment.from;
+  const firstArchivedPosition = segments[0]?.segment.from;
   for (const { address, state } of views) {
+    // `born` is the log position at which a split created the partition. A replica with `joins` set
+    // started empty and joined the group later.
     const { born = 0 } = state.setup;
-    if (state.setup.joins !== true && first !== undefined && first !== born + 1) {
-      return `the archive of ${partition} starts at position ${first}, expected ${born + 1}`;
+    if (
+      state.setup.joins !== true &&
+      firstArchivedPosition !== undefined &&
+      firstArchivedPosition !== born + 1
+    ) {
+      return `the archive of ${partition} starts at position ${firstArchivedPosition}, expected ${born + 1}`;
     }
-    for (const { records } of stored) {
+    for (const { records } of segments) {
       const mismatch = records.find((record) => differs(record, recordAt(state.log, record.lsn)));
       if (mismatch !== undefined) return describeMismatch(address, mismatch.lsn);
     }

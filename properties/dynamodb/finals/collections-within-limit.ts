@@ -40,19 +40,22 @@ export const collectionsWithinLimit: FinalProperty = {
   },
 };
 
-/** By partition key: the bytes of its items and their LSI entries. */
+/**
+ * Computes the total bytes of the items and LSI entries of each partition key. `setup.derived`
+ * describes the table's indexes.
+ */
 function computeCollectionSizes({
   setup,
   items,
   range,
 }: Readonly<ReplicaState>): Map<string, number> {
   const sizes = new Map<string, number>();
-  const locals = (setup.derived?.table.indexes ?? []).filter((index) => !isGlobal(index));
-  if (locals.length === 0) return sizes;
+  const localIndexes = (setup.derived?.table.indexes ?? []).filter((index) => !isGlobal(index));
+  if (localIndexes.length === 0) return sizes;
   for (const [key, item] of listSortedEntries(items)) {
     if (!owns(range, key) || item.value === undefined) continue;
     let bytes = item.bytes;
-    for (const index of locals) {
+    for (const index of localIndexes) {
       const projectsAll = (index.projection ?? "all") === "all";
       if (projectsAll && computeExpectedEntry(index, key, item) !== undefined) bytes += item.bytes;
     }

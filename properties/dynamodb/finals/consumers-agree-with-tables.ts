@@ -14,7 +14,8 @@ import type { FinalProperty, World } from "../../property.ts";
 import { findNewestReplica, listReplicationGroups } from "../groups/replication-groups.ts";
 
 /**
- * Applies after the system has quiesced, to consumers that read their stream from the beginning.
+ * Applies after the system has quiesced, to consumers that read their stream from the beginning and
+ * have no event filter (`spec.only`).
  */
 export const consumersAgreeWithTables: FinalProperty = {
   kind: "final",
@@ -56,10 +57,17 @@ interface Comparison {
 
 function compareAggregate(world: World, { setup, totals }: Readonly<ConsumerState>): Comparison {
   const { table } = setup.spec;
-  const now = computeTableTotals(world, table);
+  const currentTotals = computeTableTotals(world, table);
   const before = computeInitialTotals(world, table);
-  const expectedTotals = { items: now.items - before.items, sum: now.sum - before.sum };
-  return { seen: formatTotals(totals), expected: formatTotals(expectedTotals), count: now.items };
+  const expectedTotals = {
+    items: currentTotals.items - before.items,
+    sum: currentTotals.sum - before.sum,
+  };
+  return {
+    seen: formatTotals(totals),
+    expected: formatTotals(expectedTotals),
+    count: currentTotals.items,
+  };
 }
 
 const formatTotals = ({ items, sum }: Totals): string =>
@@ -73,9 +81,10 @@ const computeTableTotals = (world: World, table: string): Totals =>
   );
 
 /**
- * Computes the totals at the time the stream was enabled, if that was after the table was created.
- * It uses the items not written since then, and the old image in the first stream record of every
- * other item.
+ * Computes the table's totals at the time its stream was enabled, if that was after the table was
+ * created. It sums the items not written since then, and the old image in the first stream record
+ * of every other item. The `streamSince` entry of a replica's `followed` map is the log position at
+ * which the stream began.
  */
 function computeInitialTotals(world: World, table: string): Totals {
   const partitions = listPartitionStates(world, table);
@@ -84,17 +93,18 @@ function computeInitialTotals(world: World, table: string): Totals {
     const since = followed?.get(streamSince) ?? 0;
     return listSortedEntries(items).flatMap(([, item]) => (item.lsn <= since ? [item] : []));
   });
-  const first = new Map<string, StreamRecord>();
+  const firstRecordByKey = new Map<string, StreamRecord>();
   for (const { state } of world.playing(streamServer)) {
-    for (const shelf of state.shelves.values()) {
-      if (shelf.table !== table) continue;
-      for (const record of shelf.shards.flatMap(({ records }) => records)) {
-        const known = first.get(record.key);
-        if (known === undefined || record.sequence < known.sequence) first.set(record.key, record);
+    for (const partitionShards of state.shelves.values()) {
+      if (partitionShards.table !== table) continue;
+      for (const record of partitionShards.shards.flatMap(({ records }) => records)) {
+        const known = firstRecordByKey.get(record.key);
+        if (known === undefined || record.sequence < known.sequence)
+          firstRecordByKey.set(record.key, record);
       }
     }
   }
-  const found = [...first.values()].flatMap(({ before }) => before ?? []);
+  const found = [...firstRecordByKey.values()].flatMap(({ before }) => before ?? []);
   return sumItems([...untouched, ...found]);
 }
 
@@ -110,6 +120,10 @@ function sumItems(all: readonly { readonly value: Value | undefined }[]): Totals
   return { items: values.length, sum: numbers.reduce((sum, value) => sum + value, 0) };
 }
 
+/**
+ * Compares the number of records on the stream servers with the number that the consumer archived
+ * or skipped (`aside`). `shelves` holds the shards of each partition.
+ */
 function compareArchive(
   world: World,
   { setup, archived, aside }: Readonly<ConsumerState>,

@@ -4,7 +4,10 @@ import type { ConsumerState } from "../../../sim/systems/dynamodb/streams/consum
 import { streamServer } from "../../../sim/systems/dynamodb/streams/stream-server.ts";
 import type { FinalProperty, World } from "../../property.ts";
 
-/** Records that a consumer set aside count as processed, because it was configured to skip them. */
+/**
+ * Failing records that a consumer set aside (`state.aside`) count as processed, because the
+ * consumer was configured to skip them.
+ */
 export const consumersCaughtUp: FinalProperty = {
   kind: "final",
   name: "consumers-caught-up",
@@ -13,10 +16,10 @@ export const consumersCaughtUp: FinalProperty = {
 
   judge(world) {
     let checked = 0;
-    let aside = 0;
+    let skippedRecords = 0;
     for (const { state, up } of world.playing(streamConsumer)) {
       if (!up) continue;
-      aside += state.aside.length;
+      skippedRecords += state.aside.length;
       for (const { id, last } of listShardEnds(world, state)) {
         checked += 1;
         const done = state.readings.get(id)?.done ?? 0;
@@ -29,12 +32,15 @@ export const consumersCaughtUp: FinalProperty = {
         };
       }
     }
-    const reason = `${counted(checked, "shard")} read to the end, ${counted(aside, "failing record")} skipped`;
+    const reason = `${counted(checked, "shard")} read to the end, ${counted(skippedRecords, "failing record")} skipped`;
     return { verdict: checked === 0 ? "unknown" : "holds", checked, reason };
   },
 };
 
-/** Lists the last sequence number of every non-empty shard. */
+/**
+ * Lists the last sequence number of every non-empty shard of the consumer's table. `shelves` holds
+ * the shards of each partition.
+ */
 function listShardEnds(
   world: World,
   { setup }: Readonly<ConsumerState>,

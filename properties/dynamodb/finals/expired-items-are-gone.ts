@@ -6,7 +6,10 @@ import type { FinalProperty } from "../../property.ts";
 import { listReplicationGroups } from "../groups/replication-groups.ts";
 import { getItemExpiry } from "../rules/item-expiry.ts";
 
-/** Checks every replica against its own clock. */
+/**
+ * Checks that no replica still holds an item whose TTL deletion is overdue by that replica's own
+ * clock.
+ */
 export const expiredItemsAreGone: FinalProperty = {
   kind: "final",
   name: "expired-items-are-gone",
@@ -19,14 +22,15 @@ export const expiredItemsAreGone: FinalProperty = {
       for (const { address, state, clock } of views) {
         const { derived, config } = state.setup;
         if (derived?.table.expiry === undefined) continue;
-        const limit = computeExpiryCutoff(clock, config, state.items.size);
+        const cutoff = computeExpiryCutoff(clock, config, state.items.size);
         for (const [key, item] of listSortedEntries(state.items)) {
           const expiry = getItemExpiry(derived.table, item);
           if (item.value === undefined || expiry === undefined) continue;
-          // TTL must wait for a prepared transaction, which `no-item-is-prepared-forever` checks.
+          // TTL cannot delete an item that is prepared for a transaction, so such items are
+          // skipped. `no-item-is-prepared-forever` checks them.
           if (item.extras?.transaction !== undefined) continue;
           checked += 1;
-          if (expiry >= limit || expiry < limit - fiveYears) continue;
+          if (expiry >= cutoff || expiry < cutoff - fiveYears) continue;
           const reason = `${address} still has ${key}, which expired at ${expiry} s`;
           return { verdict: "broken", checked, reason };
         }
@@ -41,13 +45,15 @@ export const expiredItemsAreGone: FinalProperty = {
   },
 };
 
+/** In seconds. TTL ignores expiry times that are more than five years in the past. */
 const fiveYears = 157_680_000;
 /** Extra seconds for the last write to reach every replica, and for clock skew. */
 const grace = 2;
 
 /**
- * Items that expired before this time, in seconds, must have been deleted. It allows for a full TTL
- * scan.
+ * Returns the time, in seconds, before which expired items must have been deleted. It allows for
+ * the max deletion delay (`expiryDelayMost`) and a full TTL scan, which covers `expiryItems` items
+ * per interval.
  */
 function computeExpiryCutoff(
   clock: LocalTime,

@@ -2,7 +2,10 @@ import { counted } from "../../../sim/parts/counted.ts";
 import type { FinalProperty } from "../../property.ts";
 import { listReplicationGroups, type ReplicationGroup } from "../groups/replication-groups.ts";
 
-/** Final reads cannot show that a group serves reads but no longer commits writes. */
+/**
+ * Inspects the replicas directly, because the final reads cannot detect a group that serves reads
+ * but no longer commits writes.
+ */
 export const groupsRecover: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,

@@ -47,7 +47,10 @@ export const indexesConverge: FinalProperty = {
   },
 };
 
-/** Returns the index table names of the deleted indexes. */
+/**
+ * Returns the index table names of the deleted indexes. A replica records a deletion as the key
+ * "<name> deleted" in `followed`, its map of log consumer positions.
+ */
 function findDeletedIndexes(world: World): ReadonlySet<string> {
   const deleted = new Set<string>();
   for (const { views } of listReplicationGroups(world)) {
@@ -108,6 +111,7 @@ function findIndexMismatch(
     const entry = computeExpectedEntry(index, key, item);
     if (entry === undefined) continue;
     expected += 1;
+    // `place` is the entry's location in the index, and `shows` is its projected value.
     const actual = entries.get(entry.place);
     if (actual !== entry.shows) {
       return `the index has ${actual ?? "no entry"} at ${entry.place}, expected ${entry.shows}`;

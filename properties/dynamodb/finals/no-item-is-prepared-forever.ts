@@ -14,25 +14,29 @@ export const noItemIsPreparedForever: FinalProperty = {
   source: "ATC '23, §3.5 (recovery); claim T1",
 
   judge(world, marks) {
-    const begun = marks.get("transaction-begun") ?? 0;
-    if (begun === 0) {
+    const transactionCount = marks.get("transaction-begun") ?? 0;
+    if (transactionCount === 0) {
       return { verdict: "unknown", checked: 0, reason: "there was no write transaction" };
     }
     for (const { address, state } of world.playing(replica)) {
-      let waiting: string | undefined;
+      let preparedItem: string | undefined;
       visitBetween(state.items, "", undefined, (key, { extras }) => {
         if (extras?.transaction !== undefined)
-          waiting ??= `${key} prepared for transaction ${extras.transaction.id}`;
-        return waiting === undefined;
+          preparedItem ??= `${key} prepared for transaction ${extras.transaction.id}`;
+        return preparedItem === undefined;
       });
-      if (waiting !== undefined) {
-        return { verdict: "broken", checked: begun, reason: `${address} still has ${waiting}` };
+      if (preparedItem !== undefined) {
+        return {
+          verdict: "broken",
+          checked: transactionCount,
+          reason: `${address} still has ${preparedItem}`,
+        };
       }
     }
     return {
       verdict: "holds",
-      checked: begun,
-      reason: `no item is still prepared after ${counted(begun, "write transaction")}`,
+      checked: transactionCount,
+      reason: `no item is still prepared after ${counted(transactionCount, "write transaction")}`,
     };
   },
 };

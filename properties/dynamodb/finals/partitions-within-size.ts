@@ -6,7 +6,9 @@ import { listFleetGroups } from "../groups/fleet-groups.ts";
 /** The maximum size of a partition (Developer Guide, quotas: 10 GB). */
 const maxPartitionBytes = 10_000_000_000;
 
-/** Includes the partition's share of the data that the table held when the run began. */
+/**
+ * Includes `ballast`, the partition's share of the bytes that the table held when the run began.
+ */
 const computePartitionSize = ({ items, ballast }: Readonly<ReplicaState>): number =>
   listSortedEntries(items).reduce((sum, [, { bytes }]) => sum + bytes, ballast);
 

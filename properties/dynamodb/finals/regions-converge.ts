@@ -40,7 +40,8 @@ export const regionsConverge: FinalProperty = {
       if (writers.size < 2)
         withoutConflict = `${globalName} had no write conflicts between Regions (written in: ${[...writers].join(", ") || "no Region"})`;
     }
-    // The Regions agree, but last writer wins had no conflict to resolve.
+    // The Regions agree, but the verdict is unknown because the last-writer-wins rule had no
+    // conflict to resolve.
     if (withoutConflict !== undefined)
       return { verdict: "unknown", checked: 0, reason: withoutConflict };
     if (tables.size === 0)
@@ -64,6 +65,8 @@ function collectGlobalTables(world: World): Map<string, Map<string, Map<string, 
   for (const { views } of listReplicationGroups(world)) {
     const state = findNewestReplica(views);
     if (state === undefined) continue;
+    // `replica` is set only on a Regional replica of a global table. `replica.of` is the global
+    // table's name.
     const { replica } = state.setup.derived?.table ?? {};
     if (replica === undefined) continue;
     const regions = tables.get(replica.of) ?? new Map<string, Map<string, string>>();
@@ -92,18 +95,21 @@ interface TableWrites {
   readonly writes: Map<string, LastWrite>;
 }
 
-/** Collects the latest writes of each global table from its streams. */
+/**
+ * Collects the latest writes of each global table from its streams. A stream server's `shelves`
+ * hold the shards of each partition.
+ */
 function collectLastWrites(world: World): Map<string, TableWrites> {
-  const found = new Map<string, TableWrites>();
+  const writesByTable = new Map<string, TableWrites>();
   for (const { state } of world.playing(streamServer)) {
     for (const { table, shards } of state.shelves.values()) {
       const globalName = parseGlobalTableName(table);
-      const written = found.get(globalName) ?? { writers: new Set(), writes: new Map() };
-      found.set(globalName, written);
+      const written = writesByTable.get(globalName) ?? { writers: new Set(), writes: new Map() };
+      writesByTable.set(globalName, written);
       for (const { records } of shards) for (const record of records) recordWrite(written, record);
     }
   }
-  return found;
+  return writesByTable;
 }
 
 function recordWrite(
@@ -124,8 +130,8 @@ const formatItem = (value: unknown, bytes: number, attributes: object | undefine
 };
 
 /**
- * An item that appears in no stream is valid only if it existed before the run, in which case every
- * Region has it.
+ * Compares one Region's items with the latest writes. An item that appears in no stream is valid
+ * only if it existed before the run, in which case every Region has it.
  */
 function findRegionMismatch(
   expected: ReadonlyMap<string, LastWrite>,

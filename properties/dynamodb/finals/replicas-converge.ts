@@ -27,7 +27,8 @@ export const replicasConverge: FinalProperty = {
       return { verdict: "unknown", checked: 0, reason: "no replica is running" };
     }
     const checked = active.reduce((sum, { views }) => sum + views.length, 0);
-    // The members of a group that was never written to may not have started.
+    // Idle groups are skipped, because the members of a group that was never written to may not
+    // have started.
     for (const group of active) {
       const reason = findDivergence(group);
       if (reason !== undefined) return { verdict: "broken", checked, reason };

@@ -5,7 +5,10 @@ import { listTableRoutes } from "../../../sim/systems/dynamodb/request-path/rout
 import type { FinalProperty } from "../../property.ts";
 import { listFleetGroups } from "../groups/fleet-groups.ts";
 
-/** The partition maps must have caught up with all splits, moves and failures. */
+/**
+ * Checks that the partition maps have caught up with all partition splits, replica moves and
+ * failures.
+ */
 export const routesConverge: FinalProperty = {
   kind: "final",
   name: "routes-converge",
@@ -15,12 +18,13 @@ export const routesConverge: FinalProperty = {
 
   judge(world) {
     const servers = world.playing(metadataServer);
-    const all = listFleetGroups(world);
-    const actualRanges = new Map(all.map(({ partition, range }) => [partition, range]));
+    const allGroups = listFleetGroups(world);
+    const actualRanges = new Map(allGroups.map(({ partition, range }) => [partition, range]));
     let checked = 0;
     for (const { address, state, zone } of servers) {
-      // Each Region of a global table has its own metadata servers.
-      const groups = all.filter(
+      // Each Region of a global table has its own metadata servers, so only this Region's tables
+      // are checked. A Regional table's name starts with "<region>:".
+      const groups = allGroups.filter(
         ({ table }) => !table.includes(":") || zone.startsWith(`${table.split(":")[0]}-`),
       );
       const tables = [...new Set(groups.map(({ table }) => table))];
@@ -40,7 +44,7 @@ export const routesConverge: FinalProperty = {
         );
       }
     }
-    const reason = `the routes of ${counted(all.length, "partition")} are correct on ${counted(servers.length, "metadata server")}`;
+    const reason = `the routes of ${counted(allGroups.length, "partition")} are correct on ${counted(servers.length, "metadata server")}`;
     return { verdict: checked === 0 ? "unknown" : "holds", checked, reason };
 
     function broken(message: string) {

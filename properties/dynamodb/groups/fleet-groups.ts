@@ -1,4 +1,7 @@
-/** Lists the replication groups of a fleet, from the state of its replicas and storage nodes. */
+/**
+ * A replication group in a fleet (a deployment with many partitions on shared storage nodes),
+ * derived from the state of its replicas and storage nodes.
+ */
 
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { KeyRange } from "../../../sim/parts/key-range.ts";
@@ -36,6 +39,7 @@ export function listFleetGroups(world: World): readonly FleetGroup[] {
     const { setup, range, members, promised } = view.state;
     const { partition = "", table = "" } = setup;
     const known = groups.get(partition);
+    // If several replicas act as leader, the one with the highest ballot (`promised`) is used.
     const leads = isLeading(view.state) && promised > (known?.leader?.state.promised ?? -1);
     if (leads)
       groups.set(partition, { table, partition, range, members, leader: view, idle: false });

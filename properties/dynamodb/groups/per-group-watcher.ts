@@ -4,7 +4,8 @@ import { replica } from "../../../sim/systems/dynamodb/replication-group/replica
 import type { Watcher, World } from "../../property.ts";
 
 /**
- * Creates a group's watcher when one of its replicas first takes a step. Idle groups get no
+ * Creates a group's watcher when one of its replicas first takes a step. The `of` method receives a
+ * replica's first step and returns the watcher for all of that replica's steps. Idle groups get no
  * watcher.
  */
 export const watchEachGroup =
@@ -17,8 +18,8 @@ export const watchEachGroup =
         for (const { checked } of watchers.values()) sum += checked;
         return sum;
       },
-      of(first) {
-        const partition = first.by(replica)?.who.state.setup.partition ?? "";
+      of(firstStep) {
+        const partition = firstStep.by(replica)?.who.state.setup.partition ?? "";
         const watcher = watchers.get(partition) ?? createWatcher(world);
         watchers.set(partition, watcher);
         return watcher;

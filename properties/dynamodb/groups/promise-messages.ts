@@ -6,9 +6,9 @@ import {
 } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 
 /**
- * Whether the effect sends a message that binds the replica to its ballot: a promise, a lease
- * grant, or an acknowledgment of a record of that ballot. A heartbeat response that grants nothing
- * is not binding, so a crash may forget it.
+ * Whether the effect sends a message that binds the replica to its ballot: a promise, a lease grant
+ * (a heartbeat response with `renew`), or an acknowledgment of a record of that ballot. A heartbeat
+ * response that grants nothing is not binding, so the replica may forget it in a crash.
  */
 export function sendsPromise(
   state: Readonly<ReplicaState>,

@@ -1,6 +1,7 @@
 /**
  * Creates a filter that selects the replicas to which an invariant applies, based on their setup.
- * In some fleets, tables can be reconfigured during the run.
+ * `setup.derived` describes the table's current indexes, stream and TTL. `setup.helpers` is set if
+ * tables can be reconfigured during the run, so the table may gain these features later.
  */
 
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
@@ -11,9 +12,9 @@ import type { Step } from "../../property.ts";
 
 const createReplicaFilter =
   (matches: (setup: ReplicaSetup) => boolean) =>
-  (first: Step): boolean => {
-    const who = first.by(replica)?.who;
-    return who !== undefined && matches(who.state.setup);
+  (firstStep: Step): boolean => {
+    const view = firstStep.by(replica)?.who;
+    return view !== undefined && matches(view.state.setup);
   };
 
 /** Selects replicas of tables that take part in transactions. */

@@ -14,6 +14,7 @@ export interface ReplicationGroup {
    * wins a tie.
    */
   readonly members: readonly string[];
+  /** The members that are log replicas and hold no items. */
   readonly logMembers: readonly string[];
   /** Members that are running. */
   readonly views: readonly ReplicaView[];
@@ -37,12 +38,14 @@ export function listReplicationGroups(world: World): readonly ReplicationGroup[]
 }
 
 function createGroup(partition: string, views: readonly ReplicaView[]): ReplicationGroup {
-  let best = views[0]!;
-  for (const view of views) if (view.state.committed > best.state.committed) best = view;
-  const { members, logMembers, committed, setup } = best.state;
-  const before = setup.established === true ? (setup.born ?? 0) : 0;
+  let newest = views[0]!;
+  for (const view of views) if (view.state.committed > newest.state.committed) newest = view;
+  const { members, logMembers, committed, setup } = newest.state;
+  // A group that existed before the run (`established`) starts at `born`, the log position of the
+  // split that created it, or at 0.
+  const initialPosition = setup.established === true ? (setup.born ?? 0) : 0;
   const memberViews = views.filter(({ address }) => members.includes(address));
-  return { partition, members, logMembers, views: memberViews, idle: committed <= before };
+  return { partition, members, logMembers, views: memberViews, idle: committed <= initialPosition };
 }
 
 /** Returns the state of the storage replica that has committed most. Log replicas hold no items. */

@@ -12,6 +12,7 @@ interface ExpectedThrottling {
   /** If `read` or `write` is omitted, no request of that kind may be throttled. */
   readonly read?: ThrottlingReason;
   readonly write?: ThrottlingReason;
+  /** The max latency of a throttled request. */
   readonly within: Duration;
 }
 

@@ -19,8 +19,8 @@ import { getOperationItem } from "../../histories/possible-writes.ts";
 import type { Finding, HistoryProperty } from "../../property.ts";
 
 /**
- * A set of customers who appear in each of these tenants. The number at the end of a client's name
- * identifies the customer.
+ * A set of customers. Each customer has one client in each of the `tenants`, and the number at the
+ * end of a client's name identifies the customer.
  */
 export interface Customers {
   readonly name: string;
@@ -59,7 +59,8 @@ const findUnsupportedWrites = (operations: readonly Operation[]): Finding | unde
 
 function checkReads(operations: readonly Operation[], customers: Customers): Finding {
   const findPut = indexPutsByValue(operations);
-  // Keyed by customer and item. A version is the start time of the put that wrote it.
+  // The values that each customer has seen, keyed by customer and item. A value's version is the
+  // start time of the put that wrote it.
   const known = new Map<string, ObservedVersion[]>();
   const staleReads: Violation[] = [];
   let checked = 0;
@@ -77,10 +78,12 @@ function checkReads(operations: readonly Operation[], customers: Customers): Fin
   }
   if (checked === 0)
     return createUnknownFinding("no customer read an item that they had already read or written");
-  const ownLost = staleReads.filter(({ by }) => by.kind === "put").length;
+  const missedOwnWrites = staleReads.filter(({ by }) => by.kind === "put").length;
   const reason =
     `${staleReads.length} of ${counted(checked, "read")} returned an older value than the customer had already seen` +
-    (staleReads.length === 0 ? "" : `, and ${ownLost} of them missed the customer's own write`);
+    (staleReads.length === 0
+      ? ""
+      : `, and ${missedOwnWrites} of them missed the customer's own write`);
   return createFinding(checked, reason, staleReads[0]);
 }
 
@@ -94,9 +97,9 @@ interface Violation {
   readonly by: Operation;
 }
 
-function createFinding(checked: number, reason: string, first: Violation | undefined): Finding {
-  if (first === undefined) return { verdict: "holds", checked, reason };
-  const { about, read, by } = first;
+function createFinding(checked: number, reason: string, earliest: Violation | undefined): Finding {
+  if (earliest === undefined) return { verdict: "holds", checked, reason };
+  const { about, read, by } = earliest;
   return {
     verdict: "broken",
     checked,
@@ -121,14 +124,15 @@ function checkWrites(operations: readonly Operation[], customers: Customers): Fi
   let checked = 0;
   for (const read of operations) {
     if (!isStrongRead(read)) continue;
-    const shown = findPut(read)?.request ?? -1;
+    // The request ID of the put whose value the read returned, or -1 if there is none.
+    const returnedPut = findPut(read)?.request ?? -1;
     for (const { learnt, made } of sessions.get(getGlobalItemName(read)) ?? []) {
       const last = findVersionBefore(made.get(read.key), read.invoked);
-      const [first = Number.POSITIVE_INFINITY] = learnt.values();
-      if (last === undefined || first >= last.version) continue;
+      const [earliest = Number.POSITIVE_INFINITY] = learnt.values();
+      if (last === undefined || earliest >= last.version) continue;
       checked += 1;
-      const since = learnt.get(shown) ?? Number.POSITIVE_INFINITY;
-      if (since < last.version) overwritten.push({ about: last.by, read, by: last.by });
+      const seenAt = learnt.get(returnedPut) ?? Number.POSITIVE_INFINITY;
+      if (seenAt < last.version) overwritten.push({ about: last.by, read, by: last.by });
     }
   }
   if (checked === 0)
@@ -140,7 +144,7 @@ function checkWrites(operations: readonly Operation[], customers: Customers): Fi
 /** Maps each item to the session of every customer who used it. */
 function collectSessions(
   answered: readonly Operation[],
-  findPut: (of: Operation) => Operation | undefined,
+  findPut: (candidate: Operation) => Operation | undefined,
 ): ReadonlyMap<string, readonly ItemSession[]> {
   const byCustomer = new Map<string, ItemSession>();
   const byItem = new Map<string, ItemSession[]>();
@@ -188,7 +192,7 @@ const listCustomerOperations = (
  */
 function indexPutsByValue(
   operations: readonly Operation[],
-): (of: Operation) => Operation | undefined {
+): (candidate: Operation) => Operation | undefined {
   const puts = new Map<string, Operation>();
   const identifyValue = (operation: Operation, value: Value | undefined) =>
     `${getGlobalItemName(operation)} ${typeof value} ${value}`;
@@ -196,7 +200,8 @@ function indexPutsByValue(
     if (operation.kind !== "put" || operation.outcome === "fail") continue;
     puts.set(identifyValue(operation, operation.argument), operation);
   }
-  return (of) => (of.kind === "put" ? of : puts.get(identifyValue(of, of.result)));
+  return (candidate) =>
+    candidate.kind === "put" ? candidate : puts.get(identifyValue(candidate, candidate.result));
 }
 
 /**

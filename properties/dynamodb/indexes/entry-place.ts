@@ -19,7 +19,10 @@ export interface ExpectedEntry {
 export const formatEntryValue = (value: Value): string =>
   typeof value === "number" ? `${value}` : `"${value}"`;
 
-/** An item's key starts with its hash, so it cannot be confused with the preceding fields. */
+/**
+ * Formats an entry's location as text. An item's key starts with its hash, so it cannot be confused
+ * with the preceding fields.
+ */
 export const formatEntryLocation = (
   partition: string,
   sort: Value | undefined,

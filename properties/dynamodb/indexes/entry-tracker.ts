@@ -1,6 +1,9 @@
 /**
  * Tracks the GSI updates that committed table writes require, and which of them the GSIs have
  * applied. It uses only the records that replicas commit, never their propagation queues.
+ *
+ * An entry's `place` is its location in the index, `shows` is its projected value, and `source` is
+ * the log position of the table write that caused it.
  */
 
 import type { SimTime } from "../../../sim/kernel/time.ts";
@@ -24,6 +27,7 @@ import { computeExpectedEntry, type ExpectedEntry, formatEntryLocation } from ".
 /** An index update that a committed write requires and that the index has not yet applied. */
 interface PendingUpdate {
   readonly source: number;
+  /** The commit time of the table write. */
   readonly at: SimTime;
   /** The queue that holds the update, as "<partition> <index>". */
   readonly queue: string;
@@ -52,7 +56,7 @@ export interface EntryTracker {
   wanted(step: IndexStep): { readonly shows: Value | undefined } | undefined;
 }
 
-const none: readonly IndexStep[] = [];
+const noSteps: readonly IndexStep[] = [];
 
 /** @param onLength called whenever the length of a queue changes */
 export function trackEntries(onLength?: (queue: string, entries: number) => void): EntryTracker {
@@ -60,7 +64,9 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
   const currentEntries = new Map<string, ExpectedEntry>();
   const pending = new Map<string, PendingUpdate[]>();
   const waiting = new Map<string, number>();
-  const allowed = new Map<string, Value | undefined>();
+  // The value that each table write requires, keyed by "<index> <place> <source>". Undefined means
+  // that the entry is removed.
+  const expectedValues = new Map<string, Value | undefined>();
   /** The last write of each item, by table. Kept only if indexes can be created during the run. */
   const latest = new Map<string, Map<string, LogRecord>>();
   const knownIndexes = new Set<string>();
@@ -72,7 +78,7 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
     wanted: PendingUpdate,
     isPropagated: boolean,
   ): void => {
-    allowed.set(`${name} ${place} ${wanted.source}`, shows);
+    expectedValues.set(`${name} ${place} ${wanted.source}`, shows);
     if (!isPropagated) return;
     const list = pending.get(`${name} ${place}`);
     if (list === undefined) pending.set(`${name} ${place}`, [wanted]);
@@ -98,8 +104,10 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
     const before = currentEntries.get(item);
     const after = computeExpectedEntry(index, record.key, record);
     if (before?.place === after?.place && before?.content === after?.content) {
-      // A backfill scan may attribute the unchanged entry to this write.
-      if (after !== undefined) allowed.set(`${name} ${after.place} ${record.lsn}`, after.shows);
+      // The entry is unchanged, so no update is expected. A backfill scan may still attribute the
+      // entry to this write.
+      if (after !== undefined)
+        expectedValues.set(`${name} ${after.place} ${record.lsn}`, after.shows);
       return;
     }
     if (after === undefined) currentEntries.delete(item);
@@ -134,8 +142,9 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
         if (entry === undefined) continue;
         currentEntries.set(`${name} ${record.key}`, entry);
         // The latest record may come from a transaction that prepared the item without changing it.
+        // `made` is then the position of the write that set the value.
         const source = record.extras?.made ?? record.lsn;
-        allowed.set(`${name} ${entry.place} ${source}`, entry.shows);
+        expectedValues.set(`${name} ${entry.place} ${source}`, entry.shows);
       }
     }
   };
@@ -161,14 +170,16 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
     waiting,
     wanted({ index, place, source }) {
       const name = `${index} ${place} ${source}`;
-      return allowed.has(name) ? { shows: allowed.get(name) } : undefined;
+      return expectedValues.has(name) ? { shows: expectedValues.get(name) } : undefined;
     },
     after(state, now) {
+      // `derived` describes the table's indexes. `helpers` is set if indexes can be created during
+      // the run.
       const { table = "", derived, helpers } = state.setup;
       const isIndex = isIndexTable(table);
-      if (!isIndex && derived?.table.indexes === undefined && helpers === undefined) return none;
+      if (!isIndex && derived?.table.indexes === undefined && helpers === undefined) return noSteps;
       const records = readNewlyCommitted(cursors, state);
-      if (records.length === 0) return none;
+      if (records.length === 0) return noSteps;
       const indexes = derived?.table.indexes?.filter(isGlobal) ?? [];
       if (!isIndex && helpers !== undefined) registerNewIndexes(state, indexes);
       const steps: IndexStep[] = [];
@@ -185,7 +196,7 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
 
 /**
  * Whether the write at `lsn` is propagated to the index: it must follow the index's creation, and
- * the index must not be deleted.
+ * the index must not be deleted. The replica's `followed` map records both events as log positions.
  */
 export function isIndexActiveAt(
   { followed }: Readonly<ReplicaState>,

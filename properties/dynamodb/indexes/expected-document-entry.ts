@@ -41,6 +41,10 @@ export function computeExpectedDocumentEntry(
   return { place: formatEntryLocation(partition, sort, item), shows, content: shows };
 }
 
+/**
+ * Returns the JSON of the projected attributes. `shows` is either "all" or a list of attribute
+ * names.
+ */
 function projectDocument({ shows }: DocumentKeys, text: Value): string {
   if (shows === "all") return String(text);
   const kept = [...parseAttributes(text)].filter(([name]) => shows.includes(name));

@@ -12,7 +12,10 @@ import { computeExpectedDocumentEntry } from "./expected-document-entry.ts";
 
 export { type ExpectedEntry, formatEntryLocation } from "./entry-place.ts";
 
-/** Returns undefined if the item should have no entry. */
+/**
+ * Returns undefined if the item should have no entry. In the result, `place` is the entry's
+ * location in the index and `shows` is its projected value.
+ */
 export function computeExpectedEntry(
   index: IndexSpec,
   item: string,

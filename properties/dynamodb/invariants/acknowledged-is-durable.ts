@@ -12,7 +12,8 @@ type View = RoleView<ReplicaState, DiskRecord>;
 
 /**
  * Inspects disks rather than replica state, so that a bookkeeping bug cannot mask itself. A wiped
- * disk counts for what it held before, because disk loss is not the protocol's fault.
+ * disk still counts as holding its earlier records, because disk loss is not the protocol's fault.
+ * A `move` is one event that a replica (`who`) handled, or a start if there is no event.
  */
 export const acknowledgedIsDurable: Invariant = {
   kind: "invariant",
@@ -23,7 +24,8 @@ export const acknowledgedIsDurable: Invariant = {
   watches: [replica],
 
   watch: watchEachGroup(() => {
-    // A view remains valid while its machine is down, because the disk still exists.
+    // The view of each replica, by address. A view remains valid while its machine is down, because
+    // the disk still exists.
     const group = new Map<string, View>();
     const flushHistory: FlushHistory = { flushed: new Map(), wiped: new Map() };
     let checked = 0;
@@ -94,7 +96,7 @@ function findAcknowledgedRecord(
     log,
     parts?.reduce((last, part) => Math.max(last, part.version ?? 0), 0) ?? version,
   );
-  // A read response carries the version of another request's write.
+  // Ignore a read response, whose version points to the record of another request.
   return record?.request === request ? record : undefined;
 }
 
@@ -124,13 +126,15 @@ function wasDurable(
 ): boolean {
   if (isOnDisk(disk, record)) return true;
   const last = (disk.length === 0 ? flushed : wiped).get(address);
-  // A later leader may reuse the position for a record that the lost disk never had.
+  // Compare ballots too, because a later leader may reuse the position for a record that the lost
+  // disk never had.
   return last !== undefined && last.lsn >= record.lsn && last.ballot >= record.ballot;
 }
 
 /**
- * Searches the disk from newest to oldest. Leaders send records in order, so an earlier position
- * with the same or a lower ballot proves that the record has not arrived.
+ * Whether the disk holds the record. The search runs from newest to oldest. Leaders send records in
+ * order, so an earlier position with the same or a lower ballot proves that the record has not
+ * arrived.
  */
 function isOnDisk(disk: readonly DiskRecord[], record: LogRecord): boolean {
   for (let index = disk.length - 1; index >= 0; index -= 1) {

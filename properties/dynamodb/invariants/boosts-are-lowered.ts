@@ -46,6 +46,8 @@ export const boostsAreLowered: Invariant = {
         recordCapacityChanges(step, peakCapacity);
         const admissions = track(step);
         if (admissions?.config.admission !== "adaptive") return undefined;
+        // `passages` lists the admission events of this step. An "answered" event carries the units
+        // that a request consumed.
         for (const admission of admissions.passages) {
           if (admission.kind !== "answered") continue;
           const usage = getUsage(admission, admissions, usages);
@@ -70,8 +72,9 @@ interface TableUsage {
   readonly name: string;
   /** The provisioned capacity, in units per second. */
   total: number;
-  /** The number of the current interval. `units` is the capacity consumed in it. */
+  /** The number of the current interval. */
   interval: number;
+  /** The capacity consumed in the current interval. */
   units: number;
   /** Unused capacity from earlier intervals, up to the burst limit. */
   saved: number;
@@ -79,6 +82,7 @@ interface TableUsage {
   above: number;
 }
 
+/** The fraction by which usage may exceed the provisioned capacity. */
 const tolerance = 0.05;
 /** Each replica of a partition accumulates its own burst capacity. */
 const replicas = 3;
@@ -129,9 +133,10 @@ function chargeInterval(
   { now }: World,
 ): string | undefined {
   const interval = Math.floor(now / config.adaptiveInterval);
-  const last = interval === usage.interval ? undefined : closeInterval(usage, interval, config);
+  const violation =
+    interval === usage.interval ? undefined : closeInterval(usage, interval, config);
   usage.units += units;
-  return last;
+  return violation;
 }
 
 /** Ends the current interval and checks whether usage has been above the limit for too long. */
@@ -141,12 +146,12 @@ function closeInterval(usage: TableUsage, interval: number, config: Config): str
   const limit = provisioned * (1 + tolerance) + usage.saved;
   usage.above = units > limit ? usage.above + 1 : 0;
   // The number of whole intervals without any response.
-  const silent = interval - usage.interval - 1;
-  if (silent > 0) usage.above = 0;
+  const idleIntervals = interval - usage.interval - 1;
+  if (idleIntervals > 0) usage.above = 0;
   const maxSaved = replicas * usage.total * (config.burstSeconds + 1);
   usage.saved = Math.min(
     maxSaved,
-    Math.max(0, usage.saved + provisioned - units) + silent * provisioned,
+    Math.max(0, usage.saved + provisioned - units) + idleIntervals * provisioned,
   );
   usage.interval = interval;
   usage.units = 0;
@@ -158,8 +163,8 @@ function closeInterval(usage: TableUsage, interval: number, config: Config): str
 /** Two intervals to detect the excess, plus the intervals that the boosts need to decay. */
 function countIntervalsToLower(decay: number): number {
   if (decay === 0) return Number.POSITIVE_INFINITY;
-  let left = 1;
+  let remainingBoost = 1;
   let periods = 2;
-  for (; left > tolerance; periods += 1) left *= 1 - decay;
+  for (; remainingBoost > tolerance; periods += 1) remainingBoost *= 1 - decay;
   return periods;
 }

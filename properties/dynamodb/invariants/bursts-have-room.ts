@@ -23,9 +23,10 @@ import { computeInstantCapacity } from "../rules/capacity.ts";
 import { getCapacityDirection } from "../rules/request-price.ts";
 
 /**
- * Applies to static allocation, where the checker can compute each partition's share. A request
- * above the share needs spare capacity on the node. A request within it does not, but is still
- * charged to the node.
+ * Applies to static allocation, where the checker can compute each partition's share of the table's
+ * capacity. A request above the share needs spare capacity on the node. A request within the share
+ * does not, but is still charged to the node. The checker replays each step's admission events
+ * (`passages`) against its own token buckets.
  */
 export const burstsHaveRoom: Invariant = {
   kind: "invariant",
@@ -90,6 +91,8 @@ function applyEvent(
 ): string | undefined {
   if (admission.kind === "started") buckets.clear();
   if (admission.kind === "started" || admission.kind === "refused") return undefined;
+  // `of` is the request. It is charged its estimate when admitted, and the difference from its
+  // actual cost when answered.
   const { partition, demand, estimate } = admission.of;
   const direction = getCapacityDirection(demand);
   const table = node.state.setup.tables.get(demand.table);
@@ -108,14 +111,14 @@ function applyEvent(
   const tokens = price * (admission.kind === "answered" ? admission.units - estimate : estimate);
   const isBurst = admission.kind === "admitted" && !mayAdmit(allocated, tokens);
   const violation = isBurst && !mayAdmit(nodeBucket, tokens);
-  const left = nodeBucket.level.toFixed(1);
+  const nodeUnitsLeft = nodeBucket.level.toFixed(1);
   nodeBucket.level -= tokens;
-  // Near the limit, the checker cannot tell which bucket paid, so it keeps an upper bound on the
-  // allocation.
+  // Charge the partition's bucket only if it certainly paid. Near the limit, the checker cannot
+  // tell which bucket paid, so its level is kept as an upper bound.
   if (admission.kind === "answered" ? !isBurst : mustAdmit(allocated, tokens))
     allocated.level -= tokens;
   return violation
-    ? `let ${partition} exceed its ${direction} allocation of ${allocated.rate} units per second with only ${left} units left on the node`
+    ? `let ${partition} exceed its ${direction} allocation of ${allocated.rate} units per second with only ${nodeUnitsLeft} units left on the node`
     : undefined;
 }
 

@@ -4,8 +4,8 @@ import type { Invariant } from "../../property.ts";
 import { withIndexes } from "../groups/replica-filters.ts";
 
 /**
- * The length of the hash that precedes the partition key. If a sort key follows, U+0000 separates
- * the two.
+ * The length of the hash at the start of a stored key. The partition key follows the hash. If there
+ * is a sort key, U+0000 separates it from the partition key.
  */
 const hashDigits = 32;
 
@@ -27,6 +27,8 @@ export const collectionsStayWhole: Invariant = {
       },
       after(step) {
         const { setup, range } = step.by(replica)?.who.state ?? {};
+        // `derived` describes the indexes and stream of the replica's table. A range that starts at
+        // a key with a sort key splits an item collection.
         const indexes = setup?.derived?.table.indexes;
         if (range === undefined || indexes === undefined || indexes.every(isGlobal)) {
           return undefined;

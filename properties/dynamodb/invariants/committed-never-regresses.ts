@@ -3,8 +3,8 @@ import type { Invariant } from "../../property.ts";
 import { watchEachGroup } from "../groups/per-group-watcher.ts";
 
 /**
- * Checked between restarts. A crash may lose a replica's commit position, but never the committed
- * records.
+ * The comparison starts over at each restart, because a crash may lose a replica's commit position.
+ * It never loses the committed records.
  */
 export const committedNeverRegresses: Invariant = {
   kind: "invariant",

@@ -11,9 +11,10 @@ import { type EntryTracker, trackEntries } from "../indexes/entry-tracker.ts";
 import { computeIndexQueueCapacity } from "../rules/capacity.ts";
 
 /**
- * Independently counts the entries that a table's partitions have committed and their GSIs lack. A
- * write admitted before the queue filled may commit afterward with two entries, so the bound allows
- * for the peak number of in-flight writes.
+ * Independently counts the index entries that a table's partitions have committed and their GSIs
+ * lack. A write admitted before the queue filled may commit afterward and add two entries, so the
+ * bound allows for the peak number of in-flight writes. `setup.derived` describes the indexes and
+ * stream of a replica's table.
  */
 export const indexBacklogBounded: Invariant = {
   kind: "invariant",
@@ -62,7 +63,8 @@ function findOverfullQueue(
   const { config, derived, partition = "" } = setup;
   for (const index of derived?.table.indexes?.filter(isGlobal) ?? []) {
     const name = indexTable(derived?.table.name ?? "", index.name);
-    // The backlog of a deleted index no longer counts.
+    // Skip a deleted index. `followed` holds the positions of the log's consumers and also marks
+    // deleted indexes.
     if (followed?.has(`${name} deleted`)) continue;
     const backlog = waiting.get(`${partition} ${name}`) ?? 0;
     const limit = computeIndexQueueCapacity(config, index);

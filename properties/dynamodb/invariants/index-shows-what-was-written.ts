@@ -29,6 +29,8 @@ export const indexShowsWhatWasWritten: Invariant = {
         for (const entry of tracker.after(move.who.state, world.now)) {
           checked += 1;
           const { index, place, source, value } = entry;
+          // `wanted` looks up the table write at log position `source`. Its `shows` field is the
+          // value that the index entry must have.
           const expected = tracker.wanted(entry);
           const description = `${index} has ${value ?? "no entry"} at ${place} for table log position ${source}`;
           if (expected === undefined)

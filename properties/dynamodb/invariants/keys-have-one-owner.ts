@@ -62,7 +62,10 @@ export const keysHaveOneOwner: Invariant = {
 const isServing = ({ state, clock }: View): boolean =>
   state.role === "leader" && state.successor === undefined && clock < state.leaseEnd;
 
-/** Excludes the keys that are being transferred to a child partition. */
+/**
+ * Returns the replica's key range without the keys that a split is transferring to a child
+ * partition. `leaving` is the first of those keys.
+ */
 const getServedRange = ({ range, leaving }: Readonly<ReplicaState>): KeyRange =>
   leaving === undefined ? range : { from: range.from, to: leaving };
 

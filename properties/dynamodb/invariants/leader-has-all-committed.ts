@@ -4,9 +4,10 @@ import { watchEachGroup } from "../groups/per-group-watcher.ts";
 import { isServingLeader } from "./lease-exclusion.ts";
 
 /**
- * Only commits made while serving count. A deposed leader may start serving within its own lease
- * while its successor, which is waiting for that lease to expire, has already committed its first
- * record. Also, a leader whose lease has expired may not know yet that it was replaced.
+ * Compares each leader's commit position, when it starts serving, with the highest position that
+ * any leader committed while serving. Other commits are ignored, because a deposed leader may not
+ * know yet that it was replaced. It may even start serving within its own lease after its
+ * successor, which is waiting for that lease to expire, has committed a first record.
  */
 export const leaderHasAllCommitted: Invariant = {
   kind: "invariant",
@@ -16,8 +17,8 @@ export const leaderHasAllCommitted: Invariant = {
   watches: [replica],
 
   watch: watchEachGroup(() => {
-    const leading = new Map<string, boolean>();
-    let highest = 0;
+    const wasServing = new Map<string, boolean>();
+    let highestCommitted = 0;
     let checked = 0;
     return {
       get checked() {
@@ -28,15 +29,15 @@ export const leaderHasAllCommitted: Invariant = {
         if (move === undefined) return undefined;
         const { address, state } = move.who;
         const isServing = isServingLeader(move.who);
-        const began = isServing && leading.get(address) !== true;
-        leading.set(address, isServing);
-        if (began) {
+        const hasStartedServing = isServing && wasServing.get(address) !== true;
+        wasServing.set(address, isServing);
+        if (hasStartedServing) {
           checked += 1;
-          if (state.committed < highest) {
-            return `${address} started serving at commit position ${state.committed}, but an earlier leader had committed position ${highest}`;
+          if (state.committed < highestCommitted) {
+            return `${address} started serving at commit position ${state.committed}, but an earlier leader had committed position ${highestCommitted}`;
           }
         }
-        if (isServing && state.committed > highest) highest = state.committed;
+        if (isServing && state.committed > highestCommitted) highestCommitted = state.committed;
         return undefined;
       },
     };

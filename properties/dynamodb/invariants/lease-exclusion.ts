@@ -7,7 +7,7 @@ import { watchEachGroup } from "../groups/per-group-watcher.ts";
 
 /**
  * Detects split brain: two replicas that would both serve a strongly consistent read at the same
- * instant of true simulation time, which neither can observe.
+ * instant. The check uses true simulation time, which the replicas cannot observe.
  */
 export const leaseExclusion: Invariant = {
   kind: "invariant",
@@ -18,7 +18,8 @@ export const leaseExclusion: Invariant = {
   watches: [replica],
 
   watch: watchEachGroup((world) => {
-    // A former leader may no longer be a member, so the current peers are not enough.
+    // Remember every replica that has ever served as leader, because a former leader may no longer
+    // be a member of the group.
     const leaders = new Set<Address>();
     let checked = 0;
     return {

@@ -60,15 +60,20 @@ interface ReceivedVersions {
   readonly newest: Map<string, number>;
 }
 
+/** A metadata server or router that has just received a message. */
 interface RouteHolder {
   readonly address: Address;
+  /** The number of times that the role has started. */
   readonly starts: number;
   readonly map: PartitionMap;
   /** The routes in the message just received. */
   readonly told: readonly Route[];
 }
 
-/** After a full cache has evicted a route, its router cannot tell that a later response is stale. */
+/**
+ * Forgets the versions of routes that a router's full cache has evicted. After an eviction, the
+ * router cannot tell that a later response is stale.
+ */
 function forgetEvicted(step: Step, newest: Map<string, number>): void {
   const state = step.by(requestRouter)?.who.state;
   if (state === undefined || state.cached.size < state.setup.config.routesCached) return;
@@ -111,7 +116,10 @@ function getVersionsSinceStart(
   return newest;
 }
 
-/** It is valid for the map to have evicted the partition or replaced it with newer partitions. */
+/**
+ * Reports a route in the map that is older than version `newest`. It is valid for the map to have
+ * evicted the partition or replaced it with newer partitions.
+ */
 function findStaleRoute(map: PartitionMap, { id, table, range }: Route, newest: number) {
   const entry = findPartitionEntry(map, table, range.from);
   if (entry?.id !== id || entry.version >= newest) return undefined;

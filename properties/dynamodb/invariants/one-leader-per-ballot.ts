@@ -25,6 +25,8 @@ export const oneLeaderPerBallot: Invariant = {
         if (move === undefined || !isLeading(move.who.state)) return undefined;
         const { address, state } = move.who;
         checked += 1;
+        // A leader's own ballot is `promised`. Skip the lookup if the leader and ballot have not
+        // changed.
         if (newest.ballot === state.promised && newest.address === address) return undefined;
         newest = { ballot: state.promised, address };
         const other = leaders.get(state.promised);

@@ -6,8 +6,9 @@ import { withTransactions } from "../groups/replica-filters.ts";
 import { followCommitted } from "../recorders/committed-records.ts";
 
 /**
- * Follows the prepared transactions of each item in the committed log. `transactionsWaitTogether`
- * allows several at once.
+ * Follows the prepared transactions of each item in the committed log. The setting
+ * `transactionsWaitTogether` allows several transactions to be prepared on one item at once. A
+ * record's `extras` field lists the item's prepared transactions.
  */
 export const oneTransactionPerItem: Invariant = {
   kind: "invariant",

@@ -13,10 +13,10 @@ import { readInitialItems } from "../recorders/initial-items.ts";
 import { getItemExpiry } from "../rules/item-expiry.ts";
 
 /**
- * Replays committed writes in order to find the item that each TTL delete removes. Because clocks
- * differ, expiry is checked, with one second of grace, on the replica that commits the delete
- * first. Except during a failover, that is the leader. Initial items have no log records, so they
- * are read from the replica's state.
+ * Replays committed writes in order to find the item that each TTL delete removes. Clocks differ
+ * between replicas, so expiry is checked on the clock of the replica that commits the delete first,
+ * with one second of grace. Except during a failover, that replica is the leader. Initial items
+ * have no log records, so they are read from the replica's state.
  */
 export const onlyExpiredItemsAreRemoved: Invariant = {
   kind: "invariant",
@@ -47,6 +47,7 @@ export const onlyExpiredItemsAreRemoved: Invariant = {
         for (const record of readNewlyCommitted(cursors, view.state)) {
           if (!isItemRecord(record)) continue;
           const name = `${view.state.setup.table} ${record.key}`;
+          // `byService` marks a delete made by TTL.
           if (record.byService === true) {
             checked += 1;
             const reason = findInvalidDelete(expiries, name, view.clock);
@@ -74,8 +75,8 @@ function recordExpiry(
   else expiries.set(name, getItemExpiry(table, record));
 }
 
-const fiveYears = 157_680_000;
-const grace = 1;
+const fiveYearsInSeconds = 157_680_000;
+const graceSeconds = 1;
 
 function findInvalidDelete(
   expiries: ReadonlyMap<string, number | undefined>,
@@ -86,8 +87,8 @@ function findInvalidDelete(
   const expiry = expiries.get(name);
   if (expiry === undefined) return "but the item has no expiry time";
   const age = toSeconds(clock) - expiry;
-  if (age < -grace) return `but the item does not expire for another ${(-age).toFixed(1)} s`;
-  if (age > fiveYears + grace)
+  if (age < -graceSeconds) return `but the item does not expire for another ${(-age).toFixed(1)} s`;
+  if (age > fiveYearsInSeconds + graceSeconds)
     return `but its expiry time is ${age.toFixed(0)} s in the past, which is more than five years`;
   return undefined;
 }

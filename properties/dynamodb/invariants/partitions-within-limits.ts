@@ -23,6 +23,7 @@ export const partitionsWithinLimits: Invariant = {
 
   watch(world) {
     let checked = 0;
+    // `passage` is an admission event, and `passage.of` is its request.
     const after = watchPartitions(world, ({ passage, bucket, tokens }) => {
       // A prepaid request, such as a transaction's commit, takes no tokens and is never throttled.
       if (passage.kind !== "admitted" || tokens === 0) return undefined;

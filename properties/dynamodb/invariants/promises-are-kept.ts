@@ -36,8 +36,8 @@ export const promisesAreKept: Invariant = {
         if (state.promised < promised) {
           return `${address} had promised ballot ${formatBallot(promised as never)} but reverted to ballot ${formatBallot(state.promised)}`;
         }
-        // A replica can promise only its newest ballot, so its messages matter only when that
-        // ballot is new.
+        // Skip the messages unless the replica's ballot is new, because a replica can promise only
+        // its newest ballot.
         if (state.promised === promised) return undefined;
         if (!move.effects.some((effect) => sendsPromise(state, effect))) return undefined;
         checked += 1;

@@ -5,8 +5,9 @@ import { streamServer } from "../../../sim/systems/dynamodb/streams/stream-serve
 import type { Invariant } from "../../property.ts";
 
 /**
- * Counts the readers that received records within one second, which is half of the time for which a
- * server remembers them. Global table replicators do not count toward the limit.
+ * Counts the readers that received records from a shard within one second. A stream server
+ * remembers its readers for twice that long. Global table replicators do not count toward the
+ * limit.
  */
 export const shardsServeTwoReaders: Invariant = {
   kind: "invariant",
@@ -31,7 +32,8 @@ export const shardsServeTwoReaders: Invariant = {
           if (world.at(effect.to, streamConsumer)?.state.setup.replication !== undefined) continue;
           const { shard } = effect.message;
           checked += 1;
-          // A server that restarts has lost its connections and admits readers anew.
+          // Count separately for each start of the server, because a restarted server has lost its
+          // connections and admits readers anew.
           const name = `${shard} ${move.who.starts}`;
           const readers = served.get(name) ?? new Map<Address, number>();
           served.set(name, readers);

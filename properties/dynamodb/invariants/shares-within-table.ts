@@ -46,6 +46,7 @@ export const sharesWithinTable: Invariant = {
         const admissions = track(step);
         if (admissions?.config.admission !== "static") return undefined;
         handleCapacityChange(step, admissions, usages, world);
+        // `passages` lists the admission events of this step.
         for (const admission of admissions.passages) {
           if (admission.kind === "started") handleRestart(admissions, usages, world);
           const usage = findEventUsage(admission, admissions, usages);
@@ -60,13 +61,14 @@ export const sharesWithinTable: Invariant = {
   },
 };
 
-/** The write or strongly consistent read usage of one table. */
+/**
+ * The write or strongly consistent read usage of one table. The inherited `left` is a token bucket
+ * of the remaining capacity, and `slack` is how far it may fall below 0.
+ */
 interface TableUsage extends LimitUsage {
-  /**
-   * The rate of each node that has received a capacity change since it started. Other nodes use
-   * `bought`, the initial capacity.
-   */
+  /** The rate of each node that has received a capacity change since it started. */
   readonly heard: Map<string, { readonly version: number; readonly rate: number }>;
+  /** The initial provisioned capacity, which all other nodes use. */
   readonly bought: number;
 }
 
@@ -95,8 +97,8 @@ function getUsage(
   const known = usages.get(name);
   if (known !== undefined) return known;
   const rate = capacity.mode === "provisioned" ? capacity[direction] : 0;
-  const saved = replicas * rate * (config.burstSeconds + 1);
-  const left = createReferenceBucket({ rate, capacity: saved, level: saved }, 0);
+  const burstCapacity = replicas * rate * (config.burstSeconds + 1);
+  const left = createReferenceBucket({ rate, capacity: burstCapacity, level: burstCapacity }, 0);
   const counts = { slack: maxItemUnits[direction], running: 0, mostRunning: 0, mostSurprise: 0 };
   const usage = { name, left, ...counts, heard: new Map(), bought: rate };
   usages.set(name, usage);

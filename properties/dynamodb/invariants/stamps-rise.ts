@@ -5,8 +5,8 @@ import { followCommitted } from "../recorders/committed-records.ts";
 
 /**
  * Transactions and single-item writes are applied to each item in timestamp order, so the write of
- * a late transaction is dropped. A delete also records its timestamp. The check reads only
- * committed logs.
+ * a late transaction is dropped. The check reads only committed logs, in which a write has its
+ * timestamp in `extras.stamp` and a delete in `deleteStamp`.
  */
 export const stampsRise: Invariant = {
   kind: "invariant",

@@ -16,7 +16,8 @@ import { readInitialItems } from "../recorders/initial-items.ts";
 
 /**
  * Compares the committed log with the stream shards, record by record. It determines independently,
- * from earlier committed writes, whether a write changed its item.
+ * from earlier committed writes, whether a write changed its item. A shelf is the set of shards
+ * that a stream server holds for one partition.
  */
 export const streamIsExact: Invariant = {
   kind: "invariant",
@@ -59,15 +60,16 @@ export const streamIsExact: Invariant = {
         return checked;
       },
       after(step) {
-        const moved = step.by(replica);
-        if (moved !== undefined) {
-          if (moved.event === undefined) recordInitialItems(initialized, items, moved.who.state);
-          recordCommitted(cursors, partitions, items, moved.who.state);
+        const replicaMove = step.by(replica);
+        if (replicaMove !== undefined) {
+          if (replicaMove.event === undefined)
+            recordInitialItems(initialized, items, replicaMove.who.state);
+          recordCommitted(cursors, partitions, items, replicaMove.who.state);
           return undefined;
         }
-        const served = step.by(streamServer);
-        if (served === undefined) return undefined;
-        const { event, who } = served;
+        const serverMove = step.by(streamServer);
+        if (serverMove === undefined) return undefined;
+        const { event, who } = serverMove;
         if (event === undefined) return findFirstMismatch(who.state.shelves.values(), compare);
         if (event.kind !== "message" || event.message.kind !== "stream-append") return undefined;
         const shelf = who.state.shelves.get(event.message.partition);
@@ -91,6 +93,7 @@ export const streamIsExact: Invariant = {
 type Change = Pick<StreamRecord, "sequence" | "key" | "event">;
 
 interface Partition {
+  /** The committed changes that the partition's stream should contain, in order. */
   readonly changes: Change[];
   /** The number of these changes that the shards contain. */
   held: number;
@@ -112,6 +115,8 @@ function recordCommitted(
   items: Map<string, string>,
   state: Readonly<ReplicaState>,
 ): void {
+  // `derived` describes the table's initial indexes and stream. `helpers` is set if the table can
+  // gain a stream during the run, and `tableIs` is set once its definition has changed.
   const { derived, helpers, table, partition = "" } = state.setup;
   if (derived?.table.stream === undefined && helpers === undefined) return;
   const records = readNewlyCommitted(cursors, state);
@@ -139,7 +144,10 @@ function recordInitialItems(
   }
 }
 
-/** Changes that had not reached the stream when it was disabled are never published. */
+/**
+ * Turns a partition's stream on or off. Turning it on drops the changes that had not reached the
+ * stream when it was disabled, because they are never published.
+ */
 function switchStream(partition: Partition, isOn: boolean): void {
   if (isOn && !partition.isOn) partition.changes.length = partition.held;
   partition.isOn = isOn;

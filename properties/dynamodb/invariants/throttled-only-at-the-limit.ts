@@ -20,6 +20,8 @@ export const throttledOnlyAtTheLimit: Invariant = {
 
   watch(world) {
     let checked = 0;
+    // `passage` is an admission event, and `passage.of` is its request. "gac" is global admission
+    // control.
     const after = watchPartitions(world, ({ passage, bucket, tokens }, { admission }) => {
       if (passage.kind !== "refused" || admission !== "gac") return undefined;
       checked += 1;

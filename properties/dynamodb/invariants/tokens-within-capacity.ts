@@ -51,8 +51,9 @@ export const tokensWithinCapacity: Invariant = {
       },
       after(step) {
         const { passages = [] } = track(step) ?? {};
-        // All initial roles have started by the time of the first request. A change of capacity can
-        // precede it.
+        // Load the setup on the first admission event (`passages`), when all initial roles have
+        // started. Load it earlier if an admission server receives a message, because a capacity
+        // change can precede the first request.
         if (
           !hasLoadedSetup &&
           (passages.some(({ kind }) => kind !== "started") ||
@@ -93,7 +94,10 @@ const listServers = (table: string, world: World): readonly Address[] =>
     .filter(({ state }) => state.setup.tables.has(table))
     .map(({ address }) => address);
 
-/** The read or write usage of one table. */
+/**
+ * The read or write usage of one table. The inherited `left` is a token bucket of the remaining
+ * capacity, and `slack` is how far it may fall below 0.
+ */
 interface TableUsage extends LimitUsage {
   /** The number of units issued per token interval. */
   interval: number;
@@ -101,6 +105,10 @@ interface TableUsage extends LimitUsage {
   version: number;
 }
 
+/**
+ * Raises the allowed excess when an admission server or router restarts, or when a router issues
+ * its own tokens.
+ */
 function addRestartSlack(
   step: Step,
   { config }: GlobalAdmissionSetup,

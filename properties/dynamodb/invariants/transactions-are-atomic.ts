@@ -16,6 +16,7 @@ interface ItemOutcomes {
    * Items that a single-item write with a later timestamp has overwritten. They count as written.
    */
   readonly overtaken: Set<string>;
+  /** Items on which the transaction was canceled without a write. */
   readonly released: Set<string>;
 }
 
@@ -41,7 +42,7 @@ export const transactionsAreAtomic: Invariant = {
     const timestamps = new Map<string, number>();
     const transactions = new Map<number, ItemOutcomes>();
     /** For each partition, the key that must be written next in its log. */
-    const next = new Map<string, string>();
+    const nextKeyByPartition = new Map<string, string>();
     let checked = 0;
 
     const getOutcomes = (stamp: number): ItemOutcomes => {
@@ -72,13 +73,17 @@ export const transactionsAreAtomic: Invariant = {
     };
 
     /**
-     * @param last the item's timestamp at the moment it stops being prepared for this transaction
+     * Records a transaction's outcome on an item that is no longer prepared for it, and reports a
+     * mix of committed and canceled items.
+     *
+     * @param last the item's timestamp at that moment
      */
     const checkRelease = (item: string, part: PreparedPart, last: number): string | undefined => {
       checked += 1;
       const outcomes = getOutcomes(part.stamp);
-      // With `olderTransactionsPass`, a late duplicate of a prepare can prepare an item again after
-      // its commit.
+      // An item that was already written does not count as overtaken. With the setting
+      // `olderTransactionsPass`, a late duplicate of a prepare can prepare an item again after its
+      // commit.
       if (last > part.stamp && !outcomes.written.has(item)) outcomes.overtaken.add(item);
       if (last < part.stamp) outcomes.released.add(item);
       const [written] = outcomes.written;
@@ -92,6 +97,7 @@ export const transactionsAreAtomic: Invariant = {
       const { stage, stamp, reasons, actions } = parseLedgerEntry(value);
       if (stage !== "completed") return undefined;
       const { written, overtaken } = getOutcomes(stamp);
+      // Only a canceled transaction has `reasons`.
       const expected = reasons === undefined ? actions.length - overtaken.size : 0;
       checked += 1;
       transactions.delete(stamp);
@@ -99,19 +105,22 @@ export const transactionsAreAtomic: Invariant = {
       return `transaction ${id} is marked completed with ${written.size} of ${counted(actions.length, "item")} written, expected ${expected}`;
     };
 
-    /** The records of a single-partition transaction must be contiguous in the log. */
+    /**
+     * Checks that the records of a single-partition transaction are contiguous in the log. A
+     * record's `rest` lists the transaction's remaining writes.
+     */
     const checkContiguous = (
       partition: string,
       { records }: CommittedRecords,
     ): string | undefined => {
       for (const { key, lsn, rest = [] } of records) {
-        const expectedKey = next.get(partition);
+        const expectedKey = nextKeyByPartition.get(partition);
         if (expectedKey !== undefined && expectedKey !== key) {
           return `${partition} has "${key}" at position ${lsn}, where a single-partition transaction should have written ${expectedKey}`;
         }
         const [following] = rest;
-        if (following === undefined) next.delete(partition);
-        else next.set(partition, following.key);
+        if (following === undefined) nextKeyByPartition.delete(partition);
+        else nextKeyByPartition.set(partition, following.key);
         if (expectedKey !== undefined) checked += 1;
       }
       return undefined;

@@ -11,8 +11,9 @@ import { type LogCursors, readNewlyCommitted } from "./committed-records.ts";
 import type { Gauge, ReplicaMove } from "./gauge.ts";
 
 interface GroupArrivals {
-  /** The sequence number in which the group's leaders accepted each write, by request ID. */
+  /** The arrival number of each write that the group's leaders accepted, by request ID. */
   readonly arrived: RecentMap<RequestId, number>;
+  /** The number of writes accepted so far, which is also the next arrival number. */
   taken: number;
   /** The arrival number of each key's newest committed write. */
   readonly newest: Map<string, number>;
@@ -28,9 +29,9 @@ export function gaugeArrivalOrder(): Gauge {
   let ordered = 0;
   let outOfOrder = 0;
   return {
-    after(move, name) {
-      const group = groups.get(name) ?? createGroupArrivals();
-      groups.set(name, group);
+    after(move, groupName) {
+      const group = groups.get(groupName) ?? createGroupArrivals();
+      groups.set(groupName, group);
       recordArrival(group, move);
       for (const record of readNewlyCommitted(cursors, move.who.state)) {
         const arrival = group.arrived.get(record.request);
@@ -66,7 +67,8 @@ const getNewestArrival = ({ newest }: GroupArrivals, { key }: LogRecord): number
   newest.get(key) ?? -1;
 
 /**
- * An accepted write is the last record of the log. A rejected write does not count as an arrival.
+ * Assigns an arrival number if this step (`move`) accepted a write forwarded by a router. An
+ * accepted write is the last record of the log. A rejected write does not count as an arrival.
  */
 function recordArrival(group: GroupArrivals, { who: { state }, event }: ReplicaMove): void {
   if (event?.kind !== "message" || event.message.kind !== "forward") return;

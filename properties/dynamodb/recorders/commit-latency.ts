@@ -12,8 +12,9 @@ import type { Gauge } from "./gauge.ts";
 interface Leadership {
   readonly leader: Address;
   readonly ballot: number;
-  /** The log position of the first entry in `waiting`, which holds append times. */
+  /** The log position of the first entry in `waiting`. */
   next: number;
+  /** The append time of each uncommitted record, in log order. */
   waiting: number[];
 }
 
@@ -23,37 +24,38 @@ interface Leadership {
  */
 export function createCommitLatencyGauge(): Gauge {
   const groups = new Map<string, Leadership>();
-  const times = new CountedValues();
+  const latencies = new CountedValues();
   return {
-    after({ who: { address, state } }, name, now) {
+    after({ who: { address, state } }, groupName, now) {
       if (state.role !== "leader") return;
       const { promised: ballot, committed, log } = state;
-      let leadership = groups.get(name);
+      let leadership = groups.get(groupName);
       if (
         leadership === undefined ||
         leadership.leader !== address ||
         leadership.ballot !== ballot
       ) {
-        // Records logged before this leader started serving came from its predecessors.
+        // Start tracking at the end of the log, because earlier records were appended by previous
+        // leaders.
         leadership = { leader: address, ballot, next: log.last + 1, waiting: [] };
-        groups.set(name, leadership);
+        groups.set(groupName, leadership);
       }
       while (leadership.next + leadership.waiting.length <= log.last) leadership.waiting.push(now);
       const newlyCommittedCount = committed - leadership.next + 1;
       if (newlyCommittedCount <= 0) return;
-      for (const logged of leadership.waiting.slice(0, newlyCommittedCount))
-        times.add(now - logged);
+      for (const appendedAt of leadership.waiting.slice(0, newlyCommittedCount))
+        latencies.add(now - appendedAt);
       leadership.waiting = leadership.waiting.slice(newlyCommittedCount);
       leadership.next += newlyCommittedCount;
     },
-    measures: () => computeMetrics(times),
+    measures: () => computeMetrics(latencies),
   };
 }
 
-function computeMetrics(times: CountedValues): Measures {
-  if (times.size === 0) return {};
+function computeMetrics(latencies: CountedValues): Measures {
+  if (latencies.size === 0) return {};
   const percentile = (share: number): Measure => ({
-    value: times.quantile(share) / 1_000,
+    value: latencies.quantile(share) / 1_000,
     unit: "ms",
   });
   return { commitLatencyP50: percentile(0.5), commitLatencyP99: percentile(0.99) };

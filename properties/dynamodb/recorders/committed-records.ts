@@ -23,23 +23,25 @@ export function readNewlyCommitted(
   cursors: LogCursors,
   { setup, committed, log }: Readonly<ReplicaState>,
 ): readonly LogRecord[] {
+  // `born` is the log position at which this partition was split from its parent, or 0 if it has no
+  // parent.
   const { partition = "", born = 0 } = setup;
-  const before = cursors.get(partition) ?? born;
-  if (committed <= before) return none;
+  const lastRead = cursors.get(partition) ?? born;
+  if (committed <= lastRead) return noRecords;
   cursors.set(partition, committed);
   const records: LogRecord[] = [];
-  for (let lsn = before + 1; lsn <= committed; lsn += 1) {
+  for (let lsn = lastRead + 1; lsn <= committed; lsn += 1) {
     const record = recordAt(log, lsn);
     if (record !== undefined) records.push(record);
   }
   return records;
 }
 
-const none: readonly LogRecord[] = [];
+const noRecords: readonly LogRecord[] = [];
 
 /**
- * Whether the record writes an item, for a client or for DynamoDB itself. Control records and a
- * leader's internal records do not.
+ * Whether the record writes an item, for a client or for DynamoDB itself. Group commands (records
+ * with `order` set) and a leader's internal records (empty key) do not.
  */
 export const isItemRecord = ({ key, order }: LogRecord): boolean =>
   key !== "" && order === undefined;

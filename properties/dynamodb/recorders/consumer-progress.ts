@@ -17,7 +17,9 @@ import { followCommitted } from "./committed-records.ts";
 
 /** The changes in one partition's stream, in log order, with their commit times. */
 interface Changes {
+  /** The log position of each change. */
   readonly sequences: number[];
+  /** The commit time of each change. */
   readonly since: SimTime[];
 }
 
@@ -27,7 +29,11 @@ interface Consumer {
   readonly table: string;
   /** The number of changes processed, by partition. */
   readonly done: Map<string, number>;
+  /** The consumer's progress over time, with one entry per change in progress. */
   readonly steps: ConsumerPosition[];
+  /**
+   * The periods in which the consumer's machine was down. `until` is undefined until it restarts.
+   */
   readonly down: { readonly from: SimTime; until: SimTime | undefined }[];
 }
 
@@ -44,6 +50,7 @@ export function watchConsumers(): VisualRecorder {
   };
   const recordChanges = (step: Step, { now }: World): void => {
     const { table, records } = readCommitted(step) ?? {};
+    // `derived` describes the indexes and stream that are fed from this replica's log.
     const { partition = "", derived } = step.by(replica)?.who.state.setup ?? {};
     const view = derived?.table.stream?.view;
     if (table === undefined || records === undefined || view === undefined) return;
@@ -66,6 +73,7 @@ export function watchConsumers(): VisualRecorder {
       onStep(step, world) {
         recordChanges(step, world);
         const actor = step.by(streamConsumer)?.who;
+        // Skip DynamoDB's internal replicators for global tables, which have `replication` set.
         if (actor === undefined || actor.state.setup.replication !== undefined) return;
         const consumer = consumers.get(actor.address) ?? createConsumer(actor);
         consumers.set(actor.address, consumer);

@@ -1,4 +1,4 @@
-/** A step of a replica, as passed to a gauge. */
+/** One event handled by a replica: the replica itself (`who`), the event and its effects. */
 
 import type { MachineChange } from "../../../sim/kernel/observer.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
@@ -12,7 +12,11 @@ export type ReplicaMove = Move<ReplicaState, DynamoMessage, DiskRecord>;
 
 /** Measures one metric across all replication groups. `group` identifies the group of each step. */
 export interface Gauge {
+  /** Called after each step of a replica. */
   after(move: ReplicaMove, group: string, now: SimTime): void;
+  /**
+   * Called when a node emits a coverage mark, which is a named signal that a code path was reached.
+   */
   onMark?(from: Address, name: string, now: SimTime): void;
   onMachine?(machine: string, change: MachineChange, now: SimTime): void;
   /** Returns no metrics if nothing was observed. */

@@ -11,25 +11,29 @@ import type { Gauge } from "./gauge.ts";
 
 /** A gauge that also provides data for charts. */
 export interface IndexGauge extends Gauge {
-  /** Returns undefined if no table has a GSI or no update was ever sent to one. */
+  /**
+   * Returns the queue lengths over time and samples of the lags. Returns undefined if no table has
+   * a GSI or no update was ever sent to one.
+   */
   course(replicaLags: CountedValues): IndexTimeline | undefined;
 }
 
+/** The length of one queue over time. */
 type Steps = [instant: number, entries: number][];
 
 /**
- * Queue lengths change with every entry, so only the peak and the last value of each millisecond
- * are kept.
+ * One millisecond, in µs. Queue lengths change with every entry, so only the peak and the last
+ * value of each millisecond are kept.
  */
 const stepWidth = 1_000;
 
 function recordLength(steps: Steps, now: number, entries: number): void {
   const last = steps[steps.length - 1];
-  const before = steps[steps.length - 2];
-  const isNew = last === undefined || now - last[0] >= stepWidth;
-  if (isNew) steps.push([now, entries]);
+  const secondLast = steps[steps.length - 2];
+  const startsNewInterval = last === undefined || now - last[0] >= stepWidth;
+  if (startsNewInterval) steps.push([now, entries]);
   else if (entries > last[1]) last[1] = entries;
-  else if (before !== undefined && last[0] - before[0] < stepWidth) last[1] = entries;
+  else if (secondLast !== undefined && last[0] - secondLast[0] < stepWidth) last[1] = entries;
   else steps.push([now, entries]);
 }
 
@@ -50,7 +54,9 @@ function sampleLags(lags: CountedValues): readonly number[] {
 export function createIndexGauge(): IndexGauge {
   const lags = new CountedValues();
   const queues = new Map<string, Steps>();
-  const bounds = new Map<string, number>();
+  // The queue capacity of each index. A table's own name maps to 0 to show that its indexes were
+  // already added.
+  const queueCapacities = new Map<string, number>();
   let instant = 0;
   const tracker = trackEntries((queue, entries) => {
     const steps = queues.get(queue) ?? [];
@@ -63,11 +69,12 @@ export function createIndexGauge(): IndexGauge {
       for (const { since } of tracker.after(state, now)) {
         for (const at of since) lags.add(now - at);
       }
+      // `derived` describes the indexes and stream that are fed from this replica's log.
       const { derived, config } = state.setup;
-      if (derived?.table.indexes === undefined || bounds.has(derived.table.name)) return;
-      bounds.set(derived.table.name, 0);
+      if (derived?.table.indexes === undefined || queueCapacities.has(derived.table.name)) return;
+      queueCapacities.set(derived.table.name, 0);
       for (const index of derived.table.indexes) {
-        bounds.set(
+        queueCapacities.set(
           indexTable(derived.table.name, index.name),
           computeIndexQueueCapacity(config, index),
         );
@@ -78,7 +85,7 @@ export function createIndexGauge(): IndexGauge {
       return {
         queues: [...queues].map(([queue, steps]) => {
           const [partition = "", index = ""] = queue.split(" ");
-          return { name: `${partition} to ${index}`, full: bounds.get(index) ?? 0, steps };
+          return { name: `${partition} to ${index}`, full: queueCapacities.get(index) ?? 0, steps };
         }),
         indexLags: sampleLags(lags),
         replicaLags: sampleLags(replicaLags),

@@ -25,20 +25,23 @@ interface Healing {
  */
 export function createHealingGauge(): Gauge {
   const groups = new Map<string, Healing>();
-  /** Marks are reported before the step that emitted them, so they are buffered here. */
+  /**
+   * Coverage marks (named signals that a code path was reached) are reported before the step that
+   * emitted them. They are buffered here until that step identifies the group.
+   */
   const pendingMarks: string[] = [];
-  let crashed: SimTime | undefined;
+  let lastCrashTime: SimTime | undefined;
   return {
     after(_move, group, now) {
-      if (pendingMarks.length === 0 || crashed === undefined) return;
-      for (const mark of pendingMarks) recordMark(groups, group, mark, crashed, now);
+      if (pendingMarks.length === 0 || lastCrashTime === undefined) return;
+      for (const mark of pendingMarks) recordMark(groups, group, mark, lastCrashTime, now);
       pendingMarks.length = 0;
     },
     onMark(_from, mark) {
-      if (crashed !== undefined && healingMarks.has(mark)) pendingMarks.push(mark);
+      if (lastCrashTime !== undefined && healingMarks.has(mark)) pendingMarks.push(mark);
     },
     onMachine(_machine, change, now) {
-      if (change === "crash" || change === "wipe") crashed = now;
+      if (change === "crash" || change === "wipe") lastCrashTime = now;
     },
     measures: () => computeMetrics([...groups.values()]),
   };

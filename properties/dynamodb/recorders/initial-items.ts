@@ -14,9 +14,11 @@ export function readInitialItems(
   { setup, items }: Readonly<ReplicaState>,
 ): readonly (readonly [name: string, item: Item])[] {
   const { table, partition = "", born = 0 } = setup;
-  if (born > preloadLsn || visited.has(partition)) return none;
+  // `born` is the log position of the split that created this partition. A partition split off
+  // after the preload has no initial items of its own.
+  if (born > preloadLsn || visited.has(partition)) return noItems;
   visited.add(partition);
   return listSortedEntries(items).map(([key, item]) => [`${table} ${key}`, item]);
 }
 
-const none: readonly never[] = [];
+const noItems: readonly never[] = [];

@@ -37,13 +37,14 @@ export interface PathRecorder {
 /** The number of requests to remember. It far exceeds the number that can be in flight. */
 const maxTrackedRequests = 1 << 15;
 
+/** Counts the messages delivered up to `loadEnds`, the time at which the workload ends. */
 export function recordPath(loadEnds: SimTime): PathRecorder {
   const counts = { attempts: 0, messages: 0, forwards: 0, secondHops: 0, lookUps: 0 };
   let replication = 0;
   const writes = new Map<string, number>();
   const hops = new RecentMap<number, number>(maxTrackedRequests);
-  let first: SimTime | undefined;
-  let last = 0;
+  let firstAttemptTime: SimTime | undefined;
+  let lastAttemptTime = 0;
   const onForward = ({ request, partition }: Forward): void => {
     counts.forwards += 1;
     const hop = (hops.get(request.request) ?? 0) + 1;
@@ -62,8 +63,8 @@ export function recordPath(loadEnds: SimTime): PathRecorder {
       if (kind === "forward") onForward(message as Forward);
       else if (requestKinds.has(kind) && from.startsWith("client-")) {
         counts.attempts += 1;
-        first ??= now;
-        last = now;
+        firstAttemptTime ??= now;
+        lastAttemptTime = now;
       }
     }
   };
@@ -73,7 +74,7 @@ export function recordPath(loadEnds: SimTime): PathRecorder {
       ...counts,
       replication,
       writes,
-      seconds: (last - (first ?? last)) / 1_000_000,
+      seconds: (lastAttemptTime - (firstAttemptTime ?? lastAttemptTime)) / 1_000_000,
     }),
   };
 }

@@ -29,18 +29,19 @@ export function createReplicaLagGauge(): Gauge & { readonly lags: CountedValues 
   const lags = new CountedValues();
   return {
     lags,
-    after({ who: { address, state } }, name, now) {
+    after({ who: { address, state } }, groupName, now) {
+      // Log replicas store only the log and no items, so they are not counted.
       if (state.setup.kind === "log") return;
-      const group = groups.get(name) ?? createGroupProgress();
-      groups.set(name, group);
+      const group = groups.get(groupName) ?? createGroupProgress();
+      groups.set(groupName, group);
       if (group.applied.get(address) === state.committed) return;
       group.applied.set(address, state.committed);
       while (group.next + group.waiting.length <= state.committed) group.waiting.push(now);
-      const fullyApplied = findMinApplied(group, state) - group.next + 1;
-      if (fullyApplied <= 0) return;
-      for (const committed of group.waiting.slice(0, fullyApplied)) lags.add(now - committed);
-      group.waiting = group.waiting.slice(fullyApplied);
-      group.next += fullyApplied;
+      const fullyAppliedCount = findMinApplied(group, state) - group.next + 1;
+      if (fullyAppliedCount <= 0) return;
+      for (const committed of group.waiting.slice(0, fullyAppliedCount)) lags.add(now - committed);
+      group.waiting = group.waiting.slice(fullyAppliedCount);
+      group.next += fullyAppliedCount;
     },
     measures: () => computeMetrics(lags),
   };

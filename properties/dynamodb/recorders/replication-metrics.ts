@@ -31,8 +31,9 @@ interface SourceWrite {
 }
 
 interface ReplicationState {
+  /** The last position read from each partition's log. */
   readonly looked: LogCursors;
-  /** Keyed by item and version. */
+  /** The writes committed in their source Regions, keyed by item and version. */
   readonly made: Map<string, SourceWrite>;
   /** The newest version committed before the workload ended, by Region and item. */
   readonly newest: Map<string, Version>;
@@ -40,6 +41,7 @@ interface ReplicationState {
    * The µs from the commit at the source to the commit at the destination, by destination Region.
    */
   readonly lags: Map<string, number[]>;
+  /** The number of changes that were merged into a later change of the same item. */
   merged: number;
   readonly reads: RegionReads;
 }
@@ -66,6 +68,7 @@ export function recordReplication(loadEnds: SimTime): ReplicationRecorder {
     observer: {
       onStep(step, { now }) {
         const state = step.by(replica)?.who.state;
+        // `table.replica` is set if the table is one Region's replica of a global table.
         if (state?.setup.derived?.table.replica !== undefined) {
           recordCommitted(tracked, state, now, now <= loadEnds);
         }
@@ -89,6 +92,7 @@ function recordCommitted(
 ): void {
   const { name: table, replica: regional } = state.setup.derived?.table ?? {};
   if (table === undefined || regional === undefined) return;
+  // `of` is the name of the global table.
   const { region, of, regions } = regional;
   for (const record of readNewlyCommitted(tracked.looked, state)) {
     const version = record.extras?.global;
@@ -110,9 +114,9 @@ function recordLag(
   now: SimTime,
 ): void {
   if (made === undefined) return;
-  const known = lags.get(region);
-  if (known === undefined) lags.set(region, [now - made.committed]);
-  else known.push(now - made.committed);
+  const regionLags = lags.get(region);
+  if (regionLags === undefined) lags.set(region, [now - made.committed]);
+  else regionLags.push(now - made.committed);
 }
 
 function computeMetrics(tracked: ReplicationState, loadEnds: SimTime): Measures {
@@ -148,9 +152,9 @@ function countMissingWrites(
     for (const region of regions) {
       if (region === version.region) continue;
       const localVersion = newest.get(`${region} ${item}`);
-      const lacks =
+      const isMissing =
         committed <= loadEnds && (localVersion === undefined || isLater(version, localVersion));
-      counts.set(region, (counts.get(region) ?? 0) + (lacks ? 1 : 0));
+      counts.set(region, (counts.get(region) ?? 0) + (isMissing ? 1 : 0));
     }
   }
   return new Map([...counts].sort(byName));

@@ -12,6 +12,7 @@ import type { Gauge } from "./gauge.ts";
 
 /** A replica that considered itself the leader at its last step. */
 interface Leader {
+  /** A live view of the replica, including its current clock. */
   readonly who: RoleView<ReplicaState, unknown>;
   readonly ballot: number;
   readonly leaseEnd: LocalTime;
@@ -21,6 +22,7 @@ interface Leader {
 
 interface Group {
   readonly leaders: Map<Address, Leader>;
+  /** When the group was last observed. */
   seen: SimTime;
 }
 
@@ -40,10 +42,10 @@ export function createServingOverlapGauge(): Gauge {
     for (const leader of group.leaders.values()) leader.clock = leader.who.clock;
   };
   return {
-    after({ who }, name, now) {
+    after({ who }, groupName, now) {
       const { address, state } = who;
-      const group = groups.get(name) ?? { leaders: new Map(), seen: now };
-      groups.set(name, group);
+      const group = groups.get(groupName) ?? { leaders: new Map(), seen: now };
+      groups.set(groupName, group);
       accumulateOverlap(group, now);
       if (state.role !== "leader") {
         group.leaders.delete(address);
@@ -75,20 +77,23 @@ export function createServingOverlapGauge(): Gauge {
 }
 
 /**
- * The overlap in µs since the last observation, which is the second longest time for which a lease
- * was valid.
+ * Returns the overlap in µs since the last observation. Each leader served from that observation
+ * until its lease ended, so the overlap is the second longest of those serving times.
  */
 function computeOverlap({ leaders, seen }: Group, now: SimTime): number {
   if (leaders.size < 2 || now === seen) return 0;
   const served = [...leaders.values()].map((leader) => computeServedTime(leader, now - seen));
-  served.sort((left, right) => right - left);
+  served.sort((leaseRemaining, right) => right - leaseRemaining);
   return served[1] ?? 0;
 }
 
-/** Assumes that the leader's clock runs at a constant rate between two observations. */
+/**
+ * Returns how much of `elapsed` the leader's lease covered. Assumes that the leader's clock runs at
+ * a constant rate between two observations.
+ */
 function computeServedTime({ who, leaseEnd, clock }: Leader, elapsed: number): number {
-  const passed = who.clock - clock;
-  const left = leaseEnd - clock;
-  if (left <= 0 || passed <= 0) return left <= 0 ? 0 : elapsed;
-  return elapsed * Math.min(1, left / passed);
+  const clockElapsed = who.clock - clock;
+  const leaseRemaining = leaseEnd - clock;
+  if (leaseRemaining <= 0 || clockElapsed <= 0) return leaseRemaining <= 0 ? 0 : elapsed;
+  return elapsed * Math.min(1, leaseRemaining / clockElapsed);
 }

@@ -5,7 +5,11 @@ import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.t
 import { transactionCoordinator } from "../../../sim/systems/dynamodb/transactions/coordinator.ts";
 import type { CommittedWrite } from "../../system-checks.ts";
 
-/** A single-partition transaction is logged under its coordinator's request ID. This maps it to the client's. */
+/**
+ * A single-partition transaction is logged under its coordinator's request ID. `observe` learns
+ * which client request each such ID belongs to, and `locate` uses that to attribute a log record to
+ * the client's request.
+ */
 export function followSinglePartitionWrites() {
   const clientRequests = new Map<number, number>();
   return {
@@ -15,13 +19,15 @@ export function followSinglePartitionWrites() {
       for (const effect of move.effects) {
         if (effect.kind !== "send" || effect.message.kind !== "write-together") continue;
         const { request } = effect.message;
-        const about = move.who.state.asks.get(request)?.about;
-        if (about?.kind === "at-once") clientRequests.set(request, about.asker.request);
+        // `asks` holds the coordinator's outstanding requests. The kind "at-once" denotes a
+        // single-partition transaction, and `asker` is its client.
+        const purpose = move.who.state.asks.get(request)?.about;
+        if (purpose?.kind === "at-once") clientRequests.set(request, purpose.asker.request);
       }
     },
     locate(table: string, record: LogRecord): CommittedWrite | undefined {
       const request = clientRequests.get(record.request);
-      // `made` means that the record left the value as it was.
+      // `extras.made` is set if the record left the value unchanged, so the record is not a write.
       if (request === undefined || record.extras?.made !== undefined) return undefined;
       const { partition: key, sort } = parseItemKey(record.key);
       const part = { item: itemName(toItemKey({ key, sort, table })), token: `at-once/${request}` };

@@ -78,7 +78,10 @@ export function recordStreams(): StreamRecorder {
   };
 }
 
-/** Whether a customer's consumer code finished or failed a batch in this step. */
+/**
+ * Whether a customer's consumer code finished or failed a batch in this step. Internal replicators
+ * for global tables, which have `replication` set, do not count.
+ */
 function isFunctionCall(step: Step): boolean {
   const { event, who } = step.by(streamConsumer) ?? {};
   if (event?.kind !== "timer" || who?.state.setup.replication !== undefined) return false;
@@ -96,9 +99,9 @@ function recordCommitTimes(
   committed: number,
   now: SimTime,
 ): void {
-  const known = commits.get(partition) ?? { times: [] };
-  commits.set(partition, known);
-  while (known.times.length < committed) known.times.push(now);
+  const partitionCommits = commits.get(partition) ?? { times: [] };
+  commits.set(partition, partitionCommits);
+  while (partitionCommits.times.length < committed) partitionCommits.times.push(now);
 }
 
 function computeMetrics(

@@ -12,13 +12,13 @@ import type { Recorder } from "../../system-checks.ts";
  */
 export function recordTableChanges(): Recorder {
   let changes = 0;
-  let last = 0;
+  let lastChangeTime = 0;
   return {
     observer: {
       onMark(_from, name, now) {
         if (name !== "table-changed") return;
         changes += 1;
-        last = now;
+        lastChangeTime = now;
       },
     },
     measures({ world }): Measures {
@@ -27,6 +27,7 @@ export function recordTableChanges(): Recorder {
       for (const { state } of world.playing(controlPlane)) {
         if (!hasFleet(state)) continue;
         for (const [table, { onDemand, read, write }] of state.capacity.rates) {
+          // Skip on-demand tables and GSIs. A GSI is named "<table>/<index>".
           if (onDemand || table.includes("/")) continue;
           provisioned.read += read;
           provisioned.write += write;
@@ -34,7 +35,7 @@ export function recordTableChanges(): Recorder {
       }
       return {
         tableChanges: { value: changes, unit: "count" },
-        lastTableChange: { value: last / 1_000_000, unit: "s" },
+        lastTableChange: { value: lastChangeTime / 1_000_000, unit: "s" },
         ...(provisioned.write === 0
           ? {}
           : {

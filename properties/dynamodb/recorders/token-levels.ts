@@ -21,22 +21,27 @@ const maxPartitions = 4;
 const maxTables = 2;
 
 const sides: readonly Direction[] = ["write", "read"];
+/** Partition buckets count in millionths of a capacity unit. */
 const million = 1_000_000;
 
+/** The samples of one token bucket, drawn as one row of the chart. */
 interface Row {
   readonly name: string;
+  /** Whether the bucket belongs to a table or to a partition. */
   readonly of: "table" | "partition";
   readonly side: Direction;
+  /** The refill rate in capacity units per second. */
   perSecond: number;
+  /** The bucket's capacity in capacity units. */
   full: number;
   readonly levels: [instant: number, units: number][];
 }
 
 export function watchTokens(loadEnds: SimTime): VisualRecorder {
-  const every = Math.max(Math.ceil(loadEnds / sampleCount), 1_000);
+  const sampleInterval = Math.max(Math.ceil(loadEnds / sampleCount), 1_000);
   const rows = new Map<string, Row>();
   const requestCounts = new Map<string, Map<string, number>>();
-  let next = 0;
+  let nextSampleTime = 0;
   const recordLevel = ({
     levels,
     ...now
@@ -55,8 +60,8 @@ export function watchTokens(loadEnds: SimTime): VisualRecorder {
       onStep(step, world) {
         if (world.now > loadEnds) return;
         countRequest(requestCounts, step);
-        if (world.now < next) return;
-        next = (Math.floor(world.now / every) + 1) * every;
+        if (world.now < nextSampleTime) return;
+        nextSampleTime = (Math.floor(world.now / sampleInterval) + 1) * sampleInterval;
         for (const level of [...sampleTableLevels(world), ...samplePartitionLevels(world)])
           recordLevel(level);
       },
@@ -76,7 +81,10 @@ export function watchTokens(loadEnds: SimTime): VisualRecorder {
 
 type Level = Omit<Row, "levels"> & { readonly levels: [instant: number, units: number] };
 
-/** Tokens held by routers count toward the table until they are spent. */
+/**
+ * Samples each table's buckets on the admission control server that is responsible for the table.
+ * Tokens held by routers count toward the table until they are spent.
+ */
 function* sampleTableLevels(world: World): Generator<Level> {
   const servers = world.playing(globalAdmissionControl);
   for (const { address, state, clock } of servers) {
@@ -152,14 +160,14 @@ function findBusiestKey(
   requestCounts: ReadonlyMap<string, ReadonlyMap<string, number>>,
   row: Row,
 ): Pick<BucketLevels, "busiest"> {
-  let [all, max, busiest] = [0, 0, ""];
-  for (const [key, times] of requestCounts.get(getBucketKey(row)) ?? []) {
-    all += times;
-    if (times > max) [max, busiest] = [times, key];
+  let [totalRequests, max, busiest] = [0, 0, ""];
+  for (const [key, requests] of requestCounts.get(getBucketKey(row)) ?? []) {
+    totalRequests += requests;
+    if (requests > max) [max, busiest] = [requests, key];
   }
   // Scans have no partition key.
   if (busiest === "") return {};
-  return { busiest: { key: parseItemKey(busiest).partition, share: max / all } };
+  return { busiest: { key: parseItemKey(busiest).partition, share: max / totalRequests } };
 }
 
 const computeMinFill = ({ levels, full }: Row): number =>

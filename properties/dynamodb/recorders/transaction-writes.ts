@@ -21,8 +21,9 @@ export interface TransactionWrite {
 }
 
 /**
- * The returned function must be called, in log order, with every committed record of a table that
- * uses transactions.
+ * Returns a function that reports the transaction write, if any, that a log record applies. That
+ * function must be called, in log order, with every committed record of a table that uses
+ * transactions.
  */
 export function followTransactionWrites(): (
   table: string,
@@ -31,13 +32,17 @@ export function followTransactionWrites(): (
   const prepared = new Map<string, readonly PreparedPart[]>();
   return (table, { key, lsn, extras, deleteStamp }) => {
     const itemId = `${table} ${key}`;
-    const before = prepared.get(itemId) ?? [];
-    const waiting = listPreparedParts(extras);
-    if (waiting.length > 0) prepared.set(itemId, waiting);
+    const previouslyPrepared = prepared.get(itemId) ?? [];
+    const stillPrepared = listPreparedParts(extras);
+    if (stillPrepared.length > 0) prepared.set(itemId, stillPrepared);
     else prepared.delete(itemId);
-    const written = deleteStamp ?? (extras?.made === undefined ? extras?.stamp : undefined);
-    const part = before.find(
-      ({ id, stamp }) => stamp === written && waiting.every((other) => other.id !== id),
+    // The timestamp of the delete or write in this record. `extras.made` is set if the record left
+    // the value unchanged.
+    const writeStamp = deleteStamp ?? (extras?.made === undefined ? extras?.stamp : undefined);
+    // A part is a transaction's action on one item. Find the part that has this timestamp and is no
+    // longer prepared.
+    const part = previouslyPrepared.find(
+      ({ id, stamp }) => stamp === writeStamp && stillPrepared.every((other) => other.id !== id),
     );
     if (part === undefined) return undefined;
     const { partition, sort } = parseItemKey(key);

@@ -24,12 +24,12 @@ export function computeInstantCapacity(
     direction === "read"
       ? [capacity.peakRead, capacity.warmRead, capacity.maxRead]
       : [capacity.peakWrite, capacity.warmWrite, capacity.maxWrite];
-  const proven = Math.max(
+  const uncapped = Math.max(
     2 * (peak ?? initialPeak[direction]),
     warm ?? 0,
     switchedFrom?.[direction] ?? 0,
   );
-  return Math.min(proven, tableQuota, max ?? tableQuota);
+  return Math.min(uncapped, tableQuota, max ?? tableQuota);
 }
 
 /**

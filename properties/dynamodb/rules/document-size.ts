@@ -18,18 +18,24 @@ const membersSize = (members: Members): number =>
     0,
   );
 
-/** `value` is an attribute value such as `{ "S": "text" }`. */
+/**
+ * Returns the size in bytes of an attribute value such as `{ "S": "text" }`. A map or list takes 3
+ * bytes, plus 1 byte per element, plus its contents.
+ */
 function valueSize(value: unknown): number {
   const [type = "", content] = Object.entries(value as Members)[0] ?? [];
   switch (type) {
     case "M":
       return 3 + Object.keys(content as Members).length + membersSize(content as Members);
     case "L":
-      return (content as unknown[]).reduce<number>((sum, one) => sum + 1 + valueSize(one), 3);
+      return (content as unknown[]).reduce<number>(
+        (sum, element) => sum + 1 + valueSize(element),
+        3,
+      );
     case "SS":
     case "NS":
     case "BS":
-      return (content as string[]).reduce((sum, one) => sum + textSize(type[0]!, one), 0);
+      return (content as string[]).reduce((sum, element) => sum + textSize(type[0]!, element), 0);
     case "BOOL":
     case "NULL":
       return 1;
@@ -38,6 +44,7 @@ function valueSize(value: unknown): number {
   }
 }
 
+/** Returns the size of a string ("S"), a base64-encoded binary value ("B") or a number. */
 function textSize(type: string, text: string): number {
   if (type === "S") return utf8Length(text);
   return type === "B" ? Math.floor((text.replace(/=+$/, "").length * 3) / 4) : numberSize(text);
@@ -49,7 +56,8 @@ function textSize(type: string, text: string): number {
  */
 function numberSize(text: string): number {
   const { negative = false, digits = "", exponent = 0 } = parseDecimal(text) ?? {};
-  const whole = digits.slice(0, Math.max(0, exponent));
-  const pairs = Math.ceil(whole.length / 2) + Math.ceil((digits.length - whole.length) / 2);
+  const integerDigits = digits.slice(0, Math.max(0, exponent));
+  const pairs =
+    Math.ceil(integerDigits.length / 2) + Math.ceil((digits.length - integerDigits.length) / 2);
   return 1 + pairs + (negative ? 1 : 0);
 }

@@ -10,10 +10,12 @@ export function getItemExpiry(
   { value, extras }: Pick<Item, "value" | "extras">,
 ): number | undefined {
   if (expiry === undefined || value === undefined) return undefined;
+  // Document tables store items as DynamoDB JSON and use real Unix seconds. `began` is the Unix
+  // time at which the simulation started.
   const { attribute, began = 0 } = expiry;
   if (documents !== true) {
-    const found = extras?.attributes?.[attribute];
-    return typeof found === "number" ? found : undefined;
+    const expirySeconds = extras?.attributes?.[attribute];
+    return typeof expirySeconds === "number" ? expirySeconds : undefined;
   }
   const attributes = new Map(Object.entries(JSON.parse(String(value)) as object));
   const { N } = (attributes.get(attribute) ?? {}) as { readonly N?: string };

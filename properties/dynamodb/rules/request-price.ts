@@ -13,7 +13,11 @@ import { readUnits, writeUnits } from "../../rules/capacity-units.ts";
 export const getCapacityDirection = ({ kind }: Demand): Direction =>
   kind === "write" ? "write" : "read";
 
-/** Derives the demand from the request alone, without reading the item. */
+/**
+ * Derives the demand (the table, the type of access and the size) from the request alone, without
+ * reading the item. `times` multiplies the cost: a transactional write costs double, and 0 means
+ * free.
+ */
 export function getRequestDemand(request: AnyRequest): Demand {
   const { table = "" } = request;
   switch (request.kind) {
@@ -33,7 +37,8 @@ export function getRequestDemand(request: AnyRequest): Demand {
       const sizes = request.actions.map(({ action }) => getActionBytes(action));
       return { table, kind: "write", bytes: Math.max(...sizes), times: 2 * sizes.length };
     }
-    // The prepare already paid for these.
+    // Commit and cancel are free, because the prepare request was charged for the whole
+    // transaction.
     case "commit-part":
     case "cancel-part":
       return { table, kind: "write", bytes: 0, times: 0 };

@@ -17,6 +17,7 @@ import { isIndexActiveAt } from "../indexes/entry-tracker.ts";
 import { computeProjectedSize } from "../indexes/expected-document-entry.ts";
 import { computeExpectedEntry } from "../indexes/expected-entry.ts";
 
+/** An item as it was before or after a write. */
 type Image = Pick<Item, "value" | "bytes" | "extras">;
 
 const noItem: Image = { value: undefined, bytes: 0 };
@@ -33,21 +34,21 @@ export function computeChargeFromLog(
   const { table } = state.setup.derived ?? {};
   const tableUnits = writeUnits(before.bytes, record.bytes);
   if (table === undefined) return { units: tableUnits };
-  let onLocal = 0;
-  let onGlobal: number | undefined;
+  let lsiUnits = 0;
+  let gsiUnits: number | undefined;
   for (const index of table.indexes ?? []) {
     const units = computeIndexUnits(index, key, before, record);
-    if (index.kind === "local") onLocal += units;
+    if (index.kind === "local") lsiUnits += units;
     else {
       const isActive = isIndexActiveAt(state, index, indexTable(table.name, index.name), lsn);
-      onGlobal = (onGlobal ?? 0) + (isActive ? units : 0);
+      gsiUnits = (gsiUnits ?? 0) + (isActive ? units : 0);
     }
   }
-  const remoteUnits = countOtherRegions(table) * (tableUnits + onLocal + (onGlobal ?? 0));
+  const remoteUnits = countOtherRegions(table) * (tableUnits + lsiUnits + (gsiUnits ?? 0));
   return {
-    units: tableUnits + onLocal,
-    ...(onGlobal === undefined ? {} : { indexUnits: onGlobal }),
-    ...(onLocal === 0 ? {} : { localIndexUnits: onLocal }),
+    units: tableUnits + lsiUnits,
+    ...(gsiUnits === undefined ? {} : { indexUnits: gsiUnits }),
+    ...(lsiUnits === 0 ? {} : { localIndexUnits: lsiUnits }),
     ...(remoteUnits === 0 ? {} : { otherRegionUnits: remoteUnits }),
   };
 }
@@ -57,17 +58,18 @@ export function computeChargeFromLog(
  * entry is free.
  */
 function computeIndexUnits(index: IndexSpec, item: string, before: Image, after: Image): number {
-  const [old, now] = [
+  const [oldEntry, newEntry] = [
     computeExpectedEntry(index, item, before),
     computeExpectedEntry(index, item, after),
   ];
-  const [oldBytes, nowBytes] = [entryBytes(index, item, before), entryBytes(index, item, after)];
-  if (old !== undefined && old.place === now?.place) {
-    const isSame = old.content === now.content && oldBytes === nowBytes;
-    return isSame ? 0 : writeUnits(oldBytes, nowBytes);
+  const [oldBytes, newBytes] = [entryBytes(index, item, before), entryBytes(index, item, after)];
+  // `place` is the entry's key in the index.
+  if (oldEntry !== undefined && oldEntry.place === newEntry?.place) {
+    const isSame = oldEntry.content === newEntry.content && oldBytes === newBytes;
+    return isSame ? 0 : writeUnits(oldBytes, newBytes);
   }
-  const removal = old === undefined ? 0 : writeUnits(oldBytes, 0);
-  return removal + (now === undefined ? 0 : writeUnits(0, nowBytes));
+  const removal = oldEntry === undefined ? 0 : writeUnits(oldBytes, 0);
+  return removal + (newEntry === undefined ? 0 : writeUnits(0, newBytes));
 }
 
 /**
@@ -97,7 +99,8 @@ const keyBytes = (key: string | number): number =>
   typeof key === "string" ? key.length : 1 + Math.ceil(`${Math.abs(key)}`.length / 2);
 
 /**
- * Counts the other billed Regions. Each replica costs the same as this one, and a witness is free.
+ * Counts the other billed Regions. Each replica costs the same as this one. A strongly consistent
+ * global table spans three Regions, one of which may be a witness, which is free.
  */
 function countOtherRegions({ replica, strong }: TableSpec): number {
   if (strong !== undefined) return strong.witness === undefined ? 2 : 1;

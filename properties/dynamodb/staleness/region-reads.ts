@@ -42,13 +42,15 @@ export function watchRegionReads(): RegionReads {
     curve: tally.curve,
     committed(replica, table, key, write) {
       regions.set(table, replica);
+      // `replica.of` is the name of the global table.
       const name = `${replica.of} ${key}`;
       const item = items.get(name) ?? createItem();
       items.set(name, item);
       const { version } = write;
       if (version.region === replica.region) item.writes.push(write);
-      const known = item.newest.get(replica.region);
-      if (known === undefined || isLater(version, known)) item.newest.set(replica.region, version);
+      const localNewest = item.newest.get(replica.region);
+      if (localNewest === undefined || isLater(version, localNewest))
+        item.newest.set(replica.region, version);
     },
     invoked({ request }, now) {
       const replica = regions.get(request.table ?? "");
@@ -73,9 +75,9 @@ function recordRead(
   const isMissing = ({ version }: Write): boolean =>
     localVersion === undefined || isLater(version, localVersion);
   tally.noteRead(remoteWrites.filter(isMissing).length);
-  let next = 0;
+  let nextAge = 0;
   for (const write of remoteWrites.toReversed()) {
-    const after = now - write.committed;
-    if (after >= next) next = tally.noteWrite(after, !isMissing(write));
+    const writeAge = now - write.committed;
+    if (writeAge >= nextAge) nextAge = tally.noteWrite(writeAge, !isMissing(write));
   }
 }

@@ -1,7 +1,10 @@
 import { illegal, type Model } from "../model.ts";
 import { type RegisterCall, type RegisterValue, register } from "./register.ts";
 
-/** `answer` is undefined if the outcome of the comparison is unknown. */
+/**
+ * Sets the register to `to` if its value is `from`. `answer` is "refused" if the comparison failed,
+ * and undefined if the outcome is unknown.
+ */
 interface CompareAndSet {
   readonly kind: "compare-and-set";
   readonly from: RegisterValue;
@@ -26,6 +29,8 @@ export const casRegister: Model<RegisterValue, CasRegisterCall> = {
   rank: () => 0,
   footprint(call) {
     if (call.kind !== "compare-and-set") return register.footprint(call);
+    // The call distinguishes only the value `from` (`watches`). Unless it was rejected, it has an
+    // effect only on that value (`needs`) and results in `to` (`leaves`).
     const { from, to } = call;
     return call.answer === "refused"
       ? { isReadOnly: true, watches: [from], needs: false, leaves: undefined, lowers: true }

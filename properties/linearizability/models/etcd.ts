@@ -22,6 +22,10 @@ export type EtcdOperation =
   | { readonly kind: "put"; readonly key: string; readonly value: string; readonly lease: string }
   | { readonly kind: "delete"; readonly key: string };
 
+/**
+ * A request to etcd. The kind "nothing" stands for requests that do not affect the modeled state,
+ * such as defragment and compact.
+ */
 export type EtcdRequest =
   | {
       readonly kind: "txn";
@@ -36,6 +40,7 @@ export type EtcdRequest =
 /** The result of one operation. */
 export interface EtcdResult {
   readonly items: readonly EtcdItem[];
+  /** The number of keys in the range, before the limit is applied. */
   readonly count: number;
   readonly deleted: number;
 }
@@ -44,7 +49,10 @@ export interface EtcdCall {
   readonly request: EtcdRequest;
   /** The store's revision after the call, or undefined if it is unknown. */
   readonly revision: number | undefined;
-  /** Undefined if the results are unknown. */
+  /**
+   * `failed` means that a condition was false, so the `failure` operations ran. The field is
+   * undefined if the results are unknown.
+   */
   readonly answer:
     | { readonly failed: boolean; readonly results: readonly EtcdResult[] }
     | undefined;
@@ -53,6 +61,7 @@ export interface EtcdCall {
 interface StoredValue {
   readonly value: string;
   readonly revision: number;
+  /** The lease that the key is attached to, or "" for none. */
   readonly lease: string;
 }
 
@@ -164,11 +173,11 @@ function readRange(
       ? emptyResult
       : { items: [{ key: start, ...item }], count: 1, deleted: 0 };
   }
-  const within = [...items].filter(([key]) => key >= start && key < end).sort(byKey);
-  const first = limit === 0 ? within : within.slice(0, limit);
+  const inRange = [...items].filter(([key]) => key >= start && key < end).sort(byKey);
+  const limited = limit === 0 ? inRange : inRange.slice(0, limit);
   return {
-    items: first.map(([key, item]) => ({ key, ...item })),
-    count: within.length,
+    items: limited.map(([key, item]) => ({ key, ...item })),
+    count: inRange.length,
     deleted: 0,
   };
 }

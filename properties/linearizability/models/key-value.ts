@@ -29,7 +29,8 @@ export const keyValue: Model<Item, Operation> = {
   },
 
   keyOf: (item) => item,
-  // Increments never lead to a smaller number or to an absent item.
+  // The rank orders states so that the search can prune. Absent and non-numeric items rank lowest,
+  // because an increment never leads to a smaller number or to an absent item.
   rank: (item) => (typeof item === "number" ? item : Number.NEGATIVE_INFINITY),
   footprint: computeFootprint,
 
@@ -47,6 +48,11 @@ function applyWrite(item: Item, operation: Operation): Item | typeof illegal {
   return operation.outcome === "ok" && operation.result !== sum ? illegal : sum;
 }
 
+/**
+ * Describes the operation for the search. `watches` lists the states that it distinguishes, and
+ * `needs` means that it can take effect only in those states. `leaves` lists the possible resulting
+ * states, and `lowers` means that it may decrease the rank.
+ */
 function computeFootprint(operation: Operation): Footprint<Item> {
   const { kind, argument, result, condition, outcome } = operation;
   if (kind === "get") {
@@ -89,11 +95,13 @@ function listWatchedStates(write: Operation): readonly Item[] | undefined {
  * Lists the states to which an update can have been applied. Undefined if its result is unknown.
  */
 function listPriorStates({ outcome, result, argument }: Operation): readonly Item[] | undefined {
-  // Floating-point subtraction does not always undo an addition.
+  // Compute the prior value only for integers, because floating-point subtraction does not always
+  // undo an addition.
   if (outcome !== "ok" || !Number.isSafeInteger(result) || !Number.isSafeInteger(argument)) {
     return undefined;
   }
   const before = (result as number) - (argument as number);
+  // An update treats an absent item as 0.
   return before === 0 ? [0, undefined] : [before];
 }
 

@@ -41,13 +41,15 @@ export function createMultiObjectModel<State, Call>(
   return {
     name: `several ${model.name}s`,
     initial,
-    step(all, { object, call }) {
-      const from = all.charCodeAt(object);
+    step(objectStates, { object, call }) {
+      const from = objectStates.charCodeAt(object);
       const to = transition(from, call);
       if (to === illegalState) return illegal;
-      return to === from ? all : all.slice(0, object) + encodeState(to) + all.slice(object + 1);
+      return to === from
+        ? objectStates
+        : objectStates.slice(0, object) + encodeState(to) + objectStates.slice(object + 1);
     },
-    keyOf: (all) => all,
+    keyOf: (objectStates) => objectStates,
     rank: () => 0,
     footprint: ({ call }) => ({ ...anyFootprint, isReadOnly: model.footprint(call).isReadOnly }),
     signature: ({ object, call }) => `${object} ${model.signature(call)}`,

@@ -4,6 +4,10 @@ export interface MutexCall {
   readonly kind: "acquire" | "release";
 }
 
+/**
+ * The state is whether the lock is held. Each call is legal only in the state in `watches` and
+ * results in the state in `leaves`.
+ */
 const footprints: Readonly<Record<MutexCall["kind"], Footprint<boolean>>> = {
   acquire: { isReadOnly: false, watches: [false], needs: true, leaves: [true], lowers: true },
   release: { isReadOnly: false, watches: [true], needs: true, leaves: [false], lowers: true },

@@ -1,6 +1,7 @@
 /**
- * Per-second metrics from the logs of the 2015 fleet model: offered load, timely responses and
- * servers out of service.
+ * Per-second metrics from the model of the 2015 metadata service outage: offered load, timely
+ * responses and servers out of service. Each storage server counts the requests that it sent in
+ * each second (`asked`) and how many got a response in time (`answered`).
  */
 
 import { type Duration, toSeconds } from "../../../sim/kernel/time.ts";
@@ -17,6 +18,7 @@ import type { Finding, RoleView, World } from "../../property.ts";
 export type ServerView = RoleView<ServerState, unknown>;
 export type ServiceView = RoleView<ServiceState, unknown>;
 
+/** All storage servers and the metadata service. */
 export interface Fleet {
   readonly servers: readonly ServerView[];
   readonly service: ServiceView;
@@ -61,6 +63,7 @@ export const toSecondRange = (from: Duration, until: Duration): SecondRange => (
 export function computeOfferedLoad({ servers, service }: Fleet, span: SecondRange): number {
   const { config } = service.state.setup;
   const requests = servers.reduce((sum, { state }) => sum + sumRange(state.asked, span), 0);
+  // `ordered` is the CPU time in µs that the service scheduled for itself in each second.
   const cpuTime = requests * computeListTime(config) + sumRange(service.state.ordered, span);
   return cpuTime / ((span.until - span.from) * 1_000_000 * config.metadataCores);
 }
@@ -76,8 +79,8 @@ export function computeTimelyShare({ servers }: Fleet, span: SecondRange): numbe
 }
 
 /**
- * Lists the sorted times at which servers left service. The number out of service always peaks at
- * one of them.
+ * Lists the sorted times at which servers left service. The number of servers out of service always
+ * peaks at one of these times.
  */
 export const listDepartures = ({ servers }: Fleet): readonly number[] =>
   servers
@@ -103,7 +106,10 @@ function sumRange(list: readonly number[], { from, until }: SecondRange): number
 
 export const formatWholePercent = (share: number): string => `${Math.round(share * 100)} %`;
 
-/** Starts of intervals that cover the whole span. The last one may overlap the one before it. */
+/**
+ * Returns the start times of intervals of `length` seconds that cover the whole range. The last
+ * interval may overlap the previous one.
+ */
 export const listIntervals = ({ from, until }: SecondRange, length: number): readonly number[] =>
   Array.from({ length: Math.ceil((until - from) / length) }, (_, index) =>
     Math.min(from + index * length, until - length),

@@ -20,14 +20,19 @@ import { describeStormPhases } from "./storm-phases.ts";
 const maxOutOfServiceShare = 0.05;
 
 interface RecoveryOptions {
-  readonly disruption: { readonly from: Duration; readonly until: Duration };
+  readonly disruption: {
+    readonly from: Duration;
+    /** The time at which the check ends. */
+    readonly until: Duration;
+  };
+  /** The time allowed for recovery after the disruption ends. */
   readonly within: Duration;
   readonly until: Duration;
 }
 
 /**
- * Checks that at most one server in twenty is out of service, from `within` after the disruption
- * ends up to `until`.
+ * Checks that at most 5% of the storage servers are out of service from the recovery deadline up to
+ * `until`.
  */
 export const metadataFleetRecovers = (options: RecoveryOptions): FinalProperty => ({
   kind: "final",
@@ -39,18 +44,18 @@ export const metadataFleetRecovers = (options: RecoveryOptions): FinalProperty =
     const fleet = getMetadataFleet(world);
     if (isFinding(fleet)) return fleet;
     const { disruption, within, until } = options;
-    const begins = (disruption.until + within) as Duration;
-    if (begins >= until || world.now < until)
+    const deadline = (disruption.until + within) as Duration;
+    if (deadline >= until || world.now < until)
       return createUnknownFinding("the run is too short to check recovery");
     const count = fleet.servers.length;
     const departureTimes = listDepartures(fleet).filter((instant) => instant <= until);
     const reason = summarizeOutage(fleet, departureTimes, options);
-    const checkTimes = [begins, ...departureTimes.filter((instant) => instant > begins)];
+    const checkTimes = [deadline, ...departureTimes.filter((instant) => instant > deadline)];
     const violationTime = checkTimes.find(
       (instant) => countOutOfService(fleet, instant) > count * maxOutOfServiceShare,
     );
     if (violationTime === undefined) return { verdict: "holds", checked: count, reason };
-    const message = `at ${toSeconds(begins)} s, ${countOutOfService(fleet, begins)} of ${counted(count, "server")} were out of service; ${reason}`;
+    const message = `at ${toSeconds(deadline)} s, ${countOutOfService(fleet, deadline)} of ${counted(count, "server")} were out of service; ${reason}`;
     return {
       verdict: "broken",
       checked: count,
@@ -69,13 +74,16 @@ function summarizeOutage(
   const share = (instant: number): number =>
     countOutOfService(fleet, instant) / fleet.servers.length;
   const peak = departureTimes.reduce((worst, instant) => Math.max(worst, share(instant)), 0);
-  const before = computeTimelyShare(fleet, toSecondRange(seconds(0), disruption.from));
-  const last = computeTimelyShare(fleet, toSecondRange((until - seconds(20)) as Duration, until));
+  const timelyShareBefore = computeTimelyShare(fleet, toSecondRange(seconds(0), disruption.from));
+  const timelyShareAtEnd = computeTimelyShare(
+    fleet,
+    toSecondRange((until - seconds(20)) as Duration, until),
+  );
   return [
     `servers out of service: ${formatWholePercent(peak)} at the peak, ${formatWholePercent(share(until))} at the end`,
-    before === undefined || last === undefined
+    timelyShareBefore === undefined || timelyShareAtEnd === undefined
       ? "no membership requests to compare"
-      : `membership requests served in time: ${formatWholePercent(before)} before the disruption, ${formatWholePercent(last)} at the end`,
+      : `membership requests served in time: ${formatWholePercent(timelyShareBefore)} before the disruption, ${formatWholePercent(timelyShareAtEnd)} at the end`,
     describeStormPhases(fleet, disruption, until),
   ].join("; ");
 }

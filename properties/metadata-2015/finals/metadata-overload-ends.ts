@@ -14,8 +14,9 @@ import {
 const interval = 10;
 
 /**
- * Checks that the offered load on the metadata service is below its capacity again from `within`
- * after the disruption. If it is not, the overload is self-sustaining: a metastable failure.
+ * Checks that the offered load on the metadata service falls below its capacity no later than
+ * `within` after the disruption ends, and stays there up to `until`. Otherwise the overload is
+ * self-sustaining, which is a metastable failure.
  */
 export const metadataOverloadEnds = (options: {
   readonly disruption: { readonly from: Duration; readonly until: Duration };
@@ -31,22 +32,22 @@ export const metadataOverloadEnds = (options: {
     const fleet = getMetadataFleet(world);
     if (isFinding(fleet)) return fleet;
     const { disruption, within, until } = options;
-    const begins = toSecondRange((disruption.until + within) as Duration, until);
-    if (begins.from + interval > begins.until || world.now < until) {
+    const checkedRange = toSecondRange((disruption.until + within) as Duration, until);
+    if (checkedRange.from + interval > checkedRange.until || world.now < until) {
       return createUnknownFinding("the run is too short to check recovery");
     }
-    const before = computeOfferedLoad(fleet, toSecondRange(seconds(0), disruption.from));
-    if (before >= 1)
+    const loadBefore = computeOfferedLoad(fleet, toSecondRange(seconds(0), disruption.from));
+    if (loadBefore >= 1)
       return createUnknownFinding(
-        `the load was already ${formatWholePercent(before)} of capacity before the disruption`,
+        `the load was already ${formatWholePercent(loadBefore)} of capacity before the disruption`,
       );
-    const loads = listIntervals(begins, interval).map((from) => ({
+    const loads = listIntervals(checkedRange, interval).map((from) => ({
       from,
       load: computeOfferedLoad(fleet, { from, until: from + interval }),
     }));
     const peak = loads.reduce((worst, one) => (one.load > worst.load ? one : worst));
     const checked = loads.length;
-    const reason = `the load was ${formatWholePercent(before)} of capacity before the disruption, and at most ${formatWholePercent(peak.load)} from ${begins.from} s on`;
+    const reason = `the load was ${formatWholePercent(loadBefore)} of capacity before the disruption, and at most ${formatWholePercent(peak.load)} from ${checkedRange.from} s on`;
     const overloaded = loads.find(({ load }) => load >= 1);
     if (overloaded === undefined) return { verdict: "holds", checked, reason };
     return { verdict: "broken", checked, reason, at: at(seconds(overloaded.from)) };

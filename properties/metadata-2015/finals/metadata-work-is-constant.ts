@@ -12,14 +12,14 @@ import {
 } from "./fleet-metrics.ts";
 
 /**
- * Allows for a push that falls on either side of an interval boundary, which changes the load by
- * about 1%.
+ * The allowed deviation from the mean load, as a fraction. A membership push can fall on either
+ * side of an interval boundary, which changes the load by about 1%.
  */
 const tolerance = 0.05;
 
 /**
  * Checks that the load on the metadata service is the same in every interval of length `stretch` up
- * to `until`, whatever happens to the fleet. `stretch` must be a whole number of seconds.
+ * to `until`, whatever happens to the storage servers. `stretch` must be a whole number of seconds.
  */
 export const metadataWorkIsConstant = (options: {
   readonly stretch: Duration;

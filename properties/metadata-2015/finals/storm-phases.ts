@@ -18,7 +18,8 @@ export function describeStormPhases(
 
 /**
  * Describes the second with the most requests, and the time from which no request was served in
- * time.
+ * time. `asked` counts a server's requests in each second, and `answered` counts those that got a
+ * response in time.
  */
 function describeRequestPeak({ servers }: Fleet, from: number, until: number): readonly string[] {
   const seconds = Array.from({ length: Math.max(0, until - from) }, (_, index) => from + index);
@@ -35,8 +36,8 @@ function describeRequestPeak({ servers }: Fleet, from: number, until: number): r
   const lastAnswered = seconds.findLast(
     (second) => countRequests(second) > 0 && countResponses(second) > 0,
   );
-  const last = seconds.findLast((second) => countRequests(second) > 0);
-  if (lastAnswered === last) return [peak];
+  const lastRequested = seconds.findLast((second) => countRequests(second) > 0);
+  if (lastAnswered === lastRequested) return [peak];
   const since = lastAnswered === undefined ? from : lastAnswered + 1;
   return [peak, `from ${since} s on, every membership request times out`];
 }

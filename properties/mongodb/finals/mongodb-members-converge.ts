@@ -3,6 +3,7 @@ import { onePrimaryOneCopy } from "../../finals/one-primary-one-copy.ts";
 import type { FinalProperty } from "../../property.ts";
 import { describeReplicaSetCopies, groupReplicaSets } from "../copies.ts";
 
+/** `keepers` and `kept` are the words that messages use for replicas and records. */
 const description = {
   name: "mongodb-members-converge",
   source: "MongoDB's manual, replication",
@@ -24,7 +25,10 @@ const createSetCheck = (name: string) =>
     copiesOf: (world) => describeReplicaSetCopies(groupReplicaSets(world).get(name) ?? []),
   });
 
-/** In a sharded cluster, each replica set is checked separately. */
+/**
+ * Checks that a replica set ends with one primary and the same documents on all members. In a
+ * sharded cluster, each replica set is checked separately.
+ */
 export const mongodbMembersConverge: FinalProperty = {
   ...createSetCheck(""),
   judge(world, ...rest) {

@@ -6,7 +6,10 @@ import { formatOpTime, getOpTimeTerm } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 import { ReplicationProgress } from "../replication-progress.ts";
 
-/** Checks what every member believes to be committed, before any client depends on it. */
+/**
+ * Checks what every member believes to be committed, before any client depends on it. `onOccasion`
+ * omits the invariant from runs that give it nothing to check.
+ */
 export const mongodbCommitPointIsSafe: Invariant = {
   kind: "invariant",
   name: "mongodb-commit-point-is-safe",
@@ -18,27 +21,31 @@ export const mongodbCommitPointIsSafe: Invariant = {
   watch(world) {
     const updateTree = trackOplogs(world);
     const progress = new ReplicationProgress();
-    const newest = new Map<OplogTree, number>();
+    const newestCommitBySet = new Map<OplogTree, number>();
     return countingWatcher((step, count) => {
       const move = step.by(member)!;
       const { address, state } = move.who;
       const { committed, last, term, leading, setup } = state;
       const tree = updateTree(move.who);
       progress.record(move, tree);
-      const known = newest.get(tree) ?? 0;
-      if (leading !== undefined && term > getOpTimeTerm(known) && tree.lacksDurable(last, known)) {
-        return `${address} was elected in term ${term} without the committed entry ${formatOpTime(known)}`;
+      const newestCommit = newestCommitBySet.get(tree) ?? 0;
+      if (
+        leading !== undefined &&
+        term > getOpTimeTerm(newestCommit) &&
+        tree.lacksDurable(last, newestCommit)
+      ) {
+        return `${address} was elected in term ${term} without the committed entry ${formatOpTime(newestCommit)}`;
       }
       if (committed === 0) return undefined;
       count();
       const report = (problem: string): string =>
         `${address} has the commit point ${formatOpTime(committed)}, but ${problem}`;
       if (!tree.contains(last, committed)) return report("that entry is not in its oplog");
-      if (tree.lacksDurable(Math.max(known, committed), Math.min(known, committed))) {
-        return report(`${formatOpTime(known)} was committed on another branch of the oplog`);
+      if (tree.lacksDurable(Math.max(newestCommit, committed), Math.min(newestCommit, committed))) {
+        return report(`${formatOpTime(newestCommit)} was committed on another branch of the oplog`);
       }
-      if (committed <= known) return undefined;
-      newest.set(tree, committed);
+      if (committed <= newestCommit) return undefined;
+      newestCommitBySet.set(tree, committed);
       if (getOpTimeTerm(committed) !== term)
         return report("the primary of that term did not commit it");
       const where = setup.config.majorityJournaled ? "journal" : "memory";

@@ -6,7 +6,11 @@ import { findViolation, formatContent, isSameContent } from "../../rules/expecte
 import { formatOpTime } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 
-/** Checks each member as it changes, because a later write or a restart can repair a wrong document. */
+/**
+ * Checks each member as it changes, because a later write or a restart can repair a wrong document.
+ * A step without an event is a start or restart. `onOccasion` omits the invariant from runs that
+ * give it nothing to check.
+ */
 export const mongodbDocumentsMatchOplog: Invariant = {
   kind: "invariant",
   name: "mongodb-documents-match-oplog",
@@ -17,7 +21,7 @@ export const mongodbDocumentsMatchOplog: Invariant = {
   onOccasion: true,
   watch(world) {
     const updateTree = trackOplogs(world);
-    const compared = new Map<Address, number>();
+    const lastCompared = new Map<Address, number>();
     const journaled = new Map<Address, number>();
     return countingWatcher((step, count) => {
       const { who, event } = step.by(member)!;
@@ -32,11 +36,11 @@ export const mongodbDocumentsMatchOplog: Invariant = {
       if (!tree.contains(last, applied) || !tree.contains(last, state.journal.has)) {
         return `${address} counts an entry as applied or journaled that is not in its oplog, which ends at ${formatOpTime(last)}`;
       }
-      const before = compared.get(address) ?? 0;
+      const before = lastCompared.get(address) ?? 0;
       const isReloaded =
         event === undefined || (event.kind === "message" && event.message.kind === "copy");
       if (before === applied && !isReloaded) return undefined;
-      compared.set(address, applied);
+      lastCompared.set(address, applied);
       const isIncremental = !isReloaded && tree.contains(applied, before);
       const keys = isIncremental ? listChangedKeys(tree, before, applied) : tree.keys();
       return findViolation(keys, (key) => {

@@ -12,13 +12,17 @@ export const mongodbMajorityStays: Invariant = {
     "A write that was acknowledged or read with concern majority is never rolled back, and every later primary has it.",
   source: "MongoDB's manual, rollbacks during replica set failover, and read concern majority",
   watches: [member],
-  // A workload may use only weaker concerns.
+  // Omit this invariant from runs with nothing to check, such as those that use only weaker
+  // concerns.
   onOccasion: true,
   watch(world) {
     const acknowledged = readAcknowledged();
     const updateTree = trackOplogs(world);
-    const all = new Set<EntryName>();
-    /** By replica set: the newest such write, and the term in which its client received the response. */
+    const majorityWrites = new Set<EntryName>();
+    /**
+     * By replica set: the newest write that a client saw as majority-committed, and the term in
+     * which that client received the response.
+     */
     const newest = new Map<OplogTree, { readonly at: number; readonly term: number }>();
     return countingWatcher((step, count) => {
       const { effects, who } = step.by(member)!;
@@ -27,24 +31,27 @@ export const mongodbMajorityStays: Invariant = {
       for (const { concern, at } of acknowledged(step)) {
         if (!finalConcerns.has(concern) || at === 0) continue;
         count();
-        all.add(getEntryName(state, at));
+        majorityWrites.add(getEntryName(state, at));
         const known = newest.get(tree)?.at ?? 0;
         if (tree.lacksDurable(Math.max(at, known), Math.min(at, known))) {
           return `${address} reported ${formatOpTime(at)} as majority-committed, but no oplog has both it and the majority-committed ${formatOpTime(known)}`;
         }
         if (at > known) newest.set(tree, { at, term: state.term });
       }
-      const final = newest.get(tree);
-      if (final === undefined) return undefined;
-      const isLaterPrimary = state.leading?.isWritable === true && state.term > final.term;
-      if (isLaterPrimary && tree.lacksDurable(state.last, final.at)) {
-        return `${address} is the primary of term ${state.term} but lacks ${formatOpTime(final.at)}, which a client saw as majority-committed`;
+      const newestWrite = newest.get(tree);
+      if (newestWrite === undefined) return undefined;
+      const isLaterPrimary = state.leading?.isWritable === true && state.term > newestWrite.term;
+      if (isLaterPrimary && tree.lacksDurable(state.last, newestWrite.at)) {
+        return `${address} is the primary of term ${state.term} but lacks ${formatOpTime(newestWrite.at)}, which a client saw as majority-committed`;
       }
       for (const effect of effects) {
         if (effect.kind !== "persist" || effect.record.kind !== "undone") continue;
         const lost = effect.record.entries
           .map(toOpTime)
-          .find((at) => all.has(getEntryName(state, at)) && tree.lacksDurable(state.last, at));
+          .find(
+            (at) =>
+              majorityWrites.has(getEntryName(state, at)) && tree.lacksDurable(state.last, at),
+          );
         if (lost !== undefined) {
           return `${address} rolled back ${formatOpTime(lost)}, which a client saw as majority-committed`;
         }

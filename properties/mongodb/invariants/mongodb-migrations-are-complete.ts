@@ -11,11 +11,18 @@ import { findViolation, formatContent, isSameContent } from "../../rules/expecte
 import { getReplicaSetName } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 
+/** A shard's documents, given by its oplog entries and the optime at which its oplog ends. */
 interface ShardContents {
   readonly tree: OplogTree;
   readonly last: number;
 }
 
+/**
+ * A `Move` is one range migration. A shard primary's `donation` is its outgoing migration, and its
+ * `reception` is its incoming one. `cluster.kept` holds requests that wait for a newer map.
+ * `concerns` selects the members to watch, and `onOccasion` omits the invariant from runs that give
+ * it nothing to check.
+ */
 export const mongodbMigrationsAreComplete: Invariant = {
   kind: "invariant",
   name: "mongodb-migrations-are-complete",

@@ -4,7 +4,11 @@ import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
 import { trackOplogs } from "../oplog-tree.ts";
 
-/** Clients would see a violation only if a failover followed within milliseconds. */
+/**
+ * Checks the messages directly, because clients would see a violation only if a failover followed
+ * within milliseconds. "move-part" is one batch of a migration, and "part-kept" confirms it.
+ * `onOccasion` omits the invariant from runs that give it nothing to check.
+ */
 export const mongodbMigrationsUseCommittedData: Invariant = {
   kind: "invariant",
   name: "mongodb-migrations-use-committed-data",

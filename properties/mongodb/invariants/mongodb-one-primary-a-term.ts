@@ -9,7 +9,8 @@ export const mongodbOnePrimaryATerm: Invariant = {
   statement: "In each term at most one member becomes the primary.",
   source: "MongoDB's manual, replica set elections; Ongaro and Ousterhout 2014 (election safety)",
   watches: [member],
-  // Faults can keep a short run from electing a primary.
+  // Omit this invariant from runs with nothing to check: faults can keep a short run from electing
+  // a primary.
   onOccasion: true,
 
   watch() {
@@ -24,10 +25,10 @@ export const mongodbOnePrimaryATerm: Invariant = {
         if (state.leading === undefined) return undefined;
         checked += 1;
         const name = `${getReplicaSetName(state)} ${state.term}`;
-        const known = elected.get(name);
-        if (known === undefined) elected.set(name, address);
-        if (known === undefined || known === address) return undefined;
-        return `${address} and ${known} are both primary of term ${state.term}`;
+        const earlierPrimary = elected.get(name);
+        if (earlierPrimary === undefined) elected.set(name, address);
+        if (earlierPrimary === undefined || earlierPrimary === address) return undefined;
+        return `${address} and ${earlierPrimary} are both primary of term ${state.term}`;
       },
     };
   },

@@ -14,7 +14,8 @@ export const mongodbPrimaryReachesAMajority: Invariant = {
     "A primary that cannot reach a majority of the replica set, counting itself, steps down within twice the election timeout.",
   source: "MongoDB's manual, replica set primary",
   watches: [member],
-  // Faults can keep a short run from electing a primary.
+  // Omit this invariant from runs with nothing to check: faults can keep a short run from electing
+  // a primary.
   onOccasion: true,
 
   watch(world) {

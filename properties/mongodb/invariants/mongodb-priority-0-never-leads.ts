@@ -7,7 +7,8 @@ export const mongodbPriority0NeverLeads: Invariant = {
   statement: "Arbiters and members with priority 0 never become the primary.",
   source: "MongoDB's manual, priority 0 replica set members",
   watches: [member],
-  // Faults can keep a short run from electing a primary.
+  // Omit this invariant from runs with nothing to check: faults can keep a short run from electing
+  // a primary.
   onOccasion: true,
 
   watch() {

@@ -6,6 +6,11 @@ import type { Invariant } from "../../property.ts";
 import { type PendingRequest, ResponseChecker } from "../expected-responses.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 
+/**
+ * Records each member's state when a request arrives, and checks the response against the oplog.
+ * `turn` is the sender's sequence number. `onOccasion` omits the invariant from runs that give it
+ * nothing to check.
+ */
 export const mongodbResponsesMatchOplog: Invariant = {
   kind: "invariant",
   name: "mongodb-responses-match-oplog",
@@ -45,7 +50,8 @@ export const mongodbResponsesMatchOplog: Invariant = {
         if (response.kind !== "done" && response.kind !== "rejected") continue;
         const arrival = pending.get(response.request);
         const envelope = message.kind === "answer" ? message : undefined;
-        // A router may repeat a scatter-gather query before this member has responded.
+        // Skip a response to an earlier copy of the request. A router may repeat a scatter-gather
+        // query before this member has responded.
         if (arrival === undefined || (envelope?.turn ?? arrival.turn) !== arrival.turn) continue;
         pending.delete(response.request);
         count();

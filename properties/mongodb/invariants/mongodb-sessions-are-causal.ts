@@ -5,6 +5,10 @@ import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
 import { formatOpTime } from "../entry-times.ts";
 
+/**
+ * `concerns` limits the invariant to drivers with causal sessions, and `onOccasion` omits it from
+ * runs that give it nothing to check.
+ */
 export const mongodbSessionsAreCausal: Invariant = {
   kind: "invariant",
   name: "mongodb-sessions-are-causal",
@@ -15,7 +19,10 @@ export const mongodbSessionsAreCausal: Invariant = {
   concerns: (first) => first.by(clientDriver)!.who.state.setup.config.causalSessions,
   onOccasion: true,
   watch() {
-    /** By driver and client. Sessions end when their driver restarts. */
+    /**
+     * The newest optime that each session has seen, by driver and client. Sessions end when their
+     * driver restarts.
+     */
     const sessions = new Map<Address, Map<Address, number>>();
     const required = new Map<RequestId, number>();
     return countingWatcher((step, count) => {

@@ -2,7 +2,11 @@ import { member } from "../../../sim/systems/mongodb/member.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
 
-/** An abandoned transaction blocks writes to its documents, which the final reads cannot see. */
+/**
+ * Checks the primary's open transactions directly. An abandoned transaction blocks writes to its
+ * documents, which the final reads cannot detect. `onOccasion` omits the invariant from runs that
+ * give it nothing to check.
+ */
 export const mongodbTransactionsExpire: Invariant = {
   kind: "invariant",
   name: "mongodb-transactions-expire",

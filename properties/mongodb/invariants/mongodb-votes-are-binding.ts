@@ -7,7 +7,8 @@ import type { Invariant } from "../../property.ts";
 
 /**
  * Two primaries in one term require a rare race, so this checks the voting rules that prevent it.
- * Violations of those are far more frequent.
+ * Violations of those rules are far more frequent. `onOccasion` omits the invariant from runs that
+ * give it nothing to check.
  */
 export const mongodbVotesAreBinding: Invariant = {
   kind: "invariant",
@@ -22,21 +23,21 @@ export const mongodbVotesAreBinding: Invariant = {
     const stored = new Map<Address, Map<number, Address>>();
     /** By voter: the newest term in which it has voted since its disk was last empty. */
     const lastVote = new Map<Address, number>();
-    const empty = new Set<Address>();
-    const elected = new Map<Address, number>();
+    const withEmptyDisk = new Set<Address>();
+    const electedTerms = new Map<Address, number>();
     return countingWatcher((step, count) => {
       const move = step.by(member)!;
       const { address, state } = move.who;
       const { term, setup } = state;
 
       if (move.event === undefined && move.who.starts > 1 && move.who.disk.length === 0) {
-        empty.add(address);
+        withEmptyDisk.add(address);
         lastVote.delete(address);
       }
       for (const record of listDurableRecords(move)) {
-        if (record.kind === "checkpoint") empty.delete(address);
+        if (record.kind === "checkpoint") withEmptyDisk.delete(address);
         if (record.kind !== "voted") continue;
-        if (empty.has(address))
+        if (withEmptyDisk.has(address))
           return `${address} voted after losing its disk, before its initial sync`;
         count();
         const votes = stored.get(address) ?? new Map<number, Address>();
@@ -59,8 +60,8 @@ export const mongodbVotesAreBinding: Invariant = {
       if (Math.min(term, state.vote.term) < (lastVote.get(address) ?? 0)) {
         return `${address} has forgotten that it voted in term ${lastVote.get(address)}`;
       }
-      if (state.leading === undefined || elected.get(address) === term) return undefined;
-      elected.set(address, term);
+      if (state.leading === undefined || electedTerms.get(address) === term) return undefined;
+      electedTerms.set(address, term);
       const voters = setup.members.filter(
         (each) => stored.get(each.address)?.get(term) === address,
       );

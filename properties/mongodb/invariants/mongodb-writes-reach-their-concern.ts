@@ -16,7 +16,8 @@ export const mongodbWritesReachTheirConcern: Invariant = {
     "When a write is acknowledged, as many members as its write concern requires have it in their journals.",
   source: "MongoDB's manual, write concern",
   watches: [member],
-  // Faults can keep a short run from acknowledging any write.
+  // Omit this invariant from runs with nothing to check: faults can keep a short run from
+  // acknowledging any write.
   onOccasion: true,
   watch(world) {
     const acknowledged = readAcknowledged();

@@ -2,7 +2,10 @@ import { counted } from "../../../sim/parts/counted.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import type { FinalProperty } from "../../property.ts";
 
-/** Final reads take no locks, so they succeed even if no write can. */
+/**
+ * Checks that no transaction is stuck at the end of the run. The final reads cannot show this,
+ * because they take no locks and succeed even if no write can.
+ */
 export const relationalTransactionsEnd: FinalProperty = {
   kind: "final",
   name: "relational-transactions-end",
@@ -15,7 +18,8 @@ export const relationalTransactionsEnd: FinalProperty = {
     for (const { address, state, clock } of servers) {
       const { idleTimeout, lockTimeout, applyDelay, scanTakes } = state.setup.config;
       for (const { id, heardAt, isCommitting } of state.database.transactions.values()) {
-        // The idle timer runs once per timeout, and a statement may wait for several locks in turn.
+        // Allow a generous limit since the client's last statement (`heardAt`). The idle timer runs
+        // once per timeout, and a statement may wait for several locks in turn.
         if (clock - heardAt <= 2 * idleTimeout + 3 * lockTimeout + applyDelay + scanTakes) continue;
         const reason = `transaction r${id} on ${address} is still ${isCommitting ? "committing" : "open"}`;
         return { verdict: "broken", checked, reason };

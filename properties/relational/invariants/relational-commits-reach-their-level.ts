@@ -9,7 +9,11 @@ import { formatWalPosition, getLsn, toWalPosition } from "../log-positions.ts";
 import { satisfiesCommitLevel } from "../rules/commit-level.ts";
 import { trackSemiSyncFallback } from "../semi-sync.ts";
 
-/** Checks what servers have flushed, not what they reported to the primary. */
+/**
+ * Checks each acknowledged commit against what the servers have actually flushed, rather than what
+ * they reported to the primary. A `move` is one event that a server (`who`) handled, together with
+ * its effects.
+ */
 export const relationalCommitsReachTheirLevel: Invariant = {
   kind: "invariant",
   name: "relational-commits-reach-their-level",
@@ -18,22 +22,29 @@ export const relationalCommitsReachTheirLevel: Invariant = {
   source:
     "PostgreSQL manual, synchronous_commit and synchronous_standby_names; MySQL manual, semisynchronous replication",
   watches: [server],
-  // Faults can keep a short run from promoting a primary.
+  // Some runs have nothing to check, because faults can keep a short run from promoting a primary.
   onOccasion: true,
 
   watch() {
     let checked = 0;
     const acknowledged = readAcknowledged();
     const isAsynchronous = trackSemiSyncFallback();
-    const disks = new Map<number, Set<Address>>();
-    // A server that later rewinds still counts, because its acknowledgment may be in flight.
+    const serversByPosition = new Map<number, Set<Address>>();
+    // Records that a server has these records on disk. The server still counts if it later rewinds
+    // its log, because its acknowledgment may be in flight.
     const recordFlushed = (records: readonly WalRecord[], who: Address): void => {
       for (const record of records) {
         const recordPosition = toWalPosition(record);
-        disks.set(recordPosition, (disks.get(recordPosition) ?? new Set<Address>()).add(who));
+        serversByPosition.set(
+          recordPosition,
+          (serversByPosition.get(recordPosition) ?? new Set<Address>()).add(who),
+        );
       }
     };
-    /** By timeline and standby: how much of the log the standby has had in memory and has applied. */
+    /**
+     * For each timeline and standby, the furthest log positions that the standby has received and
+     * applied.
+     */
     const progress = new Map<
       number,
       Map<Address, { remote_write: number; remote_apply: number }>
@@ -49,6 +60,7 @@ export const relationalCommitsReachTheirLevel: Invariant = {
         for (const record of listDurableRecords(move)) {
           if (record.kind === "records") recordFlushed(record.records, address);
         }
+        // Only a standby has a `source`, which is the primary that it follows.
         if (state.source !== undefined) {
           const standbys = progress.get(state.timeline) ?? new Map();
           const before = standbys.get(address);
@@ -60,10 +72,11 @@ export const relationalCommitsReachTheirLevel: Invariant = {
         }
         const { synchronousStandbys } = state.setup.config;
         const synchronous = isAsynchronous(move) ? 0 : synchronousStandbys;
-        // A new primary shows commits of earlier timelines. They are safe once its own first record is.
+        // A new primary exposes the commits of earlier timelines. They are safe only once its own
+        // first record, at `leading.begins`, is on the required disks.
         if (move.effects.some((each) => each.kind === "mark" && each.name === "primary-serves")) {
           const first = toWalPosition(recordAt(state.wal.log, state.leading!.begins)!);
-          if ((disks.get(first)?.size ?? 0) <= synchronous) {
+          if ((serversByPosition.get(first)?.size ?? 0) <= synchronous) {
             return `${address} began to serve before its first record ${formatWalPosition(first)} was on the required disks`;
           }
         }
@@ -76,12 +89,12 @@ export const relationalCommitsReachTheirLevel: Invariant = {
               return `commit ${formatWalPosition(position)} was acknowledged at level ${level} when only ${reached} of the ${synchronous} required standbys had reached that level`;
             }
           }
-          const holders = disks.get(position) ?? new Set();
+          const holders = serversByPosition.get(position) ?? new Set();
           const isOnPrimarysDisk = holders.has(address);
           const standbyDisks = holders.size - (isOnPrimarysDisk ? 1 : 0);
-          // A commit is acknowledged only once. Entries for unacknowledged commits remain until the
-          // run ends.
-          disks.delete(position);
+          // Free the entry, because a commit is acknowledged only once. Entries for unacknowledged
+          // commits remain until the run ends.
+          serversByPosition.delete(position);
           if (satisfiesCommitLevel({ level, synchronous, isOnPrimarysDisk, standbyDisks }))
             continue;
           return `commit ${formatWalPosition(position)} was acknowledged at level ${level} before it was on the required disks (standbys with it on disk: ${standbyDisks})`;

@@ -13,7 +13,7 @@ export const relationalIndexesNeverLag: Invariant = {
     "When a commit is acknowledged, every index lists the changed rows under their new values only.",
   source: "MySQL manual, clustered and secondary indexes; claim K8",
   watches: [server],
-  // Applies only if there is an index.
+  // Only runs with an index have anything to check.
   onOccasion: true,
 
   watch() {
@@ -24,6 +24,7 @@ export const relationalIndexesNeverLag: Invariant = {
     const findIndexError = ({ database }: ServerState, name: string): string | undefined => {
       const row = database.rows.get(name);
       for (const { spec, entries } of database.indexes) {
+        // `row.of` is the row's full key, which includes its table.
         if (row?.of?.table !== spec.table) continue;
         const value = row?.value === undefined ? undefined : row.attributes?.[spec.key];
         const current = value === undefined ? undefined : String(value);

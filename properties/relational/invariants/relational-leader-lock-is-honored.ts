@@ -3,7 +3,11 @@ import { server } from "../../../sim/systems/relational/server.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
 
-/** Checks both sides of the lock on their own clocks, so clock faults cannot break it. */
+/**
+ * Checks that servers keep the leader lock that they granted, and that a primary relies on the lock
+ * only while a majority has granted it. Each server is checked against its own clock, so clock
+ * faults cannot break the invariant. `config.lockLasts` is the duration of the lock.
+ */
 export const relationalLeaderLockIsHonored: Invariant = {
   kind: "invariant",
   name: "relational-leader-lock-is-honored",
@@ -13,9 +17,12 @@ export const relationalLeaderLockIsHonored: Invariant = {
   watches: [server],
   onOccasion: true,
   watch() {
-    /** By server: for which primary it last renewed the lock, and when that request arrived. */
+    /** For each server, the primary whose lock it last renewed, and when that request arrived. */
     const granted = new Map<Address, { readonly holder: Address; at: number }>();
-    /** By timeline and server: when the primary sent the newest request that the server granted. */
+    /**
+     * For each timeline and server, when the primary sent the newest request that the server
+     * granted.
+     */
     const renewals = new Map<number, Map<Address, number>>();
     return countingWatcher((step, count) => {
       const { who, event, effects } = step.by(server)!;
@@ -46,9 +53,12 @@ export const relationalLeaderLockIsHonored: Invariant = {
       renewals.set(state.timeline, times);
       if (message.sentAt !== undefined && message.timeline === state.timeline)
         times.set(from, Math.max(message.sentAt, times.get(from) ?? 0));
+      // `leading` is the state of a primary. `isOpen` is true once its first record is confirmed,
+      // and `lockedUntil` is when it believes that its lock expires.
       const { lockedUntil, isOpen } = state.leading;
       if (!isOpen || !config.fencing) return undefined;
       count();
+      // The primary counts as one supporter.
       const supporters =
         1 + [...times.values()].filter((at) => at + config.lockLasts > lockedUntil).length;
       return 2 * supporters > servers.length

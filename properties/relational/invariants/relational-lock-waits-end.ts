@@ -3,7 +3,10 @@ import { server } from "../../../sim/systems/relational/server.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
 
-/** A leaked lock, a missed wakeup and an undetected deadlock all persist, so timer events are enough to see them. */
+/**
+ * Checks the locks only on timer events. That is enough, because a leaked lock, a missed wakeup and
+ * an undetected deadlock all persist.
+ */
 export const relationalLockWaitsEnd: Invariant = {
   kind: "invariant",
   name: "relational-lock-waits-end",
@@ -37,6 +40,10 @@ function findLeakedLock({ locks, transactions }: Database): string | undefined {
   return leaked && `transaction r${leaked.transaction} has ended but still holds or awaits a lock`;
 }
 
+/**
+ * Reports a transaction that waits without a blocker, or a deadlock that detection missed.
+ * `detector` is the engine name, or undefined if deadlock detection is off.
+ */
 function findEndlessWait(
   { locks, transactions }: Database,
   detector: string | undefined,
@@ -54,16 +61,21 @@ function findEndlessWait(
           ({ after, before }) =>
             (after === undefined || after < key) && (before === undefined || key < before),
         );
-    const others = holders.map(({ transaction }) => transaction).filter((each) => each !== id);
-    const isFirst = claim === undefined || claim === lock!.queue[0];
-    if (others.length === 0 && isFirst)
+    const otherHolders = holders
+      .map(({ transaction }) => transaction)
+      .filter((each) => each !== id);
+    const isFirstInQueue = claim === undefined || claim === lock!.queue[0];
+    if (otherHolders.length === 0 && isFirstInQueue)
       return `transaction r${id} waits for ${key}, which no other transaction has locked`;
-    if (detector === "mysql" || (detector !== undefined && isChecked)) blockers.set(id, others);
+    if (detector === "mysql" || (detector !== undefined && isChecked))
+      blockers.set(id, otherHolders);
   }
+  // Repeatedly remove the transactions whose blockers are not waiting themselves. Any that remain
+  // are blocked by a deadlock.
   for (let size = -1; size !== blockers.size; ) {
     size = blockers.size;
-    for (const [id, others] of blockers)
-      if (!others.some((each) => blockers.has(each))) blockers.delete(id);
+    for (const [id, otherHolders] of blockers)
+      if (!otherHolders.some((each) => blockers.has(each))) blockers.delete(id);
   }
   return blockers.size === 0
     ? undefined

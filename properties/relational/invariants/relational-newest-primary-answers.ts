@@ -9,7 +9,7 @@ export const relationalNewestPrimaryAnswers: Invariant = {
     "With fencing, an old primary never serves a request after a newer primary has served one.",
   source: "Patroni, how it works",
   watches: [server],
-  // Applies only with fencing.
+  // Only runs with fencing have anything to check.
   onOccasion: true,
 
   watch() {
@@ -22,7 +22,8 @@ export const relationalNewestPrimaryAnswers: Invariant = {
       after(step) {
         const { who, effects } = step.by(server)!;
         const { leading, timeline, setup } = who.state;
-        // Until it opens, a new primary serves only the reads that any standby may serve.
+        // Skip a new primary until its first record is confirmed (`isOpen`). Until then, it serves
+        // only the reads that any standby may serve.
         if (leading?.isOpen !== true || !setup.config.fencing) return undefined;
         const hasResponded = effects.some(
           (effect) => effect.kind === "send" && effect.message.kind === "done",

@@ -8,25 +8,26 @@ export const relationalOnePrimaryATimeline: Invariant = {
   statement: "Each timeline has at most one primary.",
   source: "PostgreSQL manual, timelines",
   watches: [server],
-  // Faults can keep a short run from promoting a primary.
+  // Some runs have nothing to check, because faults can keep a short run from promoting a primary.
   onOccasion: true,
 
   watch() {
     let checked = 0;
-    const promoted = new Map<number, Address>();
+    const primaryByTimeline = new Map<number, Address>();
     return {
       get checked() {
         return checked;
       },
       after(step) {
         const { address, state } = step.by(server)!.who;
+        // Only a primary has `leading` state.
         if (state.leading === undefined) return undefined;
         checked += 1;
-        const known = promoted.get(state.timeline);
-        if (known === address) return undefined;
-        promoted.set(state.timeline, address);
-        if (known === undefined) return undefined;
-        return `${address} and ${known} are both primary of timeline ${state.timeline}`;
+        const previousPrimary = primaryByTimeline.get(state.timeline);
+        if (previousPrimary === address) return undefined;
+        primaryByTimeline.set(state.timeline, address);
+        if (previousPrimary === undefined) return undefined;
+        return `${address} and ${previousPrimary} are both primary of timeline ${state.timeline}`;
       },
     };
   },

@@ -9,7 +9,12 @@ import { listDurableRecords } from "../../durable-records.ts";
 import type { Invariant } from "../../property.ts";
 import { formatWalPosition, toWalPosition } from "../log-positions.ts";
 
-/** Checks what servers believe, so that a violation does not depend on a request arriving at the right time. */
+/**
+ * Checks the internal state of servers rather than their responses, so that finding a violation
+ * does not depend on a request arriving at the right time. A `move` is one event that a server
+ * handled, or a start if `move.event` is undefined. A mark is a named event that the server emits
+ * for observers.
+ */
 export const relationalPromotionsAreSafe: Invariant = {
   kind: "invariant",
   name: "relational-promotions-are-safe",
@@ -27,6 +32,7 @@ export const relationalPromotionsAreSafe: Invariant = {
         if (record.kind !== "voted") continue;
         if (state.timeline < record.timeline)
           return `${address} has forgotten that it voted in timeline ${record.timeline}`;
+        // `isWhole` is false while a server that lost its data has not fully recovered it.
         if (move.event !== undefined && !state.isWhole)
           return `${address} voted before it had recovered its data`;
         voters.set(
@@ -40,10 +46,10 @@ export const relationalPromotionsAreSafe: Invariant = {
         event.message.kind === "request-vote" &&
         effects.some(({ kind }) => kind === "persist")
       ) {
-        const own = recordAt(state.wal.log, state.wal.log.last);
-        const candidate = toWalPosition(event.message.end as WalRecord);
-        if (own !== undefined && candidate < toWalPosition(own)) {
-          return `${address} is at ${formatWalPosition(toWalPosition(own))} but voted for ${event.from}, which is at ${formatWalPosition(candidate)}`;
+        const voterLastRecord = recordAt(state.wal.log, state.wal.log.last);
+        const candidatePosition = toWalPosition(event.message.end as WalRecord);
+        if (voterLastRecord !== undefined && candidatePosition < toWalPosition(voterLastRecord)) {
+          return `${address} is at ${formatWalPosition(toWalPosition(voterLastRecord))} but voted for ${event.from}, which is at ${formatWalPosition(candidatePosition)}`;
         }
       }
       const hasMark = (name: string): boolean =>

@@ -4,6 +4,7 @@ import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
 import { ReferenceServer } from "../reference-server.ts";
 
+/** Checks each event that a server handles against a reference model of that server. */
 export const relationalResponsesMatchLog: Invariant = {
   kind: "invariant",
   name: "relational-responses-match-log",
@@ -17,6 +18,7 @@ export const relationalResponsesMatchLog: Invariant = {
     return countingWatcher((step, count) => {
       const move = step.by(server)!;
       const { address } = move.who;
+      // A step without an event is a start or restart, which resets the reference model.
       if (move.event === undefined) references.set(address, new ReferenceServer());
       const problem = references.get(address)!.check(move, count);
       return problem && `${address} ${problem}`;

@@ -5,6 +5,10 @@ import { countingWatcher } from "../../counting-watcher.ts";
 import { listDurableRecords } from "../../durable-records.ts";
 import type { Invariant } from "../../property.ts";
 
+/**
+ * Tracks what each server has on disk and compares it with the progress that the server reports. A
+ * `move` is one event that a server handled, or a start or restart if `move.event` is undefined.
+ */
 export const relationalStandbysReportTruthfully: Invariant = {
   kind: "invariant",
   name: "relational-standbys-report-truthfully",
@@ -14,9 +18,12 @@ export const relationalStandbysReportTruthfully: Invariant = {
   watches: [server],
   onOccasion: true,
   watch(world) {
-    /** By server: the last log position on its disk. */
+    /** For each server, the last log position on its disk. */
     const onDisk = new Map<Address, number>();
-    /** By server that has lost its disk: the shortest log that a primary has announced to it since. */
+    /**
+     * For each server that has lost its disk, the position that it must reach to recover. This is
+     * the shortest log that a primary has announced to it since the loss.
+     */
     const toRecover = new Map<Address, number>();
     return countingWatcher((step, count) => {
       const move = step.by(server)!;
@@ -33,6 +40,8 @@ export const relationalStandbysReportTruthfully: Invariant = {
         return `${address} restarted with a log that ends at ${log.last}, but the log on its disk ends at ${durable}`;
       }
       const { event, who } = move;
+      // A restart with an empty disk means that the server lost its disk. It may set `isWhole` only
+      // after it has recovered its data.
       if (event === undefined && who.starts > 1 && who.disk.length === 0 && !state.isWitness)
         toRecover.set(address, Number.POSITIVE_INFINITY);
       if (toRecover.has(address)) {

@@ -11,7 +11,7 @@ export const relationalSynchronousCommitsStay: Invariant = {
   statement: "A commit that was acknowledged as synchronously replicated is never lost.",
   source: "PostgreSQL manual, synchronous replication",
   watches: [server],
-  // Does not apply with asynchronous replication, or if any standby may be promoted.
+  // There is nothing to check with asynchronous replication, or if any standby may be promoted.
   onOccasion: true,
 
   watch() {
@@ -35,7 +35,9 @@ export const relationalSynchronousCommitsStay: Invariant = {
           synchronousCommits.add(position);
           newest = Math.max(newest, position);
         }
-        // A commit can also vanish without a rewind, when the servers that had it are down or wiped.
+        // Check that a newer primary has the newest synchronous commit. A commit can vanish without
+        // a rewind if the servers that had it are down or wiped. `leading.begins` is the position
+        // of the primary's first record.
         const { leading, wal } = who.state;
         if (
           newest > 0 &&

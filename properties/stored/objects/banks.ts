@@ -9,13 +9,15 @@ import { createUnsupportedOperationError } from "./registers.ts";
 
 /**
  * Builds the history of a bank with transfers and reads of all accounts. The initial balances come
- * from the first read if no transfer had started by then, and are unknown otherwise.
+ * from the first read if no transfer had started by then, and are unknown otherwise. A stored call
+ * has an operation name (`f`), an argument (`asked`) and a result (`answer`).
+ *
  * @throws FormatError for any other operation
  */
 export function buildBankHistory(stored: readonly StoredCall[]): ObjectHistory<BankCall> {
-  const numbers = new Map<string, number>();
-  for (const call of stored) numberAccounts(call, numbers);
-  const calls = new Map(stored.map((call) => [call, toBankCall(call, numbers)]));
+  const accountNumbers = new Map<string, number>();
+  for (const call of stored) numberAccounts(call, accountNumbers);
+  const calls = new Map(stored.map((call) => [call, toBankCall(call, accountNumbers)]));
   return {
     ...buildHistoryByObject(bank(inferInitialBalances(stored, calls)), stored, (call) =>
       calls.get(call),
@@ -28,32 +30,46 @@ export function buildBankHistory(stored: readonly StoredCall[]): ObjectHistory<B
 const toAccountName = (account: Datum): string =>
   typeof account === "string" ? account : formatEdn(account);
 
-function numberAccounts({ f, asked, answer }: StoredCall, numbers: Map<string, number>): void {
+function numberAccounts(
+  { f, asked, answer }: StoredCall,
+  accountNumbers: Map<string, number>,
+): void {
   if (f === "read" && isMap(answer)) {
-    for (const account of answer.keys()) internName(numbers, toAccountName(account));
+    for (const account of answer.keys()) internName(accountNumbers, toAccountName(account));
   }
   if (f !== "transfer" || !isMap(asked)) return;
-  for (const end of ["from", "to"]) internName(numbers, toAccountName(asked.get(end) ?? null));
+  for (const end of ["from", "to"])
+    internName(accountNumbers, toAccountName(asked.get(end) ?? null));
 }
 
-function toBankCall(call: StoredCall, numbers: ReadonlyMap<string, number>): BankCall | undefined {
+function toBankCall(
+  call: StoredCall,
+  accountNumbers: ReadonlyMap<string, number>,
+): BankCall | undefined {
   const { f, asked, answer, outcome, line, lastLine } = call;
-  if (f === "transfer") return outcome === "fail" ? undefined : parseTransfer(asked, line, numbers);
+  if (f === "transfer")
+    return outcome === "fail" ? undefined : parseTransfer(asked, line, accountNumbers);
   if (f !== "read") throw createUnsupportedOperationError("bank", call, "transfer or read");
   if (outcome !== "ok" || answer === null) return undefined;
   if (!isMap(answer)) throw createValueError(lastLine, answer, "a map of accounts and balances");
-  const balances = Array.from(numbers, () => 0);
+  const balances = Array.from(accountNumbers, () => 0);
   for (const [account, balance] of answer) {
-    balances[numbers.get(toAccountName(account))!] = parseNumber(balance, lastLine);
+    balances[accountNumbers.get(toAccountName(account))!] = parseNumber(balance, lastLine);
   }
   return { kind: "read", balances };
 }
 
-function parseTransfer(asked: Datum, line: number, numbers: ReadonlyMap<string, number>): BankCall {
+function parseTransfer(
+  asked: Datum,
+  line: number,
+  accountNumbers: ReadonlyMap<string, number>,
+): BankCall {
   if (!isMap(asked) || !["from", "to", "amount"].every((name) => asked.has(name))) {
     throw createValueError(line, asked, "{:from A :to B :amount N}");
   }
-  const [from, to] = ["from", "to"].map((end) => numbers.get(toAccountName(asked.get(end)!))!);
+  const [from, to] = ["from", "to"].map(
+    (end) => accountNumbers.get(toAccountName(asked.get(end)!))!,
+  );
   const amount = parseNumber(asked.get("amount")!, line);
   return { kind: "transfer", from: from!, to: to!, amount };
 }
@@ -85,7 +101,10 @@ function inferInitialBalances(
   return hasEarlierTransfer ? undefined : read.balances;
 }
 
-/** Transfers preserve the total, so all reads must have the same total. */
+/**
+ * Finds two reads with different totals. Transfers preserve the total, so all reads must agree on
+ * it.
+ */
 function findContradiction(stored: readonly StoredCall[], calls: Calls): Contradiction | undefined {
   let first: { readonly call: StoredCall; readonly total: number } | undefined;
   for (const call of stored) {

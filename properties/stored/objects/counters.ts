@@ -7,7 +7,9 @@ import type { StoredCall } from "../stored-call.ts";
 import { createUnsupportedOperationError } from "./registers.ts";
 
 /**
- * Builds the history of a counter that starts at 0 and supports add and read.
+ * Builds the history of a counter that starts at 0 and supports add and read. A stored call has an
+ * operation name (`f`), an argument (`asked`) and a result (`answer`).
+ *
  * @throws FormatError for any other operation
  */
 export function buildCounterHistory(stored: readonly StoredCall[]): ObjectHistory<CounterCall> {
@@ -30,6 +32,11 @@ function parseNumber(datum: StoredCall["asked"], line: number): number {
   throw new FormatError(line, `a counter has the value ${formatEdn(datum)}, expected a number`);
 }
 
+/**
+ * A change to the counter's lower and upper bounds. An increment raises the upper bound when it
+ * starts and the lower bound when it completes. A decrement lowers the lower bound when it starts
+ * and the upper bound when it completes.
+ */
 interface BoundChange {
   readonly time: number;
   readonly low: number;
@@ -74,7 +81,11 @@ function createBoundsLookup(stored: readonly StoredCall[]) {
   };
 }
 
-/** Returns a function that gives the prefix sums of the steps up to a time, by kind. */
+/**
+ * Returns a function that gives the prefix sums of the steps up to a time. `possible` and `certain`
+ * sum the increments that have started and completed. `risked` and `surelyLess` sum the decrements
+ * that have started and completed.
+ */
 function createPrefixSums(steps: readonly BoundChange[]) {
   const sorted = [...steps].sort((one, two) => one.time - two.time);
   const sums = [{ certain: 0, risked: 0, possible: 0, surelyLess: 0 }];

@@ -21,12 +21,12 @@ export function buildEtcdHistory(files: readonly EtcdFile[]): ObjectHistory<Etcd
   const descriptions = new Map<EtcdCall, string>();
   const timed = all.map(({ name, line, client, call, invoked, returned }): TimedCall<EtcdCall> => {
     const shown = returned === undefined ? findObservation(call, observations) : undefined;
-    const known = shown === undefined ? call : { ...call, revision: shown.revision };
+    const callWithRevision = shown === undefined ? call : { ...call, revision: shown.revision };
     const where = files.length > 1 ? `line ${line} of ${name}` : `line ${line}`;
-    descriptions.set(known, `client ${client} ${describeCall(call)} (${where})`);
+    descriptions.set(callWithRevision, `client ${client} ${describeCall(call)} (${where})`);
     const ended = returned ?? (shown === undefined ? undefined : later(shown.at, invoked));
     return {
-      call: known,
+      call: callWithRevision,
       invoked: rankOf.get(invoked)!,
       returned: ended === undefined ? Infinity : rankOf.get(ended)!,
     };
@@ -36,16 +36,16 @@ export function buildEtcdHistory(files: readonly EtcdFile[]): ObjectHistory<Etcd
 }
 
 /**
- * Each revision is created by one request. Returns an error message if there are too few write
- * requests, because some clients' files must then be missing and their writes would look like
- * violations.
+ * Returns an error message if there are fewer write requests than revisions. Each revision after
+ * the first is created by one request, so some clients' files must then be missing, and their
+ * writes would look like violations.
  */
 export function describeMissingWriters(files: readonly EtcdFile[]): string | undefined {
   const calls = files.flatMap(({ records }) => records.map(({ call }) => call));
   const writers = calls.filter(({ request }) => !isReadOnly(request)).length;
-  const last = calls.reduce((max, { revision = 1 }) => Math.max(max, revision), 1);
-  if (last - 1 <= writers) return undefined;
-  return `the store had ${last - 1} writes, but these files contain only ${writers}: expected the operations.json of every client`;
+  const maxRevision = calls.reduce((max, { revision = 1 }) => Math.max(max, revision), 1);
+  if (maxRevision - 1 <= writers) return undefined;
+  return `the store had ${maxRevision - 1} writes, but these files contain only ${writers}: expected the operations.json of every client`;
 }
 
 const later = (one: bigint, two: bigint): bigint => (one > two ? one : two);
@@ -115,7 +115,10 @@ function listPuts({ request }: EtcdCall): readonly string[] {
   );
 }
 
-/** A write without a response must have taken effect before its value was first read. */
+/**
+ * Finds the first observation of a value that the call put. A write without a response must have
+ * taken effect before its value was first read.
+ */
 const findObservation = (call: EtcdCall, observations: Observations): Observation | undefined =>
   listPuts(call)
     .map((name) => observations.get(name))

@@ -11,7 +11,9 @@ import { createUnsupportedOperationError, toRegisterValue } from "./registers.ts
 
 /**
  * Builds the history of several registers that are accessed by transactions such as `[[:read :x
- * nil] [:write :y 2]]`.
+ * nil] [:write :y 2]]`. A stored call has an operation name (`f`), an argument (`asked`) and a
+ * result (`answer`).
+ *
  * @throws FormatError for any other operation
  */
 export function buildMultiRegisterHistory(

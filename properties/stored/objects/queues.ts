@@ -10,7 +10,9 @@ import { createUnsupportedOperationError } from "./registers.ts";
 
 /**
  * Builds the history of a FIFO queue. A dequeue that returned nil found the queue empty. A drain
- * counts as one concurrent dequeue per value.
+ * counts as one concurrent dequeue per value. A stored call has an operation name (`f`), an
+ * argument (`asked`) and a result (`answer`).
+ *
  * @throws FormatError for any other operation
  */
 export function buildQueueHistory(stored: readonly StoredCall[]): ObjectHistory<QueueCall> {
@@ -86,7 +88,11 @@ function groupByValue(calls: readonly StoredCall[]): readonly QueuedValue[] {
   return [...byValue].map(([name, one]) => ({ name, ...one }));
 }
 
-/** Finds a value that was certainly enqueued before another but was dequeued after it or never. */
+/**
+ * Finds a value that was certainly enqueued before another but was dequeued after it or never. It
+ * visits the values in order of the start of their enqueue. `slowest` is the value dequeued last
+ * among those whose enqueue had already completed.
+ */
 function findReordering(
   queued: readonly QueuedValue[],
   calls: readonly StoredCall[],

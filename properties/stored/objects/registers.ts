@@ -8,7 +8,9 @@ import type { StoredCall } from "../stored-call.ts";
 
 /**
  * Builds the history of registers that support read, write and, if `withComparison` is set,
- * compare-and-set. With several registers, each value is a Jepsen pair of a key and a value.
+ * compare-and-set. With several registers, each value is a Jepsen pair of a key and a value. A
+ * stored call has an operation name (`f`), an argument (`asked`) and a result (`answer`).
+ *
  * @throws FormatError for any other operation
  */
 export function buildRegisterHistory(
@@ -56,6 +58,7 @@ function toRegisterCall(call: StoredCall, dialect: Dialect): CasRegisterCall | u
     case "write":
       return outcome === "fail" ? undefined : { kind: "write", value: toRegisterValue(asked) };
     case "cas":
+      // Ignore a failed compare-and-set unless the format says that its comparison failed.
       return outcome === "fail" && !dialect.failuresTell ? undefined : parseCompareAndSet(call);
     default:
       throw createUnsupportedOperationError("register", call, "read, write or cas");

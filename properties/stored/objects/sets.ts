@@ -8,19 +8,25 @@ import { internName } from "./multi-registers.ts";
 import { createUnsupportedOperationError } from "./registers.ts";
 
 /**
- * Builds the history of a set that supports adding an element and reading all elements.
+ * Builds the history of a set that supports adding an element and reading all elements. In a stored
+ * call, `f` is the operation name, `asked` is its argument and `answer` is its result. The outcome
+ * "info" means that the call is unfinished and may still take effect.
+ *
  * @throws FormatError for any other operation
  */
 export function buildSetHistory(stored: readonly StoredCall[]): ObjectHistory<SetCall> {
-  const numbers = new Map<string, number>();
-  const reads = stored.filter(isCompletedRead).map((call) => parseRead(call, numbers));
-  const adds = stored.filter(isAdd).map((call) => parseAdd(call, numbers));
+  const elementNumbers = new Map<string, number>();
+  const reads = stored.filter(isCompletedRead).map((call) => parseRead(call, elementNumbers));
+  const adds = stored.filter(isAdd).map((call) => parseAdd(call, elementNumbers));
   const evidence = findFirstEvidence(adds, reads);
-  const model = growSet(numbers.size);
+  const model = growSet(elementNumbers.size);
   const bySource = new Map<StoredCall, SetCall>([
     ...adds.map(({ call, element }) => [call, { kind: "add", element }] as const),
     ...reads.map(({ call, elements }) => {
-      return [call, { kind: "read", members: encodeMembers(elements, numbers.size) }] as const;
+      return [
+        call,
+        { kind: "read", members: encodeMembers(elements, elementNumbers.size) },
+      ] as const;
     }),
   ]);
   const elementOf = new Map(adds.map(({ call, element }) => [call, element]));
@@ -31,7 +37,7 @@ export function buildSetHistory(stored: readonly StoredCall[]): ObjectHistory<Se
       (call) => bySource.get(call),
       (call) => inferReturnTime(call, adds, elementOf, evidence),
     ),
-    contradiction: findContradiction(adds, reads, evidence, [...numbers.keys()]),
+    contradiction: findContradiction(adds, reads, evidence, [...elementNumbers.keys()]),
   };
 }
 
@@ -54,17 +60,20 @@ function isAdd(call: StoredCall): boolean {
   return call.f === "add" && call.outcome !== "fail";
 }
 
-function parseRead(call: StoredCall, numbers: Map<string, number>): Read {
+function parseRead(call: StoredCall, elementNumbers: Map<string, number>): Read {
   const { answer, lastLine } = call;
   if (!isList(answer)) {
     throw new FormatError(lastLine, `a set was read as ${formatEdn(answer)}, expected a list`);
   }
-  return { call, elements: answer.map((datum: Datum) => internName(numbers, formatEdn(datum))) };
+  return {
+    call,
+    elements: answer.map((datum: Datum) => internName(elementNumbers, formatEdn(datum))),
+  };
 }
 
-const parseAdd = (call: StoredCall, numbers: Map<string, number>): Add => ({
+const parseAdd = (call: StoredCall, elementNumbers: Map<string, number>): Add => ({
   call,
-  element: internName(numbers, formatEdn(call.asked)),
+  element: internName(elementNumbers, formatEdn(call.asked)),
 });
 
 /** The call that first proves that an element is in the set, and the time at which it returned. */
@@ -107,8 +116,8 @@ function inferReturnTime(
 ): number {
   if (call.outcome !== "info" || call.f !== "add") return call.returned;
   const element = elementOf.get(call)!;
-  const isOnly = adds.every((other) => other.element !== element || other.call === call);
-  return isOnly ? Math.max(call.invoked, evidence.get(element)!.at) : call.returned;
+  const isOnlyAdd = adds.every((other) => other.element !== element || other.call === call);
+  return isOnlyAdd ? Math.max(call.invoked, evidence.get(element)!.at) : call.returned;
 }
 
 /**
@@ -126,6 +135,7 @@ function findContradiction(
     firstAddStart.set(element, Math.min(call.invoked, firstAddStart.get(element) ?? Infinity));
   }
   for (const { call, elements } of reads) {
+    // The negated comparison is also true for an element that was never added.
     const unexpected = elements.find((element) => !(firstAddStart.get(element)! <= call.returned));
     if (unexpected !== undefined) {
       const because = `a read contains ${names[unexpected]}, which had not been added`;

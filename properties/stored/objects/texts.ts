@@ -5,7 +5,9 @@ import type { StoredCall } from "../stored-call.ts";
 import { createUnsupportedOperationError } from "./registers.ts";
 
 /**
- * Builds the history of a key-value store of strings that supports get, put and append.
+ * Builds the history of a key-value store of strings that supports get, put and append. In a stored
+ * call, `f` is the operation name, `asked` is its argument and `answer` is its result.
+ *
  * @throws FormatError for any other operation
  */
 export const buildTextHistory = (stored: readonly StoredCall[]): ObjectHistory<TextCall> =>

@@ -3,6 +3,7 @@ import type { Digraph } from "./dependency-graph.ts";
 
 /** The transitive closure of an acyclic graph, stored as one row of bits per node. */
 export class Closure {
+  /** The number of 32-bit words per row. */
   private readonly width: number;
   private readonly rows: Int32Array;
 
@@ -17,6 +18,7 @@ export class Closure {
     of.forEach((component, node) => {
       order[component] = node;
     });
+    // Components are in reverse topological order, so the rows of a node's successors are complete.
     for (const node of order) {
       for (let edge = start[node]!; edge < start[node + 1]!; edge += 1) {
         const next = target[edge]!;

@@ -15,41 +15,42 @@ export function findStrongComponents(graph: Digraph, mask: number): Components {
   const { size, start, target, kind } = graph;
   const allowed = mask | through;
   const of = new Int32Array(size).fill(-1);
-  const low = new Int32Array(size);
-  const edges = start.slice(0, size);
+  const lowLink = new Int32Array(size);
+  const nextEdge = start.slice(0, size);
   const path = new Int32Array(size);
-  const open = new Int32Array(size);
-  let [depth, opened, discovered, count] = [0, 0, 0, 0];
+  const stack = new Int32Array(size);
+  let [depth, stackSize, discovered, count] = [0, 0, 0, 0];
   for (let root = 0; root < size; root += 1) {
-    if (low[root] !== 0) continue;
+    if (lowLink[root] !== 0) continue;
     path[depth++] = root;
     while (depth > 0) {
       const node = path[depth - 1]!;
-      if (edges[node] === start[node] && low[node] === 0) {
-        low[node] = ++discovered;
-        open[opened++] = node;
-        // Until a node's component is known, `of` stores its discovery number.
+      if (nextEdge[node] === start[node] && lowLink[node] === 0) {
+        lowLink[node] = ++discovered;
+        stack[stackSize++] = node;
+        // Until a node's component is known, `of` stores its discovery number, encoded as a
+        // negative value.
         of[node] = -1 - discovered;
       }
       let isDeeper = false;
-      while (edges[node]! < start[node + 1]!) {
-        const edge = edges[node]!++;
+      while (nextEdge[node]! < start[node + 1]!) {
+        const edge = nextEdge[node]!++;
         if ((kind[edge]! & allowed) === 0) continue;
         const next = target[edge]!;
-        if (low[next] === 0) {
+        if (lowLink[next] === 0) {
           path[depth++] = next;
           isDeeper = true;
           // Revisit this edge afterwards to take over the child's low-link value.
-          edges[node]! -= 1;
+          nextEdge[node]! -= 1;
           break;
         }
-        if (of[next]! < 0 && low[next]! < low[node]!) low[node] = low[next]!;
+        if (of[next]! < 0 && lowLink[next]! < lowLink[node]!) lowLink[node] = lowLink[next]!;
       }
       if (isDeeper) continue;
       depth -= 1;
-      if (low[node] !== -1 - of[node]!) continue;
+      if (lowLink[node] !== -1 - of[node]!) continue;
       for (let member = -1; member !== node; ) {
-        member = open[--opened]!;
+        member = stack[--stackSize]!;
         of[member] = count;
       }
       count += 1;

@@ -14,7 +14,11 @@ const forbiddenBy: Readonly<Record<BaseCycleName, TransactionModel>> = {
   "G2-item": "serializable",
 };
 
-/** Names a cycle after the kinds of its steps and finds the weakest model that forbids it. */
+/**
+ * Names a cycle after the kinds of its steps and finds the weakest model that forbids it
+ * (`rulesOut`). `called` is the cycle's common name, if any. If `sessions` is true, every model
+ * requires session order.
+ */
 export function classifyCycle(
   cycle: readonly CycleStep[],
   sessions: boolean,

@@ -18,13 +18,13 @@ export function findShortestCycle(
   budget: RemainingBudget,
 ): Walk | undefined {
   const search = new PathSearch(graph, back);
-  const { of } = findStrongComponents(graph, back | seed);
+  const { of: componentOf } = findStrongComponents(graph, back | seed);
   const isCertain = (back & seed) !== 0;
   let best: Walk | undefined;
   let limit = Number.POSITIVE_INFINITY;
   for (let edge = 0; edge < graph.kind.length && limit > 1; edge += 1) {
     const [from, to] = [graph.source[edge]!, graph.target[edge]!];
-    if ((graph.kind[edge]! & seed) === 0 || of[from] !== of[to]) continue;
+    if ((graph.kind[edge]! & seed) === 0 || componentOf[from] !== componentOf[to]) continue;
     const mustFinish = best === undefined && isCertain;
     if (budget.steps <= 0 && !mustFinish) break;
     const path = search.path(to, from, limit - 1, mustFinish ? createUnlimitedBudget() : budget);
@@ -53,11 +53,11 @@ class PathSearch {
   private allowance: RemainingBudget = { steps: 0, words: 0 };
   /** The component of each node. No path leads to a component with a higher number. */
   private readonly component: Int32Array;
-  /**
-   * For each node: the last search that visited it, the cost of reaching it, and the incoming edge.
-   */
+  /** The last search (`round`) that visited each node. */
   private readonly met: Int32Array;
+  /** The cost of reaching each node. */
   private readonly cost: Int32Array;
+  /** The edge through which each node was reached. */
   private readonly came: Int32Array;
   private round = 0;
 

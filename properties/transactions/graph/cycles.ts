@@ -21,6 +21,7 @@ import {
 export interface CycleSearch extends ExplanationContext {
   /** If true, every model requires session order. Otherwise only the two strongest models do. */
   readonly sessions: boolean;
+  /** The remaining search budget. */
   readonly allowance: RemainingBudget;
 }
 
@@ -35,18 +36,18 @@ interface CycleFamily {
   readonly isSpaced: boolean;
 }
 
-const order = process | realtime;
+const orderingEdges = process | realtime;
 
 /**
  * Ordered from the cycles that violate even the weakest model to those that violate only the
  * strongest.
  */
 const families: readonly CycleFamily[] = [
-  { seed: ww, back: ww | order, isSpaced: false },
-  { seed: wr, back: ww | wr | order, isSpaced: false },
-  { seed: rw, back: ww | wr | order, isSpaced: false },
-  { seed: rw, back: data | order, isSpaced: true },
-  { seed: rw, back: data | order, isSpaced: false },
+  { seed: ww, back: ww | orderingEdges, isSpaced: false },
+  { seed: wr, back: ww | wr | orderingEdges, isSpaced: false },
+  { seed: rw, back: ww | wr | orderingEdges, isSpaced: false },
+  { seed: rw, back: data | orderingEdges, isSpaced: true },
+  { seed: rw, back: data | orderingEdges, isSpaced: false },
 ];
 
 /**
@@ -61,7 +62,7 @@ export function addCycles(graph: Digraph, search: CycleSearch, anomalies: Anomal
     return found.map((nodes) => extractSubgraph(whole, nodes, mask, nodeIndexes));
   };
   const sessions: Digraph[] = [];
-  for (const whole of extractCyclicSubgraphs(graph, data | order)) {
+  for (const whole of extractCyclicSubgraphs(graph, data | orderingEdges)) {
     const parts = extractCyclicSubgraphs(whole, data | process);
     sessions.push(...parts);
     if (parts.length === 0) addCyclesInComponent(whole, families, search, anomalies);
@@ -84,15 +85,15 @@ function addCyclesInComponent(
   anomalies: Anomalies,
 ): number {
   const found = new Set<AnomalyName>();
-  let first = families.length;
+  let firstFamily = families.length;
   searchedFamilies.forEach((family, index) => {
     const cycle = findCycle(graph, family, search);
     if (cycle === undefined || found.has(cycle.name)) return;
     found.add(cycle.name);
-    first = Math.min(first, index);
+    firstFamily = Math.min(firstFamily, index);
     anomalies.add(cycle);
   });
-  return first;
+  return firstFamily;
 }
 
 function findCycle(graph: Digraph, family: CycleFamily, search: CycleSearch): Anomaly | undefined {
@@ -101,12 +102,12 @@ function findCycle(graph: Digraph, family: CycleFamily, search: CycleSearch): An
   const walk = findShortestCycle(walked, seed, back, search.allowance);
   if (walk === undefined) return undefined;
   const cycle = toCycleSteps(walked, walk, search);
-  const names = cycle.map(({ because }) => because);
+  const explanations = cycle.map(({ because }) => because);
   const start = search.nameOf(cycle[0]!.from);
   return {
     ...classifyCycle(cycle, search.sessions),
     transactions: cycle.map(({ from }) => from),
     cycle,
-    proof: `${names.join("; ")}: so ${start} precedes itself, which is a cycle.`,
+    proof: `${explanations.join("; ")}: so ${start} precedes itself, which is a cycle.`,
   };
 }

@@ -7,7 +7,11 @@
  * the relay.
  */
 
-/** Edge kinds are bit flags, so that a mask can select which kinds to follow. */
+/**
+ * Edge kinds are bit flags, so that a mask can select which kinds to follow. `ww`, `wr` and `rw`
+ * are write-write, write-read and read-write dependencies, and `process` is the order within a
+ * client session.
+ */
 export const ww = 1;
 export const wr = 2;
 export const rw = 4;
@@ -38,6 +42,7 @@ export interface Digraph {
 export class Dependencies {
   private nodes: number;
   private length = 0;
+  /** Five integers per edge: source, target, kind, key and version position. */
   private columns: Int32Array;
 
   constructor(transactions: number) {
@@ -113,6 +118,7 @@ function createEmptyDigraph(origin: Int32Array, edges: number): Digraph {
 
 /**
  * Returns the subgraph induced by `nodes`, keeping relay edges and the edges selected by `mask`.
+ * `nodeIndexes` is scratch space with one zero per node, and is all zeros again on return.
  */
 export function extractSubgraph(
   graph: Digraph,

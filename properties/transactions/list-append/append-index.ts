@@ -31,6 +31,7 @@ export interface ListReads {
 export interface ListIndex {
   readonly transactions: readonly Transaction<ListOperation>[];
   readonly keys: readonly ListKey[];
+  /** Maps each key to its index in `keys`. */
   readonly numbers: ReadonlyMap<Key, number>;
   readonly reads: ListReads;
 }

@@ -12,6 +12,8 @@ import {
 
 /**
  * Reports the anomalies that individual reads and appends reveal, regardless of transaction order.
+ * A read's `position` is the length of its list, or negative if that list is not a prefix of the
+ * longest one. A negative writer marks an element that has no valid writer.
  */
 export function addListAnomalies(
   index: ListIndex,

@@ -32,10 +32,14 @@ export function checkListAppend(
   return checkVersionOrder(observed, anomalies, options);
 }
 
+/**
+ * Infers each key's version order from the longest list that was read, and each read's position in
+ * that order.
+ */
 function observe(index: ListIndex): ObservedVersions {
   const { transactions, reads } = index;
-  const late = findUnobservedWriters(index);
-  const keys = index.keys.map((entry, key) => inferVersions(index, entry, late[key]!));
+  const unobservedWriters = findUnobservedWriters(index);
+  const keys = index.keys.map((entry, key) => inferVersions(index, entry, unobservedWriters[key]!));
   const position: number[] = [];
   for (let read = 0; read < reads.key.length; read += 1) {
     const { operations } = transactions[reads.transaction[read]!]!;
@@ -58,14 +62,14 @@ function isPrefix(prefix: readonly unknown[], list: readonly unknown[]): boolean
 function inferVersions(
   { transactions }: ListIndex,
   { key, appenders, ambiguous, longest }: ListKey,
-  late: readonly number[],
+  unobservedWriters: readonly number[],
 ): KeyVersions {
   const writers = longest.map((value) => {
     const writer = appenders.get(value);
     if (writer === undefined || ambiguous.has(value)) return unknownWriter;
     return transactions[writer]!.status === "fail" ? unknownWriter : writer;
   });
-  return { key, values: longest, writers, late };
+  return { key, values: longest, writers, late: unobservedWriters };
 }
 
 /**
@@ -73,6 +77,7 @@ function inferVersions(
  * only grow, so these appends come after the longest list that was read.
  */
 function findUnobservedWriters({ transactions, keys }: ListIndex): number[][] {
+  // A transaction with an unknown outcome ("info") counts as committed if a read saw its append.
   const committed = Uint8Array.from(transactions, ({ status }) => (status === "ok" ? 1 : 0));
   for (const { appenders, longest } of keys) {
     for (const value of longest) {
@@ -83,10 +88,11 @@ function findUnobservedWriters({ transactions, keys }: ListIndex): number[][] {
   return keys.map(({ appenders, longest, ambiguous }) => {
     if (appenders.size === longest.length) return [];
     const seen = new Set(longest);
-    const late = new Set<number>();
+    const unobservedWriters = new Set<number>();
     for (const [value, writer] of appenders) {
-      if (!seen.has(value) && !ambiguous.has(value) && committed[writer] === 1) late.add(writer);
+      if (!seen.has(value) && !ambiguous.has(value) && committed[writer] === 1)
+        unobservedWriters.add(writer);
     }
-    return [...late];
+    return [...unobservedWriters];
   });
 }

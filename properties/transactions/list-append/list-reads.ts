@@ -1,4 +1,8 @@
-/** Checks of individual reads in a list-append history. */
+/**
+ * Checks of individual reads in a list-append history. A read is identified by its transaction
+ * (`reader`) and its index in that transaction (`place`). Its `position` is the length of the list
+ * that it returned.
+ */
 
 import type { Anomalies } from "../anomalies.ts";
 import {
@@ -57,17 +61,21 @@ export function checkListInternalConsistency(
 ): void {
   const { operations } = transactions[reader]!;
   const { key } = operations[place]!;
-  let rest = readList.length;
+  let unexplainedLength = readList.length;
   for (let before = place - 1; before >= 0; before -= 1) {
     const operation = operations[before]!;
     if (operation.key !== key) continue;
     if (operation.kind === "append") {
-      rest -= 1;
-      if (readList[rest] === operation.value) continue;
+      unexplainedLength -= 1;
+      if (readList[unexplainedLength] === operation.value) continue;
     } else {
       const { value } = operation;
       if (value === undefined) return;
-      if (value.length === rest && value.every((each, index) => each === readList[index])) return;
+      if (
+        value.length === unexplainedLength &&
+        value.every((each, index) => each === readList[index])
+      )
+        return;
     }
     const proof = `${createTransactionNamer(transactions)(reader)} ${describeTransactionOperation(operation)}, and then read ${key} = ${formatValueList(readList)}.`;
     return anomalies.addDirect("internal", "read-atomic", [reader], proof);

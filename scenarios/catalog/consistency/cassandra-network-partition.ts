@@ -24,7 +24,10 @@ const minorityRejectsWrites = within(
   "quorums overlap, so one side of a network partition has no quorum",
 );
 
-/** Zone a is isolated with one of each key's three replicas. */
+/**
+ * A network partition isolates zone a, which holds one of each key's three replicas. The scenario
+ * demonstrates claim F4 of `claims.ts`.
+ */
 export default scenario({
   name: "cassandra-network-partition",
   topic: "consistency",
@@ -52,7 +55,8 @@ export default scenario({
   }),
   faults: [cut({ groups: [["a"], ["b", "c"]], from: seconds(2), until: seconds(8) })],
   duration: seconds(10),
-  // Hints are delivered every 10 s.
+  // The run continues this long after the workload ends, because hinted handoff delivers missed
+  // writes only every 10 s.
   settle: seconds(25),
   seeds: { first: 1, count: 200 },
 

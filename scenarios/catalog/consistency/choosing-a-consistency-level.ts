@@ -14,6 +14,7 @@ import { dynamodb } from "../../systems/dynamodb.ts";
 /** Clocks are exact here, so that only the consistency level can cause stale reads. */
 const clockError = seconds(0);
 
+/** Expects `metric` to be at least `atLeast` times its value in the case `baselineCase`. */
 const expectSlower = (metric: string, atLeast: number, baselineCase: string, why: string) =>
   holds(
     timesThatOf(
@@ -35,8 +36,9 @@ const neverStale = holds(
 );
 
 /**
- * A read is stale only if it arrives within a fraction of a millisecond after a write to its key. The
- * main workload has less than one such read per run. This one has about 20.
+ * A workload on a single key, which makes stale reads likely. A read can be stale only if it
+ * arrives within a fraction of a millisecond after a write to its key. The main workload averages
+ * less than one such read per run, and this workload has about 20.
  */
 const hotKey = {
   workload: openLoop({

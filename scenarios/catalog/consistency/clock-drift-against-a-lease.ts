@@ -22,8 +22,8 @@ const slowClock = (partsPerMillion: number) =>
   });
 
 /**
- * The leader measures its lease with its own clock. When it is isolated with some clients, it keeps
- * serving their strong reads until that clock says the lease has expired.
+ * The leader measures its lease with its own clock. When the leader is isolated together with some
+ * clients, it keeps serving their strong reads until that clock says the lease has expired.
  */
 export default scenario({
   name: "clock-drift-against-a-lease",
@@ -60,15 +60,16 @@ export default scenario({
     {
       name: "1 % slow, within the bound",
       system: dynamodb({ firstLeader: "a" }),
-      // 1% of a 2 s lease is 20 ms, and the leader stops serving 50 ms early.
+      // A 1% drift extends the 2 s lease by 20 ms. That is safe, because the leader stops serving
+      // 50 ms early.
       faults: [slowClock(10_000), isolateZoneA],
       expect: [holds(linearizable), holds(acknowledgedWritesSurvive), reached("election-won", 2)],
     },
     {
       name: "15 % slow, beyond it",
       system: dynamodb({ firstLeader: "a" }),
-      // 1.95 s on this clock take 2.29 s, so for 0.29 s two replicas believe that they hold the
-      // lease.
+      // The leader serves for 1.95 s by its own clock, which is 2.29 s of real time. The lease
+      // lasts 2 s, so for 0.29 s two replicas believe that they hold it.
       faults: [slowClock(150_000), isolateZoneA],
       expect: [
         breaks(linearizable, "the old leader returns values from before the new leader's writes"),

@@ -14,8 +14,9 @@ const writer = 0;
 const remover = 1;
 
 /**
- * Both clients have seen each key's first value. One then overwrites it, and the other deletes the
- * key afterwards.
+ * For each of 20 keys, the writer stores a value and the remover reads it. During the network
+ * partition, the writer overwrites the value and the remover then deletes the key. After the
+ * network heals, the remover reads the key again.
  */
 const requests = Array.from({ length: 20 }, (_, index): readonly WrittenRequest[] => {
   const key = `session-${index + 1}`;

@@ -1,3 +1,5 @@
+/** Reproduces the experiment in K. Kingsbury's article "Call me maybe: Riak" (2013). */
+
 import { addedThingsStayIn } from "../../../properties/dynamo/histories/added-things-stay-in.ts";
 import { within } from "../../../properties/figures/figures.ts";
 import { writtenWorkload } from "../../../properties/generators/workloads.ts";
@@ -21,15 +23,15 @@ const additions = 100;
  * The time allowed for each addition, which is enough even if the first attempt is lost in the
  * network partition.
  */
-const turn = seconds(1.5);
-const duration = (turn * additions) as Duration;
+const timePerAddition = seconds(1.5);
+const duration = (timePerAddition * additions) as Duration;
 
 /** Clients take turns as if they shared a lock. The last writer is in zone a. */
 const sequentialAdditions = writtenWorkload(
   Array.from({ length: additions }, (_, index): WrittenRequest => {
     const change = { kind: "add" } as const;
     const call = { kind: "put", key, condition: undefined, change, bytes: 1000 } as const;
-    return { at: turn * index, client: (index + 2) % clients, call };
+    return { at: timePerAddition * index, client: (index + 2) % clients, call };
   }),
 );
 

@@ -11,9 +11,9 @@ import { mongodb } from "../../systems/mongodb.ts";
  * The apply delay of a busy secondary. An idle one applies a write before the next request arrives.
  */
 const applyWithin = ms(20);
-const secondaries = { applyWithin, readPreference: "secondary" } as const;
+const readFromSecondaries = { applyWithin, readPreference: "secondary" } as const;
 
-const inOrder = neverBackInTime("eventual");
+const readsNeverGoBack = neverBackInTime("eventual");
 
 /**
  * There are no faults. Clients write with majority write concern and then read from any secondary.
@@ -49,23 +49,23 @@ export default scenario({
   cases: [
     {
       name: "reads from secondaries",
-      system: mongodb(secondaries),
+      system: mongodb(readFromSecondaries),
       expect: [
         breaks(
-          inOrder,
+          readsNeverGoBack,
           "a majority has logged the write, but this secondary has not applied it yet",
         ),
       ],
     },
     {
       name: "reads from secondaries, in sessions",
-      system: mongodb({ ...secondaries, causalSessions: true }),
-      expect: [holds(inOrder), reached("read-waits-for-its-session")],
+      system: mongodb({ ...readFromSecondaries, causalSessions: true }),
+      expect: [holds(readsNeverGoBack), reached("read-waits-for-its-session")],
     },
     {
       name: "reads from the primary",
       system: mongodb({ applyWithin }),
-      expect: [holds(inOrder)],
+      expect: [holds(readsNeverGoBack)],
     },
   ],
 });

@@ -10,10 +10,10 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
 /**
- * A leader announces a commit with its next append, or after 1 ms. The message takes 0.4 ms at the
- * median and 0.8 ms at p99 to reach each follower, and 0.45 and 0.85 ms to reach the slower of the
- * two. At 50 writes per second, few appends come before the notification, so the expected median
- * lag is 1.45 ms.
+ * A leader announces a commit with its next append, or with a separate notification after 1 ms. The
+ * message takes 0.4 ms at the median and 0.8 ms at p99 to reach each follower, and 0.45 and 0.85 ms
+ * to reach the slower of the two. At 50 writes per second, few appends come before the
+ * notification, so the expected median lag is 1.45 ms.
  */
 const normalLag = within(
   "replicaLagP50",

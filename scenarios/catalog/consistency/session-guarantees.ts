@@ -74,6 +74,7 @@ export default scenario({
       {
         name: "customer",
         values: prefixed({ prefix: "customer-", keys: uniformKeys({ keys: 2 }) }),
+        // An item keeps the same customer across writes.
         stays: true,
       },
     ],

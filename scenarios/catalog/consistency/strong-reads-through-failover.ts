@@ -18,8 +18,8 @@ const networkPartitions = ["a", "b", "c", "a", "b", "c"].map((zone, index) => {
 });
 
 /**
- * 1% of a 2 s lease is 20 ms, so two clocks that are 2% apart differ by 40 ms. Leaders stop serving
- * 50 ms early.
+ * Clocks drift by up to 1%, which is 20 ms of a 2 s lease, so two clocks can differ by 40 ms. That
+ * is within the safety margin, because leaders stop serving 50 ms early.
  */
 const drifts = [
   { machine: "storage-a", partsPerMillion: -10_000 },

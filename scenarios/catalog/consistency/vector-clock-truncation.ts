@@ -58,6 +58,7 @@ export default scenario({
   cases: [
     {
       name: "two entries",
+      // A clock is truncated when it reaches the limit, so a limit of 3 keeps two entries.
       system: dynamo({ clockLimit: 3 }),
       expect: [
         breaks(

@@ -24,9 +24,9 @@ function createRounds(times: number, inSeconds: readonly number[]) {
       [0, "set"],
       [500_000, "get"],
     ] as const) {
-      for (let turn = 0; turn < times * sizes.length; turn += 1) {
-        const size = sizes[turn % sizes.length]!;
-        const at = second * 1_000_000 + start + turn * 1_000;
+      for (let requestIndex = 0; requestIndex < times * sizes.length; requestIndex += 1) {
+        const size = sizes[requestIndex % sizes.length]!;
+        const at = second * 1_000_000 + start + requestIndex * 1_000;
         lines.push(`${at},${op},item-of-${size},${size}`);
       }
     }
@@ -40,13 +40,16 @@ const tenSeconds = Array.from({ length: 10 }, (_, second) => second);
  * A round costs 1 + 1 + 1 + 2 + 2 + 4 + 4 + 5 + 8 + 9 write units and 1 x 7 + 2 + 2 + 3 read units.
  */
 const [writeUnits, readUnits] = [37, 14];
-/** The cost of ten rounds in millionths of a dollar: 10 x (37 x 0.625 + 14 x 0.125) = 248.75. */
-const tenRounds = 10 * (writeUnits * 0.625 + readUnits * 0.125);
+/**
+ * The cost of ten rounds in millionths of a dollar, at 0.625 per write unit and 0.125 per read
+ * unit: 10 x (37 x 0.625 + 14 x 0.125) = 248.75.
+ */
+const costOfTenRounds = 10 * (writeUnits * 0.625 + readUnits * 0.125);
 
 const costsExactly = (times: number) =>
   within(
     "onDemandCost",
-    { atLeast: times * tenRounds, atMost: times * tenRounds },
+    { atLeast: times * costOfTenRounds, atMost: times * costOfTenRounds },
     "The bill matches the cost computed from item sizes, to the nanodollar.",
     source,
   );

@@ -15,10 +15,10 @@ const requests = 5_000;
 const duration = seconds(100);
 
 /** YCSB workload A is 50% updates, and workload B is 5% updates. */
-const writes = { A: 0.5, B: 0.05 } as const;
+const writeFractions = { A: 0.5, B: 0.05 } as const;
 
 interface LoadPoint {
-  readonly mix: keyof typeof writes;
+  readonly mix: keyof typeof writeFractions;
   readonly partitions: number;
   /** The nominal table size. No items are actually stored for it. */
   readonly gigabytes: number;
@@ -31,7 +31,7 @@ function createWorkload({ mix, perSecond }: LoadPoint, retries: boolean) {
   const rates = until < duration ? { rates: [{ from: until, perSecond: 0 }] } : {};
   return openLoop({
     arrivals: poisson({ perSecond, ...rates }),
-    writes: writes[mix],
+    writes: writeFractions[mix],
     keys: uniformKeys({ keys: 10_000 }),
     valueBytes: 900,
     table: "orders",
@@ -76,13 +76,13 @@ const flatAcrossMixes = [
   expectFlatLatency("strongRead", "P99", 1.25),
 ];
 const served = [holds(allServed)];
-const flatPoints = [
+const flatWithinMix = [
   expectFlatLatency("strongRead", "P50", 1.05),
   expectFlatLatency("strongRead", "P99", 1.15),
   expectFlatLatency("write", "P50", 1.05),
   expectFlatLatency("write", "P99", 1.15),
 ];
-const servedAndFlat = [...served, ...flatPoints];
+const servedAndFlat = [...served, ...flatWithinMix];
 const writesTakeLonger = holds(
   above(
     "writeLatencyP50",
@@ -160,7 +160,7 @@ export default scenario({
           ),
         ),
         writesTakeLonger,
-        ...flatPoints,
+        ...flatWithinMix,
       ],
     },
     // Mix B has only 250 writes, too few to estimate a p99 within 15%, so only reads are compared.

@@ -138,7 +138,8 @@ export default scenario({
       ],
     },
     {
-      // The write waits for the slower of X and the remaining Y, which has a median of 0.95 ms.
+      // The write waits for the slower of the leader's disk and the healthy follower, which has a
+      // median of 0.95 ms.
       name: "two of three, a slow disk",
       system: dynamodb(leaderInZoneA),
       faults: [slowFollowerDisk],

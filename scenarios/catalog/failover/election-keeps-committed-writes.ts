@@ -15,7 +15,7 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
 const zoneNames = ["a", "b", "c"];
-const before = (instant: Duration, count: number): Duration => (instant - ms(count)) as Duration;
+const msBefore = (instant: Duration, count: number): Duration => (instant - ms(count)) as Duration;
 
 /**
  * Eight crashes in turn, some of which hit the leader. For the last 0.1 s before each crash, one
@@ -27,17 +27,23 @@ const repeatedCrashes = Array.from({ length: 8 }, (_, index) => {
   const unreached = `storage-${zoneNames[(index + 1 + (index % 2)) % 3]}`;
   const from = seconds(3 + 4 * index);
   return [
-    oneWayCut({ senders: [machine], receivers: [unreached], from: before(from, 100), until: from }),
+    oneWayCut({
+      senders: [machine],
+      receivers: [unreached],
+      from: msBefore(from, 100),
+      until: from,
+    }),
     crash({ machine, from, until: (from + seconds(2.6)) as Duration }),
   ];
 }).flat();
 
 /**
- * The worst-case leader failure. Zone b is 50 ms away, and c stops receiving from the leader 80 ms
- * before b does. Writes in that interval are acknowledged and stored at a and b, but b does not
- * know that they are committed. Then a loses its disk, and c detects the failure first.
+ * The worst-case leader failure, in which the leader is in zone a. Zone b is 50 ms away, and c
+ * stops receiving from the leader 80 ms before b does (at `linkToBFailsAt`). Writes in that
+ * interval are acknowledged and stored at a and b, but b does not know that they are committed.
+ * Then a loses its disk, and c detects the failure first.
  */
-const bUnreached = seconds(5);
+const linkToBFailsAt = seconds(5);
 const worstCaseFailure = [
   slowLink({
     delay: ms(50),
@@ -49,13 +55,13 @@ const worstCaseFailure = [
   oneWayCut({
     senders: ["storage-a"],
     receivers: ["storage-c"],
-    from: before(bUnreached, 80),
+    from: msBefore(linkToBFailsAt, 80),
     until: seconds(5.2),
   }),
   oneWayCut({
     senders: ["storage-a"],
     receivers: ["storage-b"],
-    from: bUnreached,
+    from: linkToBFailsAt,
     until: seconds(5.2),
   }),
   wipe({ machine: "storage-a", from: seconds(5.12), until: seconds(9) }),

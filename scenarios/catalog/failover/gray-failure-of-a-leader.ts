@@ -80,7 +80,8 @@ export default scenario({
         // follower.
         holds(outageAtMost(ms(300))),
         holds(replicasConverge),
-        // Each gray failure lasts 7 s, and the follower suspects the leader about every 1.1 s.
+        // Pre-vote prevents at least eight elections: each gray failure lasts 7 s, and the follower
+        // suspects the leader about every 1.1 s.
         reached("election-dropped", 8),
       ],
     },

@@ -13,8 +13,9 @@ import { relational } from "../../systems/relational.ts";
 const source = "Patroni, replication modes and dynamic configuration, maximum_lag_on_failover";
 
 /**
- * Asynchronous replication, as in Patroni by default, with a sixth of its timeouts. Zone c has a
- * witness.
+ * Uses asynchronous replication, as Patroni does by default, with a sixth of Patroni's timeouts.
+ * Zone c has a witness, which votes but holds no data. `maximumLagOnFailover` is the most log, in
+ * bytes, that a promoted standby may lack.
  */
 const createSystem = (maximumLagOnFailover: number) =>
   relational({

@@ -11,6 +11,7 @@ import { mongodb } from "../../systems/mongodb.ts";
 
 const failoverAt = seconds(3);
 
+/** The bounds are in seconds. */
 const expectOutageBetween = (atLeast: number, atMost: number) =>
   holds(
     within(

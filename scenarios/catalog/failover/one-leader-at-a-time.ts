@@ -73,7 +73,8 @@ export default scenario({
         holds(noOverlap),
         holds(linearizable),
         holds(acknowledgedWritesSurvive),
-        // The first partition isolates the leader, and later faults hit its successors.
+        // At least three leaders serve: the first partition isolates the initial leader, and later
+        // faults hit its successors.
         reached("leader-serves", 3),
       ],
     },

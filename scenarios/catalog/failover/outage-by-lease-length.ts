@@ -13,12 +13,18 @@ import { dynamodb } from "../../systems/dynamodb.ts";
 const crashAt = seconds(3.2);
 
 /**
- * A lease of length L is renewed every 0.5 s, so between L - 0.5 s and L remain when the leader
- * crashes. Meanwhile the followers detect the failure (1 to 1.25 s after the last heartbeat, which
- * was up to 0.25 s earlier), run a pre-vote (up to 0.1 s) and elect a leader (up to 0.1 s). That
- * takes 0.75 to 1.45 s, or 0.3 s more after a split vote. The outage is the longer of the two
- * waits, plus 0.3 s if both routers have just retried the failed leader, plus 0.1 s for the next
- * request.
+ * Returns the expected range of the outage in ms, for a lease of L seconds. The outage is the
+ * longer of two concurrent waits.
+ *
+ * The first is for the lease to expire. It is renewed every 0.5 s, so between L - 0.5 s and L
+ * remain when the leader crashes.
+ *
+ * The second is for an election. The followers detect the failure (1 to 1.25 s after the last
+ * heartbeat, which was up to 0.25 s earlier), run a pre-vote (up to 0.1 s) and elect a leader (up
+ * to 0.1 s). That takes 0.75 to 1.45 s, or 0.3 s more after a split vote.
+ *
+ * The upper bound adds 0.3 s in case both routers have just retried the failed leader, and 0.1 s
+ * for the next request.
  */
 const computeOutageBounds = (lease: number) => ({
   atLeast: Math.max(lease - 0.5, 0.75) * 1_000,
@@ -33,6 +39,10 @@ const outageMatchesLease = (lease: number) =>
     "claim F2; ATC '22, §6.2",
   );
 
+/**
+ * Creates the case for one lease length in seconds. If `shorterLease` is given, the outage must
+ * exceed the upper bound for that shorter lease.
+ */
 const createCrashCase = (lease: number, shorterLease: number | undefined): Case => ({
   name: `lease of ${lease} s`,
   system: dynamodb({ firstLeader: "a", leaderLease: seconds(lease) }),

@@ -63,7 +63,7 @@ const expectations = [
 
 /**
  * Combines a split, a node failure, replica rebuilds and a node update with random faults chosen by
- * the seed.
+ * the seed (`swarm`).
  */
 export default scenario({
   name: "all-at-once",
@@ -100,7 +100,8 @@ export default scenario({
   seeds: { first: 1, count: 20 },
 
   cases: [
-    // Here the random faults decide whether a move or a drain completes.
+    // This case does not require a replica move or a node drain to complete, because that depends
+    // on the random faults.
     { system: createFleet(), expect: expectations },
     {
       name: "overloaded nodes",

@@ -37,11 +37,14 @@ const defaultTable: DescribedTable = {
   indexes: [],
 };
 
-/** A table and a load that are told on the command line: see `scenarios/inputs/`. */
+/**
+ * Builds the scenario for a table that the user describes on the command line (see
+ * `scenarios/inputs/`).
+ */
 function createScenario(overrides: Partial<DescribedTable>): Scenario {
   const table = { ...defaultTable, ...overrides };
   const attributes = buildItemAttributes(table);
-  const items = {
+  const itemShape = {
     ...(table.sortKey === undefined ? {} : { sort: drawnSorts({ of: 10 }) }),
     ...(attributes.length === 0 ? {} : { attributes }),
   };
@@ -51,8 +54,8 @@ function createScenario(overrides: Partial<DescribedTable>): Scenario {
   const timeouts = table.strong === undefined ? {} : crossRegionTimeouts;
   const workload = openLoop({
     ...defaultWorkload,
-    ...items,
-    ...computeKeyAndValueSizes(itemBytes, items),
+    ...itemShape,
+    ...computeKeyAndValueSizes(itemBytes, itemShape),
     table: name,
   });
   const tenants = createRegionalTenants(table, workload);
@@ -92,12 +95,14 @@ function createScenario(overrides: Partial<DescribedTable>): Scenario {
         ],
       },
     ],
-    // Other databases have no table capacity settings.
+    // The case that `quorate compare` runs. It uses no table, because other databases have no table
+    // capacity settings.
     compared: {
       system: dynamodb(),
       workload: openLoop({ ...defaultWorkload, ...computeKeyAndValueSizes(itemBytes, {}) }),
       expect: [holds(linearizable)],
     },
+    // Rebuilds this scenario for a table that the user describes.
     about: createScenario,
   });
 }

@@ -10,8 +10,9 @@ import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
 /**
- * Runs `random-faults` on a fleet. Two storage nodes per zone host six partitions, so replication
- * groups share machines, which tests the guarantees between nodes.
+ * Runs the `random-faults` scenario on a fleet, which is a full Region of storage nodes. Two
+ * storage nodes per zone host six partitions, so replication groups share machines, which tests the
+ * guarantees between nodes.
  */
 export default scenario({
   name: "random-faults-in-a-region",

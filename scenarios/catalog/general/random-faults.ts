@@ -10,8 +10,8 @@ import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
 /**
- * Each seed selects a different mix of random faults. Whatever the faults, no acknowledged write is
- * lost and strong reads are linearizable.
+ * Each seed selects a different mix of random faults (`swarm`). Whatever the faults, no
+ * acknowledged write is lost and strong reads are linearizable.
  */
 export default scenario({
   name: "random-faults",

@@ -1,3 +1,8 @@
+/**
+ * Checks session guarantees on a global table. `keepTheirReads` checks read-your-writes and
+ * monotonic reads, and `keepTheirWrites` checks monotonic writes and writes-follow-reads.
+ */
+
 import {
   keepTheirReads,
   keepTheirWrites,
@@ -20,7 +25,9 @@ const regions = {
   ap: ["ap-a", "ap-b", "ap-c"],
 } as const;
 
+/** The customers that always use one Region. */
 const staying = { name: "staying", tenants: ["staying"] } as const;
+/** The customers that switch between two Regions. */
 const roaming = { name: "roaming", tenants: ["roaming-us", "roaming-eu"] } as const;
 
 /**

@@ -51,7 +51,7 @@ const createSystem = (
  * so the queue grows by 100 entries per second and fills after 3 s of the 8 s run. From then on the
  * table accepts writes only as fast as the index does.
  */
-const bounded = within(
+const backlogIsBounded = within(
   "indexBacklogMax",
   { atLeast: 300, atMost: 320 },
   "The GSI backlog fills to its limit and exceeds it only by writes in flight.",
@@ -63,7 +63,7 @@ const throttlesWrites = within(
   "The table throttles writes despite spare capacity, and the error names the GSI.",
   source,
 );
-const drained = within(
+const backlogDrains = within(
   "indexBacklogEnd",
   { atMost: 0 },
   "The GSI backlog drains after the workload ends.",
@@ -115,10 +115,10 @@ export default scenario({
       name: "an index too small",
       system: createSystem(60),
       expect: [
-        holds(bounded),
+        holds(backlogIsBounded),
         holds(throttlesWrites),
         holds(errorNamesIndex),
-        holds(drained),
+        holds(backlogDrains),
         holds(indexesConverge),
         reached("throttled-by-index", 50),
       ],
@@ -127,7 +127,7 @@ export default scenario({
       name: "on demand, with a maximum",
       system: createSystem(60, {}, [{ mode: "on-demand" }, { mode: "on-demand", maxWrite: 60 }]),
       expect: [
-        holds(bounded),
+        holds(backlogIsBounded),
         holds(throttlesWrites),
         holds(
           refusedByName({
@@ -136,7 +136,7 @@ export default scenario({
             within: ms(50),
           }),
         ),
-        holds(drained),
+        holds(backlogDrains),
         holds(indexesConverge),
       ],
     },
@@ -160,7 +160,7 @@ export default scenario({
       name: "no back-pressure",
       system: createSystem(60, { indexBackPressure: false }),
       expect: [
-        breaks(bounded, "the backlog grows for as long as the workload runs"),
+        breaks(backlogIsBounded, "the backlog grows for as long as the workload runs"),
         breaks(throttlesWrites, "no write is throttled without back pressure"),
         holds(indexesConverge),
       ],

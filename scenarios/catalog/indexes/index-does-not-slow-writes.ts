@@ -26,7 +26,7 @@ const withIndexes = (count: number, settings: Partial<Config> = {}) =>
 
 const source = "claim K3; developer guide, GSI (asynchronous)";
 
-const asFast = [
+const latencyUnaffected = [
   timesThatOf(
     "no index",
     "writeLatencyP50",
@@ -47,7 +47,7 @@ const asFast = [
  * A plain write takes about 2 ms. A synchronous index update repeats that path: propagator, router,
  * leader of the index partition, its quorum, and back.
  */
-const slower = timesThatOf(
+const latencyIncreases = timesThatOf(
   "no index",
   "writeLatencyP50",
   { atLeast: 1.6 },
@@ -99,19 +99,21 @@ export default scenario({
     {
       name: "one index",
       system: withIndexes(1),
-      expect: [...asFast.map(holds), holds(indexesConverge)],
+      expect: [...latencyUnaffected.map(holds), holds(indexesConverge)],
     },
     {
       name: "five indexes",
       system: withIndexes(5),
-      expect: [...asFast.map(holds), holds(indexesConverge)],
+      expect: [...latencyUnaffected.map(holds), holds(indexesConverge)],
     },
     {
       name: "one index, synchronous",
       system: withIndexes(1, { indexFeeding: "synchronous" }),
       expect: [
-        ...asFast.slice(0, 1).map((figure) => breaks(figure, "each write waits for its index")),
-        holds(slower),
+        ...latencyUnaffected
+          .slice(0, 1)
+          .map((figure) => breaks(figure, "each write waits for its index")),
+        holds(latencyIncreases),
         holds(indexesConverge),
       ],
     },
@@ -119,10 +121,10 @@ export default scenario({
       name: "five indexes, synchronous",
       system: withIndexes(5, { indexFeeding: "synchronous" }),
       expect: [
-        ...asFast
+        ...latencyUnaffected
           .slice(0, 1)
           .map((figure) => breaks(figure, "each write waits for the slowest index")),
-        holds(slower),
+        holds(latencyIncreases),
         holds(indexesConverge),
       ],
     },

@@ -31,7 +31,7 @@ const contactsNodes = (nodes: number) =>
     source,
   );
 
-const faster = (atMost: number) =>
+const fasterThan64Nodes = (atMost: number) =>
   timesThatOf(
     "64 nodes",
     "queryLatencyP50",
@@ -40,7 +40,7 @@ const faster = (atMost: number) =>
     source,
   );
 
-const asLongAsOnTheRing = timesThatOf(
+const asSlowAs64Nodes = timesThatOf(
   "64 nodes",
   "queryLatencyP50",
   { atLeast: 1 },
@@ -98,12 +98,12 @@ export default scenario({
     {
       name: "4 nodes",
       system: ring(4),
-      expect: [holds(allServed), holds(contactsNodes(4)), holds(faster(0.9))],
+      expect: [holds(allServed), holds(contactsNodes(4)), holds(fasterThan64Nodes(0.9))],
     },
     {
       name: "1 node",
       system: ring(1),
-      expect: [holds(allServed), holds(contactsNodes(1)), holds(faster(0.8))],
+      expect: [holds(allServed), holds(contactsNodes(1)), holds(fasterThan64Nodes(0.8))],
     },
     {
       name: "global index",
@@ -120,8 +120,8 @@ export default scenario({
       }),
       expect: [
         holds(allServed),
-        holds(faster(0.9)),
-        breaks(asLongAsOnTheRing, "a single GSI partition holds all matching entries"),
+        holds(fasterThan64Nodes(0.9)),
+        breaks(asSlowAs64Nodes, "a single GSI partition holds all matching entries"),
       ],
     },
   ],

@@ -15,6 +15,11 @@ const source =
 
 const indexNames = ["by-customer", "by-product", "by-shop", "by-courier", "by-month"] as const;
 
+/**
+ * What a put does to the item's index entries: creates them ("new"), rewrites them under the same
+ * key ("changed"), moves them to another key ("moved"), or nothing, because the item is not indexed
+ * ("untouched").
+ */
 type Change = "new" | "changed" | "moved" | "untouched";
 
 /** Items are 400 bytes, so each item and each index entry costs one write unit. */
@@ -30,6 +35,8 @@ const createWorkload = (change: Change, absent = change === "untouched" ? 1 : 0)
         name,
         // With this many values, repeats are negligible.
         values: prefixed({ prefix: `${name}-`, keys: uniformKeys({ keys: 1_000_000 }) }),
+        // `stays` keeps an item's attribute value the same across puts. `absent` is the fraction of
+        // puts that omit the attribute.
         stays: change !== "moved",
         absent,
       }),
@@ -46,7 +53,8 @@ const createCase = (
   unitsPerIndex = perIndex[change],
 ): Case => {
   const maxUnits = 1 + unitsPerIndex * count;
-  // The first put creates the item, which costs one unit per index instead of the two for a move.
+  // Allow 10% less for "moved", because each item's first put creates its entries, which costs one
+  // unit per index instead of two.
   const minUnits = change === "moved" ? 1 + unitsPerIndex * count * 0.9 : maxUnits;
   const entries = projection === "keys-only" ? ", keys only" : "";
   const indexes = count === 0 ? "no index" : count === 1 ? "one index" : "five indexes";

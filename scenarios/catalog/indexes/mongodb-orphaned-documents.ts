@@ -15,7 +15,7 @@ const source =
  * A small collection with correspondingly small ranges. Orphaned documents are not cleaned up
  * before the run ends.
  */
-const growing = {
+const migratingCluster = {
   shards: 3,
   filledShards: 1,
   rangeSize: 2_000,
@@ -64,12 +64,12 @@ export default scenario({
   cases: [
     {
       name: "read concern local",
-      system: mongodb(growing),
+      system: mongodb(migratingCluster),
       expect: [holds(allServed), holds(noDoubleCounting), reached("range-moved", 2)],
     },
     {
       name: "read concern available",
-      system: mongodb({ ...growing, eventualReads: "available" }),
+      system: mongodb({ ...migratingCluster, eventualReads: "available" }),
       expect: [
         holds(allServed),
         breaks(

@@ -50,7 +50,7 @@ const inserts = ({ perSecond, keys, sort }: InsertWorkload) =>
 const highRate = 300;
 const lowRate = 60;
 
-const spread = within(
+const reachesAllPartitions = within(
   "writePartitions",
   { atLeast: partitions },
   "Writes reach every partition.",
@@ -60,12 +60,13 @@ const spread = within(
  * An even share is 8.3%. With 600 to 1,200 writes, the busiest of twelve partitions stays below
  * twice that.
  */
-const even = within(
+const isEvenlySpread = within(
   "busiestPartition",
   { atMost: 2 / partitions },
   "No partition receives more than twice its even share of the writes.",
   source,
 );
+/** Checks that at least this fraction of requests is throttled. */
 const throttledBy = (share: number) =>
   within(
     "throttledShare",
@@ -123,6 +124,7 @@ export default scenario({
     {
       name: "one counter",
       system: createSystem(false),
+      // With `handedOut`, each insert first gets its key from a counter item.
       workload: inserts({ perSecond: highRate, keys: handedOut() }),
       expect: [
         holds(linearizable),
@@ -130,7 +132,7 @@ export default scenario({
         // are throttled.
         holds(throttledBy(0.35)),
         breaks(
-          even,
+          isEvenlySpread,
           "every insert updates the counter first, so more than half of all writes go to one item",
         ),
       ],
@@ -139,7 +141,12 @@ export default scenario({
       name: "UUIDs as partition key",
       system: createSystem(false),
       workload: inserts({ perSecond: highRate, keys: uuids }),
-      expect: [holds(allServed), holds(spread), holds(even), holds(higherThroughput)],
+      expect: [
+        holds(allServed),
+        holds(reachesAllPartitions),
+        holds(isEvenlySpread),
+        holds(higherThroughput),
+      ],
     },
     {
       name: "ULIDs as sort key",
@@ -149,7 +156,12 @@ export default scenario({
         keys: uniformKeys({ keys: 1_000 }),
         sort: timeSortable,
       }),
-      expect: [holds(allServed), holds(spread), holds(even), holds(higherThroughput)],
+      expect: [
+        holds(allServed),
+        holds(reachesAllPartitions),
+        holds(isEvenlySpread),
+        holds(higherThroughput),
+      ],
     },
     {
       name: "one counter, its leader dies",

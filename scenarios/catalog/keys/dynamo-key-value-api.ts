@@ -17,8 +17,8 @@ const createWorkload = (mix: Partial<Mix>) =>
     table: "orders",
   });
 
-const plain = createWorkload({ get: 0.5, put: 0.4, delete: 0.1 });
-const rich = createWorkload({
+const keyValueWorkload = createWorkload({ get: 0.5, put: 0.4, delete: 0.1 });
+const fullApiWorkload = createWorkload({
   put: 0.2,
   conditionalPut: 0.2,
   update: 0.2,
@@ -60,13 +60,13 @@ export default scenario({
     {
       name: "get, put, delete",
       system: dynamo(),
-      workload: plain,
+      workload: keyValueWorkload,
       expect: [holds(served({ atLeast: 1 }, "SOSP '07, §4.1"))],
     },
     {
       name: "conditions, counters, queries, transactions",
       system: dynamo(),
-      workload: rich,
+      workload: fullApiWorkload,
       expect: [holds(onlyPutsServed)],
     },
     {
@@ -75,7 +75,7 @@ export default scenario({
         tables: [{ name: "orders", capacity: { mode: "on-demand" } }],
         transactions: true,
       }),
-      workload: rich,
+      workload: fullApiWorkload,
       expect: [
         holds(served({ atLeast: 0.95 }, "API reference; transactions may conflict")),
         breaks(

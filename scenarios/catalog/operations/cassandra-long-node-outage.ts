@@ -11,7 +11,7 @@ import { cassandra } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
 /**
- * Writes all rows at the start. After node c has been down for a while, half of them are updated
+ * Writes 40 rows at the start. At `changeAtSecond`, while node c is down, half of them are updated
  * and the rest are deleted.
  */
 const createRequests = (changeAtSecond: number) =>

@@ -7,6 +7,7 @@ import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 
+/** One job every 10 ms. Each is inserted as "waiting" and deleted 500 ms later. */
 const jobs = Array.from({ length: 1_000 }, (_, index): readonly WrittenRequest[] => {
   const at = seconds(1) + ms(10) * index;
   const write = { key: `job-${index + 1}`, bytes: 100, condition: undefined } as const;
@@ -16,6 +17,7 @@ const jobs = Array.from({ length: 1_000 }, (_, index): readonly WrittenRequest[]
   ];
 }).flat();
 
+/** A worker queries the waiting jobs every 100 ms. */
 const pollingQueries = Array.from(
   { length: 100 },
   (_, index): WrittenRequest => ({

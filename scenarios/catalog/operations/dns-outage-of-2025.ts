@@ -32,9 +32,11 @@ const allLookupsSucceed = within(
 const staleUpdateArrived = reached("older-plan-came");
 
 /**
- * The timing, with each enactor running every 10 s, a third of a period apart (a at 43.3 s, b at
- * 46.7 s, c at 50 s):
+ * A plan is a numbered list of addresses. Three enactors (a, b and c) each apply the newest plan to
+ * 30 DNS records and then clean up old plans. A slow link delays enactor a, so that it overwrites
+ * c's newer plan just before c's cleanup deletes a's plan.
  *
+ * Each enactor runs every 10 s, a third of a period apart (a at 43.3 s, b at 46.7 s, c at 50 s).
  * Normally, applying a plan updates 30 records at 0.2 s each, or 6 s including responses.
  *
  * Enactor a starts its check at 43.3 s, which takes two slow messages. Each of the ten records
@@ -44,10 +46,8 @@ const staleUpdateArrived = reached("older-plan-came");
  *
  * Enactor c applies its plan to that record at 52.1 s and cleans up at 56 s, so a's update falls in
  * between on every seed. The plan of a (43.7 s) is 31 generations older than that of c (50 s),
- * which exceeds the cleanup threshold of 20.
- *
- * No earlier cleanup deletes it, because b's cleanup at 52.7 s uses a plan from 46.7 s, which is
- * only 15 generations newer.
+ * which exceeds the cleanup threshold of 20. No earlier cleanup deletes it, because b's cleanup at
+ * 52.7 s uses a plan from 46.7 s, which is only 15 generations newer.
  *
  * The link recovers after the cleanup, but the record does not.
  */

@@ -36,10 +36,12 @@ const expectLostCommits = (
 const crossCountryCase = "promoted across the country";
 
 /**
- * One busy cluster had 954 writes that never reached the West Coast, or 22 per second for 43 s. The
- * West Coast and a public cloud in the east form a majority. The 65 ms round trip between coasts is
- * an assumption. GitHub kept both histories and reconciled them manually. Here the old primary
- * discards its own, which measures how much needed reconciling.
+ * In the incident, one busy cluster had 954 writes that never reached the West Coast, or 22 per
+ * second for 43 s. The West Coast and a public cloud in the east form a majority. The 65 ms round
+ * trip between coasts is an assumption.
+ *
+ * GitHub kept the write histories of both coasts and reconciled them manually. Here the old primary
+ * discards its own writes instead, and their number measures how much needed reconciling.
  */
 export default scenario({
   name: "github-outage-of-2018",

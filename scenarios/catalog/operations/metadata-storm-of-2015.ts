@@ -15,7 +15,9 @@ import { metadata2015, metadataMachine } from "../../systems/metadata-2015.ts";
 
 /** The only fault in the run. */
 const disruption = { from: seconds(20), until: seconds(22) };
+/** The time allowed for recovery after the disruption ends. */
 const within = seconds(60);
+/** The end of the workload. */
 const until = seconds(120);
 
 const fleetRecovers = metadataFleetRecovers({ disruption, within, until });

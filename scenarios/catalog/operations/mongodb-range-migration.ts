@@ -16,7 +16,7 @@ const source = "MongoDB's manual, sharded cluster balancer, and range migration 
  * Two of the three shards start empty. Ranges are scaled down with the collection and copied one
  * document at a time.
  */
-const growing = {
+const migratingCluster = {
   shards: 3,
   filledShards: 1,
   rangeSize: 1_400,
@@ -53,7 +53,7 @@ export default scenario({
   cases: [
     {
       name: "the balancer at work",
-      system: mongodb(growing),
+      system: mongodb(migratingCluster),
       expect: [
         holds(allServed),
         holds(linearizable),
@@ -70,7 +70,7 @@ export default scenario({
     },
     {
       name: "the last changes forgotten",
-      system: mongodb({ ...growing, bugs: ["moves-without-the-last-changes"] }),
+      system: mongodb({ ...migratingCluster, bugs: ["moves-without-the-last-changes"] }),
       breaksInvariants: {
         "mongodb-migrations-are-complete": "the destination shard lacks the final changes",
       },
@@ -80,7 +80,7 @@ export default scenario({
       name: "old maps accepted",
       // After it restarts, this router loads a newer shard map than the others have.
       faults: [crash({ machine: "router-b", from: seconds(1.5), until: seconds(1.7) })],
-      system: mongodb({ ...growing, bugs: ["old-maps-are-good-enough"] }),
+      system: mongodb({ ...migratingCluster, bugs: ["old-maps-are-good-enough"] }),
       expect: [
         breaks(
           linearizable,

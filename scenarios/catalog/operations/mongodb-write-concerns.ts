@@ -9,7 +9,7 @@ import { region } from "../../../sim/parts/region.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
-/** In the article, the network partition started after 460 of 6,000 writes. */
+/** In Kingsbury's 2013 Jepsen article, the network partition started after 460 of 6,000 writes. */
 const networkPartition = cut({ groups: [["a"], ["b"]], from: seconds(1.74), until: seconds(20) });
 
 const expectLostWrites = (published: string) => [

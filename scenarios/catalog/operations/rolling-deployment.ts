@@ -58,8 +58,8 @@ export default scenario({
       name: "handing over",
       system: dynamodb({ firstLeader: "a", drains }),
       expect: [
-        // A handover takes two round trips and two flushes (about 3 ms), a router retries after 20
-        // ms, and 50 writes per second leave gaps of 20 ms. 300 ms is far above their sum.
+        // 300 ms is far above the expected outage. A handover takes two round trips and two flushes
+        // (about 3 ms), a router retries after 20 ms, and 50 writes per second leave gaps of 20 ms.
         holds(outageAtMost(ms(300))),
         holds(linearizable),
         holds(acknowledgedWritesSurvive),

@@ -44,7 +44,10 @@ const createTenants = (from: Duration, writes = 0.01): readonly Tenant[] => [
   },
 ];
 
-/** Clocks are exact here, so that clock skew cannot cause a missing row. */
+/**
+ * Six servers join without copying data. Zones have no effect on replica placement (`zonesAre`).
+ * Clocks are exact, so that clock skew cannot cause a missing row.
+ */
 const createSystem = (changes: Partial<Config> = {}) =>
   cassandra({
     tokens: 256,

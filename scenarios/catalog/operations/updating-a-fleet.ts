@@ -12,12 +12,13 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
-/** Each of six nodes in turn is drained and, half a second later, goes down for 2 s. */
-const turns = ["a-1", "b-1", "c-1", "a-2", "b-2", "c-2"].map((name, index) => ({
+/** The restart schedule: each of six nodes in turn goes down for 2 s. */
+const restarts = ["a-1", "b-1", "c-1", "a-2", "b-2", "c-2"].map((name, index) => ({
   node: `storage-${name}`,
   at: seconds(4 + 5 * index),
 }));
-const updates = turns.map(({ node, at }) => ({ node, at: (at - ms(500)) as Duration }));
+/** Each node is drained half a second before it goes down, so its leaders hand over. */
+const updates = restarts.map(({ node, at }) => ({ node, at: (at - ms(500)) as Duration }));
 
 const createSystem = (changes: Partial<FleetOptions> = {}) =>
   fleet({
@@ -25,7 +26,10 @@ const createSystem = (changes: Partial<FleetOptions> = {}) =>
     ...changes,
   });
 
-/** A router that still sends to the stopped node tries another one after 300 ms. */
+/**
+ * The bound allows for one retry: a router that still sends to the stopped node tries another one
+ * after 300 ms.
+ */
 const noOutage = answeredWithin(ms(450));
 const notReplaced = atMost(
   "join-begun",
@@ -63,7 +67,7 @@ export default scenario({
     keys: uniformKeys({ keys: 120 }),
     table: "orders",
   }),
-  faults: turns.map(({ node, at }) =>
+  faults: restarts.map(({ node, at }) =>
     restart({ machine: node, from: at, until: (at + seconds(2)) as Duration }),
   ),
   duration: seconds(34),

@@ -60,8 +60,9 @@ export default scenario({
       expect: [
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
-        // The lease lasts 2 s from its last renewal, which covers failure detection (1.25 s) and
-        // one election. Clients that timed out retry within another 1 s.
+        // Writes must resume within 4 s. The old lease lasts 2 s from its last renewal, and failure
+        // detection (1.25 s) and one election finish within that time. Clients that timed out retry
+        // within another 1 s.
         holds(writesResume({ after: outage.from, within: seconds(4) })),
         holds(replicasConverge),
         reached("election-won", 2),

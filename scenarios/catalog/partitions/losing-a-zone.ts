@@ -59,7 +59,8 @@ export default scenario({
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
         holds(replicasConverge),
-        // The first zone had the leader.
+        // Expect the initial election and at least one failover, because the first zone to fail has
+        // the leader.
         reached("election-won", 2),
       ],
     },

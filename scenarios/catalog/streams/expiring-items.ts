@@ -56,6 +56,7 @@ export default scenario({
     arrivals: poisson({ perSecond: 120 }),
     mix: { put: 0.5, delete: 0.05, get: 0.45 },
     keys: uniformKeys({ keys: 150 }),
+    // Each put sets the session to expire in 1 to 5 s. One put in ten sets no expiry.
     attributes: [{ name: "until", values: { kind: "instants", from: 1, below: 5 }, absent: 0.1 }],
     table: "sessions",
   }),

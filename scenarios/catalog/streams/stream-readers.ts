@@ -29,6 +29,7 @@ const createSystem = (count: number, hasStream = true) =>
     consumers: readers.slice(0, count),
   });
 
+/** Checks that a metric is at most `bound` times its value in the "no stream" case. */
 const asFast = (metric: string, bound: number) =>
   timesThatOf(
     "no stream",

@@ -36,21 +36,25 @@ const createWorkload = (times: number) =>
 const zones = { a: 3, b: 3, c: 3 };
 
 /**
- * An idle partition has one second of tokens, which twice the limit uses up in one second. The
- * "steady" tenant is measured after that, and the "first" tenant provides the warm-up.
+ * Creates the "steady" tenant, whose traffic is measured. `times` is the multiple of the partition
+ * limits that it offers.
  */
 const steady = (times: number, { from = seconds(0), until = seconds(1) } = {}): Tenant[] => [
   { name: "steady", workload: createWorkload(times), zones, from, until },
 ];
+/**
+ * Adds a warm-up tenant before the measured one. An idle partition has one second of tokens, which
+ * a load of twice the limit uses up in one second.
+ */
 const afterTheFirstSecond = (times: number): Tenant[] => [
   { name: "first", workload: createWorkload(times), zones, until: ms(1_100) },
   ...steady(times, { from: ms(1_100), until: ms(9_100) }),
 ];
 
 /**
- * One partition whose leader's node can handle 2.8 times the partition limits: 3,000 x 60 µs +
- * 1,000 x 180 µs is 36% utilization. 2.5 times the limits is 90%, and four times is 144%, which
- * overloads the node.
+ * Creates a table with one partition, whose leader's node can handle 2.8 times the partition
+ * limits. At the limits, 3,000 x 60 µs + 1,000 x 180 µs is 36% utilization. 2.5 times the limits is
+ * 90%, and four times is 144%, which overloads the node. "gac" means global admission control.
  */
 const createSystem = (admission: NonNullable<FleetOptions["admission"]>) =>
   fleet({
@@ -70,10 +74,11 @@ const createSystem = (admission: NonNullable<FleetOptions["admission"]>) =>
   });
 
 /**
- * From half the limits to twice the limits, p99 grows by about 4% because the node is busier. The
- * slowest reads wait for a disk page, so the p99 of 6,000 reads has a standard error of 2.5%, and
- * the ratio of two has 3.5%. That is too close to the 10% bound, so the cases use 24,000 reads,
- * which halves the error. Writes vary half as much as reads.
+ * Checks that p99 latency at half the limits is at most about 10% lower than at twice the limits.
+ * The true difference is about 4%, because the node is busier. The slowest reads wait for a disk
+ * page, so the p99 of 6,000 reads has a standard error of 2.5%, and the ratio of two has 3.5%. That
+ * is too close to the 10% bound, so the cases use 24,000 reads, which halves the error. Writes vary
+ * half as much as reads.
  */
 const noFaster = (operation: "write" | "read") =>
   timesThatOf(

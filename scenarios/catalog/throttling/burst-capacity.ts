@@ -41,7 +41,10 @@ const burstFor = (length: number) =>
     retries: false,
   });
 
-/** Burst capacity drains at the difference between the rates: 300 s x 20 / (80 - 20) = 100 s. */
+/**
+ * Returns how long a burst can last on `savedSeconds` of unused capacity. Burst capacity drains at
+ * the difference between the rates: 300 s x 20 / (80 - 20) = 100 s.
+ */
 const computeBurstSeconds = (savedSeconds: number): number =>
   (savedSeconds * provisioned) / (burst - provisioned);
 

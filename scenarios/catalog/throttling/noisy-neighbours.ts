@@ -60,6 +60,7 @@ const createSystem = (overrides: Partial<FleetOptions> = {}) =>
     ...overrides,
   });
 
+/** Checks that the neighbor's p99 latency is at least 87% of its value beside the hot tenant. */
 const noFaster = (operation: "write" | "read") =>
   timesThatOf(
     "beside a hot tenant",
@@ -69,6 +70,7 @@ const noFaster = (operation: "write" | "read") =>
     source,
   );
 
+/** Checks that the neighbor's p99 latency is at most 15% above its value when it runs alone. */
 const asFast = (operation: "write" | "read") =>
   timesThatOf(
     "alone",

@@ -84,8 +84,8 @@ export default scenario({
   },
   tenants: [
     createTenant("twice", 1.8 * peak, 0, 14),
-    // Tokens are valid for 4 s, so 4 s of twice the peak are buffered. This phase uses them up in 4
-    // s.
+    // The "rising" phase is not checked. Tokens are valid for 4 s, so 4 s of twice the peak are
+    // buffered, and this phase uses them up in 4 s.
     createTenant("rising", 4 * peak, 14, 19),
     createTenant("beyond", 4 * peak, 19, 27),
     createTenant("later", 3.8 * peak, 33, 40),

@@ -36,7 +36,8 @@ const createSystem = (
     admission,
     partitionWriteLimit: 100,
     burstSeconds: 0,
-    // The published timings would take hundreds of thousands of requests.
+    // Speed up table updates and splits, because the published timings would take hundreds of
+    // thousands of requests.
     tableUpdate: seconds(2),
     splitWatch: seconds(1),
     splitAtLeast: seconds(1),
@@ -63,8 +64,8 @@ const createTenant = (name: string, from: number, until: number): Tenant => ({
 });
 
 /**
- * Phases of the run, in seconds. The tokens that partitions hold when their share shrinks last
- * until "raised" begins.
+ * Phases of the run, in seconds. The "raised" phase starts only after the partitions have used up
+ * the tokens that they held before their share shrank.
  */
 const intervals = {
   before: [0, 5],
@@ -76,8 +77,9 @@ const intervals = {
 const end = 38;
 
 /**
- * The hot partition's capacity plus the traffic to the other seven. The bounds allow for the noise of
- * one seed; `baselines/across-seeds.test.ts` bounds the mean.
+ * Checks the admitted rate, which should be the hot partition's `share` plus the traffic to the
+ * other seven partitions. The bounds allow for the noise of one seed;
+ * `baselines/across-seeds.test.ts` bounds the mean.
  */
 const admitted = (interval: "raised" | "lowered", share: number) => {
   const expected = share + (otherItemsRate * 7) / 8;

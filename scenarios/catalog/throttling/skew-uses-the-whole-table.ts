@@ -45,11 +45,12 @@ const nearlyAllServed = within(
 );
 
 /**
- * Hashing sends 219 and 132 writes per second to two of the eight partitions, whose even share is
- * 100, so 79.0% of the workload fits. Both also start with one second of tokens, which adds 200 of
- * the 4,320 writes in 6 s and gives 83.6%. No partition comes near its limit of 1,000. The two
- * partitions receive about 2,100 ± 46 writes, so one seed is typically within 1.1% of this value,
- * and a thousand seeds stay within five times that.
+ * With even division, about 83.6% of the requests should be served. Hashing sends 219 and 132
+ * writes per second to two of the eight partitions, whose even share is 100, so 79.0% of the
+ * workload fits. Both also start with one second of tokens, which adds 200 of the 4,320 writes in 6
+ * s and gives 83.6%. No partition comes near its limit of 1,000. The two partitions receive about
+ * 2,100 ± 46 writes, so one seed is typically within 1.1% of this value, and a thousand seeds stay
+ * within five times that.
  */
 const asSharesAllow = within(
   "requestsServed",

@@ -11,8 +11,8 @@ import { relational } from "../../systems/relational.ts";
 const source = "github.com/ept/hermitage, predicate-many-preceders for write predicates (PMP)";
 
 /**
- * Two nightly jobs run every 500 ms. One increments the age of every row, and the other deletes the
- * rows that are 4 days old.
+ * Two jobs run every 500 ms, which represents one day. One increments the age of every row, and the
+ * other deletes the rows that are 4 days old.
  */
 const createSystem = (isolation: string, options: Options = {}) =>
   relational({
@@ -46,7 +46,7 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),
     ...region,
   },
-  // Inserts new rows that are 1 day old.
+  // An update adds 1 to a missing row, so the workload inserts new rows that are 1 day old.
   workload: openLoop({
     arrivals: poisson({ perSecond: 50 }),
     mix: { update: 1 },

@@ -30,6 +30,7 @@ const source = "Cassandra manual, lightweight transactions; cassandra.yaml, paxo
 /** Maximum error, in either direction, of the clocks that timestamp writes. */
 const clockError = ms(50);
 
+/** Checks the ratio of a case's median write latency to that of the "QUORUM" case. */
 const writeLatencyRatio = (atLeast: number, atMost: number, why: string) =>
   timesThatOf("QUORUM", "writeLatencyP50", { atLeast, atMost }, why, source);
 

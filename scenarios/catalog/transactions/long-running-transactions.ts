@@ -17,6 +17,7 @@ const baseWorkload = {
   keys: uniformKeys({ keys: 1 }),
   valueBytes: 100,
 };
+/** Each account opens with a balance of 1,000, and each transfer moves 1. */
 const writes = { accounts: 40, opening: 1_000, amount: 1 };
 
 /**
@@ -35,6 +36,7 @@ const lockingSystem = relational({ engine: "mysql", idleTimeout: seconds(60) });
 const longestCase = "1 s before each step";
 const shortestCase = "1 ms";
 
+/** Checks that throughput is at least `atLeast` times that of the case named `other`. */
 const throughputExceeds = (other: string, atLeast: number) =>
   timesThatOf(
     other,
@@ -43,6 +45,7 @@ const throughputExceeds = (other: string, atLeast: number) =>
     "The shorter the think time while locks are held, the higher the throughput.",
     source,
   );
+/** Checks that the median lock wait is at most `atMost` times that of the case named `other`. */
 const waitsLessThan = (other: string, atMost: number) =>
   timesThatOf(
     other,

@@ -23,7 +23,9 @@ const system = fleet({ tables: [bank], transactions: true, balancerRest: ms(300)
 const accounts = 12;
 
 interface TransferOptions {
+  /** Whether all attempts of a transaction share an idempotency token. */
   readonly token?: boolean;
+  /** Whether the transfer's writes have conditions. */
   readonly checked?: boolean;
 }
 
@@ -70,6 +72,7 @@ const schedule = [
   ),
 ];
 
+/** The request type `move` makes a transfer with single-item requests instead of a transaction. */
 const conditionalWritesCase: Case = {
   name: "by conditions",
   system,
@@ -100,7 +103,8 @@ export default scenario({
   settle: seconds(30),
   seeds: { first: 1, count: 20 },
 
-  // More databases support conditional writes than transactions.
+  // The case that `quorate compare` runs on other databases. More of them support conditional
+  // writes than transactions.
   compared: conditionalWritesCase,
   cases: [
     {

@@ -42,7 +42,7 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 3 })),
     ...region,
   },
-  // PostgreSQL checks for deadlocks after one second.
+  // The client timeout is longer than the one second after which PostgreSQL checks for deadlocks.
   client: { timeout: seconds(3) },
   faults: [],
   duration: seconds(5),

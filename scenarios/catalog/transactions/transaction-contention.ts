@@ -36,15 +36,20 @@ const createWorkload = (perSecond: number, mix: Partial<Mix>) =>
 const lowRate = 50;
 const highRate = 200;
 
+/**
+ * Mixes A, B and C: only write transactions, half read transactions, and single-item requests as
+ * well.
+ */
 const mixA = { transactWrite: 1 };
 const mixB = { transactWrite: 0.5, transactGet: 0.5 };
 const mixC = { transactWrite: 0.25, transactGet: 0.25, update: 0.25, get: 0.25 };
 
 /**
- * Each hot item behaves like a server that rejects arrivals while it is busy. With L write
- * transactions per second and h = 4 ms from prepare to commit, the rejected fraction is Lh / (1 +
- * Lh): 17% at 50 per second and 5% at 12.5. Half as many write transactions give half that
- * fraction, or 0.55 of it at the higher load.
+ * Expects at least 1.5 times the cancellation rate of the named case. Each hot item behaves like a
+ * server that rejects arrivals while it is busy. With L write transactions per second and h = 4 ms
+ * from prepare to commit, the rejected fraction is Lh / (1 + Lh): 17% at 50 per second and 5% at
+ * 12.5. Halving the write transactions halves that fraction at low load, and multiplies it by 0.55
+ * at the higher load.
  */
 const growsWithLoad = (name: string) =>
   timesThatOf(

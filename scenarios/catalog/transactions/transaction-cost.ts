@@ -51,8 +51,9 @@ const twoReads = within(
 );
 
 /**
- * These two checks show the cost of the extra rounds. The paper describes both optimizations
- * without saying whether they are in use. The remaining overhead is the hop to the coordinator.
+ * This check and the next measure transactions without the extra rounds. The paper describes both
+ * optimizations without saying whether they are in use. The remaining overhead is the hop to the
+ * coordinator.
  */
 const oneWrite = within(
   "transactWriteToWrite",

@@ -49,8 +49,8 @@ const zones = ["a", "b", "c"];
  * in flight on average, and about six are interrupted.
  */
 const coordinatorCrashes = zones.flatMap((zone, index) =>
-  Array.from({ length: 16 }, (_, time) => {
-    const from = ms(1_000 + 150 * index + 450 * time);
+  Array.from({ length: 16 }, (_, crashIndex) => {
+    const from = ms(1_000 + 150 * index + 450 * crashIndex);
     const until = (from + ms(80)) as Duration;
     return crash({ machine: `coordinator-${zone}-1`, from, until });
   }),

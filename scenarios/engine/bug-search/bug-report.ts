@@ -11,6 +11,7 @@ import { createIndependentRunner, runSearches } from "./search.ts";
  * simulated events.
  */
 export interface BugReport {
+  /** The name of the check that must catch the bug. */
   readonly caughtBy: string;
   /**
    * The search in the bug's reproduction scenario. `seeds` is null if the bug was not found within
@@ -46,6 +47,7 @@ export interface SearchCost {
 
 /** The cost of a search in a scenario that was not written for the bug. */
 export interface GeneralSearchCost extends SearchCost {
+  /** The names of the checks that failed. */
   readonly broken: readonly string[];
 }
 
@@ -60,12 +62,16 @@ export interface ShrunkRun {
 export interface SearchOptions {
   /** Maximum number of seeds per search. */
   readonly most: number;
+  /** The number of searches, each from a different starting seed. */
   readonly searches: number;
   /** Event budget for shrinking. 0 disables shrinking. */
   readonly shrinkBudget: number;
   /** Also runs the random-fault and coverage-guided searches. */
   readonly randomFaults: boolean;
-  /** Also runs the model checker, if the bug has a small group. */
+  /**
+   * Also runs the model checker, if the bug has a scenario with a replica group small enough for
+   * it.
+   */
   readonly everyOrder: boolean;
 }
 

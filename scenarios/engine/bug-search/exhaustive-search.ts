@@ -13,8 +13,8 @@ export interface ModelCheckCost {
 }
 
 /**
- * Bounds to try in order. A bug that needs neither a late timer nor a crash is found fastest
- * without them.
+ * Limits on timer firings, crashes and message losses, to try in order. A bug that needs neither a
+ * late timer nor a crash is found fastest without them.
  */
 const increasingBounds: readonly ExploreOptions["bounds"][] = [
   { firings: 0, crashes: 0, losses: 0 },

@@ -121,6 +121,10 @@ function runUntilBroken(
   simulation.runUntil(at((simulation.now + seconds(1)) as Duration));
 }
 
+/**
+ * Evaluates a check after the run. `judge` runs the check, and a "figure" check examines the run's
+ * metrics.
+ */
 function evaluateCheck(
   property: Property,
   simulation: Simulation,

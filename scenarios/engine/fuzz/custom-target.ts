@@ -26,8 +26,9 @@ type Template = Pick<Scenario, "cases" | "workload" | "tenants" | "client" | "sw
 };
 
 /**
- * The machines, settings and request types stay as the user wrote them, because the protocol may be
- * correct only for those. A generator function can vary them too.
+ * Creates a generator of fuzzing runs that vary the load, network and faults. The machines,
+ * settings and request types stay as the user wrote them, because the protocol may be correct only
+ * for those. A user who supplies a generator function can vary them too.
  *
  * @throws RangeError if every case of a scenario expects a failure
  */
@@ -77,7 +78,10 @@ export function customGenerator(target: CustomTarget): FuzzGenerator {
 
 const flush = lognormal({ median: ms(0.5), p99: ms(3) });
 
-/** A disk without a flush time writes instantly, which would hide a response that is sent before the flush. */
+/**
+ * Gives a default flush time to every machine that has none. A disk without one writes instantly,
+ * which would hide a response that is sent before the flush.
+ */
 const withFlushTime = (system: System): System => ({
   ...system,
   deploy(plan) {
@@ -103,15 +107,19 @@ const defaultTemplate = (system: System): Template => ({
   cases: [{ system, expect: [] }],
 });
 
-/** A system that declares no guarantees must recover. If nothing else is expected, it is checked as a register. */
+/**
+ * Adds default checks if the system declares no guarantees. It must then recover after faults end.
+ * If nothing else is expected, it must also be linearizable and keep its acknowledged writes.
+ */
 function withDefaultChecks({
   system,
   expect,
 }: Pick<Case, "system" | "expect">): readonly Expectation[] {
   if (getSystemChecks(system).guarantees !== undefined) return expect;
-  const own = expect.length > 0 ? expect : [holds(linearizable), holds(acknowledgedWritesSurvive)];
+  const baseChecks =
+    expect.length > 0 ? expect : [holds(linearizable), holds(acknowledgedWritesSurvive)];
   return [
-    ...own.filter(({ property }) => property !== recoversAfterHealing),
+    ...baseChecks.filter(({ property }) => property !== recoversAfterHealing),
     holds(recoversAfterHealing),
   ];
 }
@@ -132,7 +140,10 @@ function drawArrivals(requests: number, duration: Duration, random: RandomStream
   return poisson({ perSecond, rates: rates.flat() });
 }
 
-/** A write is unflushed for about a millisecond, so a restart at a random time would rarely hit one. */
+/**
+ * Schedules restarts inside the request bursts. A write is unflushed for about a millisecond, so a
+ * restart at a random time would rarely hit one.
+ */
 function restartDuringBursts(
   system: System,
   zones: readonly Zone[],
@@ -160,7 +171,8 @@ function concentrate(workload: Workload, arrivals: OpenArrivals, random: RandomS
     ...workload,
     arrivals,
     mix: createMix(Object.fromEntries(weights)),
-    // A lost write to a busy key is soon overwritten, so some runs spread out.
+    // Some runs use more keys, because a lost write to a busy key is soon overwritten and goes
+    // unnoticed.
     keys: needsOwnKeys
       ? workload.keys
       : uniformKeys({ keys: oneIn(random, 4) ? 24 : drawInteger(random, 2, 4) }),

@@ -7,8 +7,9 @@ import { drawRelationalRun } from "../../systems/relational/fuzz.ts";
 import type { FuzzGenerator } from "./fuzz-scenario.ts";
 
 /**
- * The library's `fuzz()` is synchronous, so it cannot use the lazy imports of the database list. The type
- * checker reports a listed database that is missing here.
+ * The fuzz generator of each database. They are imported statically, because the library's `fuzz()`
+ * is synchronous and cannot use the lazy imports of the database list. The type checker reports a
+ * listed database that is missing here.
  */
 const generators: Readonly<Record<DatabaseName, FuzzGenerator>> = {
   dynamodb: drawDynamodbRun,

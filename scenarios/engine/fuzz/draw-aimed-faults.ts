@@ -41,7 +41,8 @@ export function drawAimedFaults(
     }
   }
   if (oneIn(random, 3)) {
-    // Long enough for a failure detector to notice.
+    // Crash or isolate one machine for the rest of the run, which is long enough for a failure
+    // detector to notice.
     const machine = pick(random, machines);
     const during = { from: ms(drawInteger(random, 200, 400)), until: duration };
     const others = machines.filter((other) => other !== machine);

@@ -1,2 +1,5 @@
-/** Starts the name of every generated scenario. It has its own file so that the CLI can start without the runner. */
+/**
+ * The prefix of every generated scenario's name. It has its own file so that the CLI can start
+ * without loading the runner.
+ */
 export const fuzzPrefix = "fuzz:";

@@ -58,7 +58,8 @@ export function drawSharedItemTenants(
     opening: 3,
     amount: 1,
   };
-  // Some faults must hit an idle database, where no new write restarts replication.
+  // Sometimes end the workload early, so that faults hit an idle database where no new write
+  // restarts replication.
   const end = oneIn(random, 5) && { until: ms(drawInteger(random, 400, 1_000)) };
   const count = drawIsolation === undefined ? 2 : 4;
   return Array.from({ length: count }, (_, index): Tenant => {

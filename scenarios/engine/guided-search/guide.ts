@@ -26,6 +26,7 @@ export interface CoverageGuide {
 
 interface CorpusEntry {
   readonly faults: readonly FaultSpec[];
+  /** The number of new coverage points that these faults reached. */
   readonly fresh: number;
   /** How many times this entry has been mutated. */
   uses: number;

@@ -14,7 +14,9 @@ import type { Scenario } from "../scenario.ts";
 
 /** A group of replicas small enough for the model checker to explore every event ordering. */
 export interface ExplorableGroup {
+  /** The roles to explore, each with its initial disk. */
   readonly players: readonly PlayerWithDisk[];
+  /** Creates the environment, which sends the client requests and checks each step. */
   readonly environment: (
     operations: number,
     members: number,
@@ -70,7 +72,7 @@ export function buildSmallGroup(
   };
 }
 
-/** A choice has four bits for the index of a role. */
+/** The search encodes a role's index in four bits. */
 const maxRoles = 16;
 
 function layOutDeployment(system: System, zones: readonly Zone[]): ExplorableGroup {

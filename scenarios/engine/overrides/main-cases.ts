@@ -18,7 +18,8 @@ export const withoutControlRuns = (scenario: Scenario): Scenario => ({
 const isExpectedToHold = ({ expected }: Expectation): boolean => expected === "holds";
 
 /**
- * A coverage mark does not count, because it only guards against a run in which nothing happened.
+ * True if the case has no expectations or expects some check to pass. A coverage mark check (kind
+ * "sometimes") does not count, because it only guards against a run in which nothing happened.
  */
 const hasPassingCheck = ({ expect }: Case): boolean =>
   expect.length === 0 ||

@@ -25,6 +25,10 @@ export function modifyCase(scenarioCase: Case, change: "faults" | "workload"): C
   };
 }
 
+/**
+ * False for expected failures and numeric checks, which include checks of metrics ("figure") and of
+ * coverage marks ("sometimes").
+ */
 function survivesModification({ property, expected }: Expectation): boolean {
   if (expected === "broken" || property.kind === "figure" || property.kind === "sometimes")
     return false;

@@ -24,7 +24,10 @@ const lengthIndependentChecks: ReadonlySet<Property> = new Set<Property>([
   unitsAgree,
 ]);
 
-/** A workload that is already shorter keeps its length. Faults end no later than the workload. */
+/**
+ * Cuts the scenario's workload to `length`. A workload that is already shorter keeps its length.
+ * Faults end no later than the workload.
+ */
 export function shortenScenario(scenario: Scenario, length: Duration): Scenario {
   const { tenants, faults, duration, cases, ...rest } = scenario;
   return {

@@ -4,8 +4,8 @@ import type { Case, Scenario } from "../scenario.ts";
 import { modifyCase } from "./modified-case.ts";
 
 /**
- * `intensity` scales the faults, and 1 is the normal level. Control runs with an injected bug are
- * removed.
+ * Turns on random faults (`swarm`). `intensity` scales the faults, and 1 is the normal level.
+ * Control runs, which inject a bug and expect a check to fail, are removed.
  */
 export const underRandomFaults = (scenario: Scenario, intensity: number): Scenario => ({
   ...withSoundCases(scenario),
@@ -32,7 +32,7 @@ const withSoundCases = (scenario: Scenario): Scenario => ({
 export const isSound = ({ system, breaksInvariants }: Case): boolean =>
   breaksInvariants === undefined && system.settings.every(({ name }) => name !== "bug");
 
-/** A control run that has an injected bug and expects a check to catch it. */
+/** True if the case is a control run: it has an injected bug and expects a check to catch it. */
 export const isBrokenOnPurpose = (scenarioCase: Case): boolean =>
   !isSound(scenarioCase) &&
   (scenarioCase.breaksInvariants !== undefined ||

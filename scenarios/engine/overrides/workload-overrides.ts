@@ -65,7 +65,9 @@ export interface RequestOverrides {
 
 /** A period with a constant or linearly changing rate, in requests per second over all clients. */
 export interface RateSegment {
+  /** The rate at the start of the segment. */
   readonly from: number;
+  /** The rate at the end of the segment. */
   readonly to: number;
   /** Defaults to the time that the other segments leave. */
   readonly length?: Duration;
@@ -79,10 +81,11 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
   const { cases, workload, compared, ...rest } = prepareForOtherWorkload(scenario);
   if (overrides.clients === 0) throw new RangeError("expected at least 1 client, got 0");
   const length = resolveWorkloadLength(overrides);
-  // The tenants of a user-described table share one workload.
+  // `scenario.about` is set if the scenario can be built for a user-described table. The tenants of
+  // such a scenario share one workload.
   const { tenants = [] } = scenario;
   const sharedTenants = scenario.about === undefined ? [] : tenants;
-  const others = sharedTenants.length > 0 ? [] : tenants;
+  const independentTenants = sharedTenants.length > 0 ? [] : tenants;
   if (sharedTenants.length > 0 && overrides.clients !== undefined) {
     throw new RangeError(
       "--clients cannot be combined with --all-regions, which uses six clients in each Region",
@@ -91,7 +94,7 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
   const changed = (load: Workload, duration: Duration, effective = overrides): DrawnWorkload =>
     overrideWorkload(scenario.name, load, effective, duration);
   const overrideCase = (scenarioCase: Case, effective = overrides): Case => {
-    if ((scenarioCase.tenants ?? others).length > 0) {
+    if ((scenarioCase.tenants ?? independentTenants).length > 0) {
       throw new RangeError(
         `${scenario.name} has tenants with their own workloads, which flags cannot change: use a scenario such as my-table`,
       );
@@ -121,6 +124,7 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
           })),
         }),
     faults: truncateFaults(faults, duration),
+    // `compared` is the case that `quorate compare` runs on every database.
     ...(compared === undefined
       ? {}
       : { compared: overrideCase(compared, keepPortableOverrides(overrides)) }),

@@ -5,7 +5,7 @@ import { withoutControlRuns } from "./main-cases.ts";
 import { modifyCase } from "./modified-case.ts";
 
 export function prepareForOtherWorkload(scenario: Scenario): Scenario {
-  // The answer is dropped too, because it describes the original workload.
+  // Drop the scenario's `answer`, its summary sentence, because it describes the original workload.
   const { cases, answer: _, ...rest } = withoutControlRuns(scenario);
   return {
     ...rest,

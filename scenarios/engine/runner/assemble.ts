@@ -116,9 +116,11 @@ export function assemble(
       : (scenarioCase.duration ?? scenario.duration);
   const { clientSettings: settings, system } = changes;
   const timing = getSystemTiming(system);
+  // Random faults come from `swarm`, from random scheduling priorities or from a guided search.
   const wantsRandomFaults =
     (scenario.swarm ?? scenario.priorities ?? scenario.guidedFaults) !== undefined;
-  // The scenario's settle time was chosen for its own faults. Others may need the full recovery time.
+  // The scenario's settle time was chosen for its own faults. Random faults that the user has added
+  // may need the system's full recovery time.
   const minSettle = wantsRandomFaults && scenarioCase.modified?.faults ? timing.recovery : 0;
   const auditAt = (duration + Math.max(scenario.settle ?? defaultSettle, minSettle)) as Duration;
   const end = (auditAt + (scenario.finalReads ?? defaultFinalReadsTimeout)) as Duration;
@@ -139,7 +141,8 @@ export function assemble(
     machines: [...serverDeployment.machines, ...createClientMachines(clientGroups)],
   };
   const planned = scenarioCase.faults ?? scenario.faults;
-  // A scenario that combines planned and random faults itself gets every fault that is drawn.
+  // If the user has modified the case, the random faults are drawn with knowledge of the planned
+  // ones. A scenario that combines planned and random faults itself gets every fault that is drawn.
   const context = scenarioCase.modified === undefined ? { timing } : { timing, planned };
   const drawn = drawRandomFaults(scenario, serverDeployment, duration, changes.seed, context);
   const schedule = [...planned, ...drawn];
@@ -165,8 +168,8 @@ export function assemble(
 }
 
 /**
- * A workload from the command line replaces the scenario's, which would be ambiguous with several
- * tenants.
+ * Rejects a workload from the command line if the scenario has tenants, because it would be
+ * ambiguous which tenant's workload to replace.
  */
 function rejectReplacementWithTenants(
   { name }: Scenario,

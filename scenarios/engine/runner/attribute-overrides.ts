@@ -46,6 +46,7 @@ export function applyAttributeOverrides(
       `attribute "${missing}" has no values: add it to --attributes, for example ${missing}=3`,
     );
   }
+  // An attribute that `stays` has a fixed value for each item, unless updates set it.
   const attributes: readonly AttributeChoice[] = [
     ...existing.map((each) => ({ ...each, ...overrides.find(({ name }) => name === each.name) })),
     ...added.map((each) => ({ ...each, stays: true, unindexed: true })),

@@ -30,7 +30,8 @@ export function recordFingerprint(): FingerprintRecorder {
   const history = new Fingerprint();
   return {
     observer: {
-      // Other facts exist for checkers, and adding a checker must not change a fingerprint.
+      // Hash only invocations and completions. Other notes exist for checkers, and adding a checker
+      // must not change a fingerprint.
       onNote(_role, fact) {
         if (fact.kind === "invoked") history.add(hashData((fact as Invoked).request));
         else if (fact.kind === "completed") history.add(hashData(fact));

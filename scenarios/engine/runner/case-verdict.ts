@@ -1,4 +1,9 @@
-/** Computes the verdict of a case by comparing the results of its checks with its expectations. */
+/**
+ * Computes the verdict of a case by comparing the results of its checks with its expectations. A
+ * check is an invariant (tested after every step), a check of the client history, a check of the
+ * final state, a check of a metric ("figure"), or a coverage check ("sometimes"), which requires
+ * that a named event, a mark, occurred. A check's `judge` function evaluates it.
+ */
 
 import type { SkippedCheck } from "../../../properties/guarantee.ts";
 import { linearizable } from "../../../properties/histories/linearizable.ts";
@@ -22,6 +27,7 @@ import type { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import type { World } from "../../../sim/kernel/observer.ts";
 import { isValidForPrefix } from "../overrides/shorten-scenario.ts";
 import type { Case, Expectation } from "../scenario.ts";
+import { toPropertyResult } from "./check-result.ts";
 import { orderByCause } from "./failure-order.ts";
 
 export interface CaseEvidence {
@@ -30,6 +36,7 @@ export interface CaseEvidence {
   readonly world: World;
   /** Results of the final-state checks, if `world` no longer holds the states. */
   readonly finals?: FinalFindings;
+  /** How many times each coverage mark was reached. */
   readonly marks: ReadonlyMap<string, number>;
   readonly measures: Measures;
   /** Metrics of the scenario's earlier cases. */
@@ -40,7 +47,10 @@ export interface CaseEvidence {
   readonly cutShort: boolean;
   /** The system's guarantees that apply to this run and that the case does not name. */
   readonly guarantees?: readonly Expectation[];
-  /** See `SystemChecks`. */
+  /**
+   * True if the versions in responses are not positions in a single log, so that they cannot refute
+   * linearizability.
+   */
   readonly hasLocalVersions?: boolean | undefined;
   /** How many random faults were injected. Absent if none were requested. */
   readonly randomFaults?: number | undefined;
@@ -89,7 +99,9 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
         );
       }),
   ];
-  // A scenario must exercise the checks that it names, but only with its own faults and workload.
+  // A check that had nothing to examine normally makes the verdict unknown. It is skipped instead
+  // if it is one of the system's guarantees, or if the user has changed the scenario's faults or
+  // workload.
   const isModified =
     scenarioCase.modified !== undefined || scenarioCase.isUnderAnotherLoad === true;
   const allAreOptional = isModified && evidence.stopped === undefined && ranWorkload(evidence);
@@ -106,7 +118,11 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
 const hadNothingToCheck = ({ expected, verdict, checked, isIncomplete }: PropertyResult): boolean =>
   expected === "holds" && verdict === "unknown" && checked === 0 && isIncomplete !== true;
 
-/** Random faults may block the whole workload of one seed. `explainEmptySearch` guards the search as a whole. */
+/**
+ * True if the run served some of its workload. Random faults may block the whole workload of one
+ * seed, so any successful operation is enough then. `explainEmptySearch` guards the search as a
+ * whole.
+ */
 function ranWorkload({ history: { operations }, randomFaults = 0 }: CaseEvidence): boolean {
   const isServed = ({ outcome }: Operation): boolean => outcome === "ok";
   const isLoad = ({ phase }: Operation): boolean => phase === "load";
@@ -147,8 +163,8 @@ function listMissingEvidence(
 }
 
 /**
- * An `onOccasion` invariant that checked nothing is omitted, unless the case lists it as an
- * expectation.
+ * `onOccasion` marks an invariant that only some runs exercise. If it checked nothing, it is
+ * omitted, unless the case lists it as an expectation.
  */
 const wasExercised = ({ invariant, finding }: CaseEvidence["invariants"][number]): boolean =>
   invariant.onOccasion !== true ||
@@ -160,8 +176,11 @@ const wasExercised = ({ invariant, finding }: CaseEvidence["invariants"][number]
  * Returns whether a result meets its expectation. A control run that does not fail proves nothing,
  * so it is unknown.
  */
-export function expectationVerdict({ expected: wanted, verdict }: PropertyResult): Verdict {
-  if (wanted === "holds") return verdict;
+export function expectationVerdict({
+  expected: expectedVerdict,
+  verdict,
+}: PropertyResult): Verdict {
+  if (expectedVerdict === "holds") return verdict;
   return verdict === "broken" ? "holds" : "unknown";
 }
 
@@ -175,9 +194,9 @@ export function worstVerdict(verdicts: readonly Verdict[]): Verdict {
  * order.
  */
 function evaluateExpectation(expectation: Expectation, evidence: CaseEvidence): PropertyResult[] {
-  const { property, expected: wanted, because } = expectation;
+  const { property, expected: expectedVerdict, because } = expectation;
   const finding = evaluateCheck(property, evidence);
-  const row = toPropertyResult(property, finding, wanted, because);
+  const row = toPropertyResult(property, finding, expectedVerdict, because);
   if (property !== linearizable || finding.checked === 0) return [row];
   const crossCheck = crossCheckLinearizability(finding, checkLogOrder(evidence.history));
   if (crossCheck === undefined) return [row];
@@ -194,7 +213,7 @@ function evaluateExpectation(expectation: Expectation, evidence: CaseEvidence): 
   return [
     row,
     isLogOrderCheck
-      ? toPropertyResult(crossCheck.property, crossCheckFinding, wanted, because)
+      ? toPropertyResult(crossCheck.property, crossCheckFinding, expectedVerdict, because)
       : toPropertyResult(crossCheck.property, crossCheckFinding, "holds", undefined),
   ];
 }
@@ -271,26 +290,6 @@ function evaluateCoverageMark({ mark, times }: Sometimes, { marks }: CaseEvidenc
     verdict: checked >= times ? "holds" : "unknown",
     checked,
     reason: `reached ${checked} ${checked === 1 ? "time" : "times"}, expected at least ${times}`,
-  };
-}
-
-function toPropertyResult(
-  { name, kind, statement, source }: Pick<Property, "name" | "kind" | "statement" | "source">,
-  finding: Finding,
-  wanted: "holds" | "broken",
-  because: string | undefined,
-): PropertyResult {
-  const { verdict, checked, reason, at, operations = [], order = [] } = finding;
-  const description = { name, kind, statement, source, expected: wanted, because };
-  return {
-    ...description,
-    verdict,
-    checked,
-    reason,
-    at,
-    operations,
-    order,
-    ...(finding.isIncomplete && { isIncomplete: true }),
   };
 }
 

@@ -144,6 +144,7 @@ export function placeClients(
   driver: Driver,
 ): Placement[] {
   const clients = clientGroups.reduce((sum, each) => sum + each.clients.length, 0);
+  // The values of the preloaded items, by name.
   const found = new Map(stored.map((item) => [itemName(item), item.value]));
   let index = 0;
   return clientGroups.flatMap(({ tenant, workload, settings, from, until, clients: locations }) => {

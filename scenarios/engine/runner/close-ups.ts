@@ -1,7 +1,7 @@
 /**
- * Chooses the intervals that a report draws message by message: a check failure, the system's
- * highlights, and an ordinary request. They are recorded in a second run, so runs without a report
- * have no overhead.
+ * Chooses close-ups, the short intervals that a report draws message by message: a check failure,
+ * notable events that the system declares as highlights, and an ordinary request. They are recorded
+ * in a second run, so runs without a report have no overhead. All times are in microseconds.
  */
 
 import {
@@ -14,6 +14,7 @@ import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
 import type { Assembled } from "./assemble.ts";
 
+/** A named event that a role reported. */
 interface ReachedMark {
   readonly name: string;
   readonly at: number;
@@ -73,11 +74,11 @@ function chooseIntervals(
   for (const { mark, words } of schedule.length === 0
     ? []
     : (getSystemChecks(system).highlights ?? [])) {
-    const found = marks.find(({ name, at }) => name === mark && at > firstFault);
+    const reached = marks.find(({ name, at }) => name === mark && at > firstFault);
     // Skip a highlight that falls inside an interval that is already chosen.
-    if (found === undefined || chosen.some((one) => isInInterval(found.at, one))) continue;
-    const interval = intervalAround(found.at, 3_000, 9_000, `${found.role} ${words}`);
-    chosen.push({ ...interval, role: found.role });
+    if (reached === undefined || chosen.some((one) => isInInterval(reached.at, one))) continue;
+    const interval = intervalAround(reached.at, 3_000, 9_000, `${reached.role} ${words}`);
+    chosen.push({ ...interval, role: reached.role });
   }
   const ordinary = Math.floor(Math.min(firstFault, phases.loadEnds) / 2);
   const sample = findSampleRequest(ordinary, load);

@@ -1,6 +1,5 @@
 /**
- * Hashes everything that determines a run, except the seed. This is the `computeConfigHash` field of a
- * result.
+ * Hashes everything that determines a run, except the seed. The hash is stored in the run's result.
  */
 
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";

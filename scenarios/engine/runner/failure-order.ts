@@ -3,8 +3,9 @@
 import type { PropertyResult } from "../../../properties/result.ts";
 
 /**
- * An invariant sees the faulty step itself, while the other checks see only its effects. Their times do
- * not say which came first: a lost write is dated by its acknowledgment, not by its loss.
+ * Ranks the kinds of check by how close a failure is to its cause. An invariant sees the faulty
+ * step itself, while the other checks see only its effects. Failure times cannot be used for this:
+ * a lost write is dated by its acknowledgment, not by its loss.
  */
 const distanceFromCause: Readonly<Record<PropertyResult["kind"], number>> = {
   invariant: 0,

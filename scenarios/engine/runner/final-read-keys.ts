@@ -32,8 +32,8 @@ export function listFinalReadKeys(workload: Workload, loads = 1): readonly ItemK
   }
   const { table, sort } = workload;
   if (isGeneratedSortKey(sort)) return [];
-  const moves = getTransferOptions(workload);
-  if (moves !== undefined) return listAccounts(workload, moves).slice(0, bound);
+  const transfers = getTransferOptions(workload);
+  if (transfers !== undefined) return listAccounts(workload, transfers).slice(0, bound);
   const names = listHottestKeys(workload, bound);
   if (sort?.kind !== "drawn") return names.map((key) => toItemKey({ key, table }));
   return names

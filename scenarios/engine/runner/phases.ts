@@ -5,7 +5,9 @@ import type { Duration } from "../../../sim/kernel/time.ts";
  * the run.
  */
 export interface Phases {
+  /** When the workload ends and all faults heal. */
   readonly loadEnds: Duration;
+  /** When settling ends and the final reads begin. */
   readonly auditAt: Duration;
   readonly end: Duration;
 }

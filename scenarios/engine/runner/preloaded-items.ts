@@ -13,7 +13,8 @@ import { at, us } from "../../../sim/kernel/time.ts";
 export function recordPreloadedItems(stored: readonly Stored[], { onNote }: Observer): void {
   const begin = at(us(0));
   stored.forEach(({ key, sort, table, value, bytes }, index) => {
-    // Client request IDs are never negative, and -1 is used for a leader's own records.
+    // Number the puts from -2 downward. Client request IDs are never negative, and -1 is used for a
+    // leader's own records.
     const request = (-2 - index) as RequestId;
     const item = toItemKey({ key, sort, table });
     const invoked: Invoked = {

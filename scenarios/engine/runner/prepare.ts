@@ -22,6 +22,7 @@ export interface PrepareOptions {
 }
 
 export interface PreparedCase {
+  /** The scenario's case. */
   readonly chosen: Case;
   readonly name: string;
   readonly assembled: Assembled;

@@ -1,4 +1,7 @@
-/** Draws the random faults that are added to a scenario's own for a seed. */
+/**
+ * Draws the random faults that are added to a scenario's own for a seed. `swarm` configures the
+ * random fault schedule, and `priorities` enables random scheduling priorities.
+ */
 
 import { drawPriorities } from "../../../properties/generators/draw-priorities.ts";
 import {

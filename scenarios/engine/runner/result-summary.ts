@@ -69,11 +69,13 @@ function describeServedRequests(measures: Readonly<Record<string, Measure>>): re
   const total = measures.requests?.value;
   if (kinds.length === 0 || total === undefined) return [];
   const served = kinds.reduce((rest, { count }) => rest - count, total);
-  const others = kinds.map(
+  const failureTexts = kinds.map(
     ({ kind, count }) =>
       `${countText(count)} ${kind === "refused" ? "rejected" : kind} (${formatReasons(kind, count, measures)})`,
   );
-  return [[`${countText(served)} of ${countText(total)} requests served`, ...others].join(", ")];
+  return [
+    [`${countText(served)} of ${countText(total)} requests served`, ...failureTexts].join(", "),
+  ];
 }
 
 /**
@@ -93,8 +95,8 @@ function formatReasons(
       .map(([name, { value }]) => {
         const reason = name.slice(kind.length);
         const isPublished = reason.endsWith("Exceeded");
-        const words = reason.replace(/(?!^)([A-Z])/g, "-$1").toLowerCase();
-        return `${value === total ? "" : `${countText(value)} `}${isPublished ? reason : words}`;
+        const kebabCase = reason.replace(/(?!^)([A-Z])/g, "-$1").toLowerCase();
+        return `${value === total ? "" : `${countText(value)} `}${isPublished ? reason : kebabCase}`;
       })
       .join(", ")
   );

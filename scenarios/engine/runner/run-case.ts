@@ -35,15 +35,16 @@ import { selectInvariants } from "./select-invariants.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
 import { listSystemRoles } from "./system-roles.ts";
 
-/**
- * Clients with long retry delays may still be writing after the final reads. A write takes a moment
- * to reach all replicas, so the run is extended until no request is in flight. Otherwise the
- * replicas would appear to differ.
- */
+/** The amount of virtual time by which `quiesce` extends a run at a time. */
 
-const step = ms(10);
+const quiesceStep = ms(10);
 const maxSteps = 100;
 
+/**
+ * Extends the run until no workload request is in flight, if any client is still waiting to retry
+ * one. Clients with long retry delays may still be writing after the final reads. A write takes a
+ * moment to reach all replicas, which would otherwise appear to differ.
+ */
 export function quiesce(simulation: Simulation): void {
   if (
     !listClientStates(simulation).some(({ waiting }) =>
@@ -52,7 +53,8 @@ export function quiesce(simulation: Simulation): void {
   )
     return;
   for (let steps = 0; steps < maxSteps; steps += 1) {
-    simulation.runUntil(after(simulation.now, step));
+    simulation.runUntil(after(simulation.now, quiesceStep));
+    // An attempt's `errand` is the logical request that it belongs to.
     const inFlight = listClientStates(simulation).flatMap(({ pending }) => [...pending.values()]);
     if (!inFlight.some(({ errand }) => isWorkloadRequest(errand))) return;
   }
@@ -209,6 +211,8 @@ export function runCase(
     ...chartRecorders.map((recorder) => recorder.drawn()),
   );
   const statusHistory = statuses.statuses(simulation.now);
+  // Choose the intervals that the report shows in detail and the one that it animates, and then
+  // rerun the case to record them.
   const windows = planCloseUps(
     assembled,
     caseVerdict.properties,
@@ -221,7 +225,7 @@ export function runCase(
     assembled,
   );
   rerunWithObservers(assembled, options.seed, film === undefined ? windows : [...windows, film]);
-  const turns = findTurningPoints(statuses.marks, checks.headline?.marks);
+  const turningPoints = findTurningPoints(statuses.marks, checks.headline?.marks);
   // Faults may leave the chosen interval without any activity.
   const animation = film?.film();
   const recording: CaseRecording = {
@@ -234,7 +238,7 @@ export function runCase(
         film: withConsumers(animation, systemCharts.consumers, assembled),
       }),
     loadEnds: phases.loadEnds,
-    ...(turns.length === 0 ? {} : { turningPoints: turns }),
+    ...(turningPoints.length === 0 ? {} : { turningPoints: turningPoints }),
     ...(indexes === undefined ? {} : { indexes }),
     ...systemCharts,
     ...(checks.headline && { headings: toPlainHeadings(checks.headline) }),

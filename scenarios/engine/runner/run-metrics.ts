@@ -27,6 +27,7 @@ export function collectSystemMetrics(
   return () => recorders.map((each, index) => stateMetrics[index] ?? measure(each));
 }
 
+/** Returns all metrics of the run: the common ones merged with `systemMetrics`. */
 export function numbersOf(
   { world, now }: Simulation,
   { phases: { loadEnds }, clientGroups, faults }: Assembled,

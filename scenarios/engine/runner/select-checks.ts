@@ -37,7 +37,9 @@ export function selectChecks(
     return reason === undefined;
   };
 
-  // A scenario may expect more than the system guarantees, but only under its own faults and workload.
+  // A scenario may expect more than the system guarantees, but only under its own faults and
+  // workload. In a modified run, an expectation is therefore dropped if a matching guarantee does
+  // not apply. A guarantee matches by its own name or by a name in its `covers` list.
   const expect = scenarioCase.expect.filter(
     ({ property: { name } }) =>
       scenarioCase.modified === undefined ||
@@ -85,7 +87,10 @@ const describeRun = (
   settle: (auditAt - loadEnds) as Duration,
 });
 
-/** In JavaScript, `condition && "reason"` gives false, which must not switch the check off. */
+/**
+ * Returns the reason that the guarantee does not apply to this run, or undefined if it applies. An
+ * exemption written as `condition && "reason"` can return false, which also means that it applies.
+ */
 function explainExemption(guarantee: Guarantee, run: RunConditions): string | undefined {
   const reason: unknown = guarantee.exemption?.(run) || undefined;
   if (reason === undefined || typeof reason === "string") return reason;

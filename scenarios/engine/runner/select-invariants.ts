@@ -5,8 +5,8 @@ import type { Expectation } from "../scenario.ts";
 import type { Assembled } from "./assemble.ts";
 
 /**
- * Returns the invariants of the system, the simulator and the case, omitting any whose roles are
- * not deployed.
+ * Returns the invariants of the system, the simulator and the case. An invariant is omitted if none
+ * of the roles that it observes (`watches`) is deployed.
  */
 export function selectInvariants(
   { system, placements }: Pick<Assembled, "system" | "placements">,

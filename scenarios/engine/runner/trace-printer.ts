@@ -107,9 +107,9 @@ function createTracePrinter(
       const spec = schedule.find(
         (each) => each.kind === fault.name && each.from === (fault.from as number),
       );
-      const words = spec === undefined ? `${fault.name} ${fault.about}` : describeFault(spec);
+      const description = spec === undefined ? `${fault.name} ${fault.about}` : describeFault(spec);
       for (const line of filterLines("", [
-        `${formatTime(now)}  ${"fault".padEnd(addressWidth)}  ${phase}: ${words}`,
+        `${formatTime(now)}  ${"fault".padEnd(addressWidth)}  ${phase}: ${description}`,
       ])) {
         write(line);
       }
@@ -129,9 +129,9 @@ const addressWidth = 12;
 const formatTime = (now: number): string => (now / 1_000).toFixed(3).padStart(12);
 
 function formatStep(step: Step, role: AnyRole, now: number): string[] | undefined {
-  const move = step.by(role);
-  if (move === undefined) return undefined;
-  const { who, event, effects } = move;
+  const roleStep = step.by(role);
+  if (roleStep === undefined) return undefined;
+  const { who, event, effects } = roleStep;
   const head = `${formatTime(now)}  ${who.address.padEnd(addressWidth)}  `;
   const indent = " ".repeat(12 + 2 + addressWidth + 4);
   return [

@@ -35,7 +35,10 @@ export function removeChunks<T>(
   return remaining;
 }
 
-/** Starts at the end, because removing a later event cannot disturb an earlier one. */
+/**
+ * Tries to remove each chunk of `size` elements. It starts at the end, because removing a later
+ * event cannot disturb an earlier one.
+ */
 function removeEachChunk<T>(
   items: readonly T[],
   size: number,

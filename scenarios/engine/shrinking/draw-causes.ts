@@ -47,7 +47,10 @@ export class DrawCauses {
     return cause;
   }
 
-  /** A client's retry and think timers end in a request ID. */
+  /**
+   * Returns the cause of a timer that is being set. The names of a client's retry and think timers
+   * end in a request ID.
+   */
   attributeTimer(owner: DrawingRole, timer: string): Cause {
     if (owner.role !== client) return this.current;
     return this.findRequest(owner, Number(timer.slice(timer.lastIndexOf("-") + 1)));
@@ -58,8 +61,10 @@ export class DrawCauses {
   }
 
   /**
-   * A role that keeps one timer per request has to number them. Other timers, such as heartbeats and
-   * election timeouts, are shared, and do not belong to the request that happened to set them last.
+   * True if the timer belongs to the current request, which is assumed if its name contains a
+   * digit. A role that keeps one timer per request has to number them. Other timers, such as
+   * heartbeats and election timeouts, are shared, and do not belong to the request that happened to
+   * set them last.
    */
   private isPerRequest(timer: string): boolean {
     return this.current >= 0 && /\d/.test(timer);

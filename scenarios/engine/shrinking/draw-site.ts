@@ -2,13 +2,16 @@ import { avalanche } from "../../../sim/kernel/trace/fingerprint.ts";
 import type { DrawKind } from "./draw.ts";
 import type { Cause } from "./draw-causes.ts";
 
-/** All draws of one kind and subject in one run. */
+/**
+ * All random draws of one kind and subject in one run. A draw is identified by its cause (a request
+ * or background work) and by its index among that cause's draws.
+ */
 export class DrawSite {
   readonly kind: DrawKind;
   readonly subject: string;
   private readonly key: number;
   private readonly counts = new Map<Cause, number>();
-  /** Pinned values by cause and index. */
+  /** The values that are fixed (pinned) instead of hashed, by cause and index. */
   readonly pins: SitePins | undefined;
 
   constructor(kind: DrawKind, subject: string, seed: number, pins: SitePins | undefined) {

@@ -1,4 +1,7 @@
-/** Random draws with stable identities, as plain data. */
+/**
+ * A draw is one random value that a run uses. It is identified by its cause instead of its position
+ * in a random stream, so that it can keep its value when shrinking removes other parts of the run.
+ */
 
 export const drawKinds = ["message", "disk", "timer", "choice", "fault", "crash"] as const;
 
@@ -23,8 +26,9 @@ export interface Draw {
 export const windowLength = 100_000;
 
 /**
- * The random values of a scripted run. Unless it is pinned, a message or disk access takes its typical
- * time, and any other value is a hash of `seed` and the draw's identity.
+ * The random values of a scripted run. The draws in `pinned` have fixed values. Any other message
+ * or disk access takes its typical time, and any other value is a hash of `seed` and the draw's
+ * identity.
  */
 export interface ScriptDraws {
   readonly seed: number;

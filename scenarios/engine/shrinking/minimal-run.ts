@@ -23,6 +23,7 @@ import { shrink } from "./shrink.ts";
 import { isTargetFailure, type ShrinkTarget, scriptOptions } from "./trial.ts";
 
 export interface MinimalRunOptions {
+  /** The setting overrides of the failing run. */
   readonly changes: Readonly<Record<string, string>>;
   /** Maximum total number of events in all trials. */
   readonly budget: number;
@@ -48,15 +49,17 @@ export function findMinimalRun(
     const { script, before, runs, isMinimal } = shrunk;
     const output = runRecorded(target, script);
     const { operations } = output.recording.cases[0]!;
-    const shows = new Set<number>(shrunk.found.operations);
+    const offendingRequestIds = new Set<number>(shrunk.found.operations);
     const variations = runVariations(target, script, output);
     const nearestPass = findNearestPass(variations);
     return {
       case: result.name,
       property,
       reason: shrunk.found.reason,
-      operations: operations.filter(({ phase, request }) => phase === "load" || shows.has(request)),
-      shows: [...shows],
+      operations: operations.filter(
+        ({ phase, request }) => phase === "load" || offendingRequestIds.has(request),
+      ),
+      shows: [...offendingRequestIds],
       requests: script.operations.map(formatScriptOperation),
       faults: script.faults.map(describeFault),
       settings: variations
@@ -71,6 +74,7 @@ export function findMinimalRun(
   return undefined;
 }
 
+/** A failed check (`found`), with the result and index of its case. */
 interface Failure {
   readonly result: CaseResult;
   readonly found: PropertyResult;
@@ -81,11 +85,12 @@ interface Failure {
 const maxFailuresTried = 2;
 
 /**
- * Lists failures to shrink, client-visible ones first. Metric and coverage checks are excluded,
- * because they always fail with fewer requests, so their minimal run would be meaningless.
+ * Lists failures to shrink, client-visible ones first. Metric ("figure") and coverage ("sometimes")
+ * checks are excluded, because they always fail with fewer requests, so their minimal run would be
+ * meaningless.
  */
 function listShrinkableFailures(cases: readonly CaseResult[]): readonly Failure[] {
-  const all = cases.flatMap((result, index) =>
+  const failures = cases.flatMap((result, index) =>
     result.properties
       .filter((found) => isTargetFailure(found, found.name))
       .filter(({ kind }) => kind !== "figure" && kind !== "sometimes")
@@ -93,8 +98,8 @@ function listShrinkableFailures(cases: readonly CaseResult[]): readonly Failure[
   );
   const isClientVisible = ({ found }: Failure): boolean => found.kind === "history";
   return [
-    ...all.filter(isClientVisible),
-    ...all.filter((failure) => !isClientVisible(failure)),
+    ...failures.filter(isClientVisible),
+    ...failures.filter((failure) => !isClientVisible(failure)),
   ].slice(0, maxFailuresTried);
 }
 
@@ -106,6 +111,7 @@ const runRecorded = (target: ShrinkTarget, script: Script): RunOutput =>
 
 /** The minimal run with one setting or fault removed. */
 interface Variation {
+  /** Describes the setting or fault that was removed. */
   readonly without: string;
   readonly kind: "setting" | "fault";
   /** Undefined if the check does not pass in this variation either. */
@@ -157,8 +163,8 @@ const findNearestPass = (variations: readonly Variation[]): NearestPass | undefi
   variations.flatMap(({ pass }) => pass ?? []).sort((one, other) => other.same - one.same)[0];
 
 /**
- * Finds the first event at which the traces differ. The start and end of a fault are ignored,
- * because only its effects matter.
+ * Finds the first event at which the traces differ. `same` is the number of events that match
+ * before it. The start and end of a fault are ignored, because only its effects matter.
  */
 function findDivergence(broken: Trace, passing: Trace): Omit<NearestPass, "without"> {
   const [one, other] = [iterateEvents(broken), iterateEvents(passing)];

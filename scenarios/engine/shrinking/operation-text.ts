@@ -12,8 +12,11 @@ export const formatScriptOperation = (operation: ScriptOperation): string =>
 
 /** Example: "get key-4 strong". */
 export function formatCall(call: AnyCall): string {
-  const named = listCallItems(call).map(itemName).join(", ");
-  const words = [call.kind, call.kind === "query" || call.kind === "scan" ? itemName(call) : named];
+  const itemNames = listCallItems(call).map(itemName).join(", ");
+  const words = [
+    call.kind,
+    call.kind === "query" || call.kind === "scan" ? itemName(call) : itemNames,
+  ];
   if (call.kind === "query") words.push(describeSortKeyCondition(call.wanted));
   if (call.kind === "query" && call.backwards) words.push("backwards");
   if ("consistency" in call) words.push(call.consistency);

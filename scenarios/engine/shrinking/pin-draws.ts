@@ -1,10 +1,19 @@
+/**
+ * A draw is one random value that a run uses, such as a message delay. Pinning stores that value in
+ * the script, so that it stays the same when other requests or faults are removed. `trials.breach`
+ * runs a script and returns the failure, if the check fails.
+ */
+
 import { client } from "../../../sim/client/client.ts";
 import type { ClientState } from "../../../sim/client/client-state.ts";
 import type { Draw } from "./draw.ts";
 import type { Script, ScriptOperation } from "./script.ts";
 import type { FailingScript, Trials } from "./trial.ts";
 
-/** Bounds memory. Later draws of a very long run get their default values. */
+/**
+ * The maximum number of pinned draws, which bounds memory. Later draws of a very long run get their
+ * default values.
+ */
 const maxPins = 500_000;
 
 /**
@@ -19,7 +28,7 @@ export function pinDraws(
   const pinned: Draw[] = [];
   const clients = new Set<ClientState>();
   const faults = unpinned.faults.map((fault, index) => ({ ...fault, id: index + 1 }));
-  const breach = trials.breach(
+  const failure = trials.breach(
     { ...unpinned, faults, draws: { seed, pinned: [] } },
     {
       recorder: {
@@ -33,16 +42,21 @@ export function pinDraws(
       },
     },
   );
-  if (breach === undefined) return undefined;
+  if (failure === undefined) return undefined;
   const operations = addIds(unpinned.operations, clients);
   const script = { ...unpinned, operations, faults, draws: { seed, pinned } };
-  // The result has to come from the script as it is stored, even if the budget is already spent.
+  // Rerun the pinned script, even if the budget is spent, because the result must come from the
+  // script as it is stored. If it no longer fails, try the unpinned script.
   return (
     trials.breach(script, { ignoresBudget: true }) ??
     trials.breach(unpinned, { ignoresBudget: true })
   );
 }
 
+/**
+ * Adds to each operation the request IDs that its client used. Operations are matched by tenant and
+ * by their index within that tenant's requests.
+ */
 function addIds(
   operations: readonly ScriptOperation[],
   clients: ReadonlySet<ClientState>,

@@ -6,8 +6,8 @@ export class Reduction {
   best: FailingScript;
   private readonly trials: Trials;
 
-  constructor(breach: FailingScript, trials: Trials) {
-    this.best = breach;
+  constructor(failure: FailingScript, trials: Trials) {
+    this.best = failure;
     this.trials = trials;
   }
 

@@ -66,6 +66,11 @@ function indexClientsByAddress({ clientGroups }: Assembled): ReadonlyMap<string,
   );
 }
 
+/**
+ * Records each request once, when a client first sends it: an interactive transaction at its
+ * "begin", a batch in its first round, and any other request at its first attempt. If a request is
+ * the first step of a write, that write (`following`) is recorded instead.
+ */
 function createRequestObserver(
   clients: ReadonlyMap<string, ScriptClient>,
   operations: ScriptOperation[],
@@ -116,6 +121,9 @@ function isFirstAttempt({ phase, attempt, pageOf, following, call }: LogicalRequ
   return following !== undefined || !takesSteps;
 }
 
-/** A transfer carries a mark from its second request onward. */
+/**
+ * True for a later step of a money transfer. A transfer has an ID (`move.mark`) from its second
+ * request onward.
+ */
 const isLaterStep = (call: LogicalRequest["call"]): boolean =>
   (call.kind === "get" || call.kind === "put") && call.move?.mark !== undefined;

@@ -1,4 +1,7 @@
-/** Describes a shrunk run, for the command line and for library errors. */
+/**
+ * Describes a shrunk run, for the command line and for library errors. A pinned draw is a random
+ * value, such as a message delay, that is fixed to its value in the original run.
+ */
 
 import { countOf, lengthText } from "../../../properties/number-text.ts";
 import { describeFault } from "../../../sim/faults/describe-fault.ts";

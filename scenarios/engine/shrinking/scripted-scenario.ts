@@ -26,19 +26,19 @@ export function scriptedScenario(
     draws: _draws,
     generate: _generate,
     priorities: _priorities,
-    ...rest
+    ...scenarioFields
   } = scenario;
   const {
-    faults: _f,
-    workload: ownLoad,
-    tenants: ownTenants,
-    duration: _d,
-    ...kept
+    faults: _faults,
+    workload: caseWorkload,
+    tenants: caseTenants,
+    duration: _duration,
+    ...caseFields
   } = scenarioCase;
-  const load = ownLoad ?? workload;
-  const effectiveTenants = ownTenants ?? tenants ?? [];
+  const load = caseWorkload ?? workload;
+  const effectiveTenants = caseTenants ?? tenants ?? [];
   return {
-    ...rest,
+    ...scenarioFields,
     topology: { ...scenario.topology, zones: script.zones },
     ...(load === undefined ? {} : { workload: toRecordedWorkload(script, undefined, load) }),
     tenants: effectiveTenants
@@ -50,7 +50,7 @@ export function scriptedScenario(
     settle: script.settle,
     cases: [
       {
-        ...kept,
+        ...caseFields,
         expect: scenarioCase.expect.filter((each) => producesResult(each.property.name, property)),
       },
     ],
@@ -70,16 +70,16 @@ function toScriptedTenant(script: Script, { rates: _, from: __, ...tenant }: Ten
 function toRecordedWorkload(
   script: Script,
   tenant: string | undefined,
-  like: Workload,
+  originalWorkload: Workload,
 ): RecordedWorkload {
-  const peers = indexClients(script, tenant);
+  const clientIndexes = indexClients(script, tenant);
   const own = script.operations.filter((operation) => operation.tenant === tenant);
   return {
-    arrivals: { kind: "recorded", log: toRequestLog(own, peers), scale: 1 },
-    reads: like.reads,
-    ...(like.table === undefined ? {} : { table: like.table }),
-    retries: like.retries,
-    ...(script.draws && { original: like, reservedIds: reserveIds(script, own) }),
+    arrivals: { kind: "recorded", log: toRequestLog(own, clientIndexes), scale: 1 },
+    reads: originalWorkload.reads,
+    ...(originalWorkload.table === undefined ? {} : { table: originalWorkload.table }),
+    retries: originalWorkload.retries,
+    ...(script.draws && { original: originalWorkload, reservedIds: reserveIds(script, own) }),
   };
 }
 
@@ -90,11 +90,11 @@ const reserveIds = ({ operations }: Script, own: readonly ScriptOperation[]): Re
 
 function toRequestLog(
   operations: readonly ScriptOperation[],
-  peers: ReadonlyMap<string, number>,
+  clientIndexes: ReadonlyMap<string, number>,
 ): RecordedLog {
   return writtenLog(
     operations.map((operation) => {
-      const client = peers.get(clientName(operation));
+      const client = clientIndexes.get(clientName(operation));
       if (client !== undefined) return { at: operation.at, client, call: operation.call };
       throw new RangeError(
         `a request uses the client ${clientName(operation)}, which the script's zones and tenants do not define`,

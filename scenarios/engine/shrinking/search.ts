@@ -1,6 +1,8 @@
 /**
- * Applies shrinking passes cheaply but safely. Trials stop soon after the time of the failure. Their
- * outcome counts only after a complete run has confirmed it, and a run without the injected bug has passed.
+ * Applies shrinking passes. A trial (`trials.breach`) runs a candidate script and returns the
+ * failure, if the check still fails. To save time, trials stop soon after the time of the failure.
+ * Their outcome counts only after a complete run has confirmed it, and a run without the injected
+ * bug has passed.
  */
 
 import { ms, seconds } from "../../../sim/kernel/time.ts";
@@ -19,12 +21,19 @@ export class ShrinkSearch {
   best: FailingScript;
   private readonly target: ShrinkTarget;
   private readonly trials: Trials;
-  /** The original failure disappears without the injected bug, so every smaller one has to. */
+  /**
+   * True if the original failure disappears without the injected bug. Every smaller failure must
+   * then do so too.
+   */
   private readonly needsBug: boolean;
   /** How long a trial continues after the failure. */
   private readonly margin: number;
-  /** Set once an unconfirmed trial has been wrong. */
+  /**
+   * Set once a complete run has contradicted a shortened trial. From then on, every trial is
+   * confirmed.
+   */
   private confirmsEachTrial = false;
+  /** The scripts that are known not to fail, as JSON, grouped by their list of pinned draws. */
   private readonly rejected = new WeakMap<readonly Draw[], Set<string>>();
 
   constructor(base: FailingScript, target: ShrinkTarget, trials: Trials, needsBug: boolean) {
@@ -74,7 +83,8 @@ export class ShrinkSearch {
   private runTrial(script: Script, options: TrialOptions): FailingScript | undefined {
     if (this.trials.spent || options.recorder !== undefined)
       return this.trials.breach(script, options);
-    // Later rounds repeat many trials of earlier ones.
+    // Skip scripts that are known not to fail, because later rounds repeat many trials of earlier
+    // ones.
     const pins = script.draws?.pinned.length ? script.draws.pinned : noPins;
     const rejected = this.rejected.get(pins) ?? new Set();
     const key =
@@ -82,8 +92,11 @@ export class ShrinkSearch {
         ? undefined
         : JSON.stringify({ ...script, draws: script.draws?.seed });
     if (key !== undefined && rejected.has(key)) return undefined;
-    const quick = this.trials.breach(script, options);
-    const breach = quick !== undefined && this.confirmsEachTrial ? this.confirm(script) : quick;
+    const shortTrialFailure = this.trials.breach(script, options);
+    const breach =
+      shortTrialFailure !== undefined && this.confirmsEachTrial
+        ? this.confirm(script)
+        : shortTrialFailure;
     if (breach === undefined && key !== undefined) this.rejected.set(pins, rejected.add(key));
     return breach;
   }
@@ -107,10 +120,16 @@ export class ShrinkSearch {
 
 const noPins: readonly Draw[] = [];
 
-/** Scripts with more requests are rarely tried twice. */
+/**
+ * The maximum number of requests in a script whose result is cached. Larger scripts are rarely
+ * tried twice.
+ */
 const maxRemembered = 100;
 
-/** A check of the final state has no time of its own. It needs the whole recovery period. */
+/**
+ * Returns the time until which a trial must run to see the failure. A check of the final state has
+ * no time of its own and needs the whole recovery period.
+ */
 function failureTime({ script, found }: FailingScript): number {
   const { kind, at } = found;
   const isAtEnd = kind === "final" || at === undefined;

@@ -1,17 +1,23 @@
-/** Passes that remove pinned draws, so that only the timing that matters is left. */
+/**
+ * Passes that remove pinned draws (random values that are fixed to those of the original run), so
+ * that only the timing that matters is left.
+ */
 
 import { removeChunks } from "./ddmin.ts";
 import { type Draw, drawKinds } from "./draw.ts";
 import { Reduction } from "./reduction.ts";
 import type { FailingScript, ShrinkTarget, Trials } from "./trial.ts";
 
-/** Unpins everything, or else whole groups. Takes few trials. */
+/**
+ * Tries to unpin all draws, and then whole groups: background work, requests, and each kind of
+ * draw. This takes few trials.
+ */
 export function unpinGroups(
-  breach: FailingScript,
+  failure: FailingScript,
   _target: ShrinkTarget,
   trials: Trials,
 ): FailingScript {
-  const reduction = new Reduction(breach, trials);
+  const reduction = new Reduction(failure, trials);
   const groups: ((pin: Draw) => boolean)[] = [
     () => true,
     ({ request }) => request === undefined,
@@ -30,32 +36,32 @@ export function unpinGroups(
 
 /** Keeps only the pins that the run uses. */
 export function unpinUnused(
-  breach: FailingScript,
+  failure: FailingScript,
   _target: ShrinkTarget,
   trials: Trials,
 ): FailingScript {
-  const { script } = breach;
-  if (!script.draws?.pinned.length) return breach;
+  const { script } = failure;
+  if (!script.draws?.pinned.length) return failure;
   const pinned: Draw[] = [];
   const onDraw = (draw: Draw, isDefault: boolean): void => {
     if (!isDefault) pinned.push(draw);
   };
-  const same = trials.breach(script, {
+  const rerun = trials.breach(script, {
     recorder: { usesStreams: false, onDraw },
     ignoresBudget: true,
   });
-  if (same === undefined || pinned.length === script.draws.pinned.length) return breach;
-  return { ...same, script: { ...script, draws: { ...script.draws, pinned } } };
+  if (rerun === undefined || pinned.length === script.draws.pinned.length) return failure;
+  return { ...rerun, script: { ...script, draws: { ...script.draws, pinned } } };
 }
 
 export function unpinEach(
-  breach: FailingScript,
+  failure: FailingScript,
   _target: ShrinkTarget,
   trials: Trials,
 ): FailingScript {
-  const { draws } = breach.script;
-  if (draws === undefined) return breach;
-  const reduction = new Reduction(breach, trials);
+  const { draws } = failure.script;
+  if (draws === undefined) return failure;
+  const reduction = new Reduction(failure, trials);
   removeChunks(
     draws.pinned,
     (pinned) => reduction.attempt({ draws: { ...draws, pinned } }),
@@ -64,16 +70,19 @@ export function unpinEach(
   return reduction.best;
 }
 
-/** A failure that needs more pins than this is not explained by them, so more trials would be wasted. */
+/**
+ * Limits how finely the pins are divided. A failure that needs more pins than this is not explained
+ * by them, so more trials would be wasted.
+ */
 const maxChunks = 32;
 
 /** Looks for a seed with which the check fails without any pins. */
 export function reseed(
-  breach: FailingScript,
+  failure: FailingScript,
   _target: ShrinkTarget,
   trials: Trials,
 ): FailingScript {
-  const reduction = new Reduction(breach, trials);
+  const reduction = new Reduction(failure, trials);
   for (let seed = 1; seed <= seedsToTry && reduction.script.draws?.pinned.length; seed += 1) {
     reduction.attempt({ draws: { seed, pinned: [] } });
   }

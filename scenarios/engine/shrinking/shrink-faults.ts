@@ -5,22 +5,22 @@ import { Reduction } from "./reduction.ts";
 import type { FailingScript, ShrinkTarget, Trials } from "./trial.ts";
 
 export function removeFaults(
-  breach: FailingScript,
+  failure: FailingScript,
   _target: ShrinkTarget,
   trials: Trials,
 ): FailingScript {
-  const reduction = new Reduction(breach, trials);
-  removeChunks(breach.script.faults, (faults) => reduction.attempt({ faults }));
+  const reduction = new Reduction(failure, trials);
+  removeChunks(failure.script.faults, (faults) => reduction.attempt({ faults }));
   return reduction.best;
 }
 
 /** Removes faults, and then repeatedly halves the remaining ones from either end. */
 export function shrinkFaults(
-  breach: FailingScript,
+  failure: FailingScript,
   target: ShrinkTarget,
   trials: Trials,
 ): FailingScript {
-  const reduction = new Reduction(removeFaults(breach, target, trials), trials);
+  const reduction = new Reduction(removeFaults(failure, target, trials), trials);
   for (const index of reduction.script.faults.keys()) {
     for (let times = 0; times < maxHalvings; times += 1) {
       const { faults } = reduction.script;

@@ -10,14 +10,14 @@ import type { FailingScript, ShrinkTarget, Trials } from "./trial.ts";
  * @param maxChunks limits the effort; see `removeChunks`
  */
 export function shrinkOperations(
-  breach: FailingScript,
+  failure: FailingScript,
   _target: ShrinkTarget,
   trials: Trials,
   maxChunks?: number,
 ): FailingScript {
-  const reduction = new Reduction(breach, trials);
+  const reduction = new Reduction(failure, trials);
   removeChunks(
-    breach.script.operations,
+    failure.script.operations,
     (operations) => reduction.attempt({ operations }),
     maxChunks,
   );
@@ -26,18 +26,21 @@ export function shrinkOperations(
 
 /** Tries to remove, in one step, all requests that the failure does not mention. */
 export function keepMentioned(
-  breach: FailingScript,
+  failure: FailingScript,
   _target: ShrinkTarget,
   trials: Trials,
 ): FailingScript {
-  const reduction = new Reduction(breach, trials);
-  guessRelevant(breach)
-    .filter(({ length }) => length < breach.script.operations.length)
+  const reduction = new Reduction(failure, trials);
+  guessRelevant(failure)
+    .filter(({ length }) => length < failure.script.operations.length)
     .some((operations) => reduction.attempt({ operations }));
   return reduction.best;
 }
 
-/** The requests that the check names, and then all requests for their keys. */
+/**
+ * Returns two candidate lists: the requests that the failed check names, and all requests for their
+ * keys or for keys in the failure message.
+ */
 function guessRelevant({
   script: { operations },
   found,

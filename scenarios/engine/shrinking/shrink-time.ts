@@ -11,22 +11,28 @@ import type { FailingScript, ShrinkTarget, Trials } from "./trial.ts";
  * because a correct system also fails to converge or recover when it has too little time.
  */
 export function shrinkTime(
-  breach: FailingScript,
+  failure: FailingScript,
   target: ShrinkTarget,
   trials: Trials,
 ): FailingScript {
-  return startEarlier(endEarlier(breach, target, trials), trials);
+  return startEarlier(endEarlier(failure, target, trials), trials);
 }
 
 export function endEarlier(
-  breach: FailingScript,
+  failure: FailingScript,
   _target: ShrinkTarget,
   trials: Trials,
 ): FailingScript {
-  const { script, found } = breach;
-  const reduction = new Reduction(breach, trials);
-  const last = listStarts(script).reduce((max, start) => Math.max(max, start), 0);
-  [last / 2, (3 * last) / 4, last + ms(1), (found.at ?? script.length) + ms(1), last + seconds(1)]
+  const { script, found } = failure;
+  const reduction = new Reduction(failure, trials);
+  const lastStart = listStarts(script).reduce((max, start) => Math.max(max, start), 0);
+  [
+    lastStart / 2,
+    (3 * lastStart) / 4,
+    lastStart + ms(1),
+    (found.at ?? script.length) + ms(1),
+    lastStart + seconds(1),
+  ]
     .map((end) => ms(Math.ceil(end / 1_000)))
     .filter((length) => length > 0 && length < script.length)
     .sort((one, other) => one - other)
@@ -34,15 +40,16 @@ export function endEarlier(
       reduction.attempt({
         operations: script.operations.filter(({ at }) => at < length),
         faults: truncateFaults(script.faults, length),
-        ...changeLength(breach, length),
+        ...changeLength(failure, length),
       }),
     );
   return reduction.best;
 }
 
 /**
- * Settings can schedule work at fixed times, such as a node that joins. A check that fails at the end of
- * the run may depend on that work being finished, so the end of its run stays where it is.
+ * Returns the script's new workload length and settle time. If the check fails at the end of the
+ * run, the settle time grows so that the run ends at the same time. Such a check may depend on work
+ * that settings schedule at fixed times, such as a node that joins.
  */
 function changeLength(
   { script, found }: FailingScript,
@@ -61,18 +68,22 @@ const listStarts = ({ operations, faults }: Script): number[] => [
   ...faults.map(({ from }) => from),
 ];
 
-function startEarlier(breach: FailingScript, trials: Trials): FailingScript {
-  const { script } = breach;
-  const reduction = new Reduction(breach, trials);
-  const first = listStarts(script).reduce((min, start) => Math.min(min, start), script.length - 1);
+function startEarlier(failure: FailingScript, trials: Trials): FailingScript {
+  const { script } = failure;
+  const reduction = new Reduction(failure, trials);
+  const firstStart = listStarts(script).reduce(
+    (min, start) => Math.min(min, start),
+    script.length - 1,
+  );
   [0, ms(100), ms(500), seconds(1), seconds(2), seconds(5)]
-    // Whole windows, so that pinned draws of background work can move too.
-    .map((wait) => Math.floor((first - wait) / windowLength) * windowLength)
+    // Shift by whole time windows. Pinned draws of background work are identified by their window,
+    // so they can then be shifted too.
+    .map((wait) => Math.floor((firstStart - wait) / windowLength) * windowLength)
     .filter((offset) => offset > 0)
     .some((offset) =>
       reduction.attempt({
         ...shiftScript(script, offset),
-        ...changeLength(breach, script.length - offset),
+        ...changeLength(failure, script.length - offset),
       }),
     );
   return reduction.best;

@@ -4,19 +4,20 @@ import type { FailingScript, ShrinkTarget, Trials } from "./trial.ts";
 
 /** Removes clients, idle tenants and machines. */
 export function shrinkTopology(
-  breach: FailingScript,
+  failure: FailingScript,
   _target: ShrinkTarget,
   trials: Trials,
 ): FailingScript {
-  const reduction = new Reduction(breach, trials);
+  const reduction = new Reduction(failure, trials);
   // Clients do the final reads, so they stay even if no request is left.
   const clientReductions =
-    breach.script.operations.length > 0
+    failure.script.operations.length > 0
       ? [useOneClient, useOneClientPerZone, withoutIdleClients]
       : [];
-  // A smaller cluster tolerates fewer faults, and may have no spare machine to recover with.
+  // Remove machines only for an invariant violation without faults. A smaller cluster tolerates
+  // fewer faults, and may have no spare machine to recover with.
   const machineReductions =
-    breach.script.faults.length === 0 && breach.found.kind === "invariant"
+    failure.script.faults.length === 0 && failure.found.kind === "invariant"
       ? [useOneMachinePerZone, halveMachines]
       : [];
   for (const change of [...clientReductions, ...machineReductions]) {
@@ -33,7 +34,10 @@ const countNodes = ({ zones, tenants }: Script): number =>
     ...tenants.flatMap((tenant) => Object.values(tenant.zones)),
   ].reduce((sum, count) => sum + count, 0);
 
-/** Moves all requests of each client group to the group's first active client. */
+/**
+ * Moves all requests of each client group to the group's first active client. `seat` is a client's
+ * 1-based number within its zone.
+ */
 function useOneClient(script: Script): Script {
   const moved = script.operations.map((operation) => {
     const first = script.operations.find(({ tenant }) => tenant === operation.tenant)!;

@@ -27,7 +27,10 @@ export interface ShrinkResult extends FailingScript {
   /** The original size. Requests after the failure are not counted. */
   readonly before: RunSize;
   readonly runs: number;
-  /** The search ended within its budget, so the check passes without any one of the faults. */
+  /**
+   * True if the search ended within its budget, so that removing any one fault makes the check
+   * pass.
+   */
   readonly isMinimal: boolean;
   /** A bug was injected, but it is not the cause of this failure. */
   readonly failsWithoutBug?: true;
@@ -41,11 +44,16 @@ export interface RunSize {
 }
 
 /**
+ * Shrinks a failing run.
+ *
  * @param at when the check failed in the original run, in µs
+ *
  * @param budget the max number of events in all trials together
+ *
  * @param onTrial receives the number of runs so far
- * @returns undefined if the check does not fail with a fixed list of requests, or if it is a numeric
- *   expectation, which a smaller workload would miss for another reason
+ *
+ * @returns undefined if the check does not fail with a fixed list of requests, or if it is a
+ * numeric expectation, which a smaller workload would miss for another reason
  */
 export function shrink(
   target: ShrinkTarget,
@@ -79,8 +87,12 @@ export function shrink(
   };
 }
 
-/** Cheap passes that remove a lot come first, because they make every later trial cheaper. */
+/**
+ * Runs the shrinking passes until none makes progress. Cheap passes that remove a lot come first,
+ * because they make every later trial cheaper.
+ */
 function minimize(search: ShrinkSearch, trials: Trials): void {
+  // A cheap variant that splits the requests into at most 16 chunks.
   const coarse: ShrinkPass = (...parts) => shrinkOperations(...parts, 16);
   search.apply([
     repeat([keepMentioned, endEarlier, removeFaults, coarse, unpinUnused, unpinGroups]),
@@ -105,7 +117,10 @@ const repeat =
     return best;
   };
 
-/** Uses complete runs, because a fault is reported as necessary only if the check never fails without it. */
+/**
+ * Tries to remove each fault in turn, and returns true if one was removed. It uses complete runs,
+ * because a fault is reported as necessary only if the check never fails without it.
+ */
 function removeOneFault(search: ShrinkSearch, trials: Trials): boolean {
   const { script } = search.best;
   return script.faults.some(
@@ -136,7 +151,8 @@ function recordFailure(
     );
     if (breach === undefined) continue;
     const needsBug = hasInjectedBug(target) && !failsWithoutBug(breach.script, trials);
-    // Otherwise the shorter run itself might be the cause of the failure.
+    // The shorter run could itself cause a failure. Accept it only if the failure depends on the
+    // injected bug or, without one, is not a check of the final state.
     const isSameFailure = hasInjectedBug(target) ? needsBug : breach.found.kind !== "final";
     if (isSameFailure || length === loadEnds) return { breach, needsBug };
   }

@@ -3,11 +3,17 @@ import { linearizableInTheLog } from "../../../properties/histories/linearizable
 import { getSystemChecks, type SystemUnderTest } from "../../../properties/system-checks.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 
-/** Whether running `check` produces the result `property`. The log's order is checked with linearizability. */
+/**
+ * Returns true if running the check named `check` produces the result named `property`. The
+ * linearizability check also produces the result for the log's order.
+ */
 export const producesResult = (check: string, property: string): boolean =>
   check === property || (check === linearizable.name && property === linearizableInTheLog.name);
 
-/** The system without its metrics and its other checks, which take much of a run's time. */
+/**
+ * Returns the system with only the checks that produce `property`. Metrics and other checks are
+ * dropped, because they take much of a run's time.
+ */
 export function withSingleCheck(system: System, property: string): SystemUnderTest {
   const { recorders: _, invariants, guarantees = [], ...checks } = getSystemChecks(system);
   return {

@@ -1,6 +1,9 @@
 /**
- * The draw source of scripted runs. A value depends only on the draw's identity, never on how many
- * values other requests or faults have drawn.
+ * The source of random values (draws) in scripted runs. A value depends only on the draw's
+ * identity, never on how many values other requests or faults have drawn. The identity consists of
+ * a site (such as one kind of message on one link), a cause (a request or a time window) and an
+ * occurrence index. A draw uses its pinned value from the script if it has one, and otherwise a
+ * default.
  */
 
 import { client } from "../../../sim/client/client.ts";
@@ -20,7 +23,10 @@ import type { ScriptFault } from "./script.ts";
 export interface DrawRecorder {
   /** Take the values from the sequential streams, as the original run did. */
   readonly usesStreams: boolean;
-  /** `isDefault`: the draw has this value without a pin. */
+  /**
+   * Called for every draw. `isDefault` is true if the draw would have this value even without a
+   * pin.
+   */
   onDraw(draw: Draw, isDefault: boolean): void;
   onSend?(sender: DrawingRole): void;
 }
@@ -35,6 +41,7 @@ export class StableDraws implements DrawSource {
   private readonly sites = new Map<string, DrawSite>();
   private readonly cachedSites = new Map<object, Map<string | number, DrawSite>>();
   private role!: DrawingRole;
+  /** The message kind, timer name or event kind that the current role is handling. */
   private trigger = "";
   /** The latest message. Draws of faults and duplicates take their identity from it. */
   private message!: { site: DrawSite; cause: Cause; index: number; duplicates: number };
@@ -139,7 +146,8 @@ export class StableDraws implements DrawSource {
   }
 
   faultStream(position: number, stream: RandomStream): RandomStream {
-    // A fault that was added to the file by hand has no ID.
+    // A fault that was added to the file by hand has no ID, so it gets a negative one from its
+    // position.
     const id = this.faults[position]?.id ?? -1 - position;
     let latest: object | undefined;
     let step = 0;
@@ -149,6 +157,7 @@ export class StableDraws implements DrawSource {
       const { site, cause, index } = this.message;
       const faultSite = this.cachedSite(
         site,
+        // Pack the draw's step and the fault's position into one cache key.
         step * 0x10_0000 + position,
         "fault",
         () => `fault ${id} draw ${step} for ${site.subject}`,
@@ -187,7 +196,8 @@ export class StableDraws implements DrawSource {
     const pinnedValue = this.usesStreams
       ? min + stream.below(count)
       : site.pins?.get(cause)?.[index];
-    // The range may have changed since the value was pinned, and a role must get what it asked for.
+    // Ignore a pinned value outside the requested range, which may have changed since the value was
+    // pinned.
     const valid =
       pinnedValue !== undefined && pinnedValue >= min && pinnedValue <= max
         ? pinnedValue
@@ -210,7 +220,10 @@ export class StableDraws implements DrawSource {
     return value;
   }
 
-  /** Building and hashing the subject for every draw would dominate the cost of a run. */
+  /**
+   * Returns a cached site, because building and hashing the subject for every draw would dominate
+   * the cost of a run.
+   */
   private cachedSite(
     owner: object,
     key: string | number,
@@ -245,7 +258,7 @@ const toStream = (below: RandomStream["below"]): RandomStream => ({
   u32: () => below(0x1_0000_0000),
 });
 
-/** Most trials reuse the previous trial's pins. */
+/** Caches the index of each list of pins, because most trials reuse the previous trial's pins. */
 const pinIndexes = new WeakMap<readonly Draw[], Map<string, SitePins>>();
 
 function indexPins(pinned: readonly Draw[]): ReadonlyMap<string, SitePins> {

@@ -14,9 +14,12 @@ import type { DrawRecorder } from "./stable-draws.ts";
 /** The failing check and its run. */
 export interface ShrinkTarget {
   readonly scenario: Scenario;
+  /** The scenario's case that failed. */
   readonly chosen: Case;
+  /** The name of the failed check. */
   readonly property: string;
   readonly seed: number;
+  /** The run's setting overrides. */
   readonly changes: Readonly<Record<string, string>>;
   /** The system without the injected bug. Needed only if the bug is not among `changes`. */
   readonly correctSystem?: Case["system"];
@@ -25,6 +28,7 @@ export interface ShrinkTarget {
 /** A script with which the check fails. */
 export interface FailingScript {
   readonly script: Script;
+  /** The result of the failed check. */
   readonly found: PropertyResult;
   readonly result: CaseResult;
 }
@@ -39,7 +43,10 @@ export interface TrialOptions {
 }
 
 export interface Trials {
-  /** Returns undefined if the check does not fail, or if the budget is spent. */
+  /**
+   * Runs the script and returns its failure. Returns undefined if the check does not fail, or if
+   * the budget is spent.
+   */
   breach(script: Script, options?: TrialOptions): FailingScript | undefined;
   readonly runs: number;
   /** The cost of the trials so far. Unlike time, it is the same on every machine. */
@@ -49,7 +56,10 @@ export interface Trials {
 }
 
 /**
+ * Creates the trial runner.
+ *
  * @param budget in events; a trial that has started runs to its end
+ *
  * @param onTrial receives the number of runs so far
  */
 export function createTrials(
@@ -70,7 +80,8 @@ export function createTrials(
         options,
         options.recorder ? undefined : maxEvents,
       );
-      // A change can set off a message storm, which must not run forever.
+      // Limit later trials to about ten times the events of the original run. A change can set off
+      // a message storm, which must not run forever.
       if (options.recorder?.usesStreams) maxEvents = 100_000 + 10 * (result?.events ?? 0);
       trials.runs += 1;
       trials.events += result?.events ?? 0;

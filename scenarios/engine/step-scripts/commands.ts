@@ -55,8 +55,8 @@ function dispatch(
     const known = Object.keys(commands).join(", ");
     throw new RangeError(`unknown command "${name}": expected silent or one of ${known}`);
   }
-  const { example, most = Number.POSITIVE_INFINITY } = command;
-  if (words.length > most)
+  const { example, most: maxArguments = Number.POSITIVE_INFINITY } = command;
+  if (words.length > maxArguments)
     throw new RangeError(`too many arguments: expected a line such as "${example}"`);
   command.run(stage, words);
 }

@@ -13,8 +13,8 @@ export function disk(stage: Stage, words: readonly string[]): void {
   for (const name of names) {
     const actor = findRunningActor(stage, name);
     if (actor.writing.length === 0) printLine(stage, `${name}  disk has nothing to write`);
-    const due = Math.min(count, actor.writing.length);
-    for (let index = 0; index < due; index += 1) flushOneRecord(stage, actor);
+    const flushCount = Math.min(count, actor.writing.length);
+    for (let index = 0; index < flushCount; index += 1) flushOneRecord(stage, actor);
   }
 }
 

@@ -21,7 +21,11 @@ export function settle(stage: Stage, names: readonly string[] = []): void {
 /** Prevents a hang if a bug makes two replicas message each other forever. */
 const maxSteps = 10_000;
 
-/** Advances one disk, or otherwise delivers one message. Returns false if nothing is pending. */
+/**
+ * Completes one disk write or read, or otherwise delivers one message. Returns false if nothing is
+ * pending. An actor is a replica, and has no `state` while it is down. `stage.flying` holds the
+ * messages in flight.
+ */
 function advanceOneStep(stage: Stage, actors: readonly Actor[]): boolean {
   const addresses = actors.map(({ address }) => address);
   const running = actors.filter(({ state }) => state !== undefined);

@@ -10,6 +10,7 @@ import type { ShrinkTarget } from "../shrinking/trial.ts";
 export interface FailedRun {
   readonly scenario: Scenario;
   readonly seed: number;
+  /** The setting overrides. */
   readonly changes: Readonly<Record<string, string>>;
   readonly result: RunResult;
   /** Lines that explain how to reproduce the failure. */
@@ -53,12 +54,15 @@ export class BrokenPromise extends Error {
   }
 }
 
+/**
+ * A check that failed: the scenario's case in which it failed (`chosen`) and its result (`row`).
+ */
 export interface FailedCheck {
   readonly chosen: Case;
   readonly row: PropertyResult;
 }
 
-/** The first unexpected failure. A result lists the check nearest to the cause first. */
+/** Returns the first unexpected failure. A result lists the check nearest to the cause first. */
 export function findFailedCheck(scenario: Scenario, result: RunResult): FailedCheck | undefined {
   const broken = result.cases.flatMap(({ properties }, index) =>
     properties
@@ -68,6 +72,10 @@ export function findFailedCheck(scenario: Scenario, result: RunResult): FailedCh
   return broken[0];
 }
 
+/**
+ * Reduces the failing run to fewer requests and faults. Returns undefined if shrinking is disabled
+ * or not possible.
+ */
 function shrinkFailure(
   target: ShrinkTarget,
   row: PropertyResult,

@@ -165,6 +165,7 @@ function checkResponds({ run, system, options: { table } }: Runner): Conformance
   );
   const { operations } = run({ workload });
   const asked = operations.filter(({ phase }) => phase === "load");
+  // The outcome "info" means that the attempt got no definite response.
   const settled = new Set(
     asked
       .filter(({ outcome }) => outcome !== "info")
@@ -174,15 +175,15 @@ function checkResponds({ run, system, options: { table } }: Runner): Conformance
     ({ request, retryOf }) => retryOf === undefined && !settled.has(request),
   );
   const kinds = [...new Set(unanswered.map(({ kind }) => kind))].join(", ");
-  const denied = asked.find(
+  const rejectedRead = asked.find(
     ({ kind, consistency, error }) =>
       kind === "get" && consistency !== undefined && error === "unsupported",
   );
   const failure =
-    denied === undefined
+    rejectedRead === undefined
       ? `no response to ${kinds}`
-      : `declares the read consistency level ${denied.consistency} but rejects it`;
-  const passes = unanswered.length === 0 && denied === undefined;
+      : `declares the read consistency level ${rejectedRead.consistency} but rejects it`;
+  const passes = unanswered.length === 0 && rejectedRead === undefined;
   return {
     name: "serves or rejects every kind of request",
     verdict: passes ? "holds" : "broken",
@@ -199,13 +200,13 @@ function checkDeterminism({ run }: Runner): ConformanceResult {
   const [first, , checked] = runs.map(({ result }) => result);
   const isSame =
     new Set(runs.map(({ fingerprint }) => fingerprint.combined + fingerprint.states)).size === 1;
-  const stopped = checked?.properties.find(({ name }) => name === "assertions");
+  const assertionResult = checked?.properties.find(({ name }) => name === "assertions");
   return {
     name: "gives the same events for the same seed",
     verdict: isSame ? "holds" : "broken",
     reason: isSame
       ? `three runs gave the same ${first?.events} events`
-      : (stopped?.reason ?? "runs with the same seed have different fingerprints"),
+      : (assertionResult?.reason ?? "runs with the same seed have different fingerprints"),
   };
 }
 
@@ -219,11 +220,13 @@ function checkDurability({ run, loadOn, system }: Runner): ConformanceResult {
   // Use enough keys that most are written only once, because a later write would hide a lost one.
   const workload = loadOn(400);
   const { result } = run({ workload, faults, expect: [holds(acknowledgedWritesSurvive)] });
-  const found = result.properties.find(({ name }) => name === acknowledgedWritesSurvive.name)!;
+  const checkResult = result.properties.find(
+    ({ name }) => name === acknowledgedWritesSurvive.name,
+  )!;
   return {
     name: "keeps acknowledged writes when all machines restart",
-    verdict: found.verdict,
-    reason: found.reason,
+    verdict: checkResult.verdict,
+    reason: checkResult.reason,
   };
 }
 
@@ -238,11 +241,12 @@ function checkDeclaredConsistency({
 }: Runner): ConformanceResult {
   const { reads, writes = {} } = getSystemDriver(system);
   const isWeak = reads.strong === "weaker";
-  const strong = (levels: Readonly<Record<string, ConsistencyGuarantee>>): readonly string[] =>
-    Object.keys(levels).filter((name) => levels[name] === "linearizable");
+  const listLinearizableLevels = (
+    levels: Readonly<Record<string, ConsistencyGuarantee>>,
+  ): readonly string[] => Object.keys(levels).filter((name) => levels[name] === "linearizable");
   const levels = [
-    ...(isWeak ? ["strong"] : strong(reads)).map((name) => ({ reads: name })),
-    ...strong(writes).map((name) => ({ writeConsistency: name })),
+    ...(isWeak ? ["strong"] : listLinearizableLevels(reads)).map((name) => ({ reads: name })),
+    ...listLinearizableLevels(writes).map((name) => ({ writeConsistency: name })),
   ];
   const rows = levels.flatMap((level) =>
     Array.from({ length: seeds }, (_, index) => {
@@ -287,15 +291,15 @@ function checkIsolation({ run, options }: Runner, isolation: string): Conformanc
     ...(table === undefined ? {} : { table }),
   });
   const expect = [holds(transactionsSerializable)];
-  const found = Array.from({ length: seeds }, (_, index) => {
+  const checkResult = Array.from({ length: seeds }, (_, index) => {
     const { result } = run({ workload, seed: index + 1, randomFaults: 3, expect });
     return result.properties.find(({ name }) => name === transactionsSerializable.name)!;
   });
-  const shown =
-    found.find(({ verdict }) => verdict === "broken") ??
-    found.find(({ verdict }) => verdict === "holds") ??
-    found[0]!;
-  const { verdict, reason } = shown;
+  const reported =
+    checkResult.find(({ verdict }) => verdict === "broken") ??
+    checkResult.find(({ verdict }) => verdict === "holds") ??
+    checkResult[0]!;
+  const { verdict, reason } = reported;
   return { name: `isolates ${isolation} transactions under random faults`, verdict, reason };
 }
 

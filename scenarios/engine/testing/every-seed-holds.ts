@@ -63,6 +63,7 @@ export function listSeeds(
 
 /**
  * Returns the replay lines: one for a test, and a shell command that works for built-in scenarios.
+ * `weather` is the intensity of random faults.
  */
 function formatReplayLines(
   { name }: Scenario,
@@ -74,15 +75,18 @@ function formatReplayLines(
     ...(Object.keys(changes).length === 0 ? [] : [`changes: ${JSON.stringify(changes)}`]),
     ...(weather === undefined ? [] : [`weather: ${weather}`]),
   ];
-  const sets = Object.entries(changes).map(([setting, text]) => ` --set ${setting}=${text}`);
+  const setFlags = Object.entries(changes).map(([setting, text]) => ` --set ${setting}=${text}`);
   const faultFlag = weather === undefined ? "" : ` --faults random:${weather}`;
   return [
     `everySeedHolds(scenario, { ${optionTexts.join(", ")} })`,
-    `npx quorate run ${name} --seed ${seed}${faultFlag}${sets.join("")} (built-in scenarios only)`,
+    `npx quorate run ${name} --seed ${seed}${faultFlag}${setFlags.join("")} (built-in scenarios only)`,
   ];
 }
 
-/** Throws if a check was inconclusive or a control run never failed. */
+/**
+ * Throws if a check was inconclusive, or if a check that is expected to fail (a control) failed on
+ * no seed.
+ */
 function requireConclusiveResults({ name }: Scenario, results: readonly RunResult[]): void {
   const { evidence, undecided, idle } = decideSearch(results.map(seedOutcome));
   const rows = results.flatMap(({ seed, cases }) =>
@@ -95,8 +99,9 @@ function requireConclusiveResults({ name }: Scenario, results: readonly RunResul
       `The result of ${row.name} is unknown on seed ${seed} of ${name} (${inCase}): ${row.reason}.`,
     );
   }
-  const empty = explainEmptySearch(evidence);
-  if (empty !== undefined) throw new Error(`The result of ${name} is unknown: ${empty}`);
+  const emptySearchReason = explainEmptySearch(evidence);
+  if (emptySearchReason !== undefined)
+    throw new Error(`The result of ${name} is unknown: ${emptySearchReason}`);
   const [neverFailed] = idle;
   if (neverFailed === undefined) return;
   throw new Error(

@@ -39,7 +39,7 @@ export interface Protocol<Table extends Settings> {
   readonly checks?: SystemChecks;
   /** Checked at the end of every run, whatever the scenario expects. */
   readonly guarantees?: readonly Guarantee[];
-  /** Its timeouts and clock tolerances. Random faults are scaled to them. */
+  /** The protocol's timeouts and clock tolerances. Random faults are scaled to them. */
   readonly timing?: Partial<Timing>;
   /**
    * The client driver, which declares consistency levels and other client behavior. Defaults to
@@ -48,7 +48,10 @@ export interface Protocol<Table extends Settings> {
   readonly driver?: Driver;
 }
 
-/** By default, `explore` covers every role, with clients at the deployment's entry addresses. */
+/**
+ * The default group of roles for the model checker (`explore`): every role, with clients at the
+ * deployment's entry addresses.
+ */
 const wholeDeployment: SmallGroup & { readonly isWholeDeployment: true } = {
   isWholeDeployment: true,
   hasMember: () => true,
@@ -76,7 +79,9 @@ export function protocol<Table extends Settings = Record<never, never>>(
     {
       invariants: [],
       smallGroup: wholeDeployment,
-      // `answer` numbers the writes of one store, which may be one of many or be rebuilt after a crash.
+      // Unless the protocol reports its commits, treat versions as local to one store. The `answer`
+      // helper numbers the writes of a single store, which may be one of many or be rebuilt after a
+      // crash.
       hasLocalVersions: spec.checks?.readCommits === undefined,
       ...(status && { status }),
       ...(guarantees && { guarantees }),

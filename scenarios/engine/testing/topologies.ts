@@ -40,6 +40,7 @@ export function topologies({
         })),
         withinZone: createDelay(within),
         acrossZones: createDelay(across),
+        // 10 Gbit/s, in bytes per second.
         bandwidth: 1_250_000_000,
       };
     });

@@ -13,7 +13,8 @@ const guaranteeFields: readonly (keyof Guarantee)[] = [
 ];
 
 /**
- * Most protocols are plain JavaScript, where a misspelled declaration would silently switch a check off.
+ * Validates a protocol's `guarantees` and `timing`. Most protocols are plain JavaScript, where a
+ * misspelled declaration would silently switch a check off.
  *
  * @throws RangeError for a wrong name or value
  */
@@ -21,15 +22,17 @@ export function validateDeclarations(spec: {
   readonly guarantees?: readonly Guarantee[];
   readonly timing?: Partial<Timing>;
 }): void {
-  // A protocol may have fields of its own, so only near misses are rejected.
+  // A protocol may have fields of its own, so only names within a small edit distance of these two
+  // are rejected.
   for (const field of Object.keys(spec)) {
-    const near = ["guarantees", "timing"].filter(
+    const similarNames = ["guarantees", "timing"].filter(
       (name) => distance(field, name) <= name.length / 5,
     );
-    if (near.length > 0) requireKnown("protocol field", field, near);
+    if (similarNames.length > 0) requireKnown("protocol field", field, similarNames);
   }
   for (const [field, value] of Object.entries(spec.timing ?? {})) {
     requireKnown("timing field", field, Object.keys(defaultTiming));
+    // Durations are in microseconds, so these two must be at least 1 ms.
     const min = field === "failover" || field === "recovery" ? 1_000 : 0;
     if (Number.isSafeInteger(value) && value >= min) continue;
     const expected = field === "clockDrift" ? "a whole number" : "a duration such as ms(300)";

@@ -63,12 +63,15 @@ export function metricsAsLog(
  * or one write unit.
  */
 function inferItemSize({ write }: Metrics): number {
-  const counted = write.filter(({ requests = 0 }) => requests > 0);
-  const units = counted.reduce((sum, each) => sum + each.units, 0);
-  const requests = counted.reduce((sum, each) => sum + each.requests!, 0);
+  const withRequestCounts = write.filter(({ requests = 0 }) => requests > 0);
+  const units = withRequestCounts.reduce((sum, each) => sum + each.units, 0);
+  const requests = withRequestCounts.reduce((sum, each) => sum + each.requests!, 0);
   return requests === 0 ? 1_024 : Math.max(1, Math.round(units / requests)) * 1_024;
 }
 
+/**
+ * The number of reads (`get`) and writes (`put`) in one metric period, which is usually a minute.
+ */
 interface Minute {
   /** Times in microseconds. */
   readonly from: number;
@@ -118,12 +121,12 @@ function* generateLogLines(
     for (let request = 0; request < count; request += 1) {
       // Reads and writes are evenly interleaved. Each request gets a random time within its own
       // slice of the period.
-      const writes = Math.round(((request + 1) * put) / count) > written;
-      if (writes) written += 1;
+      const isWrite = Math.round(((request + 1) * put) / count) > written;
+      if (isWrite) written += 1;
       const within = (request + u32() / 0x1_0000_0000) / count;
       const time = Math.floor(from - begin + within * length);
-      const key = chooseKeyName(keys, state, { inserts: writes, counter: false }, u32);
-      yield `${time},${writes ? "put" : "get"},${key},${bytes}\n`;
+      const key = chooseKeyName(keys, state, { inserts: isWrite, counter: false }, u32);
+      yield `${time},${isWrite ? "put" : "get"},${key},${bytes}\n`;
     }
   }
 }

@@ -57,10 +57,11 @@ function addDocument(document: JsonObject, metrics: Record<Direction, Consumptio
     if (direction !== undefined) addDataPoint(metrics[direction], Timestamp, Sum, SampleCount);
   }
   for (const { Label, Id, Timestamps, Values } of asObjectArray(document.MetricDataResults)) {
-    const of = parseDirection(Label) ?? parseDirection(Id);
-    if (of === undefined || !Array.isArray(Timestamps) || !Array.isArray(Values)) continue;
+    const metricDirection = parseDirection(Label) ?? parseDirection(Id);
+    if (metricDirection === undefined || !Array.isArray(Timestamps) || !Array.isArray(Values))
+      continue;
     Timestamps.forEach((time, index) => {
-      addDataPoint(metrics[of], time, Values[index]);
+      addDataPoint(metrics[metricDirection], time, Values[index]);
     });
   }
 }
@@ -75,8 +76,9 @@ function addCsv(text: string, metrics: Record<Direction, Consumption[]>): void {
   for (const [time = "", ...values] of rows) {
     values.forEach((value, column) => {
       columns[column] ??= parseDirection(value);
-      const of = columns[column];
-      if (of !== undefined && value !== "") addDataPoint(metrics[of], time, Number(value));
+      const metricDirection = columns[column];
+      if (metricDirection !== undefined && value !== "")
+        addDataPoint(metrics[metricDirection], time, Number(value));
     });
   }
 }

@@ -76,23 +76,27 @@ function recognizeTimeColumn(normalized: string): NamedColumn | undefined {
   return undefined;
 }
 
-/** Finds the best-ranked name for each column. On a tie, the first one wins. */
+/**
+ * Finds the best-ranked name for each column, with its index (`at`) in `headers`. On a tie, the
+ * first one wins.
+ */
 export function matchColumns(
   headers: readonly string[],
 ): ReadonlyMap<Column, { readonly at: number; readonly named: NamedColumn }> {
-  const found = new Map<Column, { readonly at: number; readonly named: NamedColumn }>();
+  const matches = new Map<Column, { readonly at: number; readonly named: NamedColumn }>();
   headers.forEach((name, at) => {
     const named = recognizeColumn(name);
     if (named === undefined) return;
-    const before = found.get(named.column);
-    if (before === undefined || named.rank < before.named.rank)
-      found.set(named.column, { at, named });
+    const previous = matches.get(named.column);
+    if (previous === undefined || named.rank < previous.named.rank)
+      matches.set(named.column, { at, named });
   });
-  const time = found.get("time");
+  const time = matches.get("time");
+  // A separate "date" column supplies the day for a time column that has only the time of day.
   const date = headers.findIndex((name) => /^\s*date\s*$/i.test(name));
   if (time !== undefined && date >= 0 && date !== time.at)
-    found.set("date", { at: date, named: time.named });
-  return found;
+    matches.set("date", { at: date, named: time.named });
+  return matches;
 }
 
 /** Every request log must have these columns. */

@@ -27,20 +27,24 @@ export function* readTableRows(
   expected: number,
 ): Generator<TableRow> {
   let line = 1;
-  let waiting: readonly string[] = [];
+  let leftoverLines: readonly string[] = [];
   for (const batch of batches) {
-    const lines = waiting.length === 0 ? batch : [...waiting, ...batch];
+    const lines = leftoverLines.length === 0 ? batch : [...leftoverLines, ...batch];
     const read = parseBatch(lines, line, separator, expected, false);
     yield* read.rows;
-    waiting = lines.slice(read.used);
+    leftoverLines = lines.slice(read.used);
     line += read.used;
   }
-  yield* parseBatch(waiting, line, separator, expected, true).rows;
+  yield* parseBatch(leftoverLines, line, separator, expected, true).rows;
 }
 
+/**
+ * Parses the lines into rows. `used` is the number of lines consumed. Unless this is the last
+ * batch, it stops at a multi-line row that may continue in the next batch.
+ */
 function parseBatch(
   lines: readonly string[],
-  first: number,
+  firstLineNumber: number,
   separator: string,
   expected: number,
   isLast: boolean,
@@ -52,7 +56,7 @@ function parseBatch(
     const text = lines[at]!;
     const lineCells = cells[at];
     let used = 1;
-    let row: TableRow = { line: first + at, text, cells: lineCells };
+    let row: TableRow = { line: firstLineNumber + at, text, cells: lineCells };
     if (lineCells === undefined) {
       const joined = parseMultilineRow(lines, at, separator, expected);
       if (joined === undefined && !isLast && lines.length - at < maxLinesPerRow) break;
@@ -102,8 +106,8 @@ export function splitIntoCells(
 }
 
 /**
- * Parsing many lines in one call is about ten times faster. If any line is malformed, each is
- * parsed separately.
+ * Parses lines that contain quotes, all in one call, which is about ten times faster than one call
+ * per line. If any line is malformed, each is parsed separately.
  */
 function parseQuotedLines(
   lines: readonly string[],

@@ -13,7 +13,9 @@ interface Layout {
   readonly separator: string;
   /** Number of lines above the first request, including titles and the header. */
   readonly above: number;
+  /** The column names, in order. */
   readonly names: readonly string[];
+  /** The cell index of each recognized column. */
   readonly positions: Partial<Record<Column, number>>;
   readonly unit: TimeUnit | undefined;
 }
@@ -43,21 +45,21 @@ export function readTable(
   const cells = splitIntoCells(sample, separator).slice(above);
   const decimalComma = separator === ";";
   const times = cells.map((each) => each?.[positions.time ?? -1] ?? "");
-  const spelling = { time: createTimeReader(decimalComma, times), decimalComma };
+  const formats = { time: createTimeReader(decimalComma, times), decimalComma };
   return {
     format,
     columns: (Object.keys(positions) as Column[]).map((column) => {
       return { column, name: names[positions[column]!]!.trim() };
     }),
     remarks,
-    entries: parseEntries(layout, batches, spelling),
+    entries: parseEntries(layout, batches, formats),
   };
 }
 
 function* parseEntries(
   { separator, above, names, positions, unit }: Layout,
   batches: Iterable<readonly string[]>,
-  spelling: LogFormats,
+  formats: LogFormats,
 ): Generator<LogEntry | RejectedLine> {
   let toSkip = above;
   const expected = `${counted(names.length, "column")}${above > 0 ? ", as in the header" : ""}`;
@@ -66,7 +68,8 @@ function* parseEntries(
       toSkip -= 1;
       continue;
     }
-    // Spreadsheets export empty rows, and concatenated logs repeat their header.
+    // Skip empty rows, which spreadsheets export, and repeated headers, which concatenated logs
+    // contain.
     if (cells?.every((cell, at) => cell === "" || cell === names[at])) continue;
     const entry = readCells(line, cells);
     yield typeof entry === "string" ? { line, text: text.slice(0, 80), why: entry } : entry;
@@ -74,28 +77,28 @@ function* parseEntries(
 
   function readCells(line: number, cells: readonly string[] | undefined): LogEntry | string {
     if (cells === undefined) return "a quoted field is not closed";
-    // Spreadsheets add separators after the last column.
+    // Allow extra empty cells, because spreadsheets add separators after the last column.
     const tooMany = cells.length > names.length && cells.slice(names.length).some((cell) => cell);
     if (tooMany || cells.length < names.length) return `expected ${expected}, got ${cells.length}`;
-    return parseLogEntry(line, (column) => cells[positions[column] ?? -1], unit, spelling);
+    return parseLogEntry(line, (column) => cells[positions[column] ?? -1], unit, formats);
   }
 }
 
 function detectLayoutFromHeader(sample: readonly string[]): Layout | undefined {
-  let nearest: string | undefined;
+  let partialHeader: string | undefined;
   for (const separator of separators) {
     for (const [index, cells = []] of splitIntoCells(sample, separator).entries()) {
       const names = trimTrailingEmptyCells(cells);
-      const found = matchColumns(names);
-      if (requiredColumns.every((column) => found.has(column))) {
-        const positions = Object.fromEntries([...found].map(([column, { at }]) => [column, at]));
-        const unit = found.get("time")?.named.unit;
+      const matches = matchColumns(names);
+      if (requiredColumns.every((column) => matches.has(column))) {
+        const positions = Object.fromEntries([...matches].map(([column, { at }]) => [column, at]));
+        const unit = matches.get("time")?.named.unit;
         return { format: "csv", separator, above: index + 1, names, positions, unit };
       }
-      if (found.size >= 2) nearest ??= sample[index];
+      if (matches.size >= 2) partialHeader ??= sample[index];
     }
   }
-  if (nearest !== undefined) throw missingHeaderError(nearest);
+  if (partialHeader !== undefined) throw missingHeaderError(partialHeader);
   return undefined;
 }
 

@@ -2,7 +2,8 @@ import type { LogEntry } from "./log-entry.ts";
 
 /**
  * Creates a function that returns an entry's item size. An entry without a size uses the first size
- * that the log gives for the same key, or the key's size if there is none.
+ * that the log gives for the same key, or the key's size if there is none. `hasGaps` is true if
+ * some entries have no size.
  */
 export function createItemSizeLookup(
   entries: Iterable<LogEntry>,

@@ -23,7 +23,7 @@ export function createObjectReader(): {
 } {
   const columnCache = new Map<string, NamedColumn | undefined>();
   const usedNames = new Map<Column, string>();
-  const spelling = { time: createTimeReader(false), decimalComma: false };
+  const formats = { time: createTimeReader(false), decimalComma: false };
 
   function lookUpColumn(name: string): NamedColumn | undefined {
     if (!columnCache.has(name)) columnCache.set(name, recognizeColumn(name));
@@ -38,8 +38,8 @@ export function createObjectReader(): {
       if (text === undefined) {
         if (isObject(value) && nestedParameterNames.test(name)) collect(value, fields);
       } else if (named !== undefined) {
-        const before = fields.get(named.column);
-        if (before === undefined || named.rank < before.named.rank) {
+        const previous = fields.get(named.column);
+        if (previous === undefined || named.rank < previous.named.rank) {
           fields.set(named.column, { name, named, text });
         }
       }
@@ -56,7 +56,7 @@ export function createObjectReader(): {
       for (const [column, { name }] of fields)
         if (!usedNames.has(column)) usedNames.set(column, name);
       const unit = fields.get("time")?.named.unit;
-      return parseLogEntry(line, (column) => fields.get(column)?.text, unit, spelling);
+      return parseLogEntry(line, (column) => fields.get(column)?.text, unit, formats);
     },
   };
 }

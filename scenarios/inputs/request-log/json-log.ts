@@ -40,7 +40,7 @@ function* parseLines(batches: Iterable<readonly string[]>, reader: Reader): Entr
   for (const batch of batches) {
     for (const text of batch) {
       line += 1;
-      // An array with one entry per line has its brackets on separate lines.
+      // Skip lines that hold only brackets and commas, as in an array with one entry per line.
       if (/^[\s[\],]*$/.test(text)) continue;
       const object = tryParseObject(text);
       const entry = object === undefined ? "not a JSON object" : reader.read(line, object);
@@ -99,27 +99,29 @@ function detectEntryPath(start: string): string {
 
 function* parseDocument(chunks: Iterable<string>, path: string, reader: Reader): Entries {
   let line = 1;
-  let found: (LogEntry | RejectedLine)[] = [];
+  let parsedEntries: (LogEntry | RejectedLine)[] = [];
   const openObjectLines: number[] = [];
-  let from = 1;
+  let objectStartLine = 1;
   const tokenizer = new ExactTokenizer({ separator: "" });
   const parser = new TokenParser({ paths: [path], keepStack: false, separator: "" });
   tokenizer.onToken = (token) => {
     if (token.token === TokenType.LEFT_BRACE) openObjectLines.push(line);
-    if (token.token === TokenType.RIGHT_BRACE) from = openObjectLines.pop() ?? line;
+    if (token.token === TokenType.RIGHT_BRACE) objectStartLine = openObjectLines.pop() ?? line;
     parser.write(token);
   };
   parser.onValue = ({ value }) => {
     const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
-    const entry = isObject ? reader.read(from, value) : "not a JSON object";
+    const entry = isObject ? reader.read(objectStartLine, value) : "not a JSON object";
     const text = typeof entry === "string" ? JSON.stringify(value).slice(0, 80) : "";
-    found.push(typeof entry === "string" ? { line: from, text, why: entry } : entry);
+    parsedEntries.push(
+      typeof entry === "string" ? { line: objectStartLine, text, why: entry } : entry,
+    );
   };
   for (const piece of chunks) {
     for (const part of piece.split(/(?<=\n)/)) {
       const isValid = succeeds(() => tokenizer.write(part));
-      yield* found;
-      found = [];
+      yield* parsedEntries;
+      parsedEntries = [];
       if (!isValid) {
         const why = "the JSON is malformed here, so the rest of the file cannot be read";
         yield { line, text: part.slice(0, 80), why };

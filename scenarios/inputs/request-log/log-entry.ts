@@ -129,6 +129,8 @@ function parseSizeField(
   const text = fields(column)?.trim();
   if (text === undefined || missingValue.test(text)) return fallback;
   const size = parseWholeNumber(text, decimalComma);
+  // An empty string means that the text is not a whole number. Any other string is an error
+  // message.
   return size === "" ? `expected ${expectedValues[column]}, got ${quote(text)}` : size;
 }
 

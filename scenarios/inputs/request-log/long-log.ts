@@ -6,6 +6,7 @@ import { createItemSizeLookup } from "./item-sizes.ts";
 import type { LogEntry } from "./log-entry.ts";
 import { operationNames } from "./log-entry.ts";
 
+/** The position of each field in a stored row. */
 const column = { time: 0, operation: 1, key: 2, bytes: 3, client: 4, consistency: 5, line: 6 };
 const columns = 7;
 
@@ -39,6 +40,8 @@ export class LongLog {
       );
     }
     const { time, operation, key, bytes, hasSize, client, consistency, line } = entry;
+    // In the stored row, an entry without an explicit size has `-1 - bytes` as its size, and an
+    // entry without a client has -1 as its client.
     if (time < this.latest) this.isInOrder = false;
     this.latest = time;
     this.rows.push([
@@ -79,6 +82,7 @@ export class LongLog {
   /** An external merge sort, which sorts as many rows at a time as fit in memory. */
   private sortRows(): void {
     if (this.isInOrder) return;
+    // `held` is the number of rows that may be in memory at once.
     const { held } = this.scratch;
     const sorted = this.room();
     for (let from = 0; from < this.rows.length; from += held) {
@@ -108,6 +112,7 @@ export class LongLog {
     return merged;
   }
 
+  /** Creates an empty table of rows in external storage. */
   private room(): StoredNumbers {
     return new StoredNumbers(this.scratch, columns, { pagesAtHand: 64, longestPage: 512 });
   }
@@ -166,12 +171,13 @@ class NameTable {
 
   /**
    * @param source "pieces" means that names are substrings, which must be copied because a
-   * substring keeps its whole parent string in memory
+   * substring keeps its whole parent string in memory. "own texts" means that they need no copy.
    */
   constructor(source: "pieces" | "own texts") {
     this.given = source;
   }
 
+  /** Returns the name's number, assigning one on first use. */
   of(name: string): number {
     const known = this.numbers.get(name);
     if (known !== undefined) return known;

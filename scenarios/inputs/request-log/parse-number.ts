@@ -3,9 +3,9 @@
  * 1300.0.
  */
 
-const grouped = /^\d{1,3}(?:([ \u00a0\u202f'’_])\d{3})(?:\1\d{3})*$/;
-const severalGroups = /^\d{1,3}([.,])\d{3}(?:\1\d{3})+$/;
-const noFraction = /^(\d+)[.,]0+$/;
+const groupedBySpaceOrQuote = /^\d{1,3}(?:([ \u00a0\u202f'’_])\d{3})(?:\1\d{3})*$/;
+const groupedByPointOrComma = /^\d{1,3}([.,])\d{3}(?:\1\d{3})+$/;
+const zeroFraction = /^(\d+)[.,]0+$/;
 
 /**
  * Returns the number, an error message, or "" if the text is not a whole number. A single point or
@@ -14,14 +14,15 @@ const noFraction = /^(\d+)[.,]0+$/;
  */
 export function parseWholeNumber(text: string, decimalComma: boolean): number | string {
   if (/^\d{1,15}$/.test(text)) return Number(text);
-  if (grouped.test(text) || severalGroups.test(text)) return Number(text.replace(/\D/g, ""));
+  if (groupedBySpaceOrQuote.test(text) || groupedByPointOrComma.test(text))
+    return Number(text.replace(/\D/g, ""));
   const [, whole = "", separator, lastDigits = ""] = /^(\d{1,3})([.,])(\d{3})$/.exec(text) ?? [];
   if (separator !== undefined) {
     const thousands = Number(whole + lastDigits);
     if (separator === (decimalComma ? "." : ",")) return thousands;
     return `ambiguous number "${text}": it could be ${thousands} or a decimal fraction; write it without "${separator}"`;
   }
-  const [, digits] = noFraction.exec(text) ?? [];
+  const [, digits] = zeroFraction.exec(text) ?? [];
   if (digits !== undefined) return Number(digits);
   if (hasLostDigits(text)) return formatLostDigitsError(text);
   const value = exponential.test(text) ? Number(text.replace(",", ".")) : Number.NaN;

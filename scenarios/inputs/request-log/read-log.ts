@@ -72,6 +72,7 @@ export function readLogText(chunks: Iterable<string>, options: ReadLogOptions = 
   }
   rejected.sort((a, b) => a.line - b.line);
   const { format, columns, remarks } = reading;
+  // True if some entries have a size and others do not.
   const hasGaps = sizes.given > 0 && sizes.missing > 0;
   const validEntries = outliers.length === 0 ? inOrder : inOrder.filter((_, at) => !isOutlier(at));
   return {
@@ -90,7 +91,7 @@ const formatMissingSizeRemark = (count: number): string =>
   `${count} of the requests ${count === 1 ? "has" : "have"} no size, so the item size is taken from ` +
   "another request for the same key, or else from the size of the key";
 
-/** The sort is stable. */
+/** Sorts entries by time. Entries with equal times keep their order. */
 function sortByTime(entries: readonly LogEntry[]): readonly LogEntry[] {
   const isInOrder = entries.every(({ time }, at) => at === 0 || entries[at - 1]!.time <= time);
   return isInOrder ? entries : [...entries].sort((a, b) => a.time - b.time);

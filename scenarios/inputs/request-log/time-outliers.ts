@@ -8,6 +8,7 @@ export interface TimeOutlier {
   /** The range of positions in time order: `from` is inclusive and `below` is exclusive. */
   readonly from: number;
   readonly below: number;
+  /** The reason to show the user for rejecting these lines. */
   readonly why: string;
 }
 

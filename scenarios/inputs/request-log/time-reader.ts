@@ -22,8 +22,9 @@ export function createTimeReader(
     if (time !== undefined) return time;
     if (/^\d+,\d+$/.test(text)) return parseTimeWithComma(text, unit, decimalComma);
     order ??= inferDateOrder(text);
-    const written = parseWrittenDate(text, order);
-    if (written !== "") return written;
+    const parsedDate = parseWrittenDate(text, order);
+    // An empty string means that the text is not a date. Any other string is an error message.
+    if (parsedDate !== "") return parsedDate;
     if (/^\d\d?:\d\d/.test(text)) return `the time "${text.slice(0, 40)}" has no date`;
     const shown = text.length > 40 ? `${text.slice(0, 40)}…` : text;
     return `expected a number or an ISO 8601 time, got "${shown}"`;

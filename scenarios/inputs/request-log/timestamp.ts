@@ -51,7 +51,9 @@ function parseDateTime(text: string): number | undefined {
 
 const daysBeforeMonth = [0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334];
 
-/** Returns undefined if the date does not exist. */
+/**
+ * Returns the number of days from 1970-01-01 to the date, or undefined if the date does not exist.
+ */
 export function daysSince1970(year: number, month: number, day: number): number | undefined {
   const before = daysBeforeMonth[month - 1];
   if (before === undefined) return undefined;
@@ -63,6 +65,7 @@ export function daysSince1970(year: number, month: number, day: number): number 
     Math.floor(previousYears / 4) -
     Math.floor(previousYears / 100) +
     Math.floor(previousYears / 400);
+  // The number of days from 0001-01-01 to 1970-01-01.
   const daysTo1970 = 719_162;
   return previousYears * 365 + leapDays - daysTo1970 + before + (month > 2 ? leap : 0) + day - 1;
 }

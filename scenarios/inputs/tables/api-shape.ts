@@ -1,4 +1,4 @@
-/** An unvalidated JSON object from a table definition. */
+/** Parses a table definition in the format of the DynamoDB API. */
 
 import type {
   DescribedCapacity,
@@ -8,7 +8,12 @@ import type {
 } from "../../engine/described-table.ts";
 import { asObject, asObjectArray, InputError, isObject, type JsonObject } from "../parsing.ts";
 
-/** @throws InputError for a part that is there and cannot be read, by its name */
+/**
+ * Validates an API table definition (`shape`) and converts it to a table description. `where` names
+ * the input in error messages.
+ *
+ * @throws InputError that names the invalid or missing field
+ */
 export function parseTableDefinition(shape: JsonObject, where: string): DescribedTable {
   const name = sanitizeName(shape.TableName) ?? "my-table";
   const at = `${where}, ${name}`;
@@ -91,34 +96,34 @@ function parseBillingMode(shape: JsonObject): Mode {
 
 function parseCapacity(shape: JsonObject, mode: Mode, at: string): DescribedCapacity {
   const warm = asObject(shape.WarmThroughput);
-  const found: Record<string, number | undefined> = {
+  const limits: Record<string, number | undefined> = {
     warmRead: parseOptionalNumber(warm.ReadUnitsPerSecond, "ReadUnitsPerSecond", at),
     warmWrite: parseOptionalNumber(warm.WriteUnitsPerSecond, "WriteUnitsPerSecond", at),
   };
   if (mode === "provisioned") {
     const provisioned = asObject(shape.ProvisionedThroughput);
-    found.read = parseOptionalNumber(provisioned.ReadCapacityUnits, "ReadCapacityUnits", at);
-    found.write = parseOptionalNumber(provisioned.WriteCapacityUnits, "WriteCapacityUnits", at);
-    if (!(found.read! >= 1 && found.write! >= 1)) {
+    limits.read = parseOptionalNumber(provisioned.ReadCapacityUnits, "ReadCapacityUnits", at);
+    limits.write = parseOptionalNumber(provisioned.WriteCapacityUnits, "WriteCapacityUnits", at);
+    if (!(limits.read! >= 1 && limits.write! >= 1)) {
       throw new InputError(
         `${at}: provisioned capacity is missing: expected ReadCapacityUnits and WriteCapacityUnits of at least 1`,
       );
     }
   } else {
     const maxThroughput = asObject(shape.OnDemandThroughput);
-    found.maxRead = parseOptionalNumber(
+    limits.maxRead = parseOptionalNumber(
       maxThroughput.MaxReadRequestUnits,
       "MaxReadRequestUnits",
       at,
     );
-    found.maxWrite = parseOptionalNumber(
+    limits.maxWrite = parseOptionalNumber(
       maxThroughput.MaxWriteRequestUnits,
       "MaxWriteRequestUnits",
       at,
     );
   }
-  // A value of -1 means no maximum.
-  const known = Object.entries(found).filter(([, units]) => units !== undefined && units > 0);
+  // Drop the values that are absent or not positive. The API uses -1 for no maximum.
+  const known = Object.entries(limits).filter(([, units]) => units !== undefined && units > 0);
   return { mode, ...Object.fromEntries(known) };
 }
 

@@ -97,7 +97,7 @@ const nothing = undefined;
 function createResolver(template: JsonObject): Resolve {
   const conditions = new Map<string, boolean>();
 
-  function referred(name: string): unknown {
+  function resolveRef(name: string): unknown {
     if (name === "AWS::NoValue") return nothing;
     // A template does not specify the Region of its stack.
     if (name === "AWS::Region") return "this-region";
@@ -108,19 +108,19 @@ function createResolver(template: JsonObject): Resolve {
 
   function isTrue(condition: unknown): boolean {
     const name = typeof condition === "string" ? condition : asObject(condition).Condition;
-    if (typeof name !== "string") return truth(condition);
+    if (typeof name !== "string") return evaluateCondition(condition);
     const known = conditions.get(name);
     if (known !== undefined) return known;
     // Set a provisional value, so that a circular condition evaluates to false.
     conditions.set(name, false);
-    const found = truth(asObject(template.Conditions)[name]);
+    const found = evaluateCondition(asObject(template.Conditions)[name]);
     conditions.set(name, found);
     return found;
   }
 
-  function truth(written: unknown): boolean {
-    const [[name, given] = []] = Object.entries(asObject(written));
-    const list = Array.isArray(given) ? given : [];
+  function evaluateCondition(written: unknown): boolean {
+    const [[name, argument] = []] = Object.entries(asObject(written));
+    const list = Array.isArray(argument) ? argument : [];
     if (name === "Fn::Equals") {
       const [one, other] = list.map((each) => JSON.stringify(normalizeScalar(resolve(each))));
       return one === other;
@@ -130,30 +130,30 @@ function createResolver(template: JsonObject): Resolve {
     return name === "Fn::Or" && list.some(isTrue);
   }
 
-  const functions: Readonly<Record<string, (given: unknown) => unknown>> = {
-    Ref: (name) => referred(String(name)),
-    "Fn::If": (given) => {
-      const [condition, one, other] = Array.isArray(given) ? given : [];
+  const functions: Readonly<Record<string, (argument: unknown) => unknown>> = {
+    Ref: (name) => resolveRef(String(name)),
+    "Fn::If": (argument) => {
+      const [condition, one, other] = Array.isArray(argument) ? argument : [];
       return resolve(isTrue(condition) ? one : other);
     },
-    "Fn::FindInMap": (given) => {
-      const [map, first, second] = (Array.isArray(given) ? given : []).map((each) =>
+    "Fn::FindInMap": (argument) => {
+      const [map, first, second] = (Array.isArray(argument) ? argument : []).map((each) =>
         String(resolve(each)),
       );
       const found = asObject(asObject(asObject(template.Mappings)[map!])[first!])[second!];
-      return found ?? { "Fn::FindInMap": given };
+      return found ?? { "Fn::FindInMap": argument };
     },
-    "Fn::Sub": (given) => {
-      const [text, own] = Array.isArray(given) ? given : [given];
+    "Fn::Sub": (argument) => {
+      const [text, variables] = Array.isArray(argument) ? argument : [argument];
       return String(text).replaceAll(/\$\{([^!}][^}]*)\}/g, (written, name: string) => {
-        const value = resolve(asObject(own)[name] ?? { Ref: name });
+        const value = resolve(asObject(variables)[name] ?? { Ref: name });
         return isObject(value) || value === undefined ? written : String(value);
       });
     },
-    "Fn::Join": (given) => {
-      const [between, parts] = Array.isArray(given) ? given : [];
+    "Fn::Join": (argument) => {
+      const [delimiter, parts] = Array.isArray(argument) ? argument : [];
       const values = Array.isArray(parts) ? parts.map(resolve) : [];
-      return values.some(isObject) ? { "Fn::Join": given } : values.join(String(between));
+      return values.some(isObject) ? { "Fn::Join": argument } : values.join(String(delimiter));
     },
   };
 
@@ -161,8 +161,8 @@ function createResolver(template: JsonObject): Resolve {
     if (Array.isArray(value)) return value.map(resolve).filter((each) => each !== nothing);
     if (!isObject(value)) return value;
     const entries = Object.entries(value);
-    const [name = "", given] = entries.length === 1 ? entries[0]! : [];
-    if (Object.hasOwn(functions, name)) return functions[name]!(given);
+    const [name = "", argument] = entries.length === 1 ? entries[0]! : [];
+    if (Object.hasOwn(functions, name)) return functions[name]!(argument);
     return Object.fromEntries(
       entries.map(([each, of]) => [each, resolve(of)]).filter(([, of]) => of !== nothing),
     );

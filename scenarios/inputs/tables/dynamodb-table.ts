@@ -86,24 +86,24 @@ export function buildTableTopology({ name, regions, strong, everywhere }: Descri
       zones: zones.map((zone) => ({ name: zone, ...zoneDefaults })),
     };
   }
-  const named = regions.map(regionName);
+  const regionNames = regions.map(regionName);
   const { zones: all, ...network } = createMultiRegionTopology(
-    Object.fromEntries(named.map((one) => [one, zones.map((zone) => `${one}-${zone}`)])),
+    Object.fromEntries(regionNames.map((one) => [one, zones.map((zone) => `${one}-${zone}`)])),
   );
   return {
-    table: strong === undefined ? `${named[0]}:${name}` : name,
+    table: strong === undefined ? `${regionNames[0]}:${name}` : name,
     ...network,
     zones: all.map((zone) => ({
       ...zoneDefaults,
       name: zone.name,
-      clients: !everywhere && zone.name.startsWith(`${named[0]}-`) ? zoneDefaults.clients : 0,
+      clients: !everywhere && zone.name.startsWith(`${regionNames[0]}-`) ? zoneDefaults.clients : 0,
     })),
   };
 }
 
 /**
- * Creates one tenant per Region, each using its local replica. Returns none unless `everywhere` is
- * set.
+ * Creates one tenant per Region, each using its local replica. Returns none unless `everywhere`
+ * (the `--all-regions` flag) is set.
  */
 export function createRegionalTenants(
   { name, regions = [], strong, everywhere }: DescribedTable,
@@ -193,4 +193,5 @@ export function buildItemAttributes({
   ];
 }
 
+/** A TTL value of 86,400 seconds from now. `below` is the range's exclusive upper bound. */
 const aDayFromNow: RelativeTimeRange = { kind: "instants", from: 86_400, below: 86_401 };

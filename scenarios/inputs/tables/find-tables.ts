@@ -27,9 +27,9 @@ export function findTables(
   loadYaml: YamlLoader,
 ): readonly TableResource[] {
   const document = parseDocument(text, loadYaml);
-  const found = document === undefined ? [] : tablesIn(document);
-  if (found.length === 0) throw new InputError(`${from} ${explainNoTables(text, document)}`);
-  return found;
+  const tables = document === undefined ? [] : tablesIn(document);
+  if (tables.length === 0) throw new InputError(`${from} ${explainNoTables(text, document)}`);
+  return tables;
 }
 
 /** Parses JSON or YAML. Returns undefined unless the text is an object in one of these formats. */
@@ -50,6 +50,11 @@ function tablesIn(document: JsonObject): readonly TableResource[] {
   return Array.isArray(shape.KeySchema) ? [{ id: String(shape.TableName), shape }] : [];
 }
 
+/**
+ * Returns the rest of an error sentence about an input with no tables. For a recognized kind of
+ * file, `kind.is` describes it, `kind.flag` is the flag that accepts it, and `kind.instead` says
+ * what to use instead.
+ */
 function explainNoTables(text: string, document: JsonObject | undefined): string {
   const kind = detectFileKind(text.slice(0, 20_000));
   if (kind?.flag === "--table" && document !== undefined) {
@@ -65,20 +70,20 @@ function explainNoTables(text: string, document: JsonObject | undefined): string
 }
 
 export function selectTable(
-  found: readonly TableResource[],
+  tables: readonly TableResource[],
   from: string,
   wanted: string | undefined,
 ): TableResource {
   const nameOf = ({ id, shape }: TableResource): string => sanitizeName(shape.TableName) ?? id;
-  const names = found.map(nameOf);
+  const names = tables.map(nameOf);
   if (wanted !== undefined) {
-    const chosen = found.find((each) => nameOf(each) === wanted || each.id === wanted);
+    const chosen = tables.find((each) => nameOf(each) === wanted || each.id === wanted);
     if (chosen !== undefined) return chosen;
     throw new InputError(`${from} has no table "${wanted}"${didYouMean(wanted, names)}`);
   }
-  if (found.length === 1) return found[0]!;
+  if (tables.length === 1) return tables[0]!;
   throw new InputError(
-    `${from} defines ${countOf(found.length, "table")}: select one, as in --table ${from}#${names[0]}`,
+    `${from} defines ${countOf(tables.length, "table")}: select one, as in --table ${from}#${names[0]}`,
   );
 }
 

@@ -10,6 +10,7 @@ const kinds = ["insert", "modify", "remove", "expired"] as const;
 const readers: Readonly<Record<string, (text: string) => Partial<DescribedReader> | undefined>> = {
   batch: (text) => parseCountInRange(text, 1, 10_000, (batch) => ({ batch })),
   window: (text) => {
+    // Lambda allows a batching window of at most 300 s (300e6 µs).
     const window = parseDuration(text);
     return window !== undefined && window <= 300e6 ? { window } : undefined;
   },
@@ -24,7 +25,11 @@ const readers: Readonly<Record<string, (text: string) => Partial<DescribedReader
   "fails-on": (text) => (text === "" ? undefined : { poison: text }),
 };
 
-/** Returns undefined for an unknown or repeated option, or a value outside Lambda's limits. */
+/**
+ * Parses the comma-separated options of a Lambda function that reads the stream, such as
+ * "batch=100,bisect". Returns undefined for an unknown or repeated option, or a value outside
+ * Lambda's limits.
+ */
 export function readFunction(text: string): DescribedReader | undefined {
   const options = new Map<string, Partial<DescribedReader>>();
   for (const part of text.split(",")) {

@@ -24,6 +24,7 @@ export interface TableOverrides {
   readonly allRegions?: boolean;
   /** Set if the workload includes transactions. */
   readonly transactions?: true;
+  /** Scheduled capacity changes (UpdateTable). */
   readonly updateTable?: readonly DescribedUpdate[];
   /** The maximum throughput in on-demand mode. */
   readonly maxWcu?: number;
@@ -90,8 +91,9 @@ function applyIndexOverrides(
   { indexWcu, indexRcu, projection }: TableOverrides,
 ): DescribedIndex {
   const current = index.capacity;
-  const follows = current === undefined || mode === undefined || current.mode === mode.mode;
-  const capacity = follows ? current : mode;
+  const keepsOwnCapacity =
+    current === undefined || mode === undefined || current.mode === mode.mode;
+  const capacity = keepsOwnCapacity ? current : mode;
   const hasCapacityFlags = indexWcu !== undefined || indexRcu !== undefined;
   return {
     ...index,
@@ -131,32 +133,36 @@ const withWarmThroughput = (
 });
 
 /**
- * If only one of read and write capacity is specified and the table does not define the other, both
- * get the same value.
+ * Builds provisioned capacity from the flags, starting at each range's minimum (`least`). If only
+ * one of read and write capacity is specified and the table does not define the other, both get the
+ * same value.
  */
 function buildProvisionedCapacity(
   current: DescribedCapacity | undefined,
   write: DescribedScaling | undefined,
   read: DescribedScaling | undefined,
 ): DescribedCapacity {
-  const known = current?.mode === "provisioned" ? current : { mode: "provisioned" as const };
+  const base = current?.mode === "provisioned" ? current : { mode: "provisioned" as const };
   const either = write ?? read;
-  const writes = write ?? (known.write === undefined ? either : undefined);
-  const reads = read ?? (known.read === undefined ? either : undefined);
+  const writes = write ?? (base.write === undefined ? either : undefined);
+  const reads = read ?? (base.read === undefined ? either : undefined);
   const scaling = {
-    ...resolveScalingPolicy("write", writes, known),
-    ...resolveScalingPolicy("read", reads, known),
+    ...resolveScalingPolicy("write", writes, base),
+    ...resolveScalingPolicy("read", reads, base),
   };
-  const { scaling: _, ...rest } = known;
+  const { scaling: _, ...withoutScaling } = base;
   return {
-    ...rest,
-    write: writes?.least ?? known.write ?? 1,
-    read: reads?.least ?? known.read ?? 1,
+    ...withoutScaling,
+    write: writes?.least ?? base.write ?? 1,
+    read: reads?.least ?? base.read ?? 1,
     ...(Object.keys(scaling).length === 0 ? {} : { scaling }),
   };
 }
 
-/** A single number disables any auto scaling that the table file defines. */
+/**
+ * Returns the auto scaling policy for reads or writes. A flag with a single number instead of a
+ * range disables any auto scaling that the table file defines.
+ */
 function resolveScalingPolicy(
   kind: "read" | "write",
   overrides: DescribedScaling | undefined,

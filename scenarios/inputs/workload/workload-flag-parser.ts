@@ -33,7 +33,11 @@ export interface ParsedWorkloadFlags {
   readonly table: TableOverrides;
 }
 
-/** @throws InputError for a flag whose text says no such quantity */
+/**
+ * Parses the flags into workload and table overrides.
+ *
+ * @throws InputError if a flag is unknown or its value is invalid
+ */
 export function parseWorkloadFlags(texts: WorkloadFlagValues): ParsedWorkloadFlags {
   const parsed = { load: {} as Record<string, unknown>, table: {} as Record<string, unknown> };
   for (const [name, text] of Object.entries(texts)) {
@@ -61,6 +65,10 @@ export const toFlagName = (name: string): string =>
 
 type FlagName = keyof typeof readers;
 
+/**
+ * The parser of each table flag. A parser returns undefined for an invalid value, and a flag that
+ * takes no value has the text "".
+ */
 const tableReaders = {
   onDemand: (text: string) => text === "" || undefined,
   wcu: readProvisioned,
@@ -180,6 +188,7 @@ function readUpdates(text: string): readonly DescribedUpdate[] | undefined {
     : undefined;
 }
 
+/** 31 days, in microseconds. */
 const maxDuration = 31 * 86_400_000_000;
 
 function readLength(text: string): Duration | undefined {
@@ -211,14 +220,14 @@ function readRatePart(text: string): RateSegment | undefined {
 const hotKey = "hot-key";
 
 function readKeys(text: string): KeyChoice | undefined {
-  const words = text.split(":");
-  const keys = within(parseCount(words.at(-1)!), 1, 1 << 30);
+  const segments = text.split(":");
+  const keys = within(parseCount(segments.at(-1)!), 1, 1 << 30);
   if (keys === undefined) return undefined;
-  const [kind = "", parameter = ""] = words;
-  if (words.length === 1 || (words.length === 2 && kind === "uniform"))
+  const [kind = "", parameter = ""] = segments;
+  if (segments.length === 1 || (segments.length === 2 && kind === "uniform"))
     return uniformKeys({ keys });
-  if (words.length === 2 && kind === "sequential") return sequential({ keys });
-  if (words.length !== 3) return undefined;
+  if (segments.length === 2 && kind === "sequential") return sequential({ keys });
+  if (segments.length !== 3) return undefined;
   const exponent = /^\d+(\.\d+)?$/.test(parameter) ? within(Number(parameter), 0, 20) : undefined;
   const share = parseShare(parameter);
   if (kind === "zipf" && exponent !== undefined) return zipf({ keys, exponent });
@@ -236,8 +245,8 @@ function readNames(text: string): readonly string[] | undefined {
 function readSortKeys(text: string): SortChoice | undefined {
   if (text === "time") return timeSortable;
   if (text === "random") return randomIds;
-  const of = within(parseCount(text), 1, 1e9);
-  return of === undefined ? undefined : drawnSorts({ of });
+  const sortKeyCount = within(parseCount(text), 1, 1e9);
+  return sortKeyCount === undefined ? undefined : drawnSorts({ of: sortKeyCount });
 }
 
 /** Parses a list such as "state=3,shop=zipf:0.99:1000,until=1h". */

@@ -1,6 +1,6 @@
 /**
- * The catalog of injectable Cassandra bugs, each with the check that catches it and a scenario that
- * reproduces it.
+ * The catalog of injectable Cassandra bugs, each with its description (`statement`), the check that
+ * catches it and a scenario that reproduces it.
  */
 
 import { cassandraReplicasConverge } from "../../../properties/cassandra/finals/cassandra-replicas-converge.ts";

@@ -43,7 +43,8 @@ export const drawCassandraRun: FuzzGenerator = (random) => {
       : drawAimedFaults(random, zones, duration),
     swarm: {
       timing: { failover: ms(pick(random, [150, 400])), rebuild: ms(1) },
-      // Later writes would overwrite the effects of the last faults.
+      // In half of the runs, random faults continue to the end of the workload (no `tail`).
+      // Otherwise later writes would overwrite the effects of the last faults.
       ...(oneIn(random, 2) && { tail: ms(0) }),
       wildClocks: oneIn(random, 8),
       destructive: oneIn(random, 8),
@@ -51,7 +52,10 @@ export const drawCassandraRun: FuzzGenerator = (random) => {
   };
 };
 
-/** Links that fail for a few milliseconds leave a write or a Paxos proposal on a minority of replicas. */
+/**
+ * Repeatedly isolates a random machine for 40 ms. Such brief failures leave a write or a Paxos
+ * proposal on a minority of replicas.
+ */
 function drawFlakyLinks(
   random: RandomStream,
   zones: Topology["zones"],

@@ -1,4 +1,7 @@
-/** The catalog of injectable bugs in the DNS automation of the 2025 outage. */
+/**
+ * The catalog of injectable bugs in the DNS automation of the 2025 outage. An enactor is a process
+ * that applies DNS plans and deletes old ones.
+ */
 
 import { dnsClientsReturn } from "../../../properties/dns-2025/finals/dns-clients-return.ts";
 import { dnsRecordsNeverGoBack } from "../../../properties/dns-2025/finals/dns-records-never-go-back.ts";

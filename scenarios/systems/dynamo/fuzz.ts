@@ -40,14 +40,18 @@ export const drawDynamoRun: FuzzGenerator = (random) => {
     faults: drawAimedFaults(random, zones, duration),
     swarm: {
       timing: { rebuild: ms(1) },
-      // Later writes would overwrite the effects of the last faults.
+      // In half of the runs, random faults continue to the end of the workload (no `tail`).
+      // Otherwise later writes would overwrite the effects of the last faults.
       ...(oneIn(random, 2) && { tail: ms(0) }),
       wildClocks: oneIn(random, 8),
     },
   };
 };
 
-/** Read repair and anti-entropy are each off in some runs, so that they cannot hide a bug. */
+/**
+ * Draws the settings. Read repair and anti-entropy are each off in some runs, so that they cannot
+ * hide a bug.
+ */
 function drawConfig(random: RandomStream, duration: Duration): Config {
   const copies = pick(random, [1, 2, 3, 3, 3, 4]);
   const writes = drawInteger(random, 1, copies);

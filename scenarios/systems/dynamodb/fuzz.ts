@@ -1,3 +1,5 @@
+/** Draws short DynamoDB runs for `quorate fuzz`, choosing one of several generators by weight. */
+
 import { dynamodbChecks } from "../../../properties/dynamodb/checks.ts";
 import { detailedInvariants } from "../../../properties/dynamodb/detailed-invariants.ts";
 import { pick } from "../../../properties/generators/draw.ts";
@@ -33,7 +35,8 @@ const checks: SystemChecks = {
 
 export const drawDynamodbRun: FuzzGenerator = (random) => {
   const run = pick(random, generators)(random);
-  // Slowdowns multiply. On disks that are already slow, one flush could outlast the whole recovery time.
+  // Add no random slow-disk faults (`swarm`) to a run that already has one. Slowdowns multiply, so
+  // one flush could outlast the whole recovery time.
   const hasSlowDisks = run.faults?.some(({ kind }) => kind === "slow-disk");
   const kinds = randomFaultKinds.filter((kind) => kind !== "slow-disk" || !hasSlowDisks);
   return {

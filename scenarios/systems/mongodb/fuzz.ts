@@ -1,4 +1,4 @@
-/** Draws short runs of a replica set or a sharded cluster. */
+/** Generates a short random fuzzing run of a replica set or a sharded cluster. */
 
 import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
@@ -22,7 +22,8 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
   const electionMs = isSharded ? 300 : pick(random, [150, 200, 250]);
   const layout = isSharded ? drawCluster(random) : drawReplicaSet(random, zones);
   const { shards = 1, shardMembers = zones.length, arbiters = [] } = layout;
-  const reachable = writeConcerns.filter(
+  // Leave out any "w:N" that needs more data-bearing members than exist.
+  const satisfiableConcerns = writeConcerns.filter(
     (each) => !(Number(each.slice(2)) > shardMembers - arbiters.length),
   );
   const hasSuccessor = isSharded
@@ -33,7 +34,9 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
     system: mongodb({
       ...drawTimeouts(random, electionMs),
       ...layout,
-      writes: hasWeakWrites ? pick(random, ["implicit", ...reachable] as const) : "majority",
+      writes: hasWeakWrites
+        ? pick(random, ["implicit", ...satisfiableConcerns] as const)
+        : "majority",
       majorityJournaled: !(hasWeakWrites && oneIn(random, 3)),
       eventualReads: pick(random, readConcerns),
       readPreference: pick(random, readPreferences),
@@ -57,7 +60,8 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
       perSecond: pick(random, isSharded ? [100, 200] : [25, 60, 140]),
       drawLevels: () => ({
         reads: oneIn(random, 4) ? pick(random, readConcerns) : { strong: 0.6 },
-        ...(hasWeakWrites && oneIn(random, 2) && { writeConsistency: pick(random, reachable) }),
+        ...(hasWeakWrites &&
+          oneIn(random, 2) && { writeConsistency: pick(random, satisfiableConcerns) }),
       }),
       drawIsolation: !isSharded && oneIn(random, 2) ? () => ({ isolation: "snapshot" }) : undefined,
     }),
@@ -65,7 +69,8 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
     faults: oneIn(random, 2) ? drawElectionChurn(random, zones, electionMs, lengthMs) : [],
     duration: ms(lengthMs),
     finalReads: ms(600),
-    // Without requests after the last fault, replication has to resume by itself.
+    // `tail` is how long the workload continues after the last fault. With 0, replication has to
+    // resume without new requests.
     swarm: { tail: ms(pick(random, [0, 200])) },
   };
 };
@@ -76,7 +81,7 @@ const drawTimeouts = (random: RandomStream, electionMs: number): Options => ({
   heartbeatTimeout: ms(electionMs),
   catchUpTimeout: ms(pick(random, [0, electionMs, 60_000])),
   catchUpTakeover: ms(electionMs * pick(random, [1, 3])),
-  // Periodic no-ops can hide replication that has stalled.
+  // Usually make no-ops too rare to occur, because they can hide replication that has stalled.
   noopEvery: ms(pick(random, [300, 60_000, 60_000])),
   journalEvery: ms(pick(random, [10, 100])),
   applyWithin: ms(pick(random, [0, 1, 20, 80])),

@@ -1,4 +1,4 @@
-/** Draws short runs of PostgreSQL or MySQL with standbys. */
+/** Generates a short random fuzzing run of PostgreSQL or MySQL with standbys. */
 
 import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
@@ -65,7 +65,8 @@ const drawFailoverRun: FuzzGenerator = (random) => {
     faults: oneIn(random, 3) ? drawElectionChurn(random, zones, lockMs + 50, lengthMs) : [],
     duration: ms(lengthMs),
     finalReads: ms(600),
-    // Without requests after the last fault, replication has to resume by itself.
+    // `tail` is how long the workload continues after the last fault. With 0, replication has to
+    // resume without new requests.
     swarm: { tail: ms(pick(random, [0, 200])) },
   };
 };

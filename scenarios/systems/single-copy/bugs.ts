@@ -1,4 +1,6 @@
-/** The injectable bugs of the smallest system. This file is also an example of a bug catalog. */
+/**
+ * The injectable bugs of the single-machine system. This file is also an example of a bug catalog.
+ */
 
 import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../properties/histories/linearizable.ts";

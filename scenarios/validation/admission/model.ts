@@ -63,6 +63,7 @@ interface Config {
 interface BucketResult {
   /** Time from the start of traffic, or from its resumption, to the first throttled request. */
   readonly untilRefused: Duration | undefined;
+  /** The units admitted after throttling started, and the length of that period. */
   readonly afterwards: { readonly units: number; readonly length: Duration };
 }
 
@@ -105,14 +106,18 @@ interface GateState {
   readonly bucket: TokenBucket;
   /** Requests still to send after the first throttled one. */
   left: number;
+  /** When traffic started, or resumed after the pause. */
   begunAt: LocalTime;
+  /** True once the pause has been taken, or if none is configured. */
   hasPaused: boolean;
+  /** The time of the first throttled request after `begunAt`. */
   refusedAt: LocalTime | undefined;
   lastAt: LocalTime;
+  /** The number of requests admitted since `refusedAt`. */
   admittedSince: number;
 }
 
-/** Generates its own requests, one for each timer event. */
+/** A role that owns the bucket and generates its own requests, one for each timer event. */
 const gate: Role<GateState, never, never, { readonly config: Config; readonly requests: number }> =
   {
     name: "gate",

@@ -20,6 +20,7 @@ export interface ScheduledRequest {
 
 export interface TimedResponse {
   readonly response: Response;
+  /** The request's latency. */
   readonly took: Duration;
 }
 

@@ -77,6 +77,7 @@ function measureDetectionTime(
   phase: Duration,
 ): Duration | undefined {
   const from = (heard * interval + phase) as Duration;
+  // Run well past the expected detection time, which is about 2.3 * `threshold` intervals.
   const until = (from + 6 * threshold * interval + seconds(6 * threshold)) as Duration;
   const [watcher, crashed] = [nodeName(1), nodeName(2)];
   let lastHeard: SimTime | undefined;

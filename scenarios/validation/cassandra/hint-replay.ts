@@ -67,13 +67,13 @@ function measureReplayTime(
   const crashed = nodeName(2);
   const bytes = Math.round((written * missedWritePeriod) / 1_000_000 / samples);
   const arrived = new Set<string>();
-  let [first, last] = [Number.POSITIVE_INFINITY, 0];
+  let [firstSentAt, lastReceivedAt] = [Number.POSITIVE_INFINITY, 0];
   const observer: Observer = {
     onMessage({ message, fate, sentAt, now }) {
       if (message.kind !== "hint" || fate !== "delivered") return;
       arrived.add((message as unknown as { readonly key: string }).key);
-      first = Math.min(first, sentAt);
-      last = Math.max(last, now);
+      firstSentAt = Math.min(firstSentAt, sentAt);
+      lastReceivedAt = Math.max(lastReceivedAt, now);
     },
   };
   runNodes({
@@ -95,5 +95,5 @@ function measureReplayTime(
     faults: [crashFault(crash({ machine: crashed, from: seconds(20), until: seconds(40) }))],
     observers: [observer],
   });
-  return arrived.size < samples ? undefined : ((last - first) as Duration);
+  return arrived.size < samples ? undefined : ((lastReceivedAt - firstSentAt) as Duration);
 }

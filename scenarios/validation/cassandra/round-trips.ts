@@ -70,14 +70,15 @@ function measureRoundTrips(
     steps: ([to]) =>
       Array.from({ length: 2 * samples }, (_, index): ScheduledRequest => {
         const request = index as RequestId;
+        // Each key gets two requests: a plain put of the value 1, and then the request to measure.
         const key = `key-${index >> 1}`;
-        const first = { kind: "put", request, key, value: 1, bytes: 10 } as const;
-        const isFirst = index % 2 === 0;
+        const setupPut = { kind: "put", request, key, value: 1, bytes: 10 } as const;
+        const isSetupPut = index % 2 === 0;
         return {
           at: (seconds(1) + index * requestSpacing) as Duration,
           to: to!,
-          request: isFirst
-            ? { ...first, condition: undefined, consistency: "ALL" }
+          request: isSetupPut
+            ? { ...setupPut, condition: undefined, consistency: "ALL" }
             : buildRequest(asked, { request, key, consistency: level }),
         };
       }),

@@ -24,9 +24,11 @@ interface ClientSetup {
 interface ClientState {
   readonly self: Address;
   readonly setup: ClientSetup;
+  /** The index of the current round, or -1 before the first. */
   round: number;
-  /** Number of completed reads, and number of those that saw the write. */
+  /** The number of completed reads. */
   answered: number;
+  /** The number of completed reads that saw the write. */
   fresh: number;
   askedAt: LocalTime;
   /** Latency of each read. */
@@ -62,6 +64,7 @@ export const client: Role<ClientState, DynamoMessage, never, ClientSetup> = {
   },
 };
 
+/** Round n uses request ID 2n for its write and 2n + 1 for its read. */
 const isWrite = (request: RequestId): boolean => request % 2 === 0;
 
 function sendRequest(

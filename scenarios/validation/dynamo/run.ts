@@ -15,7 +15,9 @@ export interface DynamoConfig {
   readonly reads: number;
   readonly writes: number;
   readonly delay: Distribution;
+  /** The delay between a write's acknowledgment and the read. */
   readonly after: Duration;
+  /** True if reads are sent directly to a replica of the key. */
   readonly readsByKeeper: boolean;
 }
 
@@ -23,13 +25,15 @@ export interface ReadResults {
   readonly answered: number;
   /** Number of reads that saw the preceding write. */
   readonly fresh: number;
+  /** The latency of each read. */
   readonly took: readonly Duration[];
 }
 
 /**
- * Runs the full Dynamo model, with gossip, anti-entropy and read repair, but with instant disks
- * because the PBS model has none. A key's first replica coordinates its write. A machine without a
- * replica coordinates the read, unless `readsByKeeper` is set.
+ * Runs the full Dynamo model, with gossip, anti-entropy and read repair. Disks are instant, because
+ * the PBS (Probabilistically Bounded Staleness) model that it is compared with has none. A key's
+ * first replica coordinates its write. A machine without a replica coordinates the read, unless
+ * `readsByKeeper` is set.
  */
 export function runDynamo(config: DynamoConfig, { samples, seed }: SampleOptions): ReadResults {
   const { machines: count, copies, reads, writes, delay, after } = config;

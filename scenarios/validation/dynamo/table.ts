@@ -5,8 +5,8 @@ type Rows = Table["rows"];
 const delay = "exponential 5ms";
 
 /**
- * Settings of the PBS model with the same delays. In Dynamo, a write's coordinator is itself a
- * replica.
+ * Settings of the PBS (Probabilistically Bounded Staleness) model with the same delays. In Dynamo,
+ * a write's coordinator is itself a replica.
  */
 const pbsSettings = {
   writeDelay: delay,
@@ -16,6 +16,7 @@ const pbsSettings = {
   writerKeepsCopy: true,
 };
 
+/** Each entry is R, W and the delay in ms between the write's acknowledgment and the read. */
 const configurations = [
   [1, 1, 0],
   [1, 1, 2],

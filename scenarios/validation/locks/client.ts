@@ -10,6 +10,7 @@ import type { RelationalMessage, SqlRequest } from "../../../sim/systems/relatio
 
 export interface LocksConfig {
   readonly transactions: number;
+  /** The number of rows that each transaction updates. */
   readonly changes: number;
   readonly rows: number;
 }
@@ -20,9 +21,11 @@ interface ClientSetup extends LocksConfig {
 }
 
 interface Session {
+  /** The ID of the current transaction, or 0 before the first. */
   transaction: number;
   /** The session's next transaction, which begins while the current one commits. */
   next: number;
+  /** The rows that the current transaction still has to update. */
   readonly left: number[];
 }
 
@@ -30,6 +33,7 @@ interface ClientState {
   readonly self: Address;
   readonly setup: ClientSetup;
   sent: number;
+  /** The sessions, keyed by the ID of the request whose response each one awaits. */
   readonly sessions: Map<number, Session>;
   /** Number of updates sent. */
   changes: number;
@@ -69,6 +73,11 @@ export const client: Role<ClientState, RelationalMessage, never, ClientSetup> = 
   },
 };
 
+/**
+ * Sends a session's next update, or its commit if no rows are left. If `next` differs from
+ * `transaction`, the previous transaction has ended, so the session switches to `next` and picks
+ * new rows first.
+ */
 function advanceSession(state: ClientState, session: Session, effects: ClientEffects): void {
   const { changes, rows } = state.setup;
   if (session.transaction === session.next) {

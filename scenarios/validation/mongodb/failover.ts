@@ -69,10 +69,11 @@ function createFailoverObserver(crashedAt: SimTime) {
   const observer: Observer = {
     onStep(step, { now }) {
       if (now < crashedAt || found.outage !== undefined) return;
-      const move = step.by(member);
-      for (const effect of move?.effects ?? []) {
+      const memberStep = step.by(member);
+      for (const effect of memberStep?.effects ?? []) {
         if (effect.kind !== "mark") continue;
-        const { at: clock, primaryAt } = move!.who.state;
+        // `primaryAt` is when the member last heard from a primary, on its own clock.
+        const { at: clock, primaryAt } = memberStep!.who.state;
         if (effect.name === "dry-run") found.silence ??= (clock - primaryAt) as Duration;
         if (effect.name === "primary-serves") found.outage = (now - crashedAt) as Duration;
       }

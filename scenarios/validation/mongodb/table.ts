@@ -1,3 +1,8 @@
+/**
+ * Validates MongoDB's election times. Each row runs a model with the settings in `with`, and
+ * compares one `measure` with the `published` value.
+ */
+
 import { expMinusOne, ln } from "../../../sim/kernel/random/exact-math.ts";
 import type { Table } from "../row.ts";
 
@@ -36,8 +41,9 @@ const electionStartRows: Rows = [3, 5, 7].flatMap((members) => {
 });
 
 /**
- * The manual says that this "should not typically exceed 12 s". At the crash, the last contact with
- * the old primary is up to one heartbeat old.
+ * The manual says that the time without a primary "should not typically exceed 12 s". The result
+ * may be lower, because at the crash the last contact with the old primary is already up to one
+ * heartbeat old.
  */
 const outageRows: Rows = [3, 5, 7].map((members) => ({
   row: `${members} members: time without a primary, median`,

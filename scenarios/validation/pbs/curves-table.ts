@@ -1,9 +1,16 @@
+/**
+ * Validates the model of probabilistically bounded staleness (PBS; Bailis et al., PVLDB 5(8),
+ * 2012). Each row runs a model with the settings in `with`, and compares one `measure` with the
+ * `published` value. N is the replica count, and R and W are the numbers of responses that a read
+ * and a write wait for.
+ */
+
 import type { Table } from "../row.ts";
 import { storeDelays } from "./delays.ts";
 
 type Rows = Table["rows"];
 
-/** The A, R and S delays, for rows that vary only the write delay. */
+/** The acknowledgment, read and response delays, for rows that vary only the write delay. */
 const exponentials = {
   acknowledgeDelay: "exponential 1ms",
   readDelay: "exponential 1ms",
@@ -11,8 +18,8 @@ const exponentials = {
 };
 
 /**
- * Reference values by R, W and ms after the write, from 20 million draws of the same model in a
- * separate program.
+ * Reference values, from 20 million draws of the same model in a separate program. Each entry is
+ * [R, W, fraction of fresh reads by ms after the write].
  */
 const curves = {
   ssd: [
@@ -53,7 +60,10 @@ const curveRows: Rows = (["ssd", "disk"] as const).flatMap((disk) =>
   ),
 );
 
-/** Closed-form values of the model, with W at the given rate per ms, and A, R and S at rate 1. */
+/**
+ * Closed-form values of the model, with exponential write delays at the given rate per ms and all
+ * other delays at rate 1. Each entry is the rate, then the fraction of fresh reads for W=1 and W=2.
+ */
 const rateRows: Rows = (
   [
     [4, 0.942947, 0.991034],

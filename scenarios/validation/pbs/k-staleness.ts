@@ -20,6 +20,7 @@ interface ClientState {
   version: number;
   /** Number of responses that the current write or read still needs. */
   awaited: number;
+  /** The highest version that the current read has received. */
   newest: number;
   isReading: boolean;
   /** A histogram of reads by the number of versions that they were behind. */

@@ -1,7 +1,8 @@
 /**
  * The model of Bailis et al., PVLDB 5(8), 2012, §5.1, implemented with messages. A writer sends
- * each version to all replicas and completes when W have acknowledged it. At that instant, a reader
- * queries all replicas and uses the first R responses. Nothing fails, and nothing else propagates a
+ * each version to all replicas and completes when W have acknowledged it. At that instant it sends
+ * "answered" to a reader, which queries all replicas and uses the first R responses. The reader
+ * sends "read-over" once all replicas have responded. Nothing fails, and nothing else propagates a
  * version.
  */
 

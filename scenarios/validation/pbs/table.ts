@@ -1,3 +1,9 @@
+/**
+ * Validates the model of probabilistically bounded staleness (PBS). Each row runs the model with
+ * the settings in `with`, and compares one `measure` with the `published` value. R and W are the
+ * numbers of responses that a read and a write wait for.
+ */
+
 import type { Table } from "../row.ts";
 import { storeDelays } from "./delays.ts";
 
@@ -47,6 +53,7 @@ interface PublishedResult {
   readonly writes: number;
   readonly readLatency: number;
   readonly writeLatency: number;
+  /** The time after a write at which 99.9% of reads see it. */
   readonly wait: number;
 }
 
@@ -62,10 +69,10 @@ function buildRows(
     with: { ...storeDelays[store], reads, writes },
     source: "PBS 2012, table 4",
   };
-  const latency = (kind: "read" | "write", length: number, responses: number) => ({
+  const latency = (kind: "read" | "write", latencyMs: number, responses: number) => ({
     measure: `${kind}Latency`,
-    published: length,
-    tolerance: Number((length * relativeTolerance(store, kind, responses)).toPrecision(2)),
+    published: latencyMs,
+    tolerance: Number((latencyMs * relativeTolerance(store, kind, responses)).toPrecision(2)),
   });
   return [
     { ...common, row: `${about}: read p99.9`, ...latency("read", readLatency, reads) },
@@ -100,9 +107,9 @@ function relativeTolerance(store: Store, kind: "read" | "write", responses: numb
 }
 
 /**
- * The published wait is the first value in a scan at which 99.9% of reads were fresh, so it is
- * slightly low. Testing the fraction after that wait is therefore better than testing the wait for
- * that fraction.
+ * Returns the expected fraction of fresh reads after the published wait. That wait is the first
+ * value in a scan at which 99.9% of reads were fresh, so it is slightly low. Testing the fraction
+ * after that wait is therefore better than testing the wait for that fraction.
  */
 function expectedFreshness(wait: number, isOverlapping: boolean) {
   if (isOverlapping) return { published: 1, tolerance: 0.0001 };
@@ -110,7 +117,10 @@ function expectedFreshness(wait: number, isOverlapping: boolean) {
   return { published: 0.999, tolerance: 0.0007 };
 }
 
-/** Values from the text of the same section, for R = W = 1. */
+/**
+ * Values from the paper's text (§5.6), for R = W = 1. Each entry is [store, ms after the write,
+ * fraction of fresh reads, tolerance].
+ */
 const textRows: Rows = (
   [
     ["ssd", 0, 0.974, 0.004],
@@ -143,8 +153,8 @@ const percentileRows: Rows = (
     ["disk", "write", 2, [2.768, 9.25, 13.94]],
     ["disk", "write", 3, [6.965, 21.5, 34.1]],
   ] as const
-).flatMap(([store, kind, responses, lengths]) =>
-  lengths.map((length, index) => ({
+).flatMap(([store, kind, responses, percentilesMs]) =>
+  percentilesMs.map((latencyMs, index) => ({
     row: `${store} ${kind === "read" ? "R" : "W"}=${responses}: ${kind} ${["median", "p95", "p99"][index]}`,
     model: "pbs",
     with: {
@@ -154,8 +164,8 @@ const percentileRows: Rows = (
       share: [0.5, 0.95, 0.99][index]!,
     },
     measure: `${kind}Latency`,
-    published: length,
-    tolerance: Number((length * 0.04).toPrecision(2)),
+    published: latencyMs,
+    tolerance: Number((latencyMs * 0.04).toPrecision(2)),
     source: "PBS model, 2 M draws",
   })),
 );

@@ -80,9 +80,13 @@ function buildNetwork(
   const pairs: Record<string, Distribution> = {};
   for (const [index, replica] of replicas.entries()) {
     const isNear = index === 0;
-    const isOwn = isNear && config.writerKeepsCopy;
-    pairs[`${writerAddress}>${replica}`] = isOwn ? noDelay : withDistance(writeDelay, isNear);
-    pairs[`${replica}>${writerAddress}`] = isOwn ? noDelay : withDistance(acknowledgeDelay, isNear);
+    const isWritersOwnReplica = isNear && config.writerKeepsCopy;
+    pairs[`${writerAddress}>${replica}`] = isWritersOwnReplica
+      ? noDelay
+      : withDistance(writeDelay, isNear);
+    pairs[`${replica}>${writerAddress}`] = isWritersOwnReplica
+      ? noDelay
+      : withDistance(acknowledgeDelay, isNear);
     for (const [readerIndex, reader] of readers.entries()) {
       pairs[`${reader}>${replica}`] = withDistance(readDelay, readerIndex === index);
       pairs[`${replica}>${reader}`] = withDistance(respondDelay, readerIndex === index);
@@ -104,27 +108,27 @@ function createTimingObserver(
     readLatency: createColumns(),
     neededWait: createColumns(),
   };
-  const written = new Float64Array(copies);
+  const writtenAt = new Float64Array(copies);
   const readAt = new Float64Array(copies);
   const responders: number[] = [];
-  let [trial, arrived, acknowledgedAt] = [0, 0, 0];
+  let [trial, writesArrived, acknowledgedAt] = [0, 0, 0];
 
   const finish = (): void => {
     let needed = Number.POSITIVE_INFINITY;
     for (const [responses, index] of responders.entries()) {
-      needed = Math.min(needed, written[index]! - readAt[index]!);
+      needed = Math.min(needed, writtenAt[index]! - readAt[index]!);
       trials.neededWait[responses]![trial] = Math.max(0, needed) / 1_000;
     }
     responders.length = 0;
-    arrived = 0;
+    writesArrived = 0;
     trial += 1;
   };
 
   const onMessage = ({ from, to, message, sentAt, now }: MessageRecord): void => {
     const { kind } = message as PbsMessage;
     if (kind === "write") {
-      written[replicaIndexes.get(to)!] = now;
-      if (arrived++ === 0) writeStartedAt = sentAt;
+      writtenAt[replicaIndexes.get(to)!] = now;
+      if (writesArrived++ === 0) writeStartedAt = sentAt;
     } else if (kind === "read") readAt[replicaIndexes.get(to)!] = now;
     else if (kind === "answered") {
       acknowledgedAt = now;
@@ -133,7 +137,7 @@ function createTimingObserver(
       trials.readLatency[responders.length]![trial] = (now - acknowledgedAt) / 1_000;
       responders.push(replicaIndexes.get(from)!);
     } else return;
-    if (arrived === copies && responders.length === copies) finish();
+    if (writesArrived === copies && responders.length === copies) finish();
   };
   let writeStartedAt = 0;
   return { trials, observer: { onMessage } };

@@ -106,7 +106,9 @@ export const queueModel: Model<typeof settings, QueueResults> = {
       about: "mean number of jobs in the system",
       unit: "",
       of({ stays, length, jobTime }) {
-        // By Little's law, this has the same relative error as the mean time in the system.
+        // By Little's law, the mean number of jobs has the same relative error as the mean time in
+        // the system. `jobTime` is the number of jobs integrated over the run's `length`, and
+        // `from` and `until` bound an estimate.
         const stay = estimateByBatches(stays, average);
         if (stay === undefined) return undefined;
         const value = jobTime / length;

@@ -14,6 +14,7 @@ export type QueueMessage =
   | { readonly kind: "job"; readonly work: Duration };
 
 interface SourceSetup {
+  /** The role that returns the token. Each return is the arrival of one job. */
   readonly pacer: Address;
   readonly servers: readonly Address[];
   /** The service time distribution. */
@@ -28,6 +29,7 @@ interface SourceSetup {
 
 interface SourceState {
   readonly setup: SourceSetup;
+  /** Number of jobs that have arrived so far. */
   came: number;
   /** Number of jobs at each server. */
   readonly having: number[];

@@ -40,10 +40,10 @@ const endOfTime = at(seconds(1e9));
 
 export function runQueue(config: QueueConfig, { samples, seed }: SampleOptions): QueueResults {
   const { load, servers: count, cores, service, room, choices } = config;
-  const unit = computeDistributionMean(service);
+  const meanServiceTime = computeDistributionMean(service);
   const servers = Array.from({ length: count }, (_, index) => `server-${index + 1}` as Address);
   const [sourceAddress, pacerAddress] = ["source" as Address, "pacer" as Address];
-  const { observer, result } = createJobObserver(samples, unit);
+  const { observer, result } = createJobObserver(samples, meanServiceTime);
   const noDelay = constant(us(0));
   const simulation = createSimulation({
     seed,
@@ -72,7 +72,9 @@ export function runQueue(config: QueueConfig, { samples, seed }: SampleOptions):
     network: {
       withinZone: noDelay,
       acrossZones: noDelay,
-      pairs: { "pacer>source": exponential({ mean: us(unit / (load * cores * count)) }) },
+      pairs: {
+        "pacer>source": exponential({ mean: us(meanServiceTime / (load * cores * count)) }),
+      },
     },
     faults: cores > 1 ? [jobsMayOvertake] : [],
     mode: "fast",
@@ -83,8 +85,8 @@ export function runQueue(config: QueueConfig, { samples, seed }: SampleOptions):
 }
 
 /**
- * A link normally delivers in order, even through the receiver's CPU. With several cores, textbook
- * jobs can finish out of order.
+ * A fault that lets jobs finish out of order, as they can in the textbook model with several cores.
+ * A link normally delivers in order, even through the receiver's CPU.
  */
 const jobsMayOvertake: Fault = {
   name: "jobs-may-overtake",
@@ -98,42 +100,43 @@ const jobsMayOvertake: Fault = {
   },
 };
 
-function createJobObserver(jobs: number, unit: number) {
+function createJobObserver(jobs: number, meanServiceTime: number) {
   const stays = new Float64Array(jobs);
   const waits = new Float64Array(jobs);
   const refused = new Float64Array(jobs);
   let [arrived, served] = [0, 0];
-  let [inSystem, since, jobTime, first] = [0, 0, 0, 0];
-  const change = (now: number, by: number): void => {
-    jobTime += inSystem * (now - since);
-    since = now;
+  let [inSystem, lastChangeAt, jobTime, firstArrivalAt] = [0, 0, 0, 0];
+  const changeJobCount = (now: number, by: number): void => {
+    jobTime += inSystem * (now - lastChangeAt);
+    lastChangeAt = now;
     inSystem += by;
   };
   const observer: Observer = {
     onMessage({ to, message, sentAt, now }) {
       const sent = message as QueueMessage;
       if (sent.kind === "job") {
-        stays[served] = (now - sentAt) / unit;
-        waits[served] = (now - sentAt - sent.work) / unit;
+        stays[served] = (now - sentAt) / meanServiceTime;
+        waits[served] = (now - sentAt - sent.work) / meanServiceTime;
         served += 1;
-        change(now, -1);
+        changeJobCount(now, -1);
       } else if (sent.kind === "token" && to === "source" && arrived < jobs) {
-        if (arrived === 0) first = now;
+        if (arrived === 0) firstArrivalAt = now;
         arrived += 1;
-        change(now, 1);
+        changeJobCount(now, 1);
       }
     },
     onMark(_from, _name, now) {
+      // The only mark in this model reports that the latest arrival was rejected.
       refused[arrived - 1] = 1;
-      change(now, -1);
+      changeJobCount(now, -1);
     },
   };
   const result = (): QueueResults => ({
     refused,
     stays: stays.subarray(0, served),
     waits: waits.subarray(0, served),
-    length: (since - first) / unit,
-    jobTime: jobTime / unit,
+    length: (lastChangeAt - firstArrivalAt) / meanServiceTime,
+    jobTime: jobTime / meanServiceTime,
   });
   return { observer, result };
 }

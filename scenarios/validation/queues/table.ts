@@ -1,3 +1,8 @@
+/**
+ * Validates the simulator's CPU queues against queueing theory. Each row runs the queue model with
+ * the settings in `with`, and compares one `measure` with the `published` value.
+ */
+
 import { ln } from "../../../sim/kernel/random/exact-math.ts";
 import type { Row, Table } from "../row.ts";
 
@@ -21,8 +26,8 @@ const createRow = (
 const rounded = (value: number): number => Number(value.toPrecision(4));
 
 /**
- * At higher load, successive waits are more correlated, so more samples and a wider tolerance are
- * needed.
+ * At higher load, successive waits are more correlated, so more samples and a wider relative
+ * tolerance (`off`) are needed.
  */
 const loads = [
   { load: 0.1, off: 0.03, samples: 100_000 },
@@ -35,24 +40,24 @@ const loads = [
 
 const oneServer = loads.flatMap(({ load, off: relativeTolerance, samples }) => {
   const fields = { with: { load }, samples, source: "Kleinrock, M/M/1" };
-  const stay = 1 / (1 - load);
+  const meanTimeInSystem = 1 / (1 - load);
   return [
     createRow(`M/M/1 at ${load}: time in system`, relativeTolerance, {
       ...fields,
       measure: "timeInSystem",
-      published: rounded(stay),
+      published: rounded(meanTimeInSystem),
     }),
     createRow(`M/M/1 at ${load}: jobs in system`, relativeTolerance, {
       ...fields,
       measure: "jobsInSystem",
-      published: rounded(load * stay),
+      published: rounded(load * meanTimeInSystem),
     }),
     ...[0.5, 0.95, 0.99].map((share) =>
       createRow(`M/M/1 at ${load}: time, p${share * 100}`, 2 * relativeTolerance, {
         ...fields,
         with: { load, share },
         measure: "timeInSystemQuantile",
-        published: rounded(-ln(1 - share) * stay),
+        published: rounded(-ln(1 - share) * meanTimeInSystem),
       }),
     ),
   ];
@@ -98,7 +103,7 @@ const severalCores = (
   ];
 });
 
-/** Erlang B: there is no queue. */
+/** Erlang B: there is no queue, so a job is rejected if all cores are busy. */
 const noQueue = (
   [
     [1, 0.5, 0.3333],
@@ -123,7 +128,7 @@ const finiteQueue = (
     [1, 10, 0.0909, 5],
     [1.2, 10, 0.1926, 6.711],
   ] as const
-).flatMap(([load, room, blocked, present]) => {
+).flatMap(([load, room, blocked, jobsInSystem]) => {
   const fields = { with: { load, room }, source: "Kleinrock, M/M/1/K" };
   const about = `M/M/1/${room} at ${load}`;
   return [
@@ -135,12 +140,15 @@ const finiteQueue = (
     createRow(`${about}: jobs in system`, 0.08, {
       ...fields,
       measure: "jobsInSystem",
-      published: present,
+      published: jobsInSystem,
     }),
   ];
 });
 
-/** The formulas assume infinitely many servers. */
+/**
+ * Each job joins the shortest of several randomly chosen queues. The formulas assume infinitely
+ * many servers.
+ */
 const powerOfChoices = (
   [
     [2, 0.5, 1.2657],

@@ -68,12 +68,12 @@ export function runElections(trials: ElectionTrials): readonly (Election | undef
     (_, index) => index,
   );
   return batches.flatMap((index) => {
-    const done = index * roundsPerBatch;
+    const completedRounds = index * roundsPerBatch;
     return runBatch({
       ...trials,
       seed: trials.seed + index,
-      rounds: Math.min(roundsPerBatch, trials.rounds - done),
-      downFrom: (round) => trials.downFrom?.(done + round) ?? (0 as Duration),
+      rounds: Math.min(roundsPerBatch, trials.rounds - completedRounds),
+      downFrom: (round) => trials.downFrom?.(completedRounds + round) ?? (0 as Duration),
     });
   });
 }
@@ -140,17 +140,17 @@ function createElectionObserver(
   drafts: readonly PartialElection[],
 ): Observer {
   const running = names.filter((name) => trials.down?.includes(name) !== true);
-  const nextTo = (winner: string): string =>
+  const getNextServer = (winner: string): string =>
     running[(running.indexOf(winner) + 1) % running.length]!;
   const roundAt = (now: SimTime): number => Math.floor(now / trials.length);
   return {
     onStep(step, { now }) {
       const round = roundAt(now);
       const draft = drafts[round]!;
-      const since = (now - getCrashTime(trials, round)) as Duration;
-      if (since < 0 || draft.heard !== undefined) return;
+      const sinceCrash = (now - getCrashTime(trials, round)) as Duration;
+      if (sinceCrash < 0 || draft.heard !== undefined) return;
       const move = step.by(server);
-      if (move !== undefined) recordStep(draft, move, since, nextTo);
+      if (move !== undefined) recordStep(draft, move, sinceCrash, getNextServer);
     },
   };
 }
@@ -158,17 +158,17 @@ function createElectionObserver(
 function recordStep(
   draft: PartialElection,
   { who, event, effects }: Move<ServerState, ServerMessage, VoteRecord>,
-  since: Duration,
-  nextTo: (winner: string) => string,
+  sinceCrash: Duration,
+  getNextServer: (winner: string) => string,
 ): void {
   const marks = effects.flatMap((effect) => (effect.kind === "mark" ? [effect.name] : []));
   const { term } = who.state;
   if (draft.stood === undefined && marks.includes("election-started")) {
-    draft.stood = since;
+    draft.stood = sinceCrash;
     draft.firstTerm = term;
   }
   if (draft.won === undefined && marks.includes("election-won")) {
-    draft.won = since;
+    draft.won = sinceCrash;
     draft.winner = who.address;
     draft.term = term;
     draft.terms = term - draft.firstTerm! + 1;
@@ -176,6 +176,6 @@ function recordStep(
   const { winner } = draft;
   if (winner === undefined || event?.kind !== "message") return;
   const { from, message } = event;
-  const isItsHeartbeat = message.kind === "heartbeat" && from === winner;
-  if (isItsHeartbeat && who.address === nextTo(winner)) draft.heard = since;
+  const isWinnerHeartbeat = message.kind === "heartbeat" && from === winner;
+  if (isWinnerHeartbeat && who.address === getNextServer(winner)) draft.heard = sinceCrash;
 }

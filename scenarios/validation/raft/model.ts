@@ -69,6 +69,7 @@ interface Config {
 }
 
 interface Elections {
+  /** The total number of elections run. */
   readonly all: number;
   /** Elections that finished within the limit. */
   readonly ended: readonly Election[];
@@ -130,8 +131,8 @@ export const raft: Model<typeof settings, Elections> = {
 };
 
 /**
- * Returns no values if any election exceeded the limit, because the remaining samples would be
- * biased low.
+ * Returns the election times in ms. Returns no values if any election exceeded the limit, because
+ * the remaining samples would be biased low.
  */
 const extractElectionTimes = (
   { all, ended }: Elections,
@@ -143,8 +144,9 @@ const extractElectionTimes = (
 
 function buildTrials(config: Config, { samples, seed }: SampleOptions): ElectionTrials {
   const { servers, failed, latency, timerFrom, timerUntil, write, leaderCrashes, limit } = config;
+  // Zones are named "a", "b" and so on.
   const zones = Array.from({ length: servers }, (_, index) => String.fromCharCode(97 + index));
-  const last = zones.at(-1)!;
+  const lastZone = zones.at(-1)!;
   const trials: ElectionTrials = {
     seed,
     rounds: samples,
@@ -155,7 +157,9 @@ function buildTrials(config: Config, { samples, seed }: SampleOptions): Election
       ...(write === 0 ? {} : { flush: constant(write) }),
       // The leader has the longest log, so that it wins the initial election.
       ...(config.unequalLogs
-        ? { logLengths: zones.map((zone, index) => (zone === last ? servers : servers - index)) }
+        ? {
+            logLengths: zones.map((zone, index) => (zone === lastZone ? servers : servers - index)),
+          }
         : {}),
     },
     network: { withinZone: latency, acrossZones: latency },
@@ -169,12 +173,12 @@ function buildTrials(config: Config, { samples, seed }: SampleOptions): Election
   // The leader's messages take no time, so its first heartbeat starts all election timers at the
   // same instant.
   const pairs = zones.flatMap((zone) => [
-    [`${last}>${zone}`, noDelay],
-    [`${zone}>${last}`, noDelay],
+    [`${lastZone}>${zone}`, noDelay],
+    [`${zone}>${lastZone}`, noDelay],
   ]);
   return {
     ...trials,
-    cluster: { ...trials.cluster, firstLeader: last },
+    cluster: { ...trials.cluster, firstLeader: lastZone },
     network: { ...trials.network, pairs: Object.fromEntries(pairs) },
     // The initial election takes one durable write.
     downFrom: (round) => (write + crashOffsets[round]!) as Duration,

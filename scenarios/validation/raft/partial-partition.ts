@@ -24,6 +24,7 @@ const settings = {
 
 interface ClusterCounts {
   readonly all: number;
+  /** The number of clusters that elected a leader in the last 3 s of the partition. */
   readonly restless: number;
 }
 

@@ -1,3 +1,8 @@
+/**
+ * Validates Raft leader election against Ongaro's 2014 thesis. Each row runs a model with the
+ * settings in `with`, and compares one `measure` with the `published` value.
+ */
+
 import {
   computeMeanElectionTime,
   computeMeanFirstTimeout,
@@ -107,11 +112,11 @@ const wideArea: Rows = (
     [0.95, 526, 0.03],
     [0.99, 833, 0.07],
   ] as const
-).map(([of, published, relativeTolerance]) => ({
-  row: `election time, 30-40 ms latency: ${of === "mean" ? of : `p${of * 100}`}`,
+).map(([statistic, published, relativeTolerance]) => ({
+  row: `election time, 30-40 ms latency: ${statistic === "mean" ? statistic : `p${statistic * 100}`}`,
   model: "raft",
-  with: { limit: "3s", ...(of === "mean" ? {} : { share: of }) },
-  measure: of === "mean" ? "election" : "electionQuantile",
+  with: { limit: "3s", ...(statistic === "mean" ? {} : { share: statistic }) },
+  measure: statistic === "mean" ? "election" : "electionQuantile",
   samples: 10_000,
   published,
   tolerance: Math.round(published * relativeTolerance),

@@ -1,3 +1,8 @@
+/**
+ * Validates Dynamo's ring and gossip. Each row runs a model with the settings in `with`, and
+ * compares one `measure` with the `published` value.
+ */
+
 import type { Table } from "../row.ts";
 
 type Rows = Table["rows"];
@@ -49,14 +54,14 @@ const manyTokens: Rows = (
   })),
 );
 
-const variations: Rows = [16, 100].map((each) => ({
-  row: `30 machines, ${each} tokens: variation`,
+const variations: Rows = [16, 100].map((tokensPerMachine) => ({
+  row: `30 machines, ${tokensPerMachine} tokens: variation`,
   model: "ring",
-  with: { tokens: each },
+  with: { tokens: tokensPerMachine },
   measure: "variation",
-  samples: chooseSampleCount(30, each),
-  published: Number((1 / Math.sqrt(each)).toFixed(3)),
-  tolerance: Number((0.08 / Math.sqrt(each)).toFixed(3)),
+  samples: chooseSampleCount(30, tokensPerMachine),
+  published: Number((1 / Math.sqrt(tokensPerMachine)).toFixed(3)),
+  tolerance: Number((0.08 / Math.sqrt(tokensPerMachine)).toFixed(3)),
   source: "1 / √T",
 }));
 

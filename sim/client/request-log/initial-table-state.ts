@@ -13,13 +13,15 @@ import {
 } from "../workload/workload.ts";
 
 /**
- * Lists the items that must exist before a workload starts. In a recorded workload, a key exists,
+ * Lists the items that must exist before a workload starts. A generated workload preloads items
+ * only if `finds` is set, to `true` or to a number of items. In a recorded workload, a key exists,
  * with the size given in the log, unless its first request creates it or has a size of 0.
  */
 export function listPreloadedItems(workload: Workload | undefined): readonly Stored[] {
   if (workload === undefined) return [];
   if (!isRecorded(workload)) return workload.finds ? listHottestItems(workload) : [];
   const { log } = workload.arrivals;
+  // A log of explicit calls was recorded from another workload (`original`), so use its items.
   if (log.calls !== undefined) return listPreloadedItems(workload.original);
   const { table } = workload;
   const visited = new Set<number>();
@@ -47,6 +49,7 @@ function listHottestItems(workload: DrawnWorkload): readonly Stored[] {
   const { keyBytes, valueBytes, sort, table, finds } = workload;
   const maxItems = typeof finds === "number" ? finds : defaultItemCount;
   if (isGeneratedSortKey(sort)) return [];
+  // The number of sort keys per partition key. "drawn" sort keys run from 0 to `of` - 1.
   const sorts = sort?.kind === "drawn" ? Math.min(sort.of, maxItems) : 0;
   const names = listHottestKeys(workload, Math.ceil(maxItems / Math.max(1, sorts)));
   return names.flatMap((key): readonly Stored[] => {
@@ -79,8 +82,8 @@ function withAttributes(item: Stored, { attributes = [] }: DrawnWorkload): Store
  * minute at its original speed, because the table has served that traffic before.
  */
 export function computePreviousPeak({ arrivals: { log }, reads }: RecordedWorkload): Units {
-  const length = (log.times.at(-1) ?? 0) / 1e6;
-  const span = Math.min(60, Math.max(1, Math.ceil(length)));
+  const logSeconds = (log.times.at(-1) ?? 0) / 1e6;
+  const windowSeconds = Math.min(60, Math.max(1, Math.ceil(logSeconds)));
   const peak: Units = { read: 0, write: 0 };
   let current: Units = { read: 0, write: 0 };
   let minute = 0;
@@ -91,8 +94,8 @@ export function computePreviousPeak({ arrivals: { log }, reads }: RecordedWorklo
     const bytes = log.bytes[entry] ?? 0;
     if (operation === "get") {
       const consistency = log.consistencies?.[entry] ?? (reads === "eventual" ? reads : "strong");
-      current.read += readUnits(bytes, consistency) / span;
-    } else current.write += writeUnits(0, bytes) / span;
+      current.read += readUnits(bytes, consistency) / windowSeconds;
+    } else current.write += writeUnits(0, bytes) / windowSeconds;
     peak.read = Math.max(peak.read, current.read);
     peak.write = Math.max(peak.write, current.write);
   });

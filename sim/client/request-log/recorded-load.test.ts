@@ -63,5 +63,7 @@ test("each recorded operation is converted to the matching request", (t) => {
     { kind: "update", key: "n", condition: undefined, add: -1, bytes: 1 },
     { kind: "delete", key: "bb", condition: undefined, bytes: 2 },
   ]);
-  t.throws(() => entryToCall(workload, 8, never), { message: "log entry 8 does not exist: the log has 8 entries" });
+  t.throws(() => entryToCall(workload, 8, never), {
+    message: "log entry 8 does not exist: the log has 8 entries",
+  });
 });

@@ -49,7 +49,10 @@ function assignEntries(log: RecordedLog, clients: number): EntryAssignment {
   return assignment;
 }
 
-/** Each client reads its entries sequentially, so one cached page is enough. */
+/**
+ * Stores the assignment in external storage instead of memory. Each client reads its entries
+ * sequentially, so one cached page per client is enough.
+ */
 function assignEntriesExternally(
   log: RecordedLog,
   clients: number,

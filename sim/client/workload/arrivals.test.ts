@@ -75,7 +75,9 @@ test("the rate at a given time is that of the latest step before it", (t) => {
     { from: seconds(5), perSecond: 1 },
     { from: seconds(5), perSecond: 2 },
   ];
-  t.throws(() => poisson({ perSecond: 1, rates: late }), { message: /in increasing order of time/ });
+  t.throws(() => poisson({ perSecond: 1, rates: late }), {
+    message: /in increasing order of time/,
+  });
 });
 
 test("arrivals that would generate no requests are rejected", (t) => {

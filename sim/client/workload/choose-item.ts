@@ -1,4 +1,8 @@
-/** Chooses the item for a request: its partition key, and its sort key if the table has one. */
+/**
+ * Chooses the item for a request: its partition key, and its sort key if the table has one. A
+ * "handed-out" key is an ID that an insert first allocates from a counter item. `state.made` holds
+ * the items that this client created recently.
+ */
 
 import type { LocalTime } from "../../kernel/time.ts";
 import type { IdSource } from "../call.ts";
@@ -25,6 +29,7 @@ export interface ItemChoice {
 interface RequestPurpose {
   /** True if the request may create an item, with a new key if keys are generated. */
   readonly inserts: boolean;
+  /** True if the request addresses an item that holds a number. */
   readonly counter: boolean;
   readonly kind: MixKind;
 }
@@ -64,8 +69,10 @@ export function chooseItem(
   u32: () => number,
   at: LocalTime,
 ): ItemChoice {
-  const recalled = purpose.inserts ? undefined : pickCreatedItem(state.made, purpose.counter, u32);
-  if (recalled !== undefined) return { item: toItemKey(recalled) };
+  const recentItem = purpose.inserts
+    ? undefined
+    : pickCreatedItem(state.made, purpose.counter, u32);
+  if (recentItem !== undefined) return { item: toItemKey(recentItem) };
   const { keys, sort: choice, table } = workload;
   const key = chooseKeyName(keys, state, purpose, u32);
   const { sorts } = state;
@@ -88,10 +95,14 @@ export function chooseItem(
 const createsItem = ({ inserts, kind }: RequestPurpose): boolean =>
   inserts || kind === "update" || kind === "conditionalUpdate";
 
+/**
+ * Returns the counter item that allocates IDs, and whether an ID becomes the partition key or the
+ * sort key. Returns undefined if the workload has no handed-out keys.
+ */
 function findIdSource({ keys, sort, table }: KeyLayout): IdSource | undefined {
   const prefix = keys.kind === "prefixed" ? keys.prefix : "";
-  const counterAt = (counter: string, zero: SortKey | undefined): ItemKey =>
-    toItemKey({ key: prefix + counter, sort: zero, table });
+  const counterAt = (counter: string, counterSortKey: SortKey | undefined): ItemKey =>
+    toItemKey({ key: prefix + counter, sort: counterSortKey, table });
   if (sort?.kind === "handed-out") {
     return { counter: counterAt(sort.counter, 0), becomes: "sort", prefix };
   }

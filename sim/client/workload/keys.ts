@@ -20,15 +20,22 @@ export type NumberedKeys =
   | { readonly kind: "latest"; readonly keys: number; readonly exponent: number }
   /**
    * Inserts use 1, 2, 3 and so on. Clients take turns with a fixed stride, like servers that share
-   * an auto-increment column. Other requests go to the client's recent inserts. Claim W6.
+   * an auto-increment column. Other requests go to the client's recent inserts. See the
+   * auto-increment-ids scenario (claim W6).
    */
   | { readonly kind: "auto-increment" };
 
 export type KeyChoice =
   | NumberedKeys
-  /** Inserts first get the next ID from a counter item, and then write under that ID. Claim W6. */
+  /**
+   * Inserts first get the next ID from a counter item, and then write under that ID. See the
+   * auto-increment-ids scenario (claim W6).
+   */
   | { readonly kind: "handed-out"; readonly counter: string }
-  /** A fraction of the requests goes to one or a few named keys. */
+  /**
+   * The fraction `share` of the requests goes to the named keys in `of`. The remaining requests use
+   * `others`.
+   */
   | {
       readonly kind: "hot-spot";
       readonly share: number;

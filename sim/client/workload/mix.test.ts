@@ -40,7 +40,9 @@ test("the fraction of counter keys equals the fraction of writes that are update
 });
 
 test("a mix without a positive weight is rejected", (t) => {
-  t.throws(() => createMix({}), { message: "the request mix is empty: expected at least one weight above 0" });
+  t.throws(() => createMix({}), {
+    message: "the request mix is empty: expected at least one weight above 0",
+  });
   t.throws(() => createMix({ get: 1, put: -1 }), {
     message: "expected a weight of 0 or more for put, got -1",
   });

@@ -105,6 +105,7 @@ export function createKindSampler(mix: Mix): (u32: () => number) => MixKind {
   const activeKinds = kinds.filter((kind) => getWeight(mix, kind) > 0);
   const total = activeKinds.reduce((sum, kind) => sum + getWeight(mix, kind), 0);
   let sum = 0;
+  // Cumulative weights, scaled to the range of a 32-bit random number.
   const limits = activeKinds.map((kind) => {
     sum += getWeight(mix, kind);
     return Math.round((sum / total) * 0x1_0000_0000);

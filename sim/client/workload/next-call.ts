@@ -40,7 +40,10 @@ export function nextRequest(
 const canBeBatched = (kind: MixKind): boolean =>
   kind === "get" || kind === "put" || kind === "delete";
 
-/** Draws distinct items, redrawing duplicates. The batch is smaller if there are too few items. */
+/**
+ * Draws distinct items, redrawing duplicates, with at most 20 draws per item requested. The batch
+ * is smaller if there are too few items.
+ */
 function drawBatch(size: number, draw: () => GetCall | WriteCall): BatchCall {
   const calls = new Map<string, GetCall | WriteCall>();
   for (let drawn = 0; calls.size < size && drawn < 20 * size; drawn += 1) {
@@ -74,12 +77,12 @@ function drawSingleCall(
   ) {
     return nextTransaction(workload, keys, kind, u32, at);
   }
-  const counter =
+  const isCounter =
     kind === "get" || kind === "delete" || kind === "query"
       ? drawChance(shareOfCounters, u32)
       : !writesStrings(kind);
   const inserts = kind === "put" || kind === "putIfAbsent";
-  const item = chooseItem(workload, keys, { inserts, counter, kind }, u32, at);
+  const item = chooseItem(workload, keys, { inserts, counter: isCounter, kind }, u32, at);
   if (kind === "query") return buildQuery(workload, item, u32, at);
   const drawn = buildItemCall(workload, kind, item, u32);
   const { writeConsistency: consistency } = workload;
@@ -131,7 +134,7 @@ interface CompiledMix {
   readonly shareOfCounters: number;
 }
 
-/** Cached outside the clients' state, which must be plain data. */
+/** Compiled mixes are cached here, because the clients' state must be plain data. */
 const compiledMixes = new WeakMap<Mix, CompiledMix>();
 
 function compileMix(mix: Mix): CompiledMix {
@@ -162,6 +165,7 @@ function buildItemCall(
       return { kind, ...item, condition: undefined, bytes, ...idFrom };
     case "putIfAbsent":
       return { kind: "put", ...item, condition: { kind: "absent" }, bytes, ...idFrom };
+    // "unchanged" is a compare-and-set on the value that this client last saw.
     case "conditionalPut":
       return { kind: "put", ...item, condition: "unchanged", bytes };
     case "increment":
@@ -204,7 +208,8 @@ function buildQuery(
 }
 
 /**
- * A GSI query uses a key drawn from the same values that puts give to the index's key attribute.
+ * Builds an index query. For a GSI, the key is drawn from the same values that puts give to the
+ * index's partition key attribute (`by`).
  */
 function buildIndexQuery(
   queries: Queries & { readonly index: IndexQueries },
@@ -249,7 +254,10 @@ function buildScan(workload: DrawnWorkload, u32: () => number, at: LocalTime): C
   };
 }
 
-/** A filter uses a value drawn from the same values that puts give to its attribute. */
+/**
+ * Draws the filter and projection of a query or scan. The filter value is drawn from the same
+ * values that puts give to its attribute.
+ */
 function drawResultSelection(
   { filterBy, projection }: Paging,
   { attributes = [] }: DrawnWorkload,

@@ -44,6 +44,7 @@ export type QueryChoice =
   | { readonly kind: "equals" };
 
 export interface Queries extends Paging {
+  /** The sort key condition to generate. */
   readonly wants: QueryChoice;
   readonly backwards?: boolean;
   /**
@@ -70,6 +71,7 @@ export interface QueryParameters {
   readonly wanted: SortKeyCondition;
   readonly backwards: boolean;
   readonly limit: number | undefined;
+  /** Whether to keep requesting pages until the end. */
   readonly follow: boolean;
 }
 

@@ -13,7 +13,10 @@ export type SortChoice =
    * 1, 2, 3 and so on, with clients taking turns, so that writes always go to the end of the range.
    */
   | { readonly kind: "sequence" }
-  /** Allocated from a counter item, which each insert increments first. Claim W6. */
+  /**
+   * Allocated from a counter item, which each insert increments first (claim W6 in
+   * docs/scenarios.md).
+   */
   | { readonly kind: "handed-out"; readonly counter: string }
   /**
    * A uniformly chosen number from 0 to `of` - 1, so that later requests can find the same items.
@@ -39,6 +42,7 @@ export const handedOutSorts = ({ counter = "next-id" } = {}): SortChoice => ({
 export interface SortState {
   /** For "sequence", the next number that belongs to this client. */
   next: number;
+  /** The step between this client's numbers, which equals the number of clients. */
   readonly stride: number;
   /** For "time-sortable", the last ID generated. */
   last: string;

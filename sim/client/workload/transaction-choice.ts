@@ -11,6 +11,7 @@ export interface TransactionChoice {
    * all.
    */
   readonly hot?: number;
+  /** The keys from which the items beyond `hot` are drawn. */
   readonly others?: KeyChoice;
   /**
    * What a transaction writes.

@@ -37,8 +37,9 @@ export function nextTransaction(
   u32: () => number,
   at: LocalTime,
 ): Call | InteractiveCall {
-  const moves = getTransferOptions(workload);
-  if (moves !== undefined) return nextTransferCall(workload, moves, keys, kind, u32, at);
+  const transferOptions = getTransferOptions(workload);
+  if (transferOptions !== undefined)
+    return nextTransferCall(workload, transferOptions, keys, kind, u32, at);
   if (kind === "transaction") {
     const writeMode = workload.transactions?.writes;
     if (workload.transactions?.randomSteps && usesCounters(writeMode))
@@ -76,10 +77,10 @@ export function listHottestKeys(
   { keys, mix, transactions }: Pick<DrawnWorkload, "keys" | "mix" | "transactions">,
   max: number,
 ): readonly string[] {
-  const counters = usesCounters(transactions?.writes) ? 1 : computeCounterFraction(mix);
+  const counterFraction = usesCounters(transactions?.writes) ? 1 : computeCounterFraction(mix);
   return [
-    ...(counters < 1 ? listKnownKeys(keys, false, max) : []),
-    ...(counters > 0 ? listKnownKeys(keys, true, max) : []),
+    ...(counterFraction < 1 ? listKnownKeys(keys, false, max) : []),
+    ...(counterFraction > 0 ? listKnownKeys(keys, true, max) : []),
   ];
 }
 
@@ -102,7 +103,10 @@ const buildTransactGet = (items: readonly ItemKey[]): TransactCall => ({
   bytes: items.reduce((sum, { key }) => sum + key.length, 0),
 });
 
-/** Draws distinct items, redrawing duplicates. */
+/**
+ * Draws distinct items, redrawing duplicates, with at most 20 draws per item. The first `hot` items
+ * come from the workload's keys and the rest from `others`.
+ */
 function drawDistinctItems(
   workload: TransactionWorkload,
   keys: KeyState,
@@ -111,16 +115,16 @@ function drawDistinctItems(
 ): readonly ItemKey[] {
   const { items, hot = items, others, writes } = workload.transactions ?? defaultChoice;
   const counter = usesCounters(writes);
-  const found = new Map<string, ItemKey>();
+  const chosen = new Map<string, ItemKey>();
   const max = 20 * items;
-  for (let drawn = 0; found.size < items && drawn < max; drawn += 1) {
+  for (let drawn = 0; chosen.size < items && drawn < max; drawn += 1) {
     const from =
-      found.size < hot || others === undefined ? workload : { ...workload, keys: others };
+      chosen.size < hot || others === undefined ? workload : { ...workload, keys: others };
     const purpose = { inserts: false, counter, kind: "put" } as const;
     const { item } = chooseItem(from, keys, purpose, u32, at);
-    found.set(itemName(item), item);
+    chosen.set(itemName(item), item);
   }
-  return [...found.values()];
+  return [...chosen.values()];
 }
 
 const getAccountKey = (table: string | undefined, number: number): ItemKey =>
@@ -151,24 +155,24 @@ export function openAccount(
 
 function nextTransferCall(
   workload: TransactionWorkload,
-  moves: Moves,
+  transferOptions: Moves,
   keys: KeyState,
   kind: TransactionKind,
   u32: () => number,
   at: LocalTime,
 ): Call | InteractiveCall {
-  const opening = openAccount(workload, moves, keys);
+  const opening = openAccount(workload, transferOptions, keys);
   if (opening !== undefined) return opening;
   const { items, token = true } = workload.transactions ?? defaultChoice;
   switch (kind) {
     case "transactGet":
-      return buildTransactGet(listAccounts(workload, moves).slice(0, items));
+      return buildTransactGet(listAccounts(workload, transferOptions).slice(0, items));
     case "transactWrite":
-      return buildTransactWrite(buildTransferActions(workload, moves, u32), token);
+      return buildTransactWrite(buildTransferActions(workload, transferOptions, u32), token);
     case "move":
-      return startSingleItemTransfer(workload, moves, u32, at);
+      return startSingleItemTransfer(workload, transferOptions, u32, at);
     case "transaction":
-      return buildInteractiveTransfer(workload, moves, u32);
+      return buildInteractiveTransfer(workload, transferOptions, u32);
     default:
       return assertNever(kind);
   }
@@ -179,6 +183,10 @@ function nextTransferCall(
  */
 const accountsReadyAt = seconds(3);
 
+/**
+ * Starts a transfer with a read of an account. The read's `move` field carries the transfer's later
+ * steps. Before the accounts are ready, that field is dropped, which leaves a plain read.
+ */
 function startSingleItemTransfer(
   { table, valueBytes: bytes }: TransactionWorkload,
   { accounts, amount, checked = true }: Moves,
@@ -188,7 +196,7 @@ function startSingleItemTransfer(
   const { from, to } = drawAccounts(table, accounts, u32);
   const move = { from, to, amount, checked, bytes, side: "debit", mark: undefined } as const;
   const read = readAccount(move);
-  const { move: _none, ...plain } = read;
+  const { move: _transfer, ...plain } = read;
   return at < accountsReadyAt ? plain : read;
 }
 

@@ -56,6 +56,7 @@ function maxKeyLength(choice: KeyChoice): number {
     return maxKeyLength(choice.keys) + `.${choice.into - 1}`.length;
   }
   if (choice.kind === "hot-spot") {
+    // `of` lists the names of the hot keys.
     const hot = choice.of.map((name) => name.length);
     return Math.max(...hot, maxKeyLength(choice.others));
   }

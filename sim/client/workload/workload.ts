@@ -110,7 +110,10 @@ export interface Load {
   readonly batch?: number;
   /** Default true. */
   readonly retries?: boolean;
-  /** Whether the requested items exist at the start. Default false. */
+  /**
+   * Preloads this many of the most frequently requested items, or a default number if `true`. By
+   * default the table starts empty.
+   */
   readonly finds?: true | number;
 }
 

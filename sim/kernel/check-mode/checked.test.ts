@@ -38,7 +38,10 @@ test("detects a handler that requests more picks on the second execution", (t) =
   const role = createListRole((_, _event, effects) => {
     for (let left = hidden++; left > 0; left--) effects.pick(3);
   });
-  t.regex(captureViolation(role), /requested no further pick on the first execution and a pick from 3 values on the second/);
+  t.regex(
+    captureViolation(role),
+    /requested no further pick on the first execution and a pick from 3 values on the second/,
+  );
 });
 
 test("picks are the same in both executions of an event", (t) => {
@@ -58,7 +61,9 @@ test("detects a change made by only one of the two executions, promptly even in 
     },
   });
   const simulation = runChecked(role);
-  t.throws(() => simulation.runUntil(at(ms(1_000))), { message: /is nondeterministic: state differs/ });
+  t.throws(() => simulation.runUntil(at(ms(1_000))), {
+    message: /is nondeterministic: state differs/,
+  });
   t.true(calls / 2 <= 102 / 4 + 1, `${calls / 2} events went by`);
 });
 
@@ -68,7 +73,10 @@ test("detects a reference to part of the state that is retained between events",
     if (kept !== undefined) kept.push(1);
     kept = state.list;
   });
-  t.regex(captureViolation(role), /b is nondeterministic: state differs between two executions of the same event/);
+  t.regex(
+    captureViolation(role),
+    /b is nondeterministic: state differs between two executions of the same event/,
+  );
 });
 
 test("detects a state that is not plain data", (t) => {

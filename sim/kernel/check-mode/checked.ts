@@ -58,10 +58,14 @@ const comparedPerEvent = 4;
 
 export class Checker {
   private readonly run: Run;
+  /** The number of recent events whose state changes are kept. */
   private readonly keep: number;
   private readonly kept = new Fifo<PatchedEvent>();
+  /** The effects of the direct execution. */
   private readonly first = new EffectBuffer();
+  /** The effects of the second execution. */
   private readonly second = new EffectBuffer();
+  /** Records the random picks of the first execution and replays them to the second. */
   private readonly tape = new PickTape();
 
   constructor(run: Run, keep: number) {
@@ -209,7 +213,7 @@ function assertDistinctStates(instance: RoleInstance, secondState: unknown): voi
  */
 function createMismatchError(
   instance: RoleInstance,
-  what: string,
+  subject: string,
   one: unknown,
   other: unknown,
 ): InvariantViolation {
@@ -218,7 +222,7 @@ function createMismatchError(
   while (at < first.length && first[at] === second[at]) at++;
   const excerpt = (text: string): string => text.slice(Math.max(0, at - 60), at + 60);
   return new InvariantViolation(
-    `${instance.address} is nondeterministic: ${what} differs between two executions of the same event: first ` +
+    `${instance.address} is nondeterministic: ${subject} differs between two executions of the same event: first ` +
       `${excerpt(first)}, then ${excerpt(second)}`,
   );
 }

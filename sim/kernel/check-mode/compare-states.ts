@@ -7,8 +7,9 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * Returns true if every part of `after` that differs from `before` is equal to the same part of
- * `direct`. The first two states share unchanged structure, so the cost is proportional to the
- * change. Throws if a changed part is not plain data.
+ * `direct`. `before` and `after` are immer's copy of a role's state before and after an event, and
+ * `direct` is the state that the direct execution produced. The first two share unchanged
+ * structure, so the cost is proportional to the change. Throws if a changed part is not plain data.
  */
 export function compareChanged(
   role: string,

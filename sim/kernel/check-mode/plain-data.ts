@@ -15,9 +15,12 @@ export function cloneMutable<T>(value: T): T {
 function cloneValue(value: unknown): unknown {
   if (typeof value !== "object" || value === null || isSetup(value)) return value;
   if (Array.isArray(value)) return value.map(cloneValue);
-  if (value instanceof Map) return new Map([...value].map(([key, of]) => [key, cloneValue(of)]));
+  if (value instanceof Map)
+    return new Map([...value].map(([key, member]) => [key, cloneValue(member)]));
   if (value instanceof Set) return new Set([...value].map(cloneValue));
-  return Object.fromEntries(Object.entries(value).map(([key, of]) => [key, cloneValue(of)]));
+  return Object.fromEntries(
+    Object.entries(value).map(([key, member]) => [key, cloneValue(member)]),
+  );
 }
 
 /**
@@ -32,7 +35,7 @@ const uncounted: ComparisonCost = { objects: 0 };
 
 /**
  * Returns true if two values are deeply equal, including their order. `other` may be or contain
- * drafts of the running recipe, which are compared by their current value.
+ * immer drafts, which are compared by their current value.
  */
 export function sameData(one: unknown, other: unknown, effort = uncounted): boolean {
   if (Object.is(one, other)) return true;

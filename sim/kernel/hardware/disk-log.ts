@@ -2,7 +2,10 @@ import { Fifo } from "../fifo.ts";
 import type { RandomStream } from "../random/random.ts";
 import type { Survived } from "../role.ts";
 
-/** What a crash does to unflushed records. `drawn` keeps a random prefix of them. */
+/**
+ * What a crash does to unflushed records. `drawn` keeps a random prefix of them, and `nothing`
+ * loses all of them. `torn` keeps a random prefix and leaves the next record partially written.
+ */
 export type UnflushedWritePolicy = "drawn" | "nothing" | "torn";
 
 /** A record that is being written. A checkpoint replaces all earlier records. */
@@ -23,8 +26,10 @@ export class DiskLog {
    * The completion time of the latest write. Later writes of this role cannot complete before it.
    */
   lastDone = 0;
+  /** The record that the last crash left partially written, if any. */
   private torn: unknown;
   private readonly writing = new Fifo<PendingWrite>();
+  /** The writes that were acknowledged as flushed but are not durable. */
   private lied: PendingWrite[] = [];
 
   constructor(records: readonly unknown[]) {
@@ -58,7 +63,8 @@ export class DiskLog {
     this.writing.clear();
     this.lastDone = 0;
     if (this.lied.length > 0) {
-      // Records after a gap in the log are unusable.
+      // The lost records leave a gap in the log, so the in-progress writes after them are unusable
+      // too.
       this.lied = [];
       return;
     }
@@ -80,6 +86,7 @@ export class DiskLog {
     return { records: this.durable.slice(), torn: this.torn };
   }
 
+  /** Makes a write durable. */
   private settle({ record, checkpoint }: PendingWrite): void {
     this.torn = undefined;
     if (checkpoint) this.durable = [record];

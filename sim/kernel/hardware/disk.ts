@@ -13,6 +13,7 @@ export class Disk {
   slowness = 1;
   /** If true, the disk acknowledges flushes without making the data durable. */
   lying = false;
+  /** What a crash does to unflushed records. */
   keep: UnflushedWritePolicy = "drawn";
   /** The random stream that decides which unflushed records survive a crash. */
   readonly draws: RandomStream;
@@ -21,6 +22,7 @@ export class Disk {
   private readonly readTime: Sampler;
   private readonly flushes: RandomStream;
   private readonly reads: RandomStream;
+  /** In bytes per second. 0 means unlimited. */
   private readonly bandwidth: number;
   /** The time at which all queued transfers finish. */
   private freeAt = 0;
@@ -53,6 +55,7 @@ export class Disk {
     return now + this.stretched(override ?? this.readTime(this.reads));
   }
 
+  /** Applies the slowdown factor to a duration. */
   private stretched(time: number): number {
     return this.slowness === 1 ? time : Math.round(time * this.slowness);
   }

@@ -18,6 +18,7 @@ export class Link {
   loopback: boolean;
   /** The time at which all queued bytes have been transmitted. */
   freeAt = 0;
+  /** The arrival time of the last in-order message. Later messages cannot arrive before it. */
   lastArrival = 0;
   /**
    * The time at which the receiver's processor finishes the last message, excluding time spent

@@ -12,7 +12,13 @@ import type { Network } from "./network.ts";
 
 /**
  * Applies faults to machines. Faults can overlap, so a machine restarts or resumes only when the
- * last crash or pause that affects it ends.
+ * last crash or pause that affects it ends. `downs` and `pauses` count the active ones.
+ * Incrementing a role instance's `epoch` invalidates the events that are already queued for it.
+ *
+ * `run.pending` stores events in parallel arrays indexed by slot. For a message, `who` is the link,
+ * `what` is the message and `value` is the send time. For a timer, `what` is its name and `value`
+ * is its deadline on the monotonic clock. A "served" event is a message that the processor is
+ * working on.
  */
 export class MachineFaults implements FaultActions {
   private readonly run: Run;
@@ -97,6 +103,7 @@ export class MachineFaults implements FaultActions {
     this.tell(machine, "wipe");
   }
 
+  /** Sets what a crash does to the machine's unflushed records. */
   unsynced(machine: string, keep: UnflushedWritePolicy): void {
     this.named(machine).disk.keep = keep;
   }
@@ -134,6 +141,7 @@ export class MachineFaults implements FaultActions {
     return machine;
   }
 
+  /** Records a machine change in the trace and notifies the observers. */
   private tell(machine: Machine, change: MachineChange): void {
     const { recorder, observers, now, current } = this.run;
     const label = recorder.labels.of(machine.name);

@@ -11,6 +11,7 @@ import { Processor } from "./processor.ts";
  * An event that became due while its machine was paused and is deferred until the machine resumes.
  */
 export interface DeferredEvent {
+  /** The event's slot in the run's pending events. */
   readonly slot: number;
   readonly since: SimTime;
 }
@@ -37,6 +38,7 @@ export class Machine {
   running = false;
   downs = 0;
   pauses = 0;
+  /** The number of times that the machine has crashed so far. */
   crashes = 0;
   /**
    * True if the disk has been wiped. This also applies to lazy roles that are instantiated later.
@@ -45,6 +47,7 @@ export class Machine {
   pausedSince = 0 as SimTime;
   /** The total time spent paused, in µs. */
   stalled = 0;
+  /** The events that became due during the current pause. */
   held: DeferredEvent[] = [];
 
   constructor(spec: MachineSpec, streams: Streams) {

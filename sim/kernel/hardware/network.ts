@@ -53,6 +53,7 @@ export interface FilteringFault {
 
 export class Network {
   sent = 0;
+  /** The number of duplicates that faults have created. */
   copied = 0;
   delivered = 0;
   dropped = 0;
@@ -74,6 +75,7 @@ export class Network {
   private readonly mayMiss: boolean;
   private readonly delays: LinkDelays;
   private readonly bandwidth: number;
+  /** The faults' decision about the message being sent. The object is reused for every message. */
   private readonly verdict: DeliveryVerdict = {
     drop: false,
     delay: 0 as Duration,
@@ -93,6 +95,7 @@ export class Network {
     const link = from.links.get(to) ?? this.connect(from, to);
     this.sent++;
     const { now, draws } = this.run;
+    // `present` is false once the receiving role has been removed.
     if (link === undefined || !link.to.present) {
       this.miss(from, to, message);
       return;
@@ -193,6 +196,7 @@ export class Network {
     for (let copy = 0; copy < verdict.copies; copy++) this.copy(link, arrival, message);
   }
 
+  /** Lets each active fault update `verdict` for a message on this link. */
   private ask({ from, to }: Link): void {
     const { verdict } = this;
     verdict.drop = false;
@@ -218,6 +222,10 @@ export class Network {
     this.queue(link, arrival, message, duplicateFlag | unorderedFlag);
   }
 
+  /**
+   * Schedules a message's arrival. The event stores the send time in `value` and the message in
+   * `what`.
+   */
   private queue(link: Link, arrival: number, message: AnyMessage, flags: number): void {
     const { pending, now, current } = this.run;
     const slot = pending.add(arrival, eventKinds.message, link.index, current);

@@ -166,14 +166,23 @@ test("invalid distribution parameters are rejected with the expected range", (t)
     () => lognormal({ median: ms(2), p99: ms(1) }),
     "expected the p99 of a lognormal distribution to be at least its median (2000us), got 1000us",
   );
-  refused(() => exponential({ mean: us(0) }), "expected the mean of an exponential distribution to be greater than 0us, got 0us");
+  refused(
+    () => exponential({ mean: us(0) }),
+    "expected the mean of an exponential distribution to be greater than 0us, got 0us",
+  );
   refused(() => constant(us(-1)), "expected a constant duration of at least 0us, got -1us");
-  refused(() => constant(us(Number.NaN)), "expected a constant duration of at least 0us, got NaNus");
+  refused(
+    () => constant(us(Number.NaN)),
+    "expected a constant duration of at least 0us, got NaNus",
+  );
   refused(
     () => uniform({ min: us(5), max: us(4) }),
     "expected the max of a uniform distribution to be at least its min (5us), got 4us",
   );
-  refused(() => pareto({ scale: us(5), shape: 0 }), "expected the shape of a Pareto distribution to be greater than 0, got 0");
+  refused(
+    () => pareto({ scale: us(5), shape: 0 }),
+    "expected the shape of a Pareto distribution to be greater than 0, got 0",
+  );
   refused(
     () => mixture([{ weight: 0, of: constant(us(1)) }]),
     "expected non-negative mixture weights with at least one greater than 0, got 0",

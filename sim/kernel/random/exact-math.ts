@@ -18,6 +18,7 @@ export function ln(x: number): number {
   // Subnormal numbers have no usable exponent field, so scale them into the normal range first.
   if (x < smallestNormal) return ln(x * 0x1_0000_0000_0000) - 48 * Math.LN2;
   bits.setFloat64(0, x);
+  // Split the IEEE 754 bits into the exponent and a mantissa between 1 and 2.
   const high = bits.getUint32(0);
   let exponent = (high >>> 20) - 1023;
   bits.setUint32(0, (high & 0xf_ffff) | 0x3ff0_0000);
@@ -59,6 +60,7 @@ export function exp(x: number): number {
   const binaryExponent = Math.floor(x * (1 / Math.LN2) + 0.5);
   const rest = x - binaryExponent * ln2Head - binaryExponent * ln2Tail;
   // 2^1024 overflows even when the result does not, so multiply by 2 and by the next lower power.
+  // Index i of the table holds 2^(i - 1022).
   return (1 + expMinusOneSeries(rest)) * 2 * powersOfTwo[binaryExponent + 1021]!;
 }
 

@@ -9,6 +9,9 @@ interface RationalFunction {
   readonly below: readonly number[];
 }
 
+/**
+ * The approximations for the central, intermediate (`shoulder`) and extreme (`tail`) probabilities.
+ */
 const center: RationalFunction = {
   above: [
     3.3871328727963665, 133.14166789178438, 1971.5909503065513, 13731.69376550946,
@@ -53,9 +56,9 @@ export function normalQuantile(p: number): number {
     return fromCenter * evaluateRational(center, 0.180625 - fromCenter * fromCenter);
   }
   const depth = Math.sqrt(-ln(fromCenter < 0 ? p : 1 - p));
-  const size =
+  const magnitude =
     depth <= 5 ? evaluateRational(shoulder, depth - 1.6) : evaluateRational(tail, depth - 5);
-  return fromCenter < 0 ? -size : size;
+  return fromCenter < 0 ? -magnitude : magnitude;
 }
 
 function evaluateRational({ above, below }: RationalFunction, x: number): number {

@@ -2,8 +2,8 @@ import { InvariantViolation } from "../assert.ts";
 import type { RandomStream } from "./random.ts";
 
 /**
- * Records random picks and replays them, so that check mode's second execution of an event sees the
- * same values.
+ * Records random picks and replays them. Check mode executes each event twice to detect
+ * nondeterminism, and the second execution must see the same random values.
  */
 export class PickTape {
   private readonly drawn: { readonly count: number; readonly pick: number }[] = [];
@@ -22,17 +22,22 @@ export class PickTape {
     this.replaying = true;
   }
 
+  /**
+   * Returns an integer in [0, count): a new random value when recording, and the recorded one when
+   * replaying.
+   */
   below(count: number): number {
     if (!this.replaying) {
       const pick = this.stream!.below(count);
       this.drawn.push({ count, pick });
       return pick;
     }
-    const next = this.drawn[this.played++];
-    if (next?.count === count) return next.pick;
-    const first = next === undefined ? "no further pick" : `a pick from ${next.count} values`;
+    const recorded = this.drawn[this.played++];
+    if (recorded?.count === count) return recorded.pick;
+    const firstRequest =
+      recorded === undefined ? "no further pick" : `a pick from ${recorded.count} values`;
     throw new InvariantViolation(
-      `nondeterministic handler: the same event requested ${first} on the first execution and a pick from ${count} values on the second`,
+      `nondeterministic handler: the same event requested ${firstRequest} on the first execution and a pick from ${count} values on the second`,
     );
   }
 }

@@ -32,6 +32,7 @@ export function tableSampler(
   return (random) => {
     const draw = random.u32();
     if (draw < firstInTable || draw >= firstInTail) return sampleTail(quantile, draw, random.u32());
+    // The top 12 bits select one of the 4096 cells.
     const cell = draw >>> 20;
     const low = table[cell]!;
     const fraction = (draw & (drawsPerCell - 1)) / drawsPerCell;

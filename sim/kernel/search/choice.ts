@@ -1,4 +1,8 @@
-/** The transitions of the state-space search, and their encoding as one integer. */
+/**
+ * The transitions of the state-space search, and their encoding as one integer. A transition
+ * delivers or loses a message, flushes a disk write, fires a timer, crashes or restarts a role, or
+ * sends an external request ("ask").
+ */
 
 export const choiceKinds = ["deliver", "lose", "flush", "fire", "crash", "restart", "ask"] as const;
 

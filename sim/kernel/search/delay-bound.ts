@@ -1,7 +1,10 @@
 /**
- * Delay bounding. Queues (links and disks) are served in a fixed order, and everything else happens
- * when they are idle. Skipping a busy queue costs one delay. That queue then stalls for any length of
+ * Delay bounding, which limits how far a searched execution may deviate from a default schedule. By
+ * default, queues (links and disks) are served in a fixed order, and everything else happens when
+ * they are idle. Skipping a busy queue costs one delay. That queue then stalls for any length of
  * time: serving it again is one of the steps that are possible when the others are idle.
+ *
+ * A row is one encoded state of the search, and a player is one searched role.
  */
 
 import type { Choice } from "./choice.ts";
@@ -17,6 +20,7 @@ export class DelayBound {
   private readonly stalled: number;
   /** A queue is identified by its column. */
   private readonly queues: number[] = [];
+  /** The nonempty queues of the current row that are not stalled, in serving order. */
   private busy: readonly number[] = [];
 
   constructor(rows: Rows) {
@@ -35,11 +39,12 @@ export class DelayBound {
     }
   }
 
+  /** Returns the row with the two extra columns appended. */
   extend(row: Int32Array, delays: number): Int32Array {
     return Int32Array.of(...row, delays, 0);
   }
 
-  /** Call once for each row, before `charge`. */
+  /** Finds the busy queues of a row. Call once for each row, before `charge`. */
   enter(row: Int32Array): void {
     const stalled = this.rows.lists.items(row[this.stalled]!);
     this.busy = this.queues.filter((queue) => row[queue] !== 0 && !stalled.includes(queue));
@@ -49,6 +54,7 @@ export class DelayBound {
   charge({ kind, who: player, from }: Choice, next: Int32Array): boolean {
     const { layout, lists } = this.rows;
     const isLink = kind === "deliver" || kind === "lose";
+    // -1 means that the choice serves no queue, so it skips every busy one.
     const queue = isLink
       ? layout.link(from, player)
       : kind === "flush"

@@ -2,17 +2,19 @@ import type { Environment, ExternalRequest } from "./environment.ts";
 import { Interner } from "./interner.ts";
 
 /**
- * The requests that the environment can send in one state, as pairs of target player and request
- * ID.
+ * The requests that the environment can send in one state. `to` is the index of the receiving role,
+ * and `what` is the request's interned ID.
  */
 export type AvailableRequests = readonly { readonly to: number; readonly what: number }[];
 
 /** Interns the environment's states and caches the requests that are available in each. */
 export class EnvironmentStates<Memory extends object> {
   private readonly environment: Environment<Memory>;
+  /** The interned external requests. */
   private readonly askings: Interner<ExternalRequest>;
   private readonly all = new Interner<Memory>();
   private readonly numbers = new WeakMap<Memory, number>();
+  /** The available requests, by state ID. */
   private readonly askable = new Map<number, AvailableRequests>();
 
   constructor(environment: Environment<Memory>, requests: Interner<ExternalRequest>) {
@@ -36,6 +38,7 @@ export class EnvironmentStates<Memory extends object> {
     return this.all.valueOf(number);
   }
 
+  /** Returns the requests that the environment can send in the state with this ID. */
   askableWith(number: number): AvailableRequests {
     let available = this.askable.get(number);
     if (available === undefined) {

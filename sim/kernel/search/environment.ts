@@ -1,4 +1,7 @@
-/** The environment of a search sends requests to the roles and checks their behavior. */
+/**
+ * The environment of a search sends requests to the roles and checks their behavior. A player is
+ * one of the searched roles, identified by its index.
+ */
 
 import type { Address, AnyMessage, Effect, Event } from "../role.ts";
 import type { LocalTime } from "../time.ts";
@@ -54,6 +57,7 @@ export interface Environment<Memory extends object> {
    * `memory`.
    */
   askings(memory: Memory): readonly ExternalRequest[];
+  /** Checks one step for violations and returns the environment's new state. */
   judge(memory: Memory, step: SearchStep): StepCheckResult<Memory>;
   /**
    * Called after the search. Returns a reason if the checks had nothing to check, which makes the

@@ -1,6 +1,10 @@
 /** The column layout of a row, which is one encoded state of the search. */
 
-/** A row holds the global columns, then four columns per player, then one column per link. */
+/**
+ * A row holds five global columns, then four columns per player (searched role), then one column
+ * per link. The global columns are the time, the remaining budgets of crashes, message losses and
+ * timer firings, and the environment's state (`memory`).
+ */
 export class Layout {
   static readonly now = 0;
   static readonly crashes = 1;

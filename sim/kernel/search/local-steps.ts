@@ -56,6 +56,7 @@ export type TimerEffect = Extract<AnyEffect, { kind: "set-timer" | "cancel-timer
 
 /** The result of handling an event, for one combination of random picks. */
 export interface Outcome {
+  /** The ID of the role's state after the step. */
   readonly state: number;
   readonly effects: readonly AnyEffect[];
   /** The messages to other players, in the order sent. */
@@ -63,6 +64,7 @@ export interface Outcome {
   /** Each write is encoded as 2 * record ID, plus 1 for a checkpoint. */
   readonly writes: readonly number[];
   readonly timers: readonly TimerEffect[];
+  /** The names of the notable events that the handler reported. */
   readonly marks: readonly string[];
   /** A cache that maps the ID of the timer set before the step to the ID of the set after it. */
   readonly timersAfter: Map<number, number>;
@@ -76,6 +78,9 @@ export interface Outcome {
  */
 export interface EncodedEvent {
   kind: "message" | "asked" | "timer" | "persisted";
+  /**
+   * The ID of the message, external request ("asked"), timer name or record, depending on `kind`.
+   */
   what: number;
   /** The index of the sender, or 0 if the event has none. */
   from: number;
@@ -95,8 +100,10 @@ export class LocalSteps {
   readonly messages = new Interner<AnyMessage>();
   readonly records = new Interner<unknown>();
   readonly timers = new Labels();
+  /** The interned external requests. */
   readonly askings = new Interner<ExternalRequest>();
   private readonly players: readonly Player[];
+  /** The player index of each address. */
   private readonly placeOf: ReadonlyMap<Address, number>;
   private readonly buffer = new EffectBuffer();
   /** Cached outcomes, indexed by state ID and then keyed by event and time. */
@@ -107,16 +114,17 @@ export class LocalSteps {
   constructor(players: readonly Player[]) {
     this.players = players;
     this.placeOf = new Map(players.map(({ address }, index) => [address, index]));
+    // Reserve ID 0 (`downStateId`) for a role that is not running.
     this.states.numberOf(undefined);
   }
 
-  handle(player: number, state: number, happening: EncodedEvent): readonly Outcome[] {
-    const key = this.keyOf(happening);
+  handle(player: number, state: number, encodedEvent: EncodedEvent): readonly Outcome[] {
+    const key = this.keyOf(encodedEvent);
     this.handled[state] ??= new Map();
     const cached = this.handled[state].get(key);
     if (cached !== undefined) return cached;
-    const event = this.eventOf(happening);
-    const outcomes = this.inEveryWay(player, happening.at, () => {
+    const event = this.eventOf(encodedEvent);
+    const outcomes = this.inEveryWay(player, encodedEvent.at, () => {
       const copy = cloneMutable(this.states.valueOf(state));
       this.players[player]!.role.handle(copy, event, this.buffer);
       return copy;
@@ -175,6 +183,7 @@ export class LocalSteps {
     return ((instant * maxPlayers + from) * 4 + kinds.indexOf(kind)) * maxInternedValues + what;
   }
 
+  /** Runs `act` once for each combination of random picks and returns the outcomes. */
   private inEveryWay(player: number, at: LocalTime, act: () => unknown): readonly Outcome[] {
     const outcomes: Outcome[] = [];
     const pickPaths = new PickPaths();
@@ -184,6 +193,10 @@ export class LocalSteps {
     return outcomes;
   }
 
+  /**
+   * Runs `act`, which returns the role's new state, and captures its effects or its failed
+   * assertion.
+   */
   private once(player: number, at: LocalTime, act: () => unknown): Outcome {
     const effects: AnyEffect[] = [];
     try {

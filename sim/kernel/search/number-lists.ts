@@ -5,7 +5,9 @@ const span = 1 << 26;
 export class NumberLists {
   private readonly lists: (readonly number[])[] = [[]];
   private readonly numbers = new Map<string, number>([["", 0]]);
+  /** The cached results of `with`. */
   private readonly longer = new Map<number, number>();
+  /** The cached results of `without`. */
   private readonly shorter = new Map<number, number>();
 
   items(list: number): readonly number[] {

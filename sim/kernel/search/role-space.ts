@@ -37,17 +37,17 @@ export function runToQuiescence(row: Int32Array, expand: StateSpace["expand"]): 
   const current = Int32Array.from(row);
   const next = new Int32Array(row.length);
   for (let steps = 0; steps < maxSteps; steps++) {
-    let found: Int32Array | undefined;
+    let successor: Int32Array | undefined;
     let isViolation = false;
     expand(current, next, (choice, violation) => {
       const { kind } = decodeChoice(choice);
-      if (found !== undefined || (kind !== "deliver" && kind !== "flush")) return;
-      found = Int32Array.from(next);
+      if (successor !== undefined || (kind !== "deliver" && kind !== "flush")) return;
+      successor = Int32Array.from(next);
       isViolation = violation !== undefined;
     });
     // Stop before a step that violates a check, and leave it for the search to report.
-    if (found === undefined || isViolation) return current;
-    current.set(found);
+    if (successor === undefined || isViolation) return current;
+    current.set(successor);
   }
   throw new InvariantViolation(`the roles did not quiesce within ${maxSteps} steps`);
 }
@@ -60,6 +60,12 @@ export interface RoleSpaceOptions<Memory extends object> {
   readonly order: "sent" | "any";
 }
 
+/**
+ * A player is one of the searched roles, identified by its index. A row is one global state,
+ * encoded as integers (see `Layout`). The environment makes external requests and checks each step,
+ * and its own state is called its memory. A `way` is the index of one combination of a handler's
+ * random picks.
+ */
 export class RoleSpace<Memory extends object> implements StateSpace {
   readonly width: number;
   readonly initial: Int32Array;
@@ -130,20 +136,21 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     let row: Int32Array = this.initial;
     for (const wanted of choices) {
       const next = new Int32Array(this.width);
-      let found: Int32Array | undefined;
+      let successor: Int32Array | undefined;
       this.expand(row, next, (choice) => {
-        if (choice !== wanted || found !== undefined) return;
-        found = Int32Array.from(next);
+        if (choice !== wanted || successor !== undefined) return;
+        successor = Int32Array.from(next);
         show(decodeChoice(choice), this.step);
       });
-      if (found === undefined)
+      if (successor === undefined)
         throw new InvariantViolation(
           `cannot replay the path: step ${wanted} is not available in this state`,
         );
-      row = found;
+      row = successor;
     }
   }
 
+  /** Starts every player and returns the resulting row. */
   private started(players: readonly PlayerWithDisk[], bounds: Bounds): Int32Array {
     const row = this.rows.blank(players, bounds);
     row[Layout.memory] = this.memories.numberOf(this.environment.initial);
@@ -158,38 +165,43 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     return row;
   }
 
+  /** Tries delivering, and losing, each message that can reach this player next. */
   private deliver(player: number): void {
     const { step, rows } = this;
     for (let from = 0; from < this.players; from++) {
       const link = rows.layout.link(from, player);
-      const waiting = step.row[link]!;
-      if (waiting === 0) continue;
-      const queue = rows.lists.items(waiting);
+      const queueId = step.row[link]!;
+      // List ID 0 is the empty list.
+      if (queueId === 0) continue;
+      const queue = rows.lists.items(queueId);
       const deliverableCount = this.inOrder ? 1 : queue.length;
       for (let which = 0; which < deliverableCount; which++) {
         const message = queue[which]!;
+        // Skip a repeat of an identical message, which would lead to the same states.
         if (queue.indexOf(message) < which) continue;
-        const rest = rows.lists.without(waiting, which);
+        const remainingMessages = rows.lists.without(queueId, which);
         const outcomes = this.handled("message", player, message, from);
         for (let way = 0; way < outcomes.length; way++) {
           step.begin("deliver", player, from, which);
-          step.next[link] = rest;
+          step.next[link] = remainingMessages;
           this.finish(outcomes[way]!, way);
         }
         if (step.row[Layout.losses]! === 0) continue;
         step.begin("lose", player, from, which);
         step.next[Layout.losses]! -= 1;
-        step.next[link] = rest;
+        step.next[link] = remainingMessages;
         if (this.chargeDelays()) this.show(undefined);
       }
     }
   }
 
+  /** Tries completing the player's oldest unflushed write. */
   private flush(player: number): void {
     const { step, rows } = this;
-    const [first] = rows.lists.items(step.row[rows.layout.writes(player)]!);
-    if (first === undefined) return;
-    const outcomes = this.handled("persisted", player, first >> 1);
+    const [oldestWrite] = rows.lists.items(step.row[rows.layout.writes(player)]!);
+    if (oldestWrite === undefined) return;
+    // A write is encoded as 2 * record ID, plus 1 for a checkpoint.
+    const outcomes = this.handled("persisted", player, oldestWrite >> 1);
     for (let way = 0; way < outcomes.length; way++) {
       step.begin("flush", player);
       rows.flush(step.next, player);
@@ -197,6 +209,7 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     }
   }
 
+  /** Tries firing each of the player's timers. */
   private fire(player: number): void {
     const { step, rows } = this;
     const timers = step.row[rows.layout.timers(player)]!;
@@ -215,10 +228,11 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     }
   }
 
+  /** Tries a crash with each possible number of surviving unflushed writes. */
   private crash(player: number): void {
     const { step, rows } = this;
-    const writing = rows.lists.items(step.row[rows.layout.writes(player)]!).length;
-    for (let kept = 0; kept <= writing; kept++) {
+    const unflushedCount = rows.lists.items(step.row[rows.layout.writes(player)]!).length;
+    for (let kept = 0; kept <= unflushedCount; kept++) {
       step.begin("crash", player, 0, kept);
       step.next[Layout.crashes]! -= 1;
       rows.crash(step.next, player, kept);
@@ -236,6 +250,7 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     }
   }
 
+  /** Tries each external request that the environment allows in this state. */
   private ask(): void {
     const { step, rows } = this;
     const askable = this.memories.askableWith(step.row[Layout.memory]!);
@@ -250,6 +265,10 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     }
   }
 
+  /**
+   * Returns the possible outcomes of an event at a player. `what` is the ID of the message,
+   * request, timer or record.
+   */
   private handled(
     kind: EncodedEvent["kind"],
     player: number,
@@ -283,10 +302,12 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     this.show(violation);
   }
 
+  /** Counts the current step against the delay bound. Returns false if the bound rules it out. */
   private chargeDelays(): boolean {
     return this.delays?.charge(this.step.choice, this.step.next) ?? true;
   }
 
+  /** Reports the current transition to the search. */
   private show(violation: string | undefined): void {
     this.visit(encodeChoice(this.step.choice), violation);
   }

@@ -1,6 +1,7 @@
 /**
- * Reads and updates rows, the encoded states of the search. States, messages, records and timers
- * are stored in a row as IDs into the tables of this class.
+ * Reads and updates rows, the encoded states of the search. A player is one of the searched roles,
+ * identified by its index. States, messages, records and timers are stored in a row as IDs into the
+ * tables of this class. A list is also stored as an ID, and 0 is the empty list.
  */
 
 import type { LocalTime } from "../time.ts";
@@ -12,7 +13,9 @@ import { noTimers, Timers } from "./timers.ts";
 /** The maximum number of each kind of event on one path. */
 export interface Bounds {
   readonly crashes: number;
+  /** The maximum number of lost messages. */
   readonly losses: number;
+  /** The maximum number of timer firings. */
   readonly firings: number;
   /**
    * The number of times a link or disk may stall; see `DelayBound`. By default, every order is
@@ -76,8 +79,8 @@ export class Rows {
    */
   crash(row: Int32Array, player: number, kept: number): void {
     const { layout, lists } = this;
-    const writing = lists.items(row[layout.writes(player)]!);
-    for (const write of writing.slice(0, kept)) this.settle(row, player, write);
+    const unflushedWrites = lists.items(row[layout.writes(player)]!);
+    for (const write of unflushedWrites.slice(0, kept)) this.settle(row, player, write);
     row[layout.state(player)] = downStateId;
     row[layout.timers(player)] = noTimers;
     row[layout.writes(player)] = 0;
@@ -106,6 +109,10 @@ export class Rows {
     return this.local.states.valueOf(row[this.layout.state(player)]!);
   }
 
+  /**
+   * Puts a write on the disk. A write is encoded as 2 * record ID, plus 1 for a checkpoint, which
+   * replaces all earlier records.
+   */
   private settle(row: Int32Array, player: number, write: number): void {
     const disk = this.layout.disk(player);
     const record = write >> 1;
@@ -121,6 +128,7 @@ export class Rows {
       row[link] = lists.with(row[link]!, message);
       return;
     }
+    // Without ordering, keep the link's messages sorted so that equal sets get the same ID.
     const all = [...lists.items(row[link]!), message];
     row[link] = lists.numberOf(all.sort((one, other) => one - other));
   }

@@ -29,6 +29,7 @@ export interface SearchResult {
 }
 
 export interface CounterExample {
+  /** The description of the violation. */
   readonly wrong: string;
   readonly choices: readonly number[];
 }
@@ -57,8 +58,10 @@ class SearchState {
   private readonly space: StateSpace;
   private readonly limit: SearchLimit;
   private readonly seen = new SeenStates();
+  /** The buffer into which each successor state is written. */
   private readonly next: Int32Array;
   private level: RowQueue;
+  /** The states of the next level. */
   private following: RowQueue;
   private transitions = 0;
   private depth = 0;
@@ -77,6 +80,10 @@ class SearchState {
     this.level.push(space.initial);
   }
 
+  /**
+   * Returns true if there is another level to expand. Records the depth limit if that stops the
+   * search.
+   */
   goesOn(): boolean {
     const { level, depth, limit } = this;
     if (level.count === 0 || this.stoppedBy !== undefined) return false;

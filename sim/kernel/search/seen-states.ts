@@ -27,7 +27,7 @@ export class SeenStates {
       low = mixHash(low, number, 0x239b961b, 0x38b34ae5);
     }
     high = finalizeHash(high ^ low) >>> 0;
-    // A low half of 0 marks an empty slot.
+    // Replace a low half of 0 with 1, because 0 marks an empty slot.
     low = finalizeHash(low) >>> 0 || 1;
     if (!this.enter(high, low)) return false;
     if (this.count === this.parents.length) {
@@ -49,6 +49,7 @@ export class SeenStates {
     return path.reverse();
   }
 
+  /** Inserts a hash into the table. Returns false if it is already there. */
   private enter(high: number, low: number): boolean {
     if ((this.count + 1) * 5 > this.high.length * 3) this.rehash();
     const slot = this.placeOf(high, low);

@@ -14,37 +14,42 @@ const maxTimers = 1024;
 /** The ID of the empty timer set. */
 export const noTimers = 0;
 
-/** Interns the sets of timers that a player has running. Each set is sorted by timer name. */
+/**
+ * Interns the sets of timers that a player (a searched role) has running, so that each distinct set
+ * has a numeric ID. Each set is sorted by timer name.
+ */
 export class Timers {
   private readonly sets = new Interner<readonly ArmedTimer[]>();
+  /** Caches the results of `without`. */
   private readonly fewer = new Map<number, number>();
 
   constructor() {
     this.sets.numberOf([]);
   }
 
-  of(number: number): readonly ArmedTimer[] {
-    return this.sets.valueOf(number);
+  /** Returns the timer set with this ID. */
+  of(setId: number): readonly ArmedTimer[] {
+    return this.sets.valueOf(setId);
   }
 
   /** Returns the ID of the set without the timer at `index`. */
-  without(number: number, index: number): number {
-    const key = number * maxTimers + index;
+  without(setId: number, index: number): number {
+    const key = setId * maxTimers + index;
     let cached = this.fewer.get(key);
     if (cached === undefined) {
-      cached = this.sets.numberOf(this.of(number).filter((_, at) => at !== index));
+      cached = this.sets.numberOf(this.of(setId).filter((_, at) => at !== index));
       this.fewer.set(key, cached);
     }
     return cached;
   }
 
   /** Returns the ID of the timer set after a step. The result is cached in the step's outcome. */
-  after(number: number, { timers, timersAfter }: Outcome, now: LocalTime): number {
-    if (timers.length === 0) return number;
-    const cached = timersAfter.get(number);
+  after(setId: number, { timers, timersAfter }: Outcome, now: LocalTime): number {
+    if (timers.length === 0) return setId;
+    const cached = timersAfter.get(setId);
     if (cached !== undefined) return cached;
-    const changed = this.sets.numberOf(applyTimerEffects(timers, this.of(number), now));
-    timersAfter.set(number, changed);
+    const changed = this.sets.numberOf(applyTimerEffects(timers, this.of(setId), now));
+    timersAfter.set(setId, changed);
     return changed;
   }
 }

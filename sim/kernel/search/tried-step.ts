@@ -11,11 +11,19 @@ import type { Rows } from "./rows.ts";
  * not retain it.
  */
 export class TriedStep implements SearchStep {
+  /**
+   * Identifies the transition. `who` is the index of the role that takes the step, and `from` is
+   * the sender's index. `which` selects the message, timer, request or number of surviving writes.
+   * `way` selects the handler's random picks.
+   */
   readonly choice = { kind: "flush" as Choice["kind"], who: 0, from: 0, which: 0, way: 0 };
+  /** The event being handled, in encoded form. */
   readonly happening: EncodedEvent = { kind: "timer", what: 0, from: 0, at: 0 as LocalTime };
   /** Undefined for a message loss or a crash. */
   outcome: Outcome | undefined;
+  /** The encoded state before the step. */
   row: Int32Array = new Int32Array(0);
+  /** The encoded state after the step. */
   next: Int32Array = new Int32Array(0);
   private readonly rows: Rows;
 
@@ -52,10 +60,12 @@ export class TriedStep implements SearchStep {
     return this.next[Layout.now]! as LocalTime;
   }
 
+  /** The index of the external request that caused this step, or -1 if none did. */
   get asking(): number {
     return this.choice.kind === "ask" ? this.choice.which : -1;
   }
 
+  /** The role's state before the step. */
   get before(): unknown {
     return this.rows.stateOf(this.row, this.choice.who);
   }

@@ -47,6 +47,7 @@ const layouts = new Array<Layout | undefined>(256).fill(undefined);
 function getLayout(value: object): Layout {
   const found = Object.keys(value);
   const [first = "", last = ""] = [found[0], found[found.length - 1]];
+  // A cheap hash of the key list selects the cache slot. A collision only causes a cache miss.
   const slot = (found.length * 37 + first.length * 11 + last.length * 5 + last.charCodeAt(0)) & 255;
   const cached = layouts[slot];
   if (cached !== undefined && areSameKeys(cached.found, found)) return cached;

@@ -2,11 +2,12 @@ import { fnv1a } from "../fnv.ts";
 import { isSetup } from "../topology.ts";
 
 /**
- * A 32-bit hash of plain data, the same on every engine. It builds no text, because it runs for every
- * request and every disk record.
+ * Returns a 32-bit hash of plain data that is the same on every JavaScript engine. It does not
+ * serialize the data, because it runs for every request and every disk record.
  *
- * The order of fields, Map entries and Set members does not count. Neither do undefined fields and the
- * contents of a role's setup, so that a new optional field or setting leaves the hash unchanged.
+ * The order of fields, Map entries and Set members does not affect the hash. Undefined fields and
+ * the contents of a role's setup are ignored, so that a new optional field or setting leaves the
+ * hash unchanged.
  */
 export function hashData(value: unknown): number {
   if (typeof value === "number" && (value | 0) === value) return mix(tags.integer, value);

@@ -8,6 +8,7 @@ export class Labels {
   readonly names: string[] = [];
   private readonly numbers = new Map<string, number>();
 
+  /** Returns the name's ID, assigning one on first use. */
   of(name: string): number {
     const existing = this.numbers.get(name);
     return existing === undefined ? this.add(name) : existing;

@@ -6,13 +6,17 @@ import { Fingerprint } from "./fingerprint.ts";
 
 /** Separate hashes of a run up to now, 16 hex digits each. */
 export interface RunFingerprints {
-  /** Every trace record. Names are hashed by order of first use, so renaming one changes nothing. */
+  /**
+   * Hashes every trace record. Names are hashed by order of first use, so renaming one does not
+   * change the hash.
+   */
   events(): string;
-  /** The durable records on every disk. */
+  /** Hashes the durable records on every disk. */
   storage(): string;
   /**
-   * The events and the private state of every role. A refactoring changes this hash, so never store
-   * it. Version 0.1.0 did, as its fingerprint; keep the definition so that those runs can be verified.
+   * Hashes the events and the private state of every role. A refactoring changes this hash, so
+   * never store it. Version 0.1.0 stored it as the run's fingerprint, so its definition must not
+   * change or those runs could not be verified.
    */
   states(): string;
 }

@@ -11,6 +11,7 @@ import { noCause, noIndex, Trace, traceCodes, traceKinds } from "./trace.ts";
 const signature = "quorate trace 1\n";
 const checksumLength = 8;
 
+/** A combination of the dictionary-encoded fields. */
 type Shape = readonly [kind: number, role: number, peer: number, label: number];
 
 /**
@@ -47,17 +48,17 @@ export function decodeTrace(bytes: Uint8Array): Trace {
 
 function writeRecords(trace: Trace, writer: ByteWriter): void {
   const shapes = new Map<number, number>();
-  let before = 0;
+  let previousTime = 0;
   let events = 0;
   for (let index = 0; index < trace.length; index++) {
     const [time, kind, role, peer, label, cause] = trace.row(index);
-    writer.number(time - before);
-    before = time;
+    writer.number(time - previousTime);
+    previousTime = time;
     // Three 16-bit fields and a 4-bit kind fit exactly in a double's 53 bits.
     const shape = ((label * 0x1_0000 + peer) * 0x1_0000 + role) * 0x10 + kind;
-    const known = shapes.get(shape);
-    writer.number(known ?? shapes.size);
-    if (known === undefined) {
+    const shapeIndex = shapes.get(shape);
+    writer.number(shapeIndex ?? shapes.size);
+    if (shapeIndex === undefined) {
       shapes.set(shape, shapes.size);
       for (const part of [kind, role, peer, label]) writer.number(part);
     }
@@ -110,11 +111,11 @@ function extractBody(bytes: Uint8Array): Uint8Array {
     throw new RangeError(`not a trace file: expected it to begin with "${signature.trim()}"`);
   }
   const end = bytes.length - checksumLength;
-  const found = bytes.subarray(Math.max(end, 0));
+  const storedChecksum = bytes.subarray(Math.max(end, 0));
   const expected = checksum(bytes.subarray(0, Math.max(end, 0)));
-  if (!expected.every((byte, at) => byte === found[at])) {
+  if (!expected.every((byte, at) => byte === storedChecksum[at])) {
     throw new RangeError(
-      `the trace is corrupt: its checksum is ${hex(found)}, expected ${hex(expected)}`,
+      `the trace is corrupt: its checksum is ${hex(storedChecksum)}, expected ${hex(expected)}`,
     );
   }
   return bytes.subarray(signature.length, end);

@@ -79,9 +79,13 @@ export class Trace {
   readonly labels: readonly string[];
   /** An entry is undefined if the chunk has been spilled to `scratch`. */
   private readonly chunks: (Chunk | undefined)[] = [];
+  /** For each chunk, the number of events before it. */
   private readonly firstEvents: number[] = [];
+  /** For each chunk, the time of its first record. */
   private readonly firstTimes: number[] = [];
+  /** For each spilled chunk, its offset in `scratch`. */
   private readonly starts: number[] = [];
+  /** The chunk that is being appended to. */
   private last!: Chunk;
   /** The chunk that was most recently read back from `scratch`. */
   private fetched: { readonly number: number; readonly chunk: Chunk } | undefined;
@@ -165,6 +169,7 @@ export class Trace {
     ];
   }
 
+  /** Starts a new chunk. `scratch.held` is the number of records to keep in memory. */
   private begin(time: number): void {
     const { chunks, scratch } = this;
     let reusedBuffer: ArrayBuffer | undefined;
@@ -190,6 +195,7 @@ export class Trace {
     return this.fetched.chunk;
   }
 
+  /** Decodes the record at `index`. `event` is the number of events before it. */
   private spell(index: number, event: number): TraceRecord {
     const [time, kind, role, peer, label, cause] = this.row(index);
     return {

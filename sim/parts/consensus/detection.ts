@@ -20,6 +20,10 @@ import type { LeaderHealth } from "./messages.ts";
 import { isLeading } from "./state.ts";
 import { armDetection } from "./step-down.ts";
 
+/**
+ * Handles the failure detection timer. `state.heard` is the time of the leader's last message.
+ * `state.delegated` is set while the follower's machine monitors the leader instead.
+ */
 export function onDetect<Record extends Entry>(context: Context<Record>): void {
   const { state, at, effects } = context;
   if (state.role !== "follower" || state.delegated !== undefined) return;
@@ -60,8 +64,9 @@ function queryLeaderHealth<Record extends Entry>(context: Context<Record>): void
 }
 
 /**
- * Called when `member` has shown that it is not the leader. A follower that relies on node-level
- * heartbeats would otherwise not notice.
+ * Stops delegating failure detection to the machine if `member`, the presumed leader, has shown
+ * that it is not the leader. A follower that relies on node-level heartbeats would otherwise not
+ * notice.
  */
 export function dropDelegationTo<Record extends Entry>(
   { state, at, effects, protocol }: Context<Record>,
@@ -79,7 +84,8 @@ export function onAskLeaderHealth<Record extends Entry>(
   from: Address,
 ): void {
   const { state, at, effects } = context;
-  // A leader sends this request after a handover that its successor never received.
+  // The sender may be the presumed leader itself, which asks this after a handover that its
+  // successor never received.
   dropDelegationTo(context, from);
   const silence = between(state.heard, at);
   const hasHeardLeader = state.leader !== undefined && silence < state.setup.config.detection;

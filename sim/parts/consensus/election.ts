@@ -74,6 +74,7 @@ export function onPrepare<Record extends Entry>(
   state.heard = at;
   if (hasConsensusBug(state, "ballot-forgotten-in-a-crash"))
     return sendPromise(context, from, committed);
+  // Remember the prepare, so that it is answered once the promise is durable.
   state.owed = { ballot, committed };
   effects.persist({ kind: "promise", ballot });
 }
@@ -112,12 +113,15 @@ export function onPromised<Record extends Entry>(
   if (message.ballot !== state.promised || candidacy.promises.includes(from)) return;
   candidacy.promises.push(from);
   candidacy.released.push(message.released);
-  for (const { ballot, left } of message.leases) {
-    candidacy.leases.push({ ballot, until: after(at, left) });
+  for (const { ballot, left: remaining } of message.leases) {
+    candidacy.leases.push({ ballot, until: after(at, remaining) });
   }
   if (message.committed > candidacy.committed) candidacy.committed = message.committed;
-  const omitted = (message.records[0]?.lsn ?? message.committed + 1) - 1;
-  if (omitted > state.committed) candidacy.trimmed = Math.max(candidacy.trimmed ?? 0, omitted);
+  // `trimmed` is the highest position that a voter could not report because it had trimmed its log.
+  // `confirmed` is the highest commit position of a voter that reported every record up to it.
+  const lastUnreportedLsn = (message.records[0]?.lsn ?? message.committed + 1) - 1;
+  if (lastUnreportedLsn > state.committed)
+    candidacy.trimmed = Math.max(candidacy.trimmed ?? 0, lastUnreportedLsn);
   else if (message.committed > state.committed)
     candidacy.confirmed = Math.max(candidacy.confirmed ?? 0, message.committed);
   if (!hasConsensusBug(state, "elect-without-catching-up")) {
@@ -154,9 +158,9 @@ const isMajority = (promises: readonly Address[], members: readonly Address[]): 
   promises.filter((promised) => members.includes(promised)).length >= majority(members.length);
 
 /**
- * Called once the candidate's own promise is durable. It counts that promise and sends prepares. If
- * they were sent earlier, a crash could make the candidate reuse the ballot and count responses
- * from the first attempt.
+ * Counts the candidate's own promise and sends prepares to its peers, once that promise is durable.
+ * If the prepares were sent earlier, a crash could make the candidate reuse the ballot and count
+ * responses from the first attempt.
  */
 export function requestPromises<Record extends Entry>(context: Context<Record>): void {
   const { state, at, effects } = context;

@@ -46,8 +46,9 @@ export const getMembershipChange = ({ order }: Entry): MembershipChange | undefi
 export const isLeaderNoOp = ({ key }: Entry): boolean => key === "";
 
 /**
- * Each record is computed from the previous ones, so the ballots that created a log's records never
- * decrease. If they do, `next` is left over from a log that a later leader replaced.
+ * Returns true if `next` is left over from a log that a later leader replaced, which shows as
+ * `next` having been created under a lower ballot than `previous`. In a valid log those ballots
+ * never decrease, because each record is computed from the previous ones.
  */
 export const isLeftOver = (previous: Entry | undefined, next: Entry | undefined): boolean =>
   previous !== undefined &&

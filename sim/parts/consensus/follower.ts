@@ -28,13 +28,14 @@ export function onAppend<Record extends Entry>(
   const { ballot, previous, records } = message;
   if (!acceptLeader(context, from, ballot)) return;
   if (!continuesLog(state, message)) {
+    // `matched` is the position up to which this log is known to match the leader's.
     const have = Math.max(state.committed, state.matched) as Lsn;
     effects.mark("append-refused");
     return effects.send(from, { kind: "append-refused", ballot, have });
   }
   const newRecords = mergeAppendedRecords(state, message, effects);
-  // Departing members may have granted the leader's lease, so the remaining members must honor it
-  // too.
+  // On a membership change, grant the leader a lease. Departing members may have granted its
+  // current lease, so the remaining members must honor that lease too.
   if (records.some((record) => getMembershipChange(record) !== undefined))
     grantLease(state, ballot, at);
   const end = (previous + records.length) as Lsn;
@@ -74,6 +75,7 @@ export function onHeartbeat<Record extends Entry>(
   const { committed: applied } = state;
   const ack = { kind: "heartbeat-ack", ballot, renew: granted, upTo, committed: applied } as const;
   if (delegate !== true || state.promiseDurable < ballot) return effects.send(from, ack);
+  // Delegate lease renewal and failure detection to this member's machine, as the leader asked.
   protocol.delegation?.leave(state, from, ballot, effects);
   effects.send(from, { delegated: true, sent, ...ack });
 }

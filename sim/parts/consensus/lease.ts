@@ -51,11 +51,12 @@ export function sendHeartbeats<Record extends Entry>({
   protocol: { delegation },
 }: Context<Record>): void {
   const { heartbeat, leaseRenewal } = state.setup.config;
-  const due = at >= after(state.lastRenewal, leaseRenewal) || at >= state.leaseEnd;
-  if (due) state.lastRenewal = at;
-  const renew = due ? at : undefined;
+  const isRenewalDue = at >= after(state.lastRenewal, leaseRenewal) || at >= state.leaseEnd;
+  if (isRenewalDue) state.lastRenewal = at;
+  const renew = isRenewalDue ? at : undefined;
   const { promised: ballot, committed } = state;
   const { last } = state.log;
+  // `told` is the commit position last sent to the followers.
   state.told = committed;
   const beat = { kind: "heartbeat", ballot, committed, last, renew } as const;
   const message = delegation?.mayDelegate(state) ? { delegate: true, sent: at, ...beat } : beat;
@@ -71,7 +72,8 @@ export function sendHeartbeats<Record extends Entry>({
 
 /**
  * On the leader, restarts heartbeats after a record is logged or a follower stops delegating to its
- * machine.
+ * machine. `beating` is true while the heartbeat timer runs, and `isRoused` is true from this
+ * wakeup until the next heartbeat.
  */
 export function wakeHeartbeats<Record extends Entry>(
   state: MemberState<Record>,
@@ -103,6 +105,7 @@ function extendLease(state: MemberState<Entry>): void {
     if (progress.granted !== undefined) granted.push(progress.granted);
   }
   granted.sort((left, right) => right - left);
+  // The leader counts itself, so it needs grants from one follower fewer than a majority.
   const requestedAt = granted[majority(state.members.length) - 2];
   if (requestedAt === undefined) return;
   const end = after(requestedAt, (leaderLease - clockBound) as Duration);
@@ -116,6 +119,7 @@ function extendLease(state: MemberState<Entry>): void {
 export function tryToServe<Record extends Entry>(context: Context<Record>): void {
   const { state, at, effects, protocol } = context;
   if (state.role !== "waiting") return;
+  // `ownFrom` is the position of this leader's first record.
   const caughtUp =
     state.committed >= state.ownFrom || hasConsensusBug(state, "serve-before-own-ballot");
   if (!caughtUp || at >= state.leaseEnd) return;

@@ -61,8 +61,8 @@ function sendRecords<Record extends Entry>(
 }
 
 /**
- * Acknowledgments can arrive out of order, but the durable position never decreases, so keep the
- * highest.
+ * Records a follower's durable position. Acknowledgments can arrive out of order, but the position
+ * never decreases, so the highest is kept.
  */
 export function noteProgress(state: MemberState<Entry>, from: Address, upTo: Lsn): void {
   const progress = getFollowerProgress(state, from);
@@ -77,8 +77,8 @@ export function noteProgress(state: MemberState<Entry>, from: Address, upTo: Lsn
 }
 
 /**
- * Resends from the position after `have`. The follower also rejects every append in flight, so act
- * only on the first rejection.
+ * Resends from the position after `have`. The follower also rejects every other append in flight,
+ * so rejections soon after the last resend (`progress.rewound`) are ignored.
  */
 export function resendFrom<Record extends Entry>(
   context: Context<Record>,

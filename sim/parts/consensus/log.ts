@@ -34,8 +34,9 @@ export function putRecord<Record extends Entry>(state: MemberState<Record>, reco
 }
 
 /**
- * An earlier leader's first record can arrive again. The records that it logged afterward may be
- * committed, so they must be kept.
+ * Returns true if `record` is a leader's first record and the records after it come from an earlier
+ * ballot. The ballot check is needed because a first record can arrive again, and the records that
+ * its leader logged afterward may be committed and must be kept.
  */
 const invalidatesSuffix = ({ log }: MemberState<Entry>, record: Entry): boolean =>
   isLeaderNoOp(record) && isLeftOver(record, recordAt(log, record.lsn + 1));
@@ -98,7 +99,7 @@ export function mergeAppendedRecords<Record extends Entry>(
     state.durable = Math.min(state.durable, state.log.last) as Lsn;
     state.matched = Math.min(state.matched, state.log.last) as Lsn;
   }
-  let first: Record | undefined;
+  let firstStored: Record | undefined;
   for (const record of records) {
     if (record.lsn < state.log.first || ballotAt(state, record.lsn) === record.ballot) continue;
     // A committed record is the same on every member, regardless of the ballot under which it was
@@ -106,9 +107,11 @@ export function mergeAppendedRecords<Record extends Entry>(
     if (record.lsn <= state.committed) continue;
     if (invalidatesSuffix(state, record)) effects.mark("suffix-truncated");
     putRecord(state, record);
-    first ??= record;
+    firstStored ??= record;
   }
-  if (first === undefined) return [];
+  if (firstStored === undefined) return [];
   const { log } = state;
-  return first.lsn === log.last ? [first] : recordsBetween(log, first.lsn, log.last);
+  return firstStored.lsn === log.last
+    ? [firstStored]
+    : recordsBetween(log, firstStored.lsn, log.last);
 }

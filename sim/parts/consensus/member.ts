@@ -68,7 +68,8 @@ export function onGroupMessage<Record extends Entry>(
     case "hand-over":
       return onHandOver(context, message);
     case "recover":
-      // A heartbeat sent before the disk was lost can arrive after the restart and renew the delegation.
+      // The sender has lost its disk, so stop treating it as the leader. A heartbeat sent before
+      // the disk was lost can arrive after the restart and renew the delegation.
       dropDelegationTo(context, from);
       return onRecover(context.state, from, context.effects);
     case "recover-answer":
@@ -127,7 +128,10 @@ export function onGroupPersisted<Record extends Entry>(
   else acknowledge(state, effects);
 }
 
-/** The promise now survives a crash, so the candidate can rely on it. */
+/**
+ * Continues an election once a promise is durable: a candidate sends its prepares, and a voter
+ * answers the prepare that it has been holding (`state.owed`).
+ */
 function onPromisePersisted<Record extends Entry>(context: Context<Record>, ballot: Ballot): void {
   const { state } = context;
   if (ballot > state.promiseDurable) state.promiseDurable = ballot;

@@ -17,6 +17,7 @@ export function findMembershipChangeBlocker(
 ): "not-leader" | "not-settled" | undefined {
   if (state.role !== "leader") return "not-leader";
   const newest = state.memberships[state.memberships.length - 1]!;
+  // `ownFrom` is the position of this leader's first record.
   const settled = newest.lsn <= state.committed && state.committed >= state.ownFrom;
   return settled || hasConsensusBug(state, "two-changes-at-once") ? undefined : "not-settled";
 }
@@ -39,9 +40,9 @@ export function noteLogged(state: MemberState<Entry>, record: Entry): void {
   const change = getMembershipChange(record);
   if (change !== undefined) {
     const { members, roster, logMembers = [] } = change;
-    const others = state.memberships.filter((existing) => existing.lsn < lsn);
+    const earlier = state.memberships.filter((existing) => existing.lsn < lsn);
     const later = state.memberships.filter((existing) => existing.lsn > lsn);
-    state.memberships = [...others, { lsn, members, roster, logMembers }, ...later];
+    state.memberships = [...earlier, { lsn, members, roster, logMembers }, ...later];
   }
   applyNewestMembership(state);
 }
@@ -76,9 +77,9 @@ export function committedMembership(
   state: MemberState<Entry>,
   upTo: number = state.committed,
 ): Membership {
-  let found = state.memberships[0]!;
-  for (const existing of state.memberships) if (existing.lsn <= upTo) found = existing;
-  return found;
+  let latest = state.memberships[0]!;
+  for (const existing of state.memberships) if (existing.lsn <= upTo) latest = existing;
+  return latest;
 }
 
 /** On the leader, adds and removes progress entries to match the current peers. */
@@ -89,6 +90,7 @@ export function syncProgress(state: MemberState<Entry>, at: LocalTime): void {
   for (const peer of state.peers) {
     if (state.progress.has(peer)) continue;
     state.progress.set(peer, createInitialProgress(state, state.heard));
+    // Start the timeout after which an unresponsive member is replaced.
     state.upkeep?.answered.set(peer, at);
   }
 }

@@ -16,12 +16,13 @@ export function findNewCommitPosition(state: MemberState<Entry>): Lsn | undefine
   const quorum = getWriteQuorum(state);
   // Fast path: most acknowledgments do not advance the commit position.
   if (countMembersAhead(state) < quorum && !hasConsensusBug(state, earlyCountBug)) return undefined;
-  const reached = [state.durable as number];
+  const durablePositions = [state.durable as number];
   for (const [peer, { persisted, next }] of state.progress) {
-    const early = state.logMembers.includes(peer) && hasConsensusBug(state, earlyCountBug);
-    reached.push(early ? next - 1 : persisted);
+    const countsUnacknowledged =
+      state.logMembers.includes(peer) && hasConsensusBug(state, earlyCountBug);
+    durablePositions.push(countsUnacknowledged ? next - 1 : persisted);
   }
-  const target = Math.min(positionReachedBy(quorum, reached), state.log.last) as Lsn;
+  const target = Math.min(positionReachedBy(quorum, durablePositions), state.log.last) as Lsn;
   // Only a record of the current ballot proves that a quorum follows this leader.
   const isProven = target > state.committed && ballotAt(state, target) === state.promised;
   return isProven ? target : undefined;
@@ -37,6 +38,7 @@ function getWriteQuorum(state: MemberState<Entry>): number {
   if (hasConsensusBug(state, "half-of-an-even-group-is-a-majority"))
     return Math.ceil(members.length / 2);
   const configured = setup.config.writeQuorum;
+  // The default value 2 (of three) stands for a majority, whatever the group's current size.
   return configured === 2 ? majority(members.length) : Math.min(configured, members.length);
 }
 

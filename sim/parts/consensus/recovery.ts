@@ -20,7 +20,10 @@ import type { AskCopy, GroupEffects, RecoverAnswer } from "./messages.ts";
 import { findBallotProposer, isLeading, type MemberState, type Membership } from "./state.ts";
 import { armDetection } from "./step-down.ts";
 
-/** Sends recovery requests to the other members, and retries until the snapshot arrives. */
+/**
+ * Sends recovery requests to the other members, and retries until the snapshot arrives.
+ * `state.recovered` collects the promised ballot that each peer reports.
+ */
 export function recover<Record extends Entry>(
   state: MemberState<Record>,
   effects: GroupEffects<Record>,
@@ -63,9 +66,9 @@ const getHighestReportedBallot = ({ recovered }: MemberState<Entry>): Ballot =>
   Math.max(noBallot, ...(recovered?.values() ?? [])) as Ballot;
 
 /**
- * Sends a snapshot if this member is the leader for that ballot and has committed a record in it.
- * If the write quorum is all members, nothing can commit before the snapshot is installed. Being
- * elected is then enough, because the winner has every committed record.
+ * Sends a snapshot if this member is the leader for that ballot and its first record (`ownFrom`) is
+ * committed. If the write quorum is all members, nothing can commit before the snapshot is
+ * installed. Being elected is then enough, because the winner has every committed record.
  */
 export function onAskCopy<Record extends Entry>(
   { state, effects, protocol }: Context<Record>,
@@ -120,12 +123,13 @@ export function installSnapshotLog<Record extends Entry>(
   for (const record of records) append(state.log, record);
   adoptMembership(state, membership);
   for (const record of records) {
+    // `order` is set on a record that changes the group itself, such as its membership.
     if (record.order !== undefined && record.lsn > upTo) noteLogged(state, record);
   }
   state.matched = state.log.last;
   if (membership.lsn === 0) return;
-  // As when a membership change is logged, the members that granted the leader's lease may have
-  // left.
+  // The membership is not the initial one (position 0), so the members that granted the leader's
+  // lease may have left. Record a grant of the lease here, as when a membership change is logged.
   state.grants.push({ ballot, until: after(at, state.setup.config.leaderLease) });
 }
 

@@ -137,7 +137,9 @@ test("a partitioned leader acknowledges no write that is later lost, unless the 
   const { reads } = run(1, [alone]).state;
   t.true(reads.length > 500);
   t.true(reads.every(({ written, read }) => read === written));
-  t.throws(() => run(1, [alone], ["ack-before-quorum"]), { message: /beyond the end of the leader's log/ });
+  t.throws(() => run(1, [alone], ["ack-before-quorum"]), {
+    message: /beyond the end of the leader's log/,
+  });
 });
 
 test("a newly added member keeps the group available after others leave", (t) => {

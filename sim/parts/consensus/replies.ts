@@ -27,7 +27,8 @@ export function onAppendAck<Record extends Entry>(
   commit(context);
   const progress = state.progress.get(from);
   if (progress !== undefined && progress.next <= state.log.last) sendBatch(context, from);
-  // The successor may be the last member to persist records that are already committed.
+  // Check a pending handover even if nothing new committed, because the successor may be the last
+  // member to persist records that are already committed.
   handOverIfReady(context);
 }
 
@@ -46,7 +47,8 @@ function acceptResponse<Record extends Entry>(
 }
 
 /**
- * The follower is missing earlier records, so resend from its position, subject to a rate limit.
+ * The follower is missing earlier records, so resend from its position (`have`), subject to a rate
+ * limit.
  */
 export function onAppendRefused<Record extends Entry>(
   context: Context<Record>,
@@ -56,6 +58,11 @@ export function onAppendRefused<Record extends Entry>(
   if (acceptResponse(context, from, ballot)) resendFrom(context, from, have);
 }
 
+/**
+ * Handles a heartbeat response. If `renew` is set, the follower has granted the lease requested at
+ * that time. If `delegated` is true, it has agreed to rely on its machine's heartbeats from now on.
+ * `progress.knows` stores the follower's commit position.
+ */
 export function onHeartbeatAck<Record extends Entry>(
   context: Context<Record>,
   from: Address,

@@ -12,14 +12,17 @@ import type { GroupRecord } from "./messages.ts";
 import { hasConsensusBug } from "./settings.ts";
 import type { MemberState, Membership } from "./state.ts";
 
-/** Creates the state of a member that knows only its group's membership. */
+/**
+ * Creates the state of a member that knows only its group's membership. The fields are documented
+ * in `state.ts`.
+ */
 export function createMemberState<Record extends Entry>(
   self: Address,
   setup: MemberState<Record>["setup"],
   { members, roster, logMembers = [] }: Omit<Membership, "lsn">,
   at: LocalTime,
 ): Omit<MemberState<Record>, "upkeep"> {
-  const kinds = logMembers.length === 0 ? {} : { logMembers };
+  const logMembersField = logMembers.length === 0 ? {} : { logMembers };
   return {
     self,
     setup,
@@ -28,7 +31,7 @@ export function createMemberState<Record extends Entry>(
     // `slice` releases the spare capacity that `filter` leaves, which adds up because every member
     // has this list.
     peers: members.filter((member) => member !== self).slice(),
-    memberships: [{ lsn: 0 as Lsn, members, roster, ...kinds }],
+    memberships: [{ lsn: 0 as Lsn, members, roster, ...logMembersField }],
     logMembers,
     role: "follower",
     promised: noBallot,

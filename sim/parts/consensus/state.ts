@@ -30,6 +30,10 @@ export interface Membership extends Omit<MembershipChange, "kind"> {
 export interface MembershipState {
   readonly self: Address;
   members: readonly Address[];
+  /**
+   * The members that can have proposed a ballot, in order of joining. A ballot identifies its
+   * proposer by index in this list.
+   */
   roster: readonly Address[];
   /** The other members. */
   peers: readonly Address[];
@@ -138,6 +142,7 @@ export interface LeaderState {
   unresponsiveSuccessor?: Address | undefined;
   /** The commit position most recently sent to the followers. */
   told: Lsn;
+  /** True while the timer for a separate commit notice is set. */
   noticeDue: boolean;
   /**
    * True if the heartbeat timer is running. With node-level heartbeats, it runs only when needed.

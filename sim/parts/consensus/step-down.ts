@@ -1,4 +1,7 @@
-/** The transition to follower from the leader, candidate or asking role. */
+/**
+ * The transition to follower from the leader, candidate or asking role. A member in the asking role
+ * suspects its leader and is checking with its peers.
+ */
 
 import { between, type Duration, type LocalTime } from "../../kernel/time.ts";
 import type { Context } from "./context.ts";
@@ -46,7 +49,10 @@ export function armDetection<Record extends Entry>(
   effects.setTimer("detect", detection, (detection + detectionSpread) as Duration);
 }
 
-/** Returns the unexpired leases that this member has granted, in the form used in a promise. */
+/**
+ * Returns the unexpired leases that this member has granted, in the form used in a promise: each
+ * with its remaining time (`left`).
+ */
 export const listUnexpiredLeases = (
   { grants }: MemberState<Entry>,
   at: LocalTime,

@@ -1,7 +1,7 @@
 /**
- * The takeover by a newly elected leader. It proposes the records that the promises reported under
- * its own ballot, followed by a first record of its own. Committing that record commits everything
- * before it.
+ * The takeover by a newly elected leader. The voters' promises report records from earlier ballots,
+ * which the leader inherits. It proposes them again under its own ballot, followed by a first
+ * record of its own at position `ownFrom`. Committing that record commits everything before it.
  */
 
 import { type Lsn, recordAt, recordsBetween } from "../replicated-log.ts";
@@ -33,6 +33,7 @@ export function takeOver<Record extends Entry>(context: Context<Record>): void {
   state.leader = state.self;
   state.leaseEnd = at;
   const last = inherited[inherited.length - 1] ?? recordAt(state.log, state.committed);
+  // The store adds any records that must follow the last one, such as the rest of a transaction.
   const unfinished = protocol.store.unfinished?.(state, last) ?? [];
   proposeAgain(context, [...inherited, ...unfinished]);
   startReplication(context);
@@ -86,7 +87,9 @@ function collectInheritedRecords<Record extends Entry>(
   }
   const lastInherited = state.committed + inherited.length;
   const checksCompleteness = !hasConsensusBug(state, "elect-without-catching-up");
-  // Uncommitted records at the trimmed positions may not be the ones that were committed.
+  // The records are incomplete if they end before a reported commit position, or if a voter trimmed
+  // positions that no other voter has confirmed as committed. Uncommitted records at those
+  // positions may not be the ones that were committed.
   const isIncomplete =
     lastInherited < candidacy.committed || (candidacy.trimmed ?? 0) > (candidacy.confirmed ?? 0);
   return checksCompleteness && isIncomplete ? undefined : inherited;

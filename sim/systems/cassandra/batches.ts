@@ -2,6 +2,10 @@
  * Logged batches: multi-row writes that all take effect eventually. Two other nodes store the batch
  * until its writes complete, and replay it if the coordinator fails. Readers can see a partial
  * batch in the meantime (`BatchlogManager`).
+ *
+ * In a batch's state, `log` lists the nodes that store it, `waiting` lists those that have not
+ * acknowledged it, and `parts` holds the request IDs of its unfinished writes. `replays` is set
+ * when this node is replaying another coordinator's batch. Message sizes assume 64 bytes per write.
  */
 
 import type { Done, Failed, RequestId, TransactWrite } from "../../client/operation.ts";
@@ -185,12 +189,13 @@ export function watchBatches(state: NodeState, at: LocalTime, effects: Cassandra
   }
   if (state.batchLog.size === 0 || state.isReplaying) return;
   state.isReplaying = true;
-  // After quick restarts, `started` is ahead of the clock.
+  // Replays run at fixed intervals from the node's start time. After quick restarts, `started` can
+  // be ahead of the clock.
   const wait = (replayEvery - (Math.max(0, at - state.started) % replayEvery)) as Duration;
   effects.setTimer("replay-batches", wait, wait);
 }
 
-/** Logging a batch and applying it each get one write timeout. */
+/** Returns the batch's deadline. Logging a batch and applying it each get one write timeout. */
 const computeDeadline = ({ setup }: NodeState, { since, waiting }: BatchCall): number =>
   since + (waiting.length > 0 ? 1 : 2) * setup.config.writeTimeout;
 
@@ -263,9 +268,9 @@ export function chooseBatchLogNodes(
   if (others.length <= 2) return others;
   const onOtherRacks = others.filter((node) => places[node]!.rack !== location.rack);
   const candidates = onOtherRacks.length >= 2 ? onOtherRacks : others;
-  const first = candidates[effects.pick(candidates.length)]!;
-  const rest = candidates.filter((node) => node !== first);
-  const onAnotherRack = rest.filter((node) => places[node]!.rack !== places[first]!.rack);
-  const secondCandidates = onAnotherRack.length > 0 ? onAnotherRack : rest;
-  return [first, secondCandidates[effects.pick(secondCandidates.length)]!];
+  const firstNode = candidates[effects.pick(candidates.length)]!;
+  const remaining = candidates.filter((node) => node !== firstNode);
+  const onAnotherRack = remaining.filter((node) => places[node]!.rack !== places[firstNode]!.rack);
+  const secondCandidates = onAnotherRack.length > 0 ? onAnotherRack : remaining;
+  return [firstNode, secondCandidates[effects.pick(secondCandidates.length)]!];
 }

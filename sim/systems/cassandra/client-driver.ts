@@ -28,7 +28,9 @@ interface DriverState {
   readonly heard: Set<Address>;
   /** Each client's timestamp clock, created on its first write. */
   readonly clocks: Map<Address, TimestampClock>;
+  /** Recent request IDs, used to ignore network duplicates. */
   readonly received: DuplicateFilter;
+  /** The round-robin counter for choosing a node. */
   turn: number;
 }
 

@@ -2,6 +2,9 @@
  * Counters. One replica leads each increment: it adds to its own share (shard) of the counter and
  * replicates that share. The counter's value is the sum of all shares, so increments need no
  * coordination. A retried increment cannot be distinguished from a new one.
+ *
+ * `state.counterId` identifies this node's shares. `state.counts` holds the increments that this
+ * node coordinates.
  */
 
 import type { RequestId, Response, Update } from "../../client/operation.ts";
@@ -86,7 +89,10 @@ export function onCounted(state: NodeState, response: Response, effects: Cassand
   effects.send(count.client, response);
 }
 
-/** All increments have the same timeout, so one timer for the oldest is enough. */
+/**
+ * Sets the timeout timer. All increments have the same timeout, so one timer for the oldest is
+ * enough.
+ */
 function watchCounts(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   const [oldest] = state.counts.values();
   if (oldest === undefined || state.isWatchingCounts) return;

@@ -17,7 +17,9 @@ export function isDuplicateMessage(
   return isDuplicate(state.received, id, at);
 }
 
-/** Returns undefined for idempotent messages. */
+/**
+ * Returns the ID under which a message is deduplicated, or undefined if the message is idempotent.
+ */
 function identify(
   { reads }: NodeState,
   from: Address,
@@ -28,11 +30,12 @@ function identify(
       return message.request.request;
     case "count":
       return `count ${message.increment}`;
-    // The duplicate could be rejected although the original was accepted.
+    // Paxos requests are filtered because a duplicate could be rejected although the original was
+    // accepted.
     case "prepare":
     case "propose":
       return `${message.kind} ${from} ${message.call}`;
-    // One replica's acknowledgment of a read repair must count once.
+    // Acknowledgments of a read repair are filtered so that each replica counts once.
     case "written":
       return reads.has(message.call) ? `written ${from} ${message.call}` : undefined;
     default:

@@ -2,6 +2,10 @@
  * Gossip and failure detection. Every second, each node sends the heartbeats that it knows to a
  * random peer. Each node then decides independently which peers are down, using the phi accrual
  * failure detector (Hayashibara et al. 2004).
+ *
+ * Heartbeats are ordered by the node's start time (`started`) and then by `count`. For each peer,
+ * `intervals` and `total` are the number and the sum of the sampled intervals between heartbeats.
+ * Message sizes assume 20 bytes per heartbeat.
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -43,7 +47,8 @@ function listHeartbeats(state: NodeState): readonly Heartbeat[] {
     node,
     started: peer.started,
     count: peer.count,
-    // An old status relayed with a new heartbeat would undo a ring change on other nodes.
+    // Relay the status that came with the peer's heartbeat. An older status paired with a new
+    // heartbeat would undo a ring change on other nodes.
     status: peer.status ?? getRingStatus(state, node),
   }));
   return [{ node: self, started, count, status: getRingStatus(state, self) }, ...others];
@@ -57,11 +62,11 @@ export function onGossip(
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const theirs = new Map(heartbeats.map((each) => [each.node, each]));
+  const received = new Map(heartbeats.map((each) => [each.node, each]));
   for (const each of heartbeats) applyHeartbeat(state, each, from, at, effects);
   if (kind === "gossip-back") return;
   const newer = listHeartbeats(state).filter((heartbeat) => {
-    const known = theirs.get(heartbeat.node);
+    const known = received.get(heartbeat.node);
     return known === undefined || isNewer(heartbeat, known);
   });
   if (newer.length > 0) {
@@ -83,7 +88,8 @@ function applyHeartbeat(
   effects: CassandraEffects,
 ): void {
   if (node === state.self) {
-    // Peers remember a later start that this disk has lost, and would ignore all new heartbeats.
+    // Peers remember a later start time that this node lost with its disk, and would ignore all of
+    // its new heartbeats. Move the start time past that one.
     if (isNewer({ started, count }, { started: state.started, count: state.heartbeats })) {
       state.started = started + 1;
       effects.persist({ kind: "started", at: state.started });
@@ -95,8 +101,8 @@ function applyHeartbeat(
   if (isUpdate && status !== getRingStatus(state, node))
     effects.persist({ kind: "status", node, status });
   if (peer === undefined) {
-    const first = { intervals: 1, total: firstInterval, downSince: undefined };
-    state.peers.set(node, { started, count, status, heardAt: at, ...first });
+    const detectorState = { intervals: 1, total: firstInterval, downSince: undefined };
+    state.peers.set(node, { started, count, status, heardAt: at, ...detectorState });
     return;
   }
   if (!isUpdate) return;
@@ -138,6 +144,7 @@ export const computePhi = (
 ): number => (silence * intervals) / (total * Math.LN10);
 
 function markFailedPeersDown(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
+  // A long gap since the detector last ran (`lookedAt`) means that this node was itself paused.
   const since = between(state.lookedAt, at);
   state.lookedAt = at;
   if (since > longPause) state.pausedAt = at;

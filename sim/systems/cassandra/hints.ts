@@ -52,16 +52,16 @@ function isPastWindow({ setup, peers, hints }: NodeState, to: Address, at: Local
 /** Sends the stored hints to the nodes that are alive. */
 export function deliverHints(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   const { gcGrace } = state.setup.config;
-  for (const [to, kept] of state.hints) {
+  for (const [to, hintsByKey] of state.hints) {
     if (isDown(state, to)) continue;
-    for (const [key, { row, since }] of kept) {
+    for (const [key, { row, since }] of hintsByKey) {
       // Drop a hint older than `gc_grace_seconds`, because the tombstone of a later delete may have
       // been purged.
       if (between(since, at) > gcGrace) effects.persist({ kind: "delivered", to, key, row });
       else effects.send(to, { kind: "hint", key, row }, key.length + computeRowBytes(row));
-      if (hasCassandraBug(state, "hint-forgotten-when-sent")) kept.delete(key);
+      if (hasCassandraBug(state, "hint-forgotten-when-sent")) hintsByKey.delete(key);
     }
-    if (kept.size === 0) state.hints.delete(to);
+    if (hintsByKey.size === 0) state.hints.delete(to);
   }
 }
 

@@ -1,6 +1,11 @@
 /**
  * Secondary index queries. The coordinator contacts, for every range of the ring, as many replicas
  * as the consistency level requires, so the slowest of them determines the latency.
+ *
+ * A query has up to three stages. In "search", replicas return their matching rows. In "compare",
+ * replicas that did not return a matched row send their version of it, which may be newer. In
+ * "repair", stale replicas are updated. `search.found` holds the rows received, by key and then by
+ * node.
  */
 
 import type { PageItem, Query } from "../../client/operation.ts";
@@ -86,6 +91,7 @@ export function onMatching(
   if (state.searches.get(call)?.stage !== (isComparison ? "compare" : "search")) return;
   const search = recordResponse(state, call, from);
   if (search === undefined) return;
+  // The replica scanned too many tombstones and aborted the query.
   if (isOverwhelmed) {
     state.searches.delete(call);
     effects.mark("tombstones-overwhelmed");
@@ -169,6 +175,8 @@ function repairStaleReplicas(
   effects.mark("read-repair");
   search.stage = "repair";
   search.waiting = [...lacking.keys()];
+  // `isTaken` is false because the coordinator pushes the rows instead of the replica requesting
+  // them.
   const stream = { number: call, isTaken: false };
   for (const [node, rows] of lacking) sendRows(node, rows, stream, effects);
 }
@@ -212,6 +220,7 @@ function buildPage(
       : ordered.filter(({ key }) => inRingOrder(key, startAfter) > 0);
   const pageRows = remaining.slice(0, limit);
   const items = pageRows.map(({ key, row }): PageItem => {
+    // An index result carries the key of its row in `of`.
     const of = { key: table === undefined ? key : key.slice(table.length + 1), sort: undefined };
     return {
       key: indexed,
@@ -239,7 +248,10 @@ const inRingOrder = (one: string, other: string): number =>
   getCachedRingPosition(one) - getCachedRingPosition(other) ||
   (one < other ? -1 : one > other ? 1 : 0);
 
-/** All index queries have the same timeout, so one timer for the oldest is enough. */
+/**
+ * Sets the timeout timer. All index queries have the same timeout, so one timer for the oldest is
+ * enough.
+ */
 function watchSearches(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   const [oldest] = state.searches.values();
   if (oldest === undefined || state.isWatchingSearches) return;

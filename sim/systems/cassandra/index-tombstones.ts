@@ -11,20 +11,23 @@ import type { NodeState } from "./state.ts";
 
 const formatIndexKey = (column: string, value: unknown): string => `${column}=${value}`;
 
-/** Updates the index tombstones after a row is written. */
-export function noteIndexed(state: NodeState, key: string, before: Row, now: Row): void {
-  for (const { column, value } of before.cells) {
+/**
+ * Updates the index tombstones after a row is written. The column "" holds the item's value and is
+ * not indexed.
+ */
+export function noteIndexed(state: NodeState, key: string, oldRow: Row, newRow: Row): void {
+  for (const { column, value } of oldRow.cells) {
     if (column === "") continue;
-    const current = now.cells.find((cell) => cell.column === column);
+    const current = newRow.cells.find((cell) => cell.column === column);
     if (current?.value === value) continue;
     state.indexTombstones ??= new Map();
     const tombstones =
       state.indexTombstones.get(formatIndexKey(column, value)) ?? new Map<string, number>();
     state.indexTombstones.set(formatIndexKey(column, value), tombstones);
-    tombstones.set(key, current?.stamp ?? now.tombstone?.stamp ?? 0);
+    tombstones.set(key, current?.stamp ?? newRow.tombstone?.stamp ?? 0);
   }
   if (state.indexTombstones === undefined) return;
-  for (const { column, value } of now.cells) {
+  for (const { column, value } of newRow.cells) {
     state.indexTombstones.get(formatIndexKey(column, value))?.delete(key);
   }
 }

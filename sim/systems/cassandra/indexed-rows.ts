@@ -26,11 +26,11 @@ export const onCompare = (
   effects: CassandraEffects,
 ): void => send(from, readRowsForComparison(state, query, at), effects);
 
-const send = (to: Address, found: IndexMatches, effects: CassandraEffects): void =>
+const send = (to: Address, matches: IndexMatches, effects: CassandraEffects): void =>
   effects.send(
     to,
-    found,
-    found.rows.reduce((bytes, { key, row }) => bytes + key.length + computeRowBytes(row), 16),
+    matches,
+    matches.rows.reduce((bytes, { key, row }) => bytes + key.length + computeRowBytes(row), 16),
   );
 
 /** Returns this node's rows for these keys, whether or not they match the query. */
@@ -51,8 +51,8 @@ export function findMatchingRows(
   { call, column, value, table, ranges, ring = state.ring }: Search,
   at: LocalTime,
 ): IndexMatches {
-  const wanted = new Set(ranges);
-  const tombstones = countIndexTombstones(state, { column, value, ranges: wanted }, at);
+  const rangeSet = new Set(ranges);
+  const tombstones = countIndexTombstones(state, { column, value, ranges: rangeSet }, at);
   if (tombstones > state.setup.config.tombstoneFailureThreshold) {
     return { kind: "matching", call, rows: [], isOverwhelmed: true };
   }
@@ -60,7 +60,7 @@ export function findMatchingRows(
   for (const [key, storedRow] of state.rows) {
     if (String(getColumnValue(storedRow, column, at)) !== value) continue;
     if (table !== undefined && !key.startsWith(`${table}/`)) continue;
-    if (!wanted.has(findRangeEnd({ setup: state.setup, ring }, getCachedRingPosition(key))))
+    if (!rangeSet.has(findRangeEnd({ setup: state.setup, ring }, getCachedRingPosition(key))))
       continue;
     const row = readLocalRow(state, key, at);
     if (itemValue(row, at) !== undefined) rows.push({ key, row });

@@ -47,7 +47,7 @@ export function computeRequiredResponses(
   level: WriteLevel,
   { copies, dataCentres, local }: Replication,
 ): RequiredResponses[] {
-  const all = copies * dataCentres.length;
+  const totalReplicas = copies * dataCentres.length;
   switch (level) {
     case "ANY":
     case "ONE":
@@ -57,9 +57,9 @@ export function computeRequiredResponses(
     case "THREE":
       return [{ dataCentre: undefined, count: 3 }];
     case "QUORUM":
-      return [{ dataCentre: undefined, count: majority(all) }];
+      return [{ dataCentre: undefined, count: majority(totalReplicas) }];
     case "ALL":
-      return [{ dataCentre: undefined, count: all }];
+      return [{ dataCentre: undefined, count: totalReplicas }];
     case "LOCAL_ONE":
       return [{ dataCentre: local, count: 1 }];
     case "LOCAL_QUORUM":
@@ -70,16 +70,21 @@ export function computeRequiredResponses(
 }
 
 /** Counts a response from data center `from`. */
-export function countResponse(needs: readonly RequiredResponses[], from: string): void {
-  const need = needs.find(({ dataCentre, count }) => count > 0 && (dataCentre ?? from) === from);
-  if (need !== undefined) need.count -= 1;
+export function countResponse(requirements: readonly RequiredResponses[], from: string): void {
+  const requirement = requirements.find(
+    ({ dataCentre, count }) => count > 0 && (dataCentre ?? from) === from,
+  );
+  if (requirement !== undefined) requirement.count -= 1;
 }
 
 /** Requires one more response, for a pending replica that is about to replace another. */
-export function requireExtraResponse(needs: readonly RequiredResponses[], from: string): void {
-  const need = needs.find(({ dataCentre }) => (dataCentre ?? from) === from);
-  if (need !== undefined) need.count += 1;
+export function requireExtraResponse(
+  requirements: readonly RequiredResponses[],
+  from: string,
+): void {
+  const requirement = requirements.find(({ dataCentre }) => (dataCentre ?? from) === from);
+  if (requirement !== undefined) requirement.count += 1;
 }
 
-export const hasAllResponses = (needs: readonly RequiredResponses[]): boolean =>
-  needs.every(({ count }) => count === 0);
+export const hasAllResponses = (requirements: readonly RequiredResponses[]): boolean =>
+  requirements.every(({ count }) => count === 0);

@@ -1,6 +1,10 @@
 /**
  * Ring membership. Operators add and remove nodes, and gossip spreads the change. A node streams
  * the data that it no longer owns to the new owner. Until that finishes, both receive every write.
+ *
+ * An added node goes through the statuses "out" (not in the ring yet), "joining", "normal",
+ * "leaving" and "left". `state.ring` and `state.nextRing` hold the space-separated node names
+ * before and after the change. `acceptors` is the per-key Paxos state.
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -13,6 +17,10 @@ import type { KeyedRow } from "./rows.ts";
 import { hasCassandraBug, type NodeState, type RingStatus } from "./state.ts";
 import { sendRows } from "./streaming.ts";
 
+/**
+ * Sets the join and leave timers of a node that starts outside the ring. A `leaveAfter` of 0 means
+ * that it never leaves.
+ */
 export function scheduleRingChange(
   state: NodeState,
   at: LocalTime,
@@ -22,19 +30,19 @@ export function scheduleRingChange(
   const { joinAfter, bootstrap, ringDelay, leaveAfter, leaveEvery } = setup.config;
   const index = setup.cluster.joining.indexOf(self);
   if (index === -1) return;
-  const wait = (until: number): Duration => Math.max(1, until - at) as Duration;
+  const delayUntil = (until: number): Duration => Math.max(1, until - at) as Duration;
   const status = getRingStatus(state, self);
   // A change that a crash interrupted resumes once the other nodes have had time to learn of it.
   if (status === "leaving") return effects.setTimer("leave", ringDelay, ringDelay);
   if (status === "joining") effects.setTimer("join", ringDelay, ringDelay);
   if (status === "out") {
-    // Nodes that bootstrap are added one at a time.
-    const joins = joinAfter + (bootstrap ? 3 * index * ringDelay : 0);
-    effects.setTimer("join", wait(joins), wait(joins));
+    // Nodes that bootstrap are added one at a time, three ring delays apart.
+    const joinTime = joinAfter + (bootstrap ? 3 * index * ringDelay : 0);
+    effects.setTimer("join", delayUntil(joinTime), delayUntil(joinTime));
   }
   if (leaveAfter === 0 || status === "left") return;
-  const leaves = leaveAfter + index * leaveEvery;
-  effects.setTimer("leave", wait(leaves), wait(leaves));
+  const leaveTime = leaveAfter + index * leaveEvery;
+  effects.setTimer("leave", delayUntil(leaveTime), delayUntil(leaveTime));
 }
 
 /** Starts joining the ring, and retries until all nodes have streamed their data. */

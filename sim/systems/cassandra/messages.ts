@@ -68,6 +68,7 @@ export interface PrepareResponse extends ReportedPaxosState {
   readonly kind: "promise";
   readonly call: number;
   readonly ballot: Ballot;
+  /** True if the replica made the promise, false if it rejected the ballot. */
   readonly isGiven: boolean;
   /** The highest ballot that the sender has promised. */
   readonly highest: Ballot;
@@ -127,6 +128,7 @@ export interface Hint {
   readonly row: Row;
 }
 
+/** Acknowledges that a hint is durable. */
 export interface Hinted extends Omit<Hint, "kind"> {
   readonly kind: "hinted";
 }
@@ -248,6 +250,10 @@ export type NodeMessage =
 
 export type CassandraMessage = NodeMessage | Request | Response;
 
+/**
+ * A disk record. Where a record has a `tell` field, it names the node to notify once the record is
+ * durable.
+ */
 export type CassandraRecord =
   /** The node's start time, which is greater than that of every earlier start. */
   | { readonly kind: "started"; readonly at: number }
@@ -256,7 +262,9 @@ export type CassandraRecord =
       readonly key: string;
       readonly row: Row;
       readonly tell: AckTarget | undefined;
-      /** As in `Write`. */
+      /**
+       * The ballot of the lightweight transaction that this row commits. Omitted for a plain write.
+       */
       readonly ballot?: Ballot;
     }
   | {
@@ -303,7 +311,7 @@ export type CassandraRecord =
     }
   | { readonly kind: "unlogged"; readonly batch: string }
   | { readonly kind: "status"; readonly node: Address; readonly status: RingStatus }
-  /** Compaction purged the expired tombstones of these rows. */
+  /** Compaction purged the tombstones of these rows that are older than `before`. */
   | { readonly kind: "compacted"; readonly before: number; readonly keys: readonly string[] };
 
 /** The node to notify once a row is durable: the coordinator of a call, or the sender of a hint. */

@@ -69,7 +69,7 @@ type Handler<Message> = (
   effects: CassandraEffects,
 ) => void;
 
-const messages: {
+const messageHandlers: {
   readonly [Kind in HandledMessage["kind"]]: Handler<
     Extract<HandledMessage, { readonly kind: Kind }>
   >;
@@ -84,7 +84,8 @@ const messages: {
   done: onInternalResponse,
   failed: onInternalResponse,
   read: onRead,
-  found: (state, ...of) => (state.paxos.has(of[1].call) ? onPaxosFound : onFound)(state, ...of),
+  found: (state, ...args) =>
+    (state.paxos.has(args[1].call) ? onPaxosFound : onFound)(state, ...args),
   prepare(state, from, message, _at, effects) {
     const rejection = prepare(state, from, message, effects);
     if (rejection !== undefined) effects.send(from, rejection);
@@ -116,7 +117,7 @@ const messages: {
   pong: (state, from, _message, _at, effects) => noteAlive(state, from, effects),
 };
 
-const timers: Readonly<
+const timerHandlers: Readonly<
   Record<string, (state: NodeState, at: LocalTime, effects: CassandraEffects) => void>
 > = {
   "write-time-out": onWriteTimeOut,
@@ -158,6 +159,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
   start(self, setup, { records, restarted }, at, effects) {
     const { config } = setup;
     const started = computeStartTime(records, at);
+    // The fields are documented in `state.ts`.
     const state: NodeState = {
       self,
       setup,
@@ -214,12 +216,12 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
     if (event.kind === "message") {
       const { from, message } = event;
       if (isDuplicateMessage(state, from, message, at)) return effects.mark("copy-ignored");
-      const handler = messages[message.kind as HandledMessage["kind"]] as
+      const handler = messageHandlers[message.kind as HandledMessage["kind"]] as
         | Handler<unknown>
         | undefined;
       handler?.(state, from, message, at, effects);
     } else if (event.kind === "timer") {
-      timers[event.timer]?.(state, at, effects);
+      timerHandlers[event.timer]?.(state, at, effects);
     } else if (event.kind === "persisted") {
       onPersisted(state, event.record, at, effects);
     }
@@ -238,7 +240,10 @@ function computeStartTime(records: readonly CassandraRecord[], at: LocalTime): n
   return started;
 }
 
-/** Applies a durable record to memory and notifies any node that is waiting for it. */
+/**
+ * Applies a durable record to memory and notifies any node that is waiting for it (`record.tell`).
+ * A "kept" record is a stored hint, and a "logged" record is a batch log entry.
+ */
 function onPersisted(
   state: NodeState,
   record: CassandraRecord,
@@ -264,6 +269,7 @@ function onPersisted(
     const promise = createPrepareResponse(state, record, at);
     const { to } = record.tell;
     if (to === state.self) return onPromise(state, to, promise, at, effects);
+    // A promise without a row counts as 32 bytes on the network.
     return effects.send(to, promise, promise.row === undefined ? 32 : computeRowBytes(promise.row));
   }
   if (record.kind === "accepted") {

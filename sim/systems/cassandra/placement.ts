@@ -24,6 +24,7 @@ interface CachedLayout {
   readonly members: readonly Address[];
   /** Cached replica lists, keyed by the last position of the range. */
   readonly replicas: Map<number, readonly Address[]>;
+  /** Returns the replicas for a key. Recent results are cached. */
   readonly ofKey: (key: string) => readonly Address[];
 }
 
@@ -61,10 +62,10 @@ export function getReplicasAt(ring: Ring, position: number): readonly Address[] 
   const end = rangeEnd(layout, position);
   const cached = replicas.get(end);
   if (cached !== undefined) return cached;
-  const walk = listRangeOwners(layout, position).map((owner) => members[owner]!);
-  const found = selectReplicas(walk, ring.setup.cluster, ring.setup.config.copies);
-  replicas.set(end, found);
-  return found;
+  const clockwiseNodes = listRangeOwners(layout, position).map((owner) => members[owner]!);
+  const selected = selectReplicas(clockwiseNodes, ring.setup.cluster, ring.setup.config.copies);
+  replicas.set(end, selected);
+  return selected;
 }
 
 /** Returns the replicas for a key. */
@@ -133,27 +134,29 @@ export const findRangeEnd = (ring: Ring, position: number): number =>
  * replicas.
  */
 function selectReplicas(
-  walk: readonly Address[],
+  clockwiseNodes: readonly Address[],
   { places }: Cluster,
   copies: number,
 ): readonly Address[] {
   const racks = new Map<string, Set<string>>();
-  for (const node of walk) {
+  for (const node of clockwiseNodes) {
     const { dataCentre, rack } = places[node]!;
     racks.set(dataCentre, (racks.get(dataCentre) ?? new Set()).add(rack));
   }
-  const repeats = new Map([...racks].map(([name, { size }]) => [name, Math.max(0, copies - size)]));
-  const taken = new Map<string, Set<string>>();
+  const allowedRackRepeats = new Map(
+    [...racks].map(([name, { size }]) => [name, Math.max(0, copies - size)]),
+  );
+  const usedRacksByDataCenter = new Map<string, Set<string>>();
   const counts = new Map<string, number>();
-  return walk.filter((node) => {
+  return clockwiseNodes.filter((node) => {
     const { dataCentre, rack } = places[node]!;
     const count = counts.get(dataCentre) ?? 0;
     if (count >= copies) return false;
-    const seen = taken.get(dataCentre) ?? new Set();
-    const repeatsLeft = repeats.get(dataCentre)!;
-    if (seen.has(rack) && repeatsLeft === 0) return false;
-    if (seen.has(rack)) repeats.set(dataCentre, repeatsLeft - 1);
-    taken.set(dataCentre, seen.add(rack));
+    const usedRacks = usedRacksByDataCenter.get(dataCentre) ?? new Set();
+    const repeatsLeft = allowedRackRepeats.get(dataCentre)!;
+    if (usedRacks.has(rack) && repeatsLeft === 0) return false;
+    if (usedRacks.has(rack)) allowedRackRepeats.set(dataCentre, repeatsLeft - 1);
+    usedRacksByDataCenter.set(dataCentre, usedRacks.add(rack));
     counts.set(dataCentre, count + 1);
     return true;
   });

@@ -2,6 +2,10 @@
  * The read path. The coordinator requests the row from one replica and digests from as many more as
  * the consistency level requires. On a digest mismatch, it requests full rows and repairs stale
  * replicas before responding to the client.
+ *
+ * In a `ReadCall`, `asked` lists the contacted replicas, `found` holds their responses, and `needs`
+ * counts the responses still required. `slowAt` is the time of the speculative retry, which comes
+ * after the p99 read latency (`state.slowRead`).
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -30,7 +34,7 @@ import { readLocalRow, storeRow } from "./storage.ts";
 
 type ReadParameters = Pick<ReadCall, "client" | "request" | "key" | "level">;
 
-/** Returns false, without contacting any replica, if too few are alive. */
+/** Starts a read. Returns false, without contacting any replica, if too few are alive. */
 export function coordinateRead(
   state: NodeState,
   { client, request, key, level }: ReadParameters,
@@ -61,6 +65,7 @@ export function coordinateRead(
   for (let index = 0; index < contacted.length; index += 1) {
     sendRead(state, read, contacted[index]!, index > 0, at, effects);
   }
+  // The local replica alone may already have completed the read.
   if (!state.reads.has(call)) return true;
   scheduleSpeculativeRetry(state, at, effects);
   watchReads(state, at, effects);
@@ -75,12 +80,12 @@ export function selectLiveReplicas(
 ): readonly Address[] {
   const chosen: Address[] = [];
   for (const { dataCentre, count } of needs) {
-    let left = count;
+    let remaining = count;
     for (const node of nodes) {
-      if (left === 0) break;
+      if (remaining === 0) break;
       if (isDown(state, node) || !isInDataCenter(state, node, dataCentre)) continue;
       chosen.push(node);
-      left -= 1;
+      remaining -= 1;
     }
   }
   return chosen;
@@ -117,6 +122,7 @@ export function onRead(
   effects: CassandraEffects,
 ): void {
   const found = createReadResponse(state, request, at);
+  // A digest counts as 16 bytes on the network.
   effects.send(from, found, found.row === undefined ? 16 : computeRowBytes(found.row));
 }
 
@@ -170,20 +176,20 @@ function reconcile(
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const all = read.found.reduce((row, each) => mergeRows(row, each.row!), emptyRow);
+  const mergedRow = read.found.reduce((row, each) => mergeRows(row, each.row!), emptyRow);
   if (state.setup.config.readRepair === "NONE")
-    return respondToClient(state, read, all, at, effects);
+    return respondToClient(state, read, mergedRow, at, effects);
   beginStage(state, read, "repair", at, effects);
-  read.merged = all;
+  read.merged = mergedRow;
   const staleReplicas: Address[] = [];
   for (const { from, row } of read.found) {
-    if (computeDigest(mergeRows(row!, all)) !== computeDigest(row!)) staleReplicas.push(from);
+    if (computeDigest(mergeRows(row!, mergedRow)) !== computeDigest(row!)) staleReplicas.push(from);
     else countResponse(read.needs, getDataCenter(state, from));
   }
   if (staleReplicas.length > 0) effects.mark("read-repair");
-  for (const node of staleReplicas) sendReadRepair(state, read, all, node, at, effects);
+  for (const node of staleReplicas) sendReadRepair(state, read, mergedRow, node, at, effects);
   const isDone = hasAllResponses(read.needs) || hasCassandraBug(state, "repair-not-awaited");
-  if (isDone && state.reads.has(read.call)) respondToClient(state, read, all, at, effects);
+  if (isDone && state.reads.has(read.call)) respondToClient(state, read, mergedRow, at, effects);
 }
 
 function sendReadRepair(
@@ -227,7 +233,10 @@ function respondToClient(
   effects.send(client, { kind: "done", request, value: itemValue(row, at) }, computeRowBytes(row));
 }
 
-/** Sets a single timer for the earliest speculative retry among the reads in progress. */
+/**
+ * Sets a single timer for the earliest speculative retry among the reads in progress.
+ * `state.looksAgainAt` is the timer's deadline, or Infinity if it is not set.
+ */
 function scheduleSpeculativeRetry(
   state: NodeState,
   at: LocalTime,
@@ -278,7 +287,10 @@ function retrySpeculatively(
   sendRead(state, read, spare, isDigest, at, effects);
 }
 
-/** All reads have the same timeout, so one timer for the oldest is enough. */
+/**
+ * Sets the read timeout timer. All reads have the same timeout, so one timer for the oldest is
+ * enough.
+ */
 function watchReads(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   if (state.isWatchingReads) return;
   const [oldest] = state.reads.values();

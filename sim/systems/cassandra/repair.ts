@@ -71,6 +71,7 @@ export function onValidate(
   effects: CassandraEffects,
 ): void {
   const hashes = computeTreeHashes(state, ranges, at);
+  // Each hash counts as 8 bytes on the network.
   effects.send(from, { kind: "tree", call, hashes }, 8 * hashes.length);
 }
 
@@ -88,8 +89,9 @@ function computeTreeHashes(
     const position = getCachedRingPosition(key);
     if (!wanted.has(findRangeEnd(state, position))) continue;
     const row = readLocalRow(state, key, at);
-    const isLeftOut = hasCassandraBug(state, "trees-without-deletes") && row.cells.length === 0;
-    const digest = isLeftOut ? "" : computeDigest(row);
+    const skipsDeletedRow =
+      hasCassandraBug(state, "trees-without-deletes") && row.cells.length === 0;
+    const digest = skipsDeletedRow ? "" : computeDigest(row);
     if (digest !== "") rehash(tree, getLeafIndex(tree, position), 0, fnv1a(`${key} ${digest}`));
   }
   return [...tree.hashes].map(([place, hash]) => ({ place, hash }));
@@ -139,14 +141,14 @@ const buildTree = (hashes: readonly NodeHash[]): MerkleTree => ({
 
 /** Finds the differing leaves by descending from the root only where hashes differ. */
 function findDifferingLeaves(one: MerkleTree, other: MerkleTree): readonly number[] {
-  const found: number[] = [];
+  const results: number[] = [];
   let frontier: readonly NodeHash[] = [{ place: rootIndex, hash: hashAt(other, rootIndex) }];
   while (frontier.length > 0) {
     const { children, leaves } = compareHashes(one, frontier);
-    found.push(...leaves);
+    results.push(...leaves);
     frontier = children.map(({ place }) => ({ place, hash: hashAt(other, place) }));
   }
-  return found;
+  return results;
 }
 
 export function onSynchronize(
@@ -157,6 +159,7 @@ export function onSynchronize(
   effects: CassandraEffects,
 ): void {
   const rows = listRowsUnderLeaves(state, ranges, leaves, at);
+  // Each row counts as 100 bytes on the network.
   effects.send(partner, { kind: "leaves", ranges, leaves, rows }, 100 * rows.length);
 }
 
@@ -187,12 +190,12 @@ function listRowsUnderLeaves(
   const wantedRanges = new Set(ranges);
   const wantedLeaves = new Set(leaves);
   const tree = { depth: treeDepth };
-  const found: KeyedRow[] = [];
+  const results: KeyedRow[] = [];
   for (const key of state.rows.keys()) {
     const position = getCachedRingPosition(key);
     if (!wantedLeaves.has(getLeafIndex(tree as MerkleTree, position))) continue;
     if (wantedRanges.has(findRangeEnd(state, position)))
-      found.push({ key, row: readLocalRow(state, key, at) });
+      results.push({ key, row: readLocalRow(state, key, at) });
   }
-  return found;
+  return results;
 }

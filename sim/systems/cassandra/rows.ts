@@ -57,7 +57,7 @@ export const emptyRow: Row = { tombstone: undefined, cells: [] };
 /** Merges two versions of a row. Returns `one` itself if `other` adds nothing. */
 export function mergeRows(one: Row, other: Row): Row {
   if (one === other) return one;
-  if (isPlain(one) && isPlain(other)) {
+  if (isSinglePlainCell(one) && isSinglePlainCell(other)) {
     const [first, second] = [one.cells[0]!, other.cells[0]!];
     // Fast path: most rows have one column, and timestamps rarely tie.
     if (first.column === second.column)
@@ -73,7 +73,7 @@ export function mergeRows(one: Row, other: Row): Row {
   return isUnchanged ? one : { tombstone, cells: left };
 }
 
-const isPlain = ({ tombstone, cells }: Row): boolean =>
+const isSinglePlainCell = ({ tombstone, cells }: Row): boolean =>
   tombstone === undefined && cells.length === 1 && cells[0]!.shares === undefined;
 
 /** Counters ignore timestamps: a deleted counter stays deleted (CASSANDRA-7346). */
@@ -174,6 +174,7 @@ export function getColumnValue({ cells }: Row, column: string, at: number): Valu
   return cell?.expiring !== undefined && cell.expiring.at <= at ? undefined : cell?.value;
 }
 
+/** Returns the size of the row's cells plus 16 bytes of overhead. */
 export const computeRowBytes = ({ cells }: Row): number => {
   let bytes = 16;
   for (const cell of cells) bytes += cell.bytes;
@@ -203,8 +204,8 @@ const formatShareClocks = (shares: Shares): string =>
 export function withoutExpired(row: Row, before: number): Row {
   const { tombstone, cells } = row;
   if (tombstone === undefined && cells.length === 1 && cells[0]!.expiring === undefined) return row;
-  const isOld = tombstone !== undefined && tombstone.since < before;
+  const isTombstoneExpired = tombstone !== undefined && tombstone.since < before;
   const left = cells.filter(({ expiring }) => expiring === undefined || expiring.at >= before);
-  if (!isOld && left.length === cells.length) return row;
-  return { tombstone: isOld ? undefined : tombstone, cells: left };
+  if (!isTombstoneExpired && left.length === cells.length) return row;
+  return { tombstone: isTombstoneExpired ? undefined : tombstone, cells: left };
 }

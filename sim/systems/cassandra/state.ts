@@ -1,4 +1,7 @@
-/** The state of a Cassandra node. All nodes are peers. */
+/**
+ * The state of a Cassandra node. All nodes are peers. A "call" is a request that this node
+ * coordinates, and its call ID matches the replicas' responses to it.
+ */
 
 import type { Delete, Get, Put, Query, RequestId } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
@@ -37,6 +40,7 @@ interface CoordinatedRequest {
   readonly client: Address;
   readonly request: RequestId;
   readonly key: string;
+  /** When this node started coordinating the request. */
   readonly since: LocalTime;
   /** The replica responses still required before the client gets a response. */
   needs: RequiredResponses[];
@@ -64,6 +68,7 @@ export interface ReadCall extends CoordinatedRequest {
   stage: "digests" | "rows" | "repair";
   /** The replicas contacted in this stage. */
   asked: readonly Address[];
+  /** The replicas' responses so far. */
   found: ReplicaReadResult[];
   /** The merged row, once reconciliation is done. */
   merged: Row | undefined;
@@ -105,11 +110,9 @@ export interface PaxosCall {
    * proposal. "waiting": a higher ballot preempted this one, and the coordinator is backing off.
    */
   stage: "prepare" | "repair" | "read" | "propose" | "waiting";
-  /**
-   * The voters in this round and the quorum size (`needed`). Both stay fixed even if a node joins
-   * during the round.
-   */
+  /** The voters in this round. They stay fixed even if a node joins during the round. */
   voters: readonly Address[];
+  /** The quorum size, which is also fixed for the round. */
   needed: number;
   /** The replicas contacted in this stage. */
   asked: readonly Address[];
@@ -137,8 +140,9 @@ export interface BatchCall {
   readonly level: WriteLevel;
   readonly since: LocalTime;
   readonly writes: readonly KeyedRow[];
-  /** The batch log nodes. `waiting` lists those that have not acknowledged yet. */
+  /** The nodes that store the batch in their batch logs. */
   readonly log: readonly Address[];
+  /** The batch log nodes that have not acknowledged yet. */
   waiting: readonly Address[];
   /** The IDs of the unfinished writes. Each is a request from this node to itself. */
   parts: readonly RequestId[];
@@ -185,13 +189,16 @@ export interface StoredHint {
 
 /** The gossip and failure detector state for another node. */
 export interface Peer {
+  /** The peer's gossip generation (see `NodeState.started`). */
   started: number;
+  /** The peer's latest heartbeat number in that generation. */
   count: number;
   /** The status that came with this heartbeat. The ring adopts it only once it is flushed. */
   status?: RingStatus;
   heardAt: LocalTime;
-  /** The number of sampled heartbeat intervals. `total` is their sum. */
+  /** The number of sampled heartbeat intervals. */
   intervals: number;
+  /** The sum of the sampled heartbeat intervals. */
   total: number;
   /** The time at which the node was marked down, or undefined if it is up. */
   downSince: LocalTime | undefined;
@@ -231,12 +238,17 @@ export interface NodeState {
   /** The clock for writes that have no client timestamp. */
   readonly clock: TimestampClock;
   readonly received: DuplicateFilter;
+  /** The counter for call IDs. */
   calls: number;
   /** In start order, which is also timeout order. */
   readonly writes: Map<number, WriteCall>;
   readonly reads: Map<number, ReadCall>;
   /** The counter increments that this node coordinates, by client request ID. */
   readonly counts: Map<RequestId, { readonly client: Address; readonly since: LocalTime }>;
+  /**
+   * True while the timeout timer for counter increments is set. The other `isWatching` fields do
+   * the same for their kinds of request.
+   */
   isWatchingCounts: boolean;
   /** This node's share of each counter, including increments that are not yet durable. */
   readonly shares: Map<string, Share>;
@@ -244,6 +256,7 @@ export interface NodeState {
   isWatchingBatches: boolean;
   /** The batches stored for other coordinators, by coordinator and call ID. */
   readonly batchLog: Map<string, { readonly writes: readonly KeyedRow[]; readonly at: LocalTime }>;
+  /** True while the batch log replay timer is set. */
   isReplaying: boolean;
   readonly searches: Map<number, SearchCall>;
   isWatchingSearches: boolean;
@@ -262,10 +275,9 @@ export interface NodeState {
   slowRead: Duration;
   /** The deadline of the speculative retry timer, or Infinity if it is not set. */
   looksAgainAt: number;
-  /**
-   * The time of the last failure detector run. `pausedAt` is when it last detected a local pause.
-   */
+  /** The time of the last failure detector run. */
   lookedAt: LocalTime;
+  /** When the failure detector last detected a pause of this node. */
   pausedAt: LocalTime | undefined;
 }
 

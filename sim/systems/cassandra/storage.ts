@@ -30,9 +30,9 @@ export function storeRow(
   ballot?: Ballot,
 ): boolean {
   const existing = state.rows.get(key);
-  const isOld =
+  const isAlreadyStored =
     ballot === undefined && existing !== undefined && mergeRows(existing, row) === existing;
-  if (isOld && !hasCassandraBug(state, "last-come-wins")) return true;
+  if (isAlreadyStored && !hasCassandraBug(state, "last-come-wins")) return true;
   const record = { kind: "row", key, row, tell: ackTarget } as const;
   effects.persist(
     ballot === undefined ? record : { ...record, ballot },
@@ -99,6 +99,10 @@ function noteRow(state: NodeState, key: string, row: Row): void {
 
 const getFirstCellTimestamp = ({ cells }: Row): number | undefined => cells[0]?.stamp;
 
+/**
+ * Persists a compaction record for the rows that have tombstones older than `gc_grace_seconds`. The
+ * tombstones are purged when the record is applied.
+ */
 export function compact(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   const before = at - state.setup.config.gcGrace;
   const keys: string[] = [];
@@ -120,15 +124,15 @@ function noteHint(
   { hints }: NodeState,
   { to, key, row, at }: Extract<CassandraRecord, { kind: "kept" }>,
 ): void {
-  const kept = hints.get(to) ?? new Map<string, StoredHint>();
-  const existing = kept.get(key);
-  kept.set(
+  const targetHints = hints.get(to) ?? new Map<string, StoredHint>();
+  const existing = targetHints.get(key);
+  targetHints.set(
     key,
     existing === undefined
       ? { row, since: at }
       : { ...existing, row: mergeRows(existing.row, row) },
   );
-  hints.set(to, kept);
+  hints.set(to, targetHints);
 }
 
 /** Removes a delivered hint, unless newer writes have been merged into it since it was sent. */
@@ -136,9 +140,10 @@ function forgetHint(
   { hints }: NodeState,
   { to, key, row }: Extract<CassandraRecord, { kind: "delivered" }>,
 ): void {
-  const kept = hints.get(to);
-  const existing = kept?.get(key);
-  if (kept === undefined || existing === undefined || mergeRows(row, existing.row) !== row) return;
-  kept.delete(key);
-  if (kept.size === 0) hints.delete(to);
+  const targetHints = hints.get(to);
+  const existing = targetHints?.get(key);
+  if (targetHints === undefined || existing === undefined || mergeRows(row, existing.row) !== row)
+    return;
+  targetHints.delete(key);
+  if (targetHints.size === 0) hints.delete(to);
 }

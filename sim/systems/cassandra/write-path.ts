@@ -1,6 +1,7 @@
 /**
  * The write path. A write is sent to all live replicas and acknowledged once its consistency level
- * is met.
+ * is met. `needs` counts the acknowledgments still required, and `call` is the ID that matches them
+ * to the write. A pending replica is a node that will own the key once a ring change completes.
  */
 
 import type { Delete, Put, RequestId } from "../../client/operation.ts";
@@ -40,7 +41,10 @@ interface WriteParameters extends Omit<RowWrite, "request" | "row" | "ballot"> {
   readonly stamp: number | undefined;
 }
 
-/** Returns false, without contacting any replica, if too few are alive. */
+/**
+ * Timestamps a client's write and sends it to the replicas. Returns false, without contacting any
+ * replica, if too few are alive.
+ */
 export function coordinateWrite(
   state: NodeState,
   { client, request, key, level, stamp }: WriteParameters,
@@ -125,6 +129,7 @@ export function createRow(
   at: LocalTime,
 ): Row {
   if (request.kind === "delete") return { tombstone: { stamp, since: at }, cells: [] };
+  // The item's own value is stored in the column named "", and each attribute has its own column.
   const { value, bytes, attributes } = request;
   const { timeToLive } = setup.config;
   if (attributes === undefined && timeToLive === 0) {
@@ -133,10 +138,12 @@ export function createRow(
   const expiry =
     timeToLive === 0 ? {} : { expiring: { ttl: toSeconds(timeToLive), at: at + timeToLive } };
   const item: Cell = { column: "", value, stamp, bytes, ...expiry };
-  const others = Object.entries(attributes ?? {}).map(
+  const attributeCells = Object.entries(attributes ?? {}).map(
     ([column, each]): Cell => ({ column, value: each, stamp, bytes: 0, ...expiry }),
   );
-  const cells = [item, ...others].sort((one, other) => (one.column < other.column ? -1 : 1));
+  const cells = [item, ...attributeCells].sort((one, other) =>
+    one.column < other.column ? -1 : 1,
+  );
   return { tombstone: undefined, cells };
 }
 
@@ -190,12 +197,15 @@ function respondToClient(write: WriteCall, effects: CassandraEffects): void {
   effects.send(client, { kind: "done", request, value: itemValue(row, since) });
 }
 
-/** All writes have the same timeout, so one timer for the oldest is enough. */
+/**
+ * Sets the timeout timer for the oldest write. All writes have the same timeout, so one timer is
+ * enough.
+ */
 function watchWrites(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   if (state.isWatchingWrites) return;
   const { writeTimeout } = state.setup.config;
   for (const { waiting, since, isAny } of state.writes.values()) {
-    // Such a write is waiting only for its hint to be flushed.
+    // Skip a write at level ANY that is waiting only for its hint to be flushed.
     if (isAny && waiting.length === 0) continue;
     state.isWatchingWrites = true;
     const wait = Math.max(1, after(since, writeTimeout) - at) as Duration;
@@ -214,9 +224,9 @@ export function onWriteTimeOut(state: NodeState, at: LocalTime, effects: Cassand
     if (after(write.since, writeTimeout) > at) break;
     const { client, request, key, row, isAny, isAnswered, waiting } = write;
     const missed = { key, row, call: isAny ? call : undefined };
-    const kept = waiting.filter((to) => storeHint(state, { to, ...missed }, at, effects));
+    const hintedReplicas = waiting.filter((to) => storeHint(state, { to, ...missed }, at, effects));
     write.waiting = [];
-    if (isAny && !isAnswered && kept.length > 0) continue;
+    if (isAny && !isAnswered && hintedReplicas.length > 0) continue;
     state.writes.delete(call);
     if (isAnswered) continue;
     effects.mark("write-timed-out");

@@ -32,16 +32,15 @@ export interface PoolState {
   connections: Connection[];
   /** The last DNS response and its expiration time. */
   cached: { readonly addresses: readonly Address[]; readonly until: LocalTime } | undefined;
-  /** The number of lookups so far. `pending` is the ID of the one in progress. */
+  /** The number of lookups so far. */
   lookUps: number;
+  /** The ID of the lookup in progress, if any. */
   pending: number | undefined;
   /** The requests that arrived during a lookup while no connection was open. */
   waiting: PendingRequest[];
-  /**
-   * Statistics: lookups that were empty or timed out (`failed`), and requests rejected for lack of
-   * a connection (`refused`).
-   */
+  /** The number of lookups that returned no addresses or timed out. */
   failed: number;
+  /** The number of requests rejected for lack of a connection. */
   refused: number;
   firstRefusal: LocalTime | undefined;
   lastRefusal: LocalTime | undefined;

@@ -2,6 +2,9 @@
  * The DNS service. It stores the hosted zone (`hosted-zone.ts`), serves lookups, and applies
  * changes in order once each is durable. The service itself is correct; the outage comes from the
  * changes that it is asked to make.
+ *
+ * A plan is a list of load balancer addresses, numbered by generation. Enactors are the processes
+ * that point each endpoint's record at a plan.
  */
 
 import type { Address, Effects, Role } from "../../kernel/role.ts";
@@ -41,8 +44,11 @@ export interface StalePlanWrite {
   /** The time of the enactor's one-time check of the applied plan. */
   readonly checkedAt: LocalTime;
   readonly endpoint: number;
+  /** The older plan that the enactor tried to apply. */
   readonly generation: number;
+  /** The newer plan that the record referred to at the time. */
   readonly over: number;
+  /** True if the change was applied. */
   readonly isMade: boolean;
 }
 
@@ -63,11 +69,13 @@ export interface DnsState {
   /** The ID and arrival time of each enactor's latest check of the applied plan. */
   readonly checks: Map<Address, { readonly number: number; readonly at: LocalTime }>;
   /**
-   * Statistics since startup, for the incident report. `acts` is the number of attempted record
-   * changes.
+   * The number of attempted record changes. This and the following fields are statistics since
+   * startup, for the incident report.
    */
   acts: number;
+  /** The attempts to replace a plan with an older one. */
   readonly late: StalePlanWrite[];
+  /** The intervals in which the regional record had no addresses. */
   readonly empty: EmptyRecordInterval[];
   /** The number of changes rejected because the record's current plan had been deleted. */
   inconsistent: number;
@@ -82,8 +90,8 @@ export const dnsService: Role<DnsState, DnsMessage, DnsLogRecord, DnsSetup> = {
   start(_self, setup, disk) {
     const zone = createHostedZone(setup.config.endpoints, setup.balancers);
     for (const { change } of disk.records) applyChange(zone, change, setup.config);
-    const log = { acts: 0, late: [], empty: [], inconsistent: 0 };
-    return { setup, zone, checks: new Map(), ...log };
+    const statistics = { acts: 0, late: [], empty: [], inconsistent: 0 };
+    return { setup, zone, checks: new Map(), ...statistics };
   },
 
   handle(state, event, effects) {

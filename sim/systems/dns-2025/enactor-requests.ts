@@ -10,6 +10,7 @@ import type { Config } from "./settings.ts";
 export interface EnactorSetup {
   /** The enactor's zero-based index, which staggers its runs. */
   readonly index: number;
+  /** The total number of enactors. */
   readonly enactors: number;
   readonly dns: Address;
   readonly config: Config;
@@ -22,6 +23,7 @@ interface PlanRollout {
   readonly generation: number;
   /** The generation of each record, as of the initial check or the last failed compare-and-set. */
   readonly seen: number[];
+  /** The index of the next record to update. */
   endpoint: number;
 }
 
@@ -31,6 +33,7 @@ export interface EnactorState {
   questions: number;
   /** The request that is awaiting a response, if any. */
   asked: EnactorRequest | undefined;
+  /** The plan rollout in progress, if any. */
   application: PlanRollout | undefined;
   isHalted: boolean;
 }

@@ -1,12 +1,16 @@
 /**
- * An enactor, one in each zone: at its turn it takes the newest plan, checks that it is newer than
- * the one applied, and works through the endpoints, record by record; when all are done it cleans up
- * old plans. As in 2025 the check is made once, at the start: what others apply while
- * it works, it never learns, and overwrites (PES25).
+ * A DNS enactor, of which each zone has one. On each run, it fetches the newest plan, checks that
+ * it is newer than the applied plan, and updates the endpoints' records one at a time. It then
+ * cleans up old plans. As in the 2025 incident, the check happens only once, at the start, so the
+ * enactor overwrites any plan that another enactor applies in the meantime (PES25, AWS's post-event
+ * summary).
  *
- * With compare-and-set every act names the generation that it replaces, and is refused if another is
- * there. A newer one: somebody has overtaken this enactor, who has nothing left to do. An older one:
- * somebody is behind it, and it tries again.
+ * With compare-and-set, each update names the generation that it replaces and is rejected if the
+ * record has a different one. If the record's plan is newer than this enactor's, the enactor gives
+ * up. If it is older, the enactor retries.
+ *
+ * `state.application` is the plan rollout in progress, and `state.asked` is the request that is
+ * awaiting a response.
  */
 
 import type { Role } from "../../kernel/role.ts";
@@ -33,8 +37,8 @@ export const enactor: Role<EnactorState, DnsMessage, never, EnactorSetup> = {
 
   start(_self, setup, _disk, _at, effects) {
     const { index, enactors, config } = setup;
-    const first = Math.round((config.turn * (index + 1)) / enactors) as Duration;
-    effects.setTimer("turn", first, first);
+    const initialDelay = Math.round((config.turn * (index + 1)) / enactors) as Duration;
+    effects.setTimer("turn", initialDelay, initialDelay);
     return { setup, questions: 0, asked: undefined, application: undefined, isHalted: false };
   },
 

@@ -1,6 +1,8 @@
 /**
  * The messages between the planner, enactors, DNS service, operator, connection pools and load
- * balancers.
+ * balancers. The planner creates plans, each a list of load balancer addresses with a generation
+ * number. Enactors apply a plan by pointing DNS records at it. A `number` field is a request ID,
+ * which the response echoes.
  */
 
 import type { Request, Response } from "../../client/operation.ts";

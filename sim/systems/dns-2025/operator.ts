@@ -18,6 +18,7 @@ export interface OperatorSetup {
 
 export interface OperatorState {
   readonly setup: OperatorSetup;
+  /** The number of DNS lookups sent, which is also the ID of the latest one. */
   looks: number;
   /** The time at which the record was first seen empty, or undefined if it has addresses. */
   emptySince: LocalTime | undefined;

@@ -17,6 +17,7 @@ export interface PlannerSetup {
 
 export interface PlannerState {
   readonly setup: PlannerSetup;
+  /** When each load balancer's last heartbeat arrived. */
   readonly heard: Map<Address, LocalTime>;
   /** The newest generation that the planner has created or knows to be stored. */
   generation: number;
@@ -47,8 +48,9 @@ export const planner: Role<PlannerState, DnsMessage, never, PlannerSetup> = {
 };
 
 /**
- * Never creates an empty plan. If no heartbeats arrive, the planner is more likely isolated than
- * all load balancers are down.
+ * Creates a plan with the load balancers that have recently sent a heartbeat. It never creates an
+ * empty plan: if no heartbeats arrive, it is more likely that the planner is isolated than that all
+ * load balancers are down.
  */
 function makePlan(state: PlannerState, at: LocalTime, effects: DnsEffects): void {
   const { dns, balancers, config } = state.setup;

@@ -1,6 +1,6 @@
 /**
- * The deployment for the 2025 DynamoDB DNS incident. Each zone has load balancers, a connection
- * pool and an enactor.
+ * The deployment for the 2025 DynamoDB DNS incident. Each zone has load balancers, a client
+ * connection pool and an enactor, which applies the planner's plans to the DNS records.
  */
 
 import { constant } from "../../kernel/random/distribution.ts";
@@ -62,7 +62,7 @@ export function dns2025(changes: Partial<Config> = {}): System {
 
 /** A zone's `machines` is its number of load balancers. */
 function deploy({ zones }: Plan, config: Config): Deployment {
-  const first = zones[0]!.name;
+  const firstZone = zones[0]!.name;
   const dns = dnsMachine as Address;
   const sites = zones.map(({ name: zone, machines }) => ({
     zone,
@@ -106,7 +106,7 @@ function deploy({ zones }: Plan, config: Config): Deployment {
   );
   const machines = placements.map(({ machine }): MachineSpec => {
     const flush = machine === dnsMachine ? { flush: constant(config.changeTime) } : {};
-    return { name: machine, zone: zoneByAddress.get(machine as Address) ?? first, ...flush };
+    return { name: machine, zone: zoneByAddress.get(machine as Address) ?? firstZone, ...flush };
   });
   const entry = Object.fromEntries(sites.map(({ zone, pool }) => [zone, pool]));
   return { machines, placements, entry };

@@ -1,6 +1,7 @@
 /**
  * Anti-entropy: two nodes compare the Merkle trees of the ranges that both store, and exchange the
- * items under the leaves that differ (SOSP '07, §4.7).
+ * items under the leaves that differ (SOSP '07, §4.7). A hash's `place` is the index of its node in
+ * the tree.
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -55,11 +56,11 @@ export function onCompare(
     for (const each of comparisons)
       each.children = each.children.filter(({ place }) => place % 2 === 0);
   }
-  const below = comparisons.filter(({ children }) => children.length > 0);
-  if (below.length > 0) {
+  const withDifferingChildren = comparisons.filter(({ children }) => children.length > 0);
+  if (withDifferingChildren.length > 0) {
     effects.send(from, {
       kind: "compare",
-      trees: below.map(({ range, children }) => ({ range, hashes: children })),
+      trees: withDifferingChildren.map(({ range, children }) => ({ range, hashes: children })),
     });
   }
   const leaves = comparisons.flatMap(({ range, leaves }) =>
@@ -72,10 +73,10 @@ export function onCompare(
 
 /** Returns this node's items under these leaves. */
 function listItemsInLeaves(state: NodeState, leaves: Leaves["leaves"]): Item[] {
-  const wanted = new Set(leaves.map(({ range, leaf }) => `${range} ${leaf}`));
+  const leafIds = new Set(leaves.map(({ range, leaf }) => `${range} ${leaf}`));
   return [...state.keys]
     .filter(([, { position }]) =>
-      wanted.has(`${findRangeEnd(state, position)} ${getLeafIndex(blankTree, position)}`),
+      leafIds.has(`${findRangeEnd(state, position)} ${getLeafIndex(blankTree, position)}`),
     )
     .map(([key, { versions }]) => ({ key, versions }));
 }

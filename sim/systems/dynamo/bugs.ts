@@ -1,4 +1,7 @@
-/** Injected bugs, all off by default. Each names the check that must catch it. */
+/**
+ * Injected bugs, all off by default. `mistake` describes the bug, and `caughtBy` names the check
+ * that must catch it.
+ */
 export const bugs = {
   "answer-before-the-copies": {
     mistake: "A write is acknowledged when it is durable only on the coordinator.",

@@ -1,6 +1,7 @@
 /**
  * Coordinator logic shared by reads and writes: tracking the contacted nodes and choosing
- * substitutes.
+ * substitutes. A call is one client request that this node coordinates, and its `asked` list holds
+ * the nodes contacted so far. A substitute's `standsFor` is the unavailable node that it replaces.
  */
 
 import type { Request } from "../../client/operation.ts";
@@ -128,7 +129,7 @@ export function retryWithSubstitutes(
         (node) => !failed.has(node) && !asked.some((each) => each.node === node),
       )
     : [];
-  const next = silent.map((each): Target => {
+  const nextTargets = silent.map((each): Target => {
     const node = substitutes.shift();
     if (node === undefined) return each;
     each.status = "given-up";
@@ -140,7 +141,7 @@ export function retryWithSubstitutes(
     asked.push(substitute);
     return substitute;
   });
-  sendToTargets(state, call, next, effects);
+  sendToTargets(state, call, nextTargets, effects);
   return true;
 }
 

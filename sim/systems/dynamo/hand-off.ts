@@ -9,9 +9,9 @@ import { hasDynamoBug, type NodeState } from "./state.ts";
 import { removeHint, storeVersions } from "./storage.ts";
 
 export function handOff(state: NodeState, effects: DynamoEffects): void {
-  for (const [to, kept] of state.hints) {
+  for (const [to, hintsByKey] of state.hints) {
     if (state.failed.has(to)) continue;
-    for (const [key, versions] of kept) {
+    for (const [key, versions] of hintsByKey) {
       const bytes = versions.reduce((sum, version) => sum + version.bytes, 0);
       effects.send(to, { kind: "hand-off", key, versions }, bytes);
       if (hasDynamoBug(state, "hint-forgotten-when-sent")) removeHint(state, to, key, versions);

@@ -22,6 +22,7 @@ interface BalancerState {
   healthy: readonly Address[];
   /** The nodes that have responded since the last health check. */
   readonly heard: Set<Address>;
+  /** Recent request IDs, used to ignore network duplicates. */
   readonly received: DuplicateFilter;
 }
 

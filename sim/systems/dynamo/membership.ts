@@ -1,6 +1,7 @@
 /**
  * Ring membership. An administrator adds a node, and every second each node gossips the membership
- * to a random peer (SOSP '07, §4.8.1).
+ * to a random peer (SOSP '07, §4.8.1). `state.joined` is a space-separated list of the nodes that
+ * have joined the ring since the start.
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -24,16 +25,21 @@ export function gossip({ self, setup, joined }: NodeState, effects: DynamoEffect
 export function onGossip(
   state: NodeState,
   from: Address,
-  theirs: string,
+  peerJoined: string,
   effects: DynamoEffects,
 ): void {
   const { joined } = state;
-  const all = hasDynamoBug(state, "gossip-taken-as-told") ? theirs : mergeMembers(joined, theirs);
-  if (all !== joined) effects.persist({ kind: "joined", machines: all });
-  if (all !== theirs) effects.send(from, { kind: "gossip", joined: all });
+  const merged = hasDynamoBug(state, "gossip-taken-as-told")
+    ? peerJoined
+    : mergeMembers(joined, peerJoined);
+  if (merged !== joined) effects.persist({ kind: "joined", machines: merged });
+  if (merged !== peerJoined) effects.send(from, { kind: "gossip", joined: merged });
 }
 
-/** Sorts the names, so that nodes that know the same members compute the same ring. */
+/**
+ * Returns the union of two membership lists. The names are sorted, so that nodes that know the same
+ * members compute the same ring.
+ */
 export const mergeMembers = (one: string, other: string): string =>
   [...new Set(`${one} ${other}`.split(" "))]
     .filter((name) => name !== "")

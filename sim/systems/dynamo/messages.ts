@@ -91,7 +91,7 @@ export interface Ping {
   readonly kind: "ping" | "pong";
 }
 
-/** The sorted names of the nodes that the sender knows to have joined the ring. */
+/** The sorted, space-separated names of the nodes that the sender knows to have joined the ring. */
 export interface Gossip {
   readonly kind: "gossip";
   readonly joined: string;

@@ -1,6 +1,9 @@
 /**
  * A Dynamo node, which coordinates requests, stores replicas and monitors its peers. Every node
  * runs this role (SOSP '07, §2.3: symmetry). Start reading here, then `requests.ts`.
+ *
+ * A "keep" disk record stores versions of a key. Its `standsFor` is set if they are a hint for that
+ * other node, and its `tell` is the message to send once the record is durable.
  */
 
 import type { RequestId } from "../../client/operation.ts";
@@ -46,8 +49,8 @@ export const node: Role<NodeState, DynamoMessage, DynamoRecord, NodeSetup> = {
       applyRecord(state, record);
     }
     if (restarted && records.length === 0) {
-      // The version counter was lost with the disk. Under the old name, new versions would look
-      // like ancestors.
+      // The disk was lost, and the version counter with it, so take a new vector clock name. Under
+      // the old name, new versions would look like ancestors.
       state.name = hasDynamoBug(state, "old-name-after-a-wipe") ? self : `${self}@${at}`;
       effects.persist({ kind: "name", name: state.name });
     }
@@ -85,7 +88,8 @@ function onMessage(
   markPeerAlive(state, from, effects);
   switch (message.kind) {
     case "forward":
-      // Load balancers do not expect an acknowledgment.
+      // Acknowledge only a request from another node. A request with no hops comes from a load
+      // balancer, which does not expect an acknowledgment.
       if (message.hops > 0) {
         effects.send(from, { kind: "taken", request: message.request.request });
       }
@@ -128,7 +132,10 @@ function onMessage(
   }
 }
 
-/** A request that is deliberately forwarded again is not a network duplicate. */
+/**
+ * True if the request is a network duplicate. A request that was deliberately forwarded again after
+ * a timeout (`mayBeTaken`) is not one.
+ */
 function isDuplicateRequest(
   { received }: NodeState,
   { request: { request }, hops, mayBeTaken }: Forward,
@@ -152,10 +159,12 @@ function onTimer(state: NodeState, timer: string, at: LocalTime, effects: Dynamo
     startAntiEntropy(state, effects);
     return scheduleAntiEntropy(state, effects);
   }
-  const number = Number(timer.slice(timer.indexOf("-") + 1));
-  if (timer.startsWith("passed-")) return onForwardTimeout(state, number as RequestId, at, effects);
-  const isWrite = state.coordinated.get(number)?.written !== undefined;
-  return (isWrite ? onWriteTimeout : onReadTimeout)(state, number, at, effects);
+  // The other timers are "passed-<request ID>" for forwarding and "call-<call ID>" for
+  // coordination.
+  const id = Number(timer.slice(timer.indexOf("-") + 1));
+  if (timer.startsWith("passed-")) return onForwardTimeout(state, id as RequestId, at, effects);
+  const isWrite = state.coordinated.get(id)?.written !== undefined;
+  return (isWrite ? onWriteTimeout : onReadTimeout)(state, id, at, effects);
 }
 
 /** Applies a durable record to memory and notifies any node that is waiting for it. */
@@ -163,7 +172,8 @@ function onPersisted(state: NodeState, record: DynamoRecord, effects: DynamoEffe
   applyRecord(state, record);
   if (record.kind !== "keep" || record.tell === undefined) return;
   const { to, message } = record.tell;
-  // A node can also hand off a hint to itself, and must acknowledge that too.
+  // The coordinator handles its own store acknowledgment directly. Every other message is sent,
+  // including the acknowledgment of a hint that the node handed off to itself.
   if (to === state.self && message.kind === "stored") onStored(state, message.call, to, effects);
   else effects.send(to, message);
 }

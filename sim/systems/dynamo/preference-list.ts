@@ -15,7 +15,10 @@ import {
 import type { Config } from "./settings.ts";
 import type { NodeSetup, NodeState, Target } from "./state.ts";
 
-/** A node's view of the ring. */
+/**
+ * A node's view of the ring. `joined` is a space-separated list of the nodes that have joined since
+ * the start.
+ */
 type Ring = Pick<NodeState, "setup" | "joined">;
 
 interface CachedLayout {
@@ -58,7 +61,10 @@ interface RingParameters extends Pick<Config, "strategy" | "tokens" | "copies"> 
   readonly newcomers: readonly Address[];
 }
 
-/** Tokens are derived from node names, so runs can share ring layouts. */
+/**
+ * Builds a layout from JSON-encoded `RingParameters`. Tokens are derived from node names, so runs
+ * can share the cached layouts.
+ */
 const getRingLayoutByName = memoizeRecent(256, (text): CachedLayout => {
   const { strategy, tokens, copies, members, newcomers } = JSON.parse(text) as RingParameters;
   const layout = createRingLayout({ strategy, tokens, names: members, joined: newcomers });
@@ -102,7 +108,10 @@ function getListAt(ring: Ring, position: number): PreferenceList {
   return list;
 }
 
-/** Returns the first N healthy nodes. A strict quorum uses no substitutes. */
+/**
+ * Returns the first N healthy nodes. A substitute's `standsFor` is the failed home replica that it
+ * replaces. A strict quorum uses no substitutes.
+ */
 export function selectTargets(
   list: readonly Address[],
   failed: ReadonlySet<Address>,
@@ -111,9 +120,11 @@ export function selectTargets(
   const isHealthy = (node: Address): boolean => !failed.has(node);
   const homes = list.slice(0, copies);
   const absent = homes.filter((node) => failed.has(node));
-  const others = sloppyQuorum ? list.slice(copies).filter(isHealthy) : [];
+  const substitutes = sloppyQuorum ? list.slice(copies).filter(isHealthy) : [];
   return [
     ...homes.filter(isHealthy).map((node) => ({ node, standsFor: undefined })),
-    ...others.slice(0, absent.length).map((node, index) => ({ node, standsFor: absent[index]! })),
+    ...substitutes
+      .slice(0, absent.length)
+      .map((node, index) => ({ node, standsFor: absent[index]! })),
   ];
 }

@@ -1,6 +1,7 @@
 /**
  * The read path. The coordinator contacts N nodes, responds after R have replied, and repairs stale
- * replicas.
+ * replicas. A coordinated request lists the contacted nodes in `asked` and their responses in
+ * `found`.
  */
 
 import type { Get } from "../../client/operation.ts";
@@ -36,9 +37,9 @@ export function coordinateRead(
 ): void {
   const call = beginCall(state, asked, undefined, at);
   const { key, targets } = asked;
-  const others = targets.filter(({ node }) => node !== state.self);
-  sendToTargets(state, call, others, effects);
-  if (others.length < targets.length) {
+  const remoteTargets = targets.filter(({ node }) => node !== state.self);
+  sendToTargets(state, call, remoteTargets, effects);
+  if (remoteTargets.length < targets.length) {
     onFound(state, call, state.self, getLocalVersions(state, key), effects);
   }
 }
@@ -95,7 +96,10 @@ function listDistinctValues(versions: Versions): readonly Value[] {
   return values;
 }
 
-/** Ends the read and sends read repairs to the home replicas that were stale. */
+/**
+ * Ends the read and sends read repairs to the home replicas that were stale. Substitutes, which
+ * have `standsFor` set, are not repaired.
+ */
 function finishRead(state: NodeState, call: number, effects: DynamoEffects): void {
   const coordinated = state.coordinated.get(call)!;
   const { key, found, asked } = coordinated;

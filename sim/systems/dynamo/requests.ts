@@ -1,6 +1,8 @@
 /**
  * Client request handling. Any node accepts a request and forwards it if another node should
- * coordinate it.
+ * coordinate it. `state.passedOn` holds the forwarded requests that have not been acknowledged.
+ * `mayBeTaken` is set on a request if an earlier coordinator did not respond and may already have
+ * written the value.
  */
 
 import type { RejectReason, Request, RequestId } from "../../client/operation.ts";
@@ -35,7 +37,8 @@ export function onRequest(
   const targets = getCurrentTargets(state, key);
   const needed = request.kind === "get" ? config.reads : config.writes;
   if (targets.length < needed) {
-    // The node that forwarded a write may have timed out on this one and sent the write elsewhere.
+    // Report an unknown outcome instead of a rejection if the write may be stored elsewhere. The
+    // node that forwarded it may have timed out on this node and sent it to another.
     const mayBeStored = mayBeTaken || (hops > 0 && request.kind !== "get");
     if (!mayBeStored) return reject("too-few-replicas");
     return effects.send(client, { kind: "failed", request: request.request, reason: "no-answer" });
@@ -50,11 +53,11 @@ export function onRequest(
   if (request.kind === "get") {
     return coordinateRead(state, { client, request, key, targets }, at, effects);
   }
-  // The coordinator always stores the version itself first, so that it never reuses the version's
-  // ID.
-  const extra = { node: self, standsFor: targets[0]?.standsFor ?? targets[0]?.node };
-  const all = isTarget ? targets : [...targets, extra];
-  coordinateWrite(state, { client, request, key, targets: all }, at, effects);
+  // A coordinator that is not a target adds itself as a substitute. It must always store the
+  // version itself first, so that it never reuses the version's ID.
+  const selfTarget = { node: self, standsFor: targets[0]?.standsFor ?? targets[0]?.node };
+  const writeTargets = isTarget ? targets : [...targets, selfTarget];
+  coordinateWrite(state, { client, request, key, targets: writeTargets }, at, effects);
 }
 
 /**

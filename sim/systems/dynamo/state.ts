@@ -67,7 +67,10 @@ export interface ForwardedRequest {
 export interface NodeState {
   readonly self: Address;
   readonly setup: NodeSetup;
-  /** The sorted names of the nodes that this node knows to have joined the ring since the start. */
+  /**
+   * The sorted, space-separated names of the nodes that this node knows to have joined the ring
+   * since the start.
+   */
   joined: string;
   /** This node's name in vector clocks. */
   name: string;
@@ -85,9 +88,13 @@ export interface NodeState {
   readonly trees: Map<number, MerkleTree>;
   /** The peers that this node considers failed. Other nodes may disagree. */
   readonly failed: Set<Address>;
+  /** Recent request IDs, used to ignore network duplicates. */
   readonly received: DuplicateFilter;
+  /** The last call ID. A call is one client request that this node coordinates. */
   calls: number;
+  /** The requests that this node is coordinating, by call ID. */
   readonly coordinated: Map<number, CoordinatedRequest>;
+  /** The requests that this node has forwarded and that have not been acknowledged. */
   readonly passedOn: Map<RequestId, ForwardedRequest>;
 }
 

@@ -21,15 +21,17 @@ export const treeDepth = 8;
 
 /** Returns all versions of a key on this node, including hinted ones. */
 export function getLocalVersions({ setup, keys, hints }: NodeState, key: string): Versions {
-  const own = keys.get(key)?.versions ?? [];
-  if (hints.size === 0) return own;
-  const forOthers = [...hints.values()].flatMap((kept) => kept.get(key) ?? []);
-  return forOthers.length === 0 ? own : reconcileVersions([...own, ...forOthers], setup.config);
+  const ownVersions = keys.get(key)?.versions ?? [];
+  if (hints.size === 0) return ownVersions;
+  const forOthers = [...hints.values()].flatMap((hintsByKey) => hintsByKey.get(key) ?? []);
+  return forOthers.length === 0
+    ? ownVersions
+    : reconcileVersions([...ownVersions, ...forOthers], setup.config);
 }
 
 /**
  * Persists versions unless they are already stored, and sends the `tell` message once they are
- * durable.
+ * durable. If `standsFor` is set, the versions are a hint for that node.
  */
 export function storeVersions(
   state: NodeState,
@@ -63,7 +65,8 @@ export function applyRecord(state: NodeState, record: DynamoRecord): void {
       state.name = record.name;
       return;
     case "joined":
-      // The record was built before earlier ones were flushed, so it may lack their members.
+      // Merge instead of replacing, because the record was built before earlier ones were flushed
+      // and may lack their members.
       return applyMembershipChange(
         state,
         hasDynamoBug(state, "gossip-taken-as-told")
@@ -74,7 +77,8 @@ export function applyRecord(state: NodeState, record: DynamoRecord): void {
       return removeHint(state, record.to, record.key, record.versions);
     case "keep": {
       const { key, versions, standsFor } = record;
-      // The sender may have a different view of the ring.
+      // If this node is not a home replica of the key, keep the versions as a hint. The sender may
+      // have a different view of the ring.
       const homes =
         standsFor === undefined ? getHomeReplicas(state, getCachedRingPosition(key)) : [standsFor];
       if (standsFor === undefined && homes.includes(state.self))
@@ -88,20 +92,20 @@ function applyOwnVersions(state: NodeState, key: string, versions: Versions): vo
   const { keys, setup } = state;
   const before = keys.get(key);
   const position = before?.position ?? getCachedRingPosition(key);
-  const now = mergeVersions(before?.versions ?? [], versions, setup.config);
+  const newVersions = mergeVersions(before?.versions ?? [], versions, setup.config);
   const mayForget = hasDynamoBug(state, "deletes-leave-nothing");
-  if (mayForget && now.every(({ value }) => value === undefined)) {
+  if (mayForget && newVersions.every(({ value }) => value === undefined)) {
     keys.delete(key);
     return updateMerkleTree(state, key, position, before?.versions ?? [], []);
   }
-  keys.set(key, { position, versions: now });
-  updateMerkleTree(state, key, position, before?.versions ?? [], now);
+  keys.set(key, { position, versions: newVersions });
+  updateMerkleTree(state, key, position, before?.versions ?? [], newVersions);
 }
 
 function addHint(state: NodeState, to: Address, key: string, versions: Versions): void {
-  const kept = state.hints.get(to) ?? new Map<string, Versions>();
-  kept.set(key, mergeVersions(kept.get(key) ?? [], versions, state.setup.config));
-  state.hints.set(to, kept);
+  const hintsByKey = state.hints.get(to) ?? new Map<string, Versions>();
+  hintsByKey.set(key, mergeVersions(hintsByKey.get(key) ?? [], versions, state.setup.config));
+  state.hints.set(to, hintsByKey);
 }
 
 /** Updates the Merkle tree of a key's range after the key changes. */
@@ -110,12 +114,17 @@ function updateMerkleTree(
   key: string,
   position: number,
   before: Versions,
-  now: Versions,
+  newVersions: Versions,
 ): void {
   const range = findRangeEnd(state, position);
   const tree = state.trees.get(range) ?? emptyTree(treeDepth);
   state.trees.set(range, tree);
-  rehash(tree, getLeafIndex(tree, position), hashVersions(key, before), hashVersions(key, now));
+  rehash(
+    tree,
+    getLeafIndex(tree, position),
+    hashVersions(key, before),
+    hashVersions(key, newVersions),
+  );
 }
 
 /**
@@ -142,12 +151,12 @@ function applyMembershipChange(state: NodeState, machines: string): void {
 
 /** Removes delivered hints and keeps any versions that were added since. */
 export function removeHint(state: NodeState, to: Address, key: string, versions: Versions): void {
-  const kept = state.hints.get(to);
+  const hintsByKey = state.hints.get(to);
   const delivered = new Set(versions.map(formatVersionId));
-  const remaining = (kept?.get(key) ?? []).filter(
+  const remaining = (hintsByKey?.get(key) ?? []).filter(
     (version) => !delivered.has(formatVersionId(version)),
   );
-  if (remaining.length > 0) kept?.set(key, remaining);
-  else kept?.delete(key);
-  if (kept?.size === 0) state.hints.delete(to);
+  if (remaining.length > 0) hintsByKey?.set(key, remaining);
+  else hintsByKey?.delete(key);
+  if (hintsByKey?.size === 0) state.hints.delete(to);
 }

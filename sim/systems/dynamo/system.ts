@@ -11,19 +11,19 @@ import { loadBalancer } from "./load-balancer.ts";
 import { node } from "./node.ts";
 import { type Config, configure, settings } from "./settings.ts";
 
-const { shown, changed } = settingTexts<Config>(settings, bugs);
+const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(settings, bugs);
 
 /** Assumption: the latency of a flushed append on a disk with power-loss protection. */
 const flush = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
-/** Throws a RangeError for settings that contradict each other. */
+/** Creates a Dynamo system. Throws a RangeError for settings that contradict each other. */
 export function dynamo(changes: Partial<Config> = {}): System {
   const config = configure(changes);
   return {
     name: "dynamo",
-    settings: shown(config),
+    settings: listSettings(config),
     deploy: (plan) => deploy(plan, config),
-    with: (texts) => dynamo({ ...config, ...changed(config, texts) }),
+    with: (texts) => dynamo({ ...config, ...parseSettings(config, texts) }),
   };
 }
 

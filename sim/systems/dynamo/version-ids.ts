@@ -1,8 +1,9 @@
 /**
  * Version IDs, each a coordinator name and that coordinator's counter. A vector clock stores one
- * counter per name, so a version supersedes all earlier versions with the same name. With
- * `tellsWritesApart`, a write that has not seen the coordinator's latest version of the key gets a
- * separate name.
+ * counter per name, so a version supersedes all earlier versions with the same name. With the
+ * `tellsWritesApart` setting, a write that has not seen the coordinator's latest version of the key
+ * gets a separate name. `state.made` then holds, for each key, the latest version under each of
+ * this node's names.
  */
 
 import { getNodeCount, type VectorClock } from "../../parts/vector-clock.ts";
@@ -35,7 +36,8 @@ function recordVersion(
 ): void {
   const { node, count } = version;
   state.made ??= new Map();
-  // A late hint or repair can put an older version after a newer one on disk.
+  // Keep the newer version, because a late hint or repair can put an older version after a newer
+  // one on disk.
   if (state.made.get(key)?.some((each) => each.node === node && each.count > count)) return;
   const others = (state.made.get(key) ?? []).filter((each) => each.node !== node);
   state.made.set(key, [...others, { node, count }]);

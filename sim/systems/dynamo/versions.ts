@@ -55,58 +55,72 @@ export function reconcileVersions(versions: Versions, config: Config): Versions 
   if (reconciliation === "last-writer-wins" || bugs.includes("latest-sibling-kept")) {
     return [versions.reduce((last, each) => (isLater(each, last) ? each : last))];
   }
-  const keepsAll = bugs.includes("ancestors-kept");
+  const keepsAncestors = bugs.includes("ancestors-kept");
   const survivors: Version[] = [];
   for (let index = 0; index < versions.length; index += 1) {
-    if (!isReplaced(versions, index, keepsAll)) survivors.push(versions[index]!);
+    if (!isReplaced(versions, index, keepsAncestors)) survivors.push(versions[index]!);
   }
   return survivors.length < 2 ? survivors : survivors.sort(compareVersionIds);
 }
 
-/** Merges two sets of versions. Returns `some` itself if `others` adds nothing. */
-export function mergeVersions(some: Versions, others: Versions, config: Config): Versions {
-  if (some === others || others.length === 0) return some;
+/** Merges two sets of versions. Returns `existing` itself if `others` adds nothing. */
+export function mergeVersions(existing: Versions, others: Versions, config: Config): Versions {
+  if (existing === others || others.length === 0) return existing;
   const { reconciliation, bugs } = config;
   if (reconciliation === "last-writer-wins" || bugs.length > 0) {
-    return reconcileVersions([...some, ...others], config);
+    return reconcileVersions([...existing, ...others], config);
   }
-  // Within each input, no version supersedes another.
-  const all: Version[] = [];
-  let added = 0;
-  for (const version of some) {
-    while (added < others.length && compareVersionIds(others[added]!, version) < 0) {
-      addIfNotCovered(all, others[added++]!, some, true);
+  // Merge the two sorted lists. Within each list no version supersedes another, so each version is
+  // checked only against the other list.
+  const merged: Version[] = [];
+  let incomingIndex = 0;
+  for (const version of existing) {
+    while (
+      incomingIndex < others.length &&
+      compareVersionIds(others[incomingIndex]!, version) < 0
+    ) {
+      addIfNotCovered(merged, others[incomingIndex++]!, existing, true);
     }
-    addIfNotCovered(all, version, others, false);
+    addIfNotCovered(merged, version, others, false);
   }
-  while (added < others.length) addIfNotCovered(all, others[added++]!, some, true);
-  return areSameVersions(all, some) ? some : all;
+  while (incomingIndex < others.length)
+    addIfNotCovered(merged, others[incomingIndex++]!, existing, true);
+  return areSameVersions(merged, existing) ? existing : merged;
 }
 
-/** Returns true if merging `others` would change `some`. */
-export function addsNewVersions(some: Versions, others: Versions, config: Config): boolean {
+/** Returns true if merging `others` would change `existing`. */
+export function addsNewVersions(existing: Versions, others: Versions, config: Config): boolean {
   if (config.reconciliation === "last-writer-wins" || config.bugs.length > 0) {
-    return !areSameVersions(some, mergeVersions(some, others, config));
+    return !areSameVersions(existing, mergeVersions(existing, others, config));
   }
-  for (const version of others) if (!isCovered(version, some, true)) return true;
-  for (const version of some) if (isCovered(version, others, false)) return true;
+  for (const version of others) if (!isCovered(version, existing, true)) return true;
+  for (const version of existing) if (isCovered(version, others, false)) return true;
   return false;
 }
 
-function addIfNotCovered(all: Version[], version: Version, others: Versions, same: boolean): void {
-  if (!isCovered(version, others, same)) all.push(version);
+function addIfNotCovered(
+  merged: Version[],
+  version: Version,
+  others: Versions,
+  countsSelf: boolean,
+): void {
+  if (!isCovered(version, others, countsSelf)) merged.push(version);
 }
 
 /**
- * Returns true if a version in `by` descends from this one. If `same` is set, the version itself
- * also counts.
+ * Returns true if one of `candidates` descends from this version. If `countsSelf` is set, the
+ * version itself also counts.
  */
-function isCovered({ node, count, clock }: Version, by: Versions, same: boolean): boolean {
-  for (const other of by) {
+function isCovered(
+  { node, count, clock }: Version,
+  candidates: Versions,
+  countsSelf: boolean,
+): boolean {
+  for (const other of candidates) {
     // Fast path for the common case: `other` has not seen the write that created this version.
     if (getNodeCount(other.clock, node) < count) continue;
     if (other.count === count && other.node === node) {
-      if (same) return true;
+      if (countsSelf) return true;
     } else if (descends(other.clock, clock)) return true;
   }
   return false;
@@ -116,14 +130,14 @@ const isLater = (one: Version, other: Version): boolean =>
   one.at > other.at || (one.at === other.at && compareVersionIds(one, other) > 0);
 
 /** Returns true if the version has a descendant in the list or duplicates an earlier element. */
-function isReplaced(versions: Versions, index: number, keepsAll: boolean): boolean {
+function isReplaced(versions: Versions, index: number, keepsAncestors: boolean): boolean {
   const version = versions[index]!;
   for (let otherIndex = 0; otherIndex < versions.length; otherIndex += 1) {
     if (otherIndex === index) continue;
     const other = versions[otherIndex]!;
     if (other.count === version.count && other.node === version.node) {
       if (otherIndex < index) return true;
-    } else if (!keepsAll && descends(other.clock, version.clock)) return true;
+    } else if (!keepsAncestors && descends(other.clock, version.clock)) return true;
   }
   return false;
 }
@@ -173,13 +187,13 @@ export function parseContext(text: string | undefined): Context {
   let end = lineEnd(text, 0);
   const fastest = end === 0 ? undefined : (text.slice(0, end) as Address);
   while (end < text.length) {
-    const first = end + 1;
-    const second = text.indexOf(" ", first) + 1;
-    const third = text.indexOf(" ", second) + 1;
-    end = lineEnd(text, third);
-    const count = Number(text.slice(first, second));
-    const node = internNodeName(text.slice(third, end));
-    clock.push({ node, count, at: Number(text.slice(second, third)) });
+    const countStart = end + 1;
+    const timeStart = text.indexOf(" ", countStart) + 1;
+    const nodeStart = text.indexOf(" ", timeStart) + 1;
+    end = lineEnd(text, nodeStart);
+    const count = Number(text.slice(countStart, timeStart));
+    const node = internNodeName(text.slice(nodeStart, end));
+    clock.push({ node, count, at: Number(text.slice(timeStart, nodeStart)) });
   }
   return { clock, fastest };
 }

@@ -1,6 +1,7 @@
 /**
  * The write path. The coordinator persists the version, sends it to the other N - 1 replicas, and
- * responds after W acknowledgments.
+ * responds after W acknowledgments. A `call` is the number of one coordinated request. A target
+ * with `standsFor` is a substitute that stores the write as a hint for that unavailable node.
  */
 
 import type { Delete, Put } from "../../client/operation.ts";
@@ -52,6 +53,7 @@ export function coordinateWrite(
   const call = beginCall(state, parameters, [version], at);
   const ownTarget = targets.find(({ node }) => node === self);
   if (ownTarget?.standsFor !== undefined) effects.mark("hint-kept");
+  // Once the record is on disk, this node sends itself the acknowledgment.
   const tell = { to: self, message: { kind: "stored", call } } as const;
   // Persist the version even if it has already lost to a later timestamp, so that a restart does
   // not reuse its counter.
@@ -89,8 +91,8 @@ export function onStored(
     if (others.length > 0) sendToTargets(state, call, others, effects);
   }
   const { writes } = state.setup.config;
-  const needed = hasDynamoBug(state, "answer-before-the-copies") ? 1 : writes;
-  if (!coordinated.isAnswered && countResponses(coordinated) >= needed)
+  const requiredAcks = hasDynamoBug(state, "answer-before-the-copies") ? 1 : writes;
+  if (!coordinated.isAnswered && countResponses(coordinated) >= requiredAcks)
     respondToClient(coordinated, effects);
   if (!hasPendingResponses(coordinated)) endCall(state, call, effects);
 }

@@ -98,7 +98,7 @@ export const groupBugs = {
   },
 } as const satisfies BugTable;
 
-/** Bugs that appear only in a fleet with multiple partitions. */
+/** Bugs that appear only in a fleet, which is a deployment with multiple partitions. */
 export const fleetBugs = {
   "beats-renew-what-was-taken-back": {
     mistake:

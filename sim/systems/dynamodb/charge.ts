@@ -18,19 +18,19 @@ export const isTableOnlyCharge = (charge: Charge): boolean =>
 
 /** Sums the charges of a transaction's parts. The total has index units only if some part does. */
 export function sumCharges(charges: readonly Partial<Charge>[]): Charge {
-  let [units, onLocal, inOtherRegions] = [0, 0, 0];
-  let onIndexes: number | undefined;
+  let [units, lsiUnits, inOtherRegions] = [0, 0, 0];
+  let gsiUnits: number | undefined;
   for (const charge of charges) {
     const { units: tableUnits = 0, indexUnits, localIndexUnits = 0, otherRegionUnits = 0 } = charge;
     units += tableUnits;
-    onLocal += localIndexUnits;
+    lsiUnits += localIndexUnits;
     inOtherRegions += otherRegionUnits;
-    if (indexUnits !== undefined) onIndexes = (onIndexes ?? 0) + indexUnits;
+    if (indexUnits !== undefined) gsiUnits = (gsiUnits ?? 0) + indexUnits;
   }
   return {
     units,
-    ...(onIndexes === undefined ? {} : { indexUnits: onIndexes }),
-    ...(onLocal === 0 ? {} : { localIndexUnits: onLocal }),
+    ...(gsiUnits === undefined ? {} : { indexUnits: gsiUnits }),
+    ...(lsiUnits === 0 ? {} : { localIndexUnits: lsiUnits }),
     ...(inOtherRegions === 0 ? {} : { otherRegionUnits: inOtherRegions }),
   };
 }

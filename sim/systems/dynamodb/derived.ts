@@ -29,11 +29,12 @@ export interface DerivedDataSetup {
 }
 
 /**
- * Returns undefined if the table has no indexes, stream, TTL or multi-Region strong consistency.
+ * Creates a table's derived data setup. Returns undefined if the table has no indexes, stream, TTL
+ * or multi-Region strong consistency.
  */
 export function createDerivedDataSetup(
   table: TableSpec,
-  helpers: Pick<DerivedDataSetup, "routers" | "streams">,
+  servers: Pick<DerivedDataSetup, "routers" | "streams">,
 ): DerivedDataSetup | undefined {
   const indexes = (table.indexes ?? []).filter(isGlobal);
   const followers = indexes.map(({ name }) => indexTable(table.name, name));
@@ -43,5 +44,5 @@ export function createDerivedDataSetup(
     table.indexes === undefined &&
     table.expiry === undefined &&
     table.strong === undefined;
-  return isPlain ? undefined : { table, followers, ...helpers };
+  return isPlain ? undefined : { table, followers, ...servers };
 }

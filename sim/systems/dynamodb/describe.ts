@@ -235,6 +235,7 @@ function describeRecords(records: readonly LogRecord[]): string {
   const last = records[records.length - 1];
   if (first === undefined || last === undefined) return "no records";
   if (records.length > 1) return `records ${first.lsn}..${last.lsn}`;
+  // An empty key marks a new leader's own first record, which changes no item.
   const content =
     first.key === "" ? "own" : `r${first.request} ${first.key}=${first.value ?? "none"}`;
   return `record ${first.lsn} ${content}`;

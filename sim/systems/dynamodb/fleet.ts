@@ -70,14 +70,14 @@ export function fleet(options: FleetOptions): System {
     tables: requested,
     ...settings
   } = options;
-  const transacting = resolveTransactionOptions(transactions);
+  const transactionOptions = resolveTransactionOptions(transactions);
   // Roles keep the configuration in their state. Tagging it as a setup means that adding a setting
   // does not change the state hash.
   const config = asSetup(configure(settings));
   const expandedTables = applyDefaultPeaks(withIndexTables(expandGlobalTables(requested)), config);
-  const tables = [...expandedTables, ...createLedgerTables(expandedTables, transacting)];
+  const tables = [...expandedTables, ...createLedgerTables(expandedTables, transactionOptions)];
   validateAutoScaling(tables, config);
-  validateStrongGlobalTables(tables, transacting !== undefined);
+  validateStrongGlobalTables(tables, transactionOptions !== undefined);
   checkQuotas(tables, config);
   evaluateTableChanges(changes, indexTablesByName(tables), config);
   const warnings = [
@@ -101,7 +101,7 @@ export function fleet(options: FleetOptions): System {
         changes,
         consumers,
         ...(packing && { packing }),
-        ...(transacting && { transactions: transacting }),
+        ...(transactionOptions && { transactions: transactionOptions }),
       }),
     with: (texts) => fleet({ ...options, ...parseDynamoDbSettings(config, texts) }),
   };
@@ -128,17 +128,19 @@ function validateAutoScaling(tables: readonly TableSpec[], { admission }: Config
 }
 
 /**
- * Transactions are local to one Region (developer guide, global tables), so each Region has its own
- * coordinators and ledger.
+ * Creates the transaction ledger tables. Transactions are local to one Region (developer guide,
+ * global tables), so each Region has its own coordinators and ledger.
  */
 function createLedgerTables(
   tables: readonly TableSpec[],
-  transacting: TransactionOptions | undefined,
+  transactionOptions: TransactionOptions | undefined,
 ): readonly TableSpec[] {
-  if (transacting === undefined) return [];
+  if (transactionOptions === undefined) return [];
   // If there are no tables yet, the tables created later are all in one Region.
   const regions = new Set(
     tables.length === 0 ? [undefined] : tables.map(({ replica }) => replica?.region),
   );
-  return [...regions].map((region) => createLedgerSpec(transacting.ledgerPartitions, region));
+  return [...regions].map((region) =>
+    createLedgerSpec(transactionOptions.ledgerPartitions, region),
+  );
 }

@@ -25,6 +25,7 @@ export const createInternalRequestId = (sender: Address, count: number): Request
  */
 const senderNumbers = new Map<Address, number>();
 
+/** Returns a 16-bit number from the hash of the sender's address. */
 function getSenderNumber(sender: Address): number {
   const cached = senderNumbers.get(sender);
   if (cached !== undefined) return cached;

@@ -47,5 +47,7 @@ test("a table's preloaded bytes are divided among its partitions", (t) => {
 
 test("a topology with only two zones is rejected", (t) => {
   const two = zones(1).slice(0, 2);
-  t.throws(() => layOut(two, [table(1)]), { message: /at least three zones with storage nodes, got 2/ });
+  t.throws(() => layOut(two, [table(1)]), {
+    message: /at least three zones with storage nodes, got 2/,
+  });
 });

@@ -41,20 +41,26 @@ const replicas = 3;
  * Spreads partitions evenly over nodes, and leaders evenly over zones. Throws a RangeError if fewer
  * than three zones have storage nodes.
  *
- * @param before The number of partitions that are already placed.
+ * @param alreadyPlaced The number of partitions that are already placed.
  */
-export function layOut(zones: readonly Zone[], tables: readonly TableSpec[], before = 0): Layout {
-  const all = zones.filter(({ machines }) => machines > 0);
-  if (all.length < replicas) {
-    throw new RangeError(`expected at least three zones with storage nodes, got ${all.length}`);
+export function layOut(
+  zones: readonly Zone[],
+  tables: readonly TableSpec[],
+  alreadyPlaced = 0,
+): Layout {
+  const storageZones = zones.filter(({ machines }) => machines > 0);
+  if (storageZones.length < replicas) {
+    throw new RangeError(
+      `expected at least three zones with storage nodes, got ${storageZones.length}`,
+    );
   }
-  let placed = before;
+  let placed = alreadyPlaced;
   const routes: Route[] = [];
   const witnesses = new Map<string, Address>();
   for (const table of tables) {
     const { name, strong } = table;
     const partitions = countInitialPartitions(table);
-    const storage = strong === undefined ? all : interleaveZonesByRegion(all);
+    const storage = strong === undefined ? storageZones : interleaveZonesByRegion(storageZones);
     for (const [index, range] of evenRanges(partitions).entries()) {
       const id = partitions === 1 ? name : `${name}-${String(index + 1).padStart(5, "0")}`;
       const members = chooseMembers(id, storage, placed);
@@ -67,7 +73,7 @@ export function layOut(zones: readonly Zone[], tables: readonly TableSpec[], bef
     }
   }
   return {
-    nodes: all.flatMap(({ name, machines }) =>
+    nodes: storageZones.flatMap(({ name, machines }) =>
       Array.from({ length: machines }, (_, index) => ({
         address: nodeName(name, index),
         zone: name,
@@ -98,8 +104,10 @@ function findWitness(
 ): Address | undefined {
   const { witness } = strong ?? {};
   if (witness === undefined) return undefined;
-  const found = members.find((member) => getHostAddress(member).startsWith(`storage-${witness}-`));
-  if (found !== undefined) return found;
+  const witnessMember = members.find((member) =>
+    getHostAddress(member).startsWith(`storage-${witness}-`),
+  );
+  if (witnessMember !== undefined) return witnessMember;
   throw new RangeError(
     `unknown witness Region "${witness}": expected one of the Regions in the topology`,
   );
@@ -113,10 +121,12 @@ export const nodeName = (zone: string, index: number): Address =>
  * possible.
  */
 function chooseMembers(id: string, storage: readonly Zone[], placed: number): Address[] {
-  return Array.from({ length: replicas }, (_, copy) => {
-    const { name, machines } = storage[(placed + copy) % storage.length]!;
+  return Array.from({ length: replicas }, (_, replicaIndex) => {
+    const { name, machines } = storage[(placed + replicaIndex) % storage.length]!;
+    // After each full pass over the nodes, shift each replica by a different offset, so that new
+    // combinations of nodes are used.
     const round = Math.floor(placed / (machines * storage.length));
-    const turn = Math.floor(placed / storage.length) + copy * round;
-    return replicaOn(id, nodeName(name, turn % machines));
+    const nodeIndex = Math.floor(placed / storage.length) + replicaIndex * round;
+    return replicaOn(id, nodeName(name, nodeIndex % machines));
   });
 }

@@ -1,7 +1,10 @@
 import type { Sdks } from "../../client/retry-policy.ts";
 import { ms, seconds } from "../../kernel/time.ts";
 
-/** The retry behavior of the AWS SDKs. Clients default to the JavaScript SDK's. */
+/**
+ * The retry behavior of the AWS SDKs. `usual` names the default SDK, and `figures` lists the client
+ * settings that each SDK overrides.
+ */
 export const sdks: Sdks = {
   usual: "javascript",
   figures: {

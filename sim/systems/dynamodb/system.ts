@@ -58,18 +58,18 @@ function deploy(
   const withStorage = zones.filter(({ machines }) => machines > 0).map(({ name }) => name);
   const sites = createReplicaSites(chosen ?? withStorage);
   const members = sites.map(({ name }) => address("storage", name));
-  const first = address("storage", firstLeader ?? sites[0]?.name ?? "");
+  const initialLeader = address("storage", firstLeader ?? sites[0]?.name ?? "");
   const machines = zones.flatMap((zone) => listZoneMachines(zone, sites));
   const placements: Placement[] = sites.map(({ name }) =>
     place({
       address: address("storage", name),
       machine: `storage-${name}`,
       role: replica,
-      setup: { members, config, firstLeader: first },
+      setup: { members, config, firstLeader: initialLeader },
       disk: [{ kind: "formatted" }],
     }),
   );
-  const routes = createSingleRouteMap(members, first);
+  const routes = createSingleRouteMap(members, initialLeader);
   for (const { name } of zones) {
     const setup = { config, routes, metadata: [] };
     const at = { address: address("router", name), machine: `router-${name}` };
@@ -77,13 +77,13 @@ function deploy(
   }
   if (drains.length > 0) {
     machines.push({ name: "control", zone: zones[zones.length - 1]!.name });
-    const orders = drains.map(({ zone, at }) => ({ replica: address("storage", zone), at }));
+    const drainOrders = drains.map(({ zone, at }) => ({ replica: address("storage", zone), at }));
     placements.push(
       place({
         address: "auto-admin" as Address,
         machine: "control",
         role: controlPlane,
-        setup: { drains: orders },
+        setup: { drains: drainOrders },
       }),
     );
   }
@@ -99,8 +99,8 @@ interface ReplicaSite {
 
 const createReplicaSites = (zones: readonly string[]): readonly ReplicaSite[] =>
   zones.map((zone, index) => {
-    const before = zones.slice(0, index).filter((other) => other === zone).length;
-    return { name: before === 0 ? zone : `${zone}-${before + 1}`, zone };
+    const earlierInZone = zones.slice(0, index).filter((other) => other === zone).length;
+    return { name: earlierInZone === 0 ? zone : `${zone}-${earlierInZone + 1}`, zone };
   });
 
 /** Returns the zone's storage machines and its router. */

@@ -1,7 +1,8 @@
 /**
  * How a storage server maintains its membership (the list of its partitions). It requests the list
  * periodically, and immediately after its connection breaks. It retries requests that time out. If
- * its lease expires, it takes itself out of service until it gets a response (PES15).
+ * its lease expires, it takes itself out of service until it gets a response (PES15, AWS's summary
+ * of the 2015 incident).
  *
  * The timing rules are this model's own. The lease starts when the request is sent, because the
  * list is at least that recent. A response to a request that has timed out is ignored, because its
@@ -24,6 +25,7 @@ export function beginMembership(state: ServerState, at: LocalTime, effects: Flee
 
 export function requestMembership(state: ServerState, at: LocalTime, effects: FleetEffects): void {
   const { index, service, config } = state.setup;
+  // `asks` numbers the requests, and `asked` counts them per second for metrics.
   state.asks += 1;
   state.pending = { number: state.asks, at };
   addToSecondCounter(state.asked, at, 1);
@@ -56,11 +58,15 @@ export function onRequestTimeout(state: ServerState, at: LocalTime, effects: Fle
   state.failures += 1;
   effects.mark("not-in-time");
   if (!backOff) return requestMembership(state, at, effects);
-  let bound: number = timeLimit;
-  for (let doubled = 0; doubled < state.failures && bound < backOffCap; doubled += 1) bound *= 2;
-  effects.setTimer("retry", 0 as Duration, Math.min(bound, backOffCap) as Duration);
+  let maxBackoff: number = timeLimit;
+  for (let doubled = 0; doubled < state.failures && maxBackoff < backOffCap; doubled += 1)
+    maxBackoff *= 2;
+  effects.setTimer("retry", 0 as Duration, Math.min(maxBackoff, backOffCap) as Duration);
 }
 
+/**
+ * Handles a heartbeat from the service by restarting the timer that detects a broken connection.
+ */
 export function onBeat(state: ServerState, effects: FleetEffects): void {
   const { silence } = state.setup.config;
   effects.setTimer("silence", silence, silence);
@@ -75,8 +81,10 @@ export function onConnectionLost(state: ServerState, at: LocalTime, effects: Fle
 }
 
 /**
- * Constant work: applies a push and acknowledges it. A push that confirms an earlier acknowledgment
- * counts as a response to a request sent at the time of that acknowledgment.
+ * Applies and acknowledges a push, which is how the constant-work design delivers the list.
+ * `push.acknowledged` is the last push whose acknowledgment reached the service. If the list is now
+ * up to date (`complete`), the server renews its lease, counted from when it sent that
+ * acknowledgment.
  */
 export function onPush(state: ServerState, push: Push, at: LocalTime, effects: FleetEffects): void {
   const { index, service } = state.setup;

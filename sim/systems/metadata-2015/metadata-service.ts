@@ -22,8 +22,9 @@ export interface ServiceSetup {
 interface ServerEntry {
   /** When the server's grant of its partitions ends, on the service's clock. */
   grantedUntil: LocalTime;
-  /** The number of pushes sent, and the last one acknowledged. */
+  /** The number of pushes sent. */
   pushed: number;
+  /** The number of the last push that the server acknowledged, or 0 if there is none. */
   acknowledged: number;
   /** The server's list version. */
   version: number;
@@ -108,9 +109,10 @@ function sendPush(state: ServiceState, task: Prepare, at: LocalTime, effects: Fl
   const { servers, config } = state.setup;
   const { pushChanges, changeEvery, lease } = config;
   const entry = state.entries[task.server]!;
-  const latest = Math.floor(Math.max(0, at) / changeEvery);
-  const upTo = task.whole ? latest : Math.min(latest, entry.version + pushChanges);
-  const complete = upTo === latest;
+  // The list changes once per `changeEvery`, so its current version follows from the time.
+  const latestVersion = Math.floor(Math.max(0, at) / changeEvery);
+  const upTo = task.whole ? latestVersion : Math.min(latestVersion, entry.version + pushChanges);
+  const complete = upTo === latestVersion;
   entry.pushed += 1;
   if (complete) entry.grantedUntil = after(at, lease);
   const { pushed: number, acknowledged } = entry;

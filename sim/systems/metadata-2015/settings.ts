@@ -1,7 +1,7 @@
 /**
- * Settings for the metadata system, each with its meaning, unit, default and source. The public
- * account of the incident describes the mechanism but gives almost no numbers, so most values are
- * assumptions. The defaults were chosen together; `costs.ts` shows the calculation.
+ * Settings for the metadata system, each with its meaning, unit, default and source. PES15, AWS's
+ * public summary of the 2015 incident, describes the mechanism but gives almost no numbers, so most
+ * values are assumptions. The defaults were chosen together; `costs.ts` shows the calculation.
  */
 
 import { ms, seconds } from "../../kernel/time.ts";

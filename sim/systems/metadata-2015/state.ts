@@ -38,8 +38,9 @@ export interface ServerState {
   acknowledged: Map<number, LocalTime>;
   /** The list version reached through pushes. */
   version: number;
-  /** For metrics: the requests sent in each second, and how many of them got a response in time. */
+  /** For metrics: the number of membership requests sent in each second. */
   readonly asked: number[];
+  /** For metrics: how many of each second's requests got a response in time. */
   readonly answered: number[];
   readonly absences: Absence[];
   readonly items: Map<string, StoredItem>;

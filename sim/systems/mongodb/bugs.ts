@@ -1,4 +1,7 @@
-/** Injected bugs, all off by default. Each names the check that must catch it. */
+/**
+ * Injected bugs, all off by default. `mistake` describes the bug, and `caughtBy` names the check
+ * that must catch it.
+ */
 export const bugs = {
   "majority-counts-one-short": {
     mistake: "A write counts as majority-committed when it is on one member fewer than a majority.",

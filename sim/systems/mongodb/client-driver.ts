@@ -40,9 +40,11 @@ type DriverSetup = TopologyView["setup"];
 
 interface DriverState extends TopologyView, RequestQueueState {
   readonly setup: DriverSetup;
+  /** Detects network duplicates among the requests that members have sent back as "not-primary". */
   readonly returned: ReplayWindow;
   /** The oplog position that each client's session has seen. Empty if sessions are off. */
   readonly sessions: Map<Address, OpTime>;
+  /** The sequence number of the last request sent. */
   turn: number;
 }
 
@@ -135,15 +137,22 @@ function routeRequest(state: DriverState, queued: QueuedRequest, effects: Driver
   state.turn += 1;
   const { turn } = state;
   const bytes = "bytes" in request ? request.bytes : 0;
-  let ask: RoutedMongoRequest = { kind: "ask", turn, client, request };
-  if (preference !== "primary") ask = { ...ask, mayBeSecondary: true };
-  if (state.setup.config.causalSessions) ask = withSession(state, ask);
-  effects.send(to, ask, bytes);
+  let routedRequest: RoutedMongoRequest = { kind: "ask", turn, client, request };
+  if (preference !== "primary") routedRequest = { ...routedRequest, mayBeSecondary: true };
+  if (state.setup.config.causalSessions) routedRequest = withSession(state, routedRequest);
+  effects.send(to, routedRequest, bytes);
 }
 
-function withSession({ sessions }: DriverState, ask: RoutedMongoRequest): RoutedMongoRequest {
-  const after = sessions.get(ask.client);
-  return after === undefined || !isPlainRead(ask.request)
-    ? { ...ask, isInSession: true }
-    : { ...ask, isInSession: true, after };
+/**
+ * Marks the request as part of a causal session. A plain read also gets `after`, the oplog position
+ * that the member must reach before it responds.
+ */
+function withSession(
+  { sessions }: DriverState,
+  routedRequest: RoutedMongoRequest,
+): RoutedMongoRequest {
+  const after = sessions.get(routedRequest.client);
+  return after === undefined || !isPlainRead(routedRequest.request)
+    ? { ...routedRequest, isInSession: true }
+    : { ...routedRequest, isInSession: true, after };
 }

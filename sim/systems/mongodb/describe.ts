@@ -23,6 +23,7 @@ export function describe(message: MongoMessage | MongoRecord): string {
     case "stand-now":
     case "ask-copy":
       return message.kind;
+    // `as` identifies the shard primary that sent the request. It is absent for a router.
     case "ask-map":
       return message.as === undefined
         ? "ask-map"

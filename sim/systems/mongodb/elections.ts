@@ -1,7 +1,10 @@
 /**
  * Elections in replication protocol version 1. A secondary that stops hearing from the primary
  * first holds a dry-run election, and increments the term only if it would win. Each member votes
- * once per term, and never for a candidate that is behind it.
+ * once per term, and never for a candidate whose oplog is behind its own.
+ *
+ * `state.standing` is this member's candidacy in progress, and `state.last` is the optime of its
+ * last oplog entry. In a vote, `own` is the voter's current term.
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -12,8 +15,9 @@ import { buggy, isUp, listOtherMembers, type MemberState } from "./state.ts";
 import { isElectable, noteTerm, scheduleElectionTimeout } from "./terms.ts";
 
 /**
- * The timer is not reset on each message. When it fires, it is set again if the primary has been
- * heard from since.
+ * Starts a dry-run election if the primary has been silent for the election timeout. Messages from
+ * the primary do not reset the timer. They update `primaryAt`, and this handler sets the timer
+ * again for the remaining time.
  */
 export function onElectionTimer(state: MemberState, effects: MongoEffects): void {
   const { setup, primaryAt, role } = state;

@@ -1,7 +1,11 @@
 /**
  * Flow control: a primary that is far ahead of the majority commit point accepts fewer writes per
- * second, so that the secondaries can catch up. A write that gets no ticket waits for the next
- * second, as long as its client is still waiting.
+ * second, so that the secondaries can catch up. Each write needs a ticket. A write that gets no
+ * ticket waits for the next second, as long as its client is still waiting.
+ *
+ * `flow.permitted` is the number of tickets for the current second, and `flow.left` is the number
+ * still unused. `flow.sustained` is the majority commit position at the start of that second
+ * (`flow.since`).
  */
 
 import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
@@ -90,34 +94,44 @@ function refill(state: MemberState, flow: FlowControl): void {
   const passed = state.at - flow.since;
   if (passed < period) return;
   const sustained = getOpTimeLsn(state.committed);
-  const applied = ((sustained - flow.sustained) * period) / passed;
-  const used = ((flow.permitted - flow.left) * period) / passed;
-  flow.permitted = Math.max(minTickets, computeTicketLimit(state, flow.permitted, applied, used));
+  const commitRate = ((sustained - flow.sustained) * period) / passed;
+  const ticketUseRate = ((flow.permitted - flow.left) * period) / passed;
+  flow.permitted = Math.max(
+    minTickets,
+    computeTicketLimit(state, flow.permitted, commitRate, ticketUseRate),
+  );
   flow.left = flow.permitted;
   flow.since = state.at;
   flow.sustained = sustained;
 }
 
+/**
+ * Returns the next second's ticket limit. While the lag is small, the limit grows. Otherwise it is
+ * set below the majority's commit rate, or to half the rate of ticket use if nothing was committed.
+ */
 function computeTicketLimit(
   state: MemberState,
-  before: number,
-  applied: number,
-  used: number,
+  previousLimit: number,
+  commitRate: number,
+  ticketUseRate: number,
 ): number {
   const { log, committed, setup } = state;
   const timeAt = (lsn: number): number => recordAt(log, lsn)?.at ?? state.at;
-  const allowed = threshold * setup.config.flowControlTarget;
+  const lagThreshold = threshold * setup.config.flowControlTarget;
   const lag = timeAt(log.last) - timeAt(getOpTimeLsn(committed));
-  if (lag < allowed || log.last - getOpTimeLsn(committed) < samplePeriod) {
-    return Math.min(maxTickets, Math.floor((before + adder) * multiplier));
+  if (lag < lagThreshold || log.last - getOpTimeLsn(committed) < samplePeriod) {
+    return Math.min(maxTickets, Math.floor((previousLimit + adder) * multiplier));
   }
-  if (applied === 0) return Math.floor(used / 2);
-  return Math.floor(applied * computeDecayFactor(lag / allowed - 1) * fudge);
+  if (commitRate === 0) return Math.floor(ticketUseRate / 2);
+  return Math.floor(commitRate * computeDecayFactor(lag / lagThreshold - 1) * fudge);
 }
 
-/** The rate halves with each further threshold of lag, with linear interpolation in between. */
+/**
+ * Returns the factor that reduces the write rate. It halves for each multiple of the lag threshold
+ * by which the lag exceeds that threshold, with linear interpolation in between.
+ */
 function computeDecayFactor(passed: number): number {
-  let share = 1;
-  for (let whole = 1; whole <= passed && share > 0; whole += 1) share *= decay;
-  return share * (1 - (passed % 1) * (1 - decay));
+  let factor = 1;
+  for (let whole = 1; whole <= passed && factor > 0; whole += 1) factor *= decay;
+  return factor * (1 - (passed % 1) * (1 - decay));
 }

@@ -1,7 +1,7 @@
 /**
  * A planned step-down: the primary stops accepting writes, waits until a secondary has its entire
- * oplog, and tells that secondary to start an election immediately. This avoids waiting for the
- * election timeout.
+ * oplog, and tells that secondary to start an election immediately (the "stand-now" message). This
+ * avoids waiting for the election timeout. `state.leading` is set only on a primary.
  */
 
 import { after, seconds } from "../../kernel/time.ts";
@@ -9,11 +9,9 @@ import type { MongoEffects } from "./messages.ts";
 import { listOtherMembers, type MemberState } from "./state.ts";
 import { notifyDrivers, stepDown } from "./terms.ts";
 
-/**
- * From replSetStepDown: how long the old primary stays out of elections, and how long it waits for
- * a successor to catch up.
- */
+/** How long the old primary stays out of elections (from replSetStepDown). */
 const stepDownPeriod = seconds(60);
+/** How long the primary waits for a successor to catch up (from replSetStepDown). */
 const catchUpPeriod = seconds(10);
 
 export function onStepDownRequested(state: MemberState, effects: MongoEffects): void {
@@ -26,7 +24,8 @@ export function onStepDownRequested(state: MemberState, effects: MongoEffects): 
 }
 
 /**
- * Hands over to a secondary that has caught up. Called whenever a secondary's position advances.
+ * Hands over to a secondary that has caught up. If none has by the end of the catch-up period, the
+ * primary accepts writes again. Called whenever a secondary's position advances.
  */
 export function tryHandOver(state: MemberState, effects: MongoEffects): void {
   const { leading, last } = state;

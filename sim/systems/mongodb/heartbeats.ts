@@ -1,4 +1,8 @@
-/** Every two seconds, each member sends a heartbeat to every other member. */
+/**
+ * Every two seconds, each member sends a heartbeat to every other member. A heartbeat and its reply
+ * both carry the sender's status, in which `last` is the optime of its newest oplog entry.
+ * `state.leading` is set only on a primary.
+ */
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
@@ -58,6 +62,7 @@ export function onHeartbeat(
   if (status.isPrimary) notePrimary(state, status);
   const { leading } = state;
   if (leading === undefined) return;
+  // A primary tracks when each member last replied, and which have not since its election.
   leading.heard.set(from, state.at);
   leading.unheard.delete(from);
 }

@@ -1,6 +1,7 @@
 /**
- * Initial sync: a member that has lost its data, or is too far behind, copies all of it from another member. Until
- * then it neither votes nor counts. It may have forgotten a vote, so it first learns the term from every other member.
+ * Initial sync: a member that has lost its data, or is too far behind, copies all data from another
+ * member. Until the copy is on disk, the member neither votes nor counts toward a majority. It may
+ * have forgotten a vote, so it first learns the current term from every other member.
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -22,6 +23,7 @@ import { hasLostData, listOtherMembers, type MemberState } from "./state.ts";
 export function beginInitialSync(state: MemberState, effects: MongoEffects): void {
   state.role = "initial-sync";
   state.source = undefined;
+  // Abandon any election (`standing`) and drop the members that tail this member's oplog.
   state.standing = undefined;
   state.tailers.clear();
   effects.mark("initial-sync");
@@ -39,22 +41,27 @@ export function requestInitialSyncCopy(state: MemberState, effects: MongoEffects
 }
 
 /**
- * An election may need this member's vote, so it cannot wait for a primary. The newest oplog has every committed
- * write, unless a majority has lost its data.
+ * Chooses the primary if there is one, and otherwise the member with the newest oplog. The syncing
+ * member cannot wait for a primary, because an election may need its vote. The newest oplog has
+ * every committed write unless a majority has lost its data, in which case no source is chosen.
  */
 function chooseCopySource(state: MemberState): Address | undefined {
   const { peers, primary, self, setup, term } = state;
   const status = primary === undefined ? undefined : peers.get(primary);
   if (status?.isPrimary && status.term === term) return primary;
-  let [source, newest, lost] = [self, state.last, hasLostData(state) ? 1 : 0];
+  let [source, newest, membersWithLostData] = [self, state.last, hasLostData(state) ? 1 : 0];
   for (const [address, peer] of peers) {
-    if (peer.hasLostData) lost += 1;
+    if (peer.hasLostData) membersWithLostData += 1;
     if (peer.last > newest) [source, newest] = [address, peer.last];
   }
-  return lost < majority(setup.members.length) ? source : undefined;
+  return membersWithLostData < majority(setup.members.length) ? source : undefined;
 }
 
-/** The copy includes uncommitted entries: the member may have acknowledged them, and their commit may need it. */
+/**
+ * Sends a snapshot and the oplog entries after it, including uncommitted entries. The syncing
+ * member may have acknowledged those entries before it lost its disk, and a majority commit may
+ * depend on that acknowledgment.
+ */
 export function onCopyRequest(state: MemberState, from: Address, effects: MongoEffects): void {
   const { term, log } = state;
   if (hasLostData(state)) return;
@@ -82,7 +89,8 @@ export function onCopy(
 }
 
 function storeCopy(state: MemberState, effects: MongoEffects): void {
-  // It may have voted in this term before it lost its disk.
+  // Use up this term's vote, because the member may have voted in this term before it lost its
+  // disk.
   if (state.vote.term < state.term) state.vote = { term: state.term, for: state.self };
   state.isCopied = true;
   writeMemberCheckpoint(state, effects);
@@ -90,6 +98,7 @@ function storeCopy(state: MemberState, effects: MongoEffects): void {
 
 /** Once the copy is on disk, the member replicates and votes like any other. */
 export function onCheckpointed(state: MemberState): void {
+  // `journal.checkpoints` counts the checkpoints that are still being written.
   if (!state.isCopied || state.journal.checkpoints) return;
   delete state.isCopied;
   state.role = state.spec.isArbiter ? "arbiter" : "secondary";

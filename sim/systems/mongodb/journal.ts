@@ -1,6 +1,10 @@
 /**
  * The journal is the on-disk oplog. This file writes it and restores a member from it after a
  * restart.
+ *
+ * `journal.asked` is the last oplog position submitted to the disk, and `journal.has` is the last
+ * optime that is on disk. `isWanted` means that a flush was requested while the disk was busy, and
+ * `isTimed` means that the flush timer is set.
  */
 
 import { append, emptyLog, type Lsn, recordsBetween } from "../../parts/replicated-log.ts";
@@ -34,7 +38,10 @@ export function scheduleJournalFlush(state: MemberState, effects: MongoEffects):
   effects.setTimer("journal", journalEvery, journalEvery);
 }
 
-/** Records that the entries are on disk. They count unless they have been rolled back since. */
+/**
+ * Records that the entries are on disk. The durable position does not advance if the entries have
+ * been rolled back in the meantime.
+ */
 export function noteJournaled(
   state: MemberState,
   entries: readonly Entry[],
@@ -98,7 +105,10 @@ export function writeMemberCheckpoint(state: MemberState, effects: MongoEffects)
   journal.asked = log.last;
 }
 
-/** A checkpoint also makes durable any entries that no journal write has covered. */
+/**
+ * Records that a checkpoint is on disk. It also makes durable any entries that were not part of a
+ * journal write.
+ */
 export function noteCheckpointed(state: MemberState, entries: readonly Entry[]): void {
   const { journal } = state;
   journal.checkpoints! -= 1;

@@ -1,7 +1,7 @@
 /**
  * A member of a replica set. This file dispatches events to their handlers. Read it first, then
  * `requests.ts` for client requests, `oplog-fetcher.ts` for replication, and `elections.ts` for
- * elections.
+ * elections. The fields of the member's state are documented in `state.ts`.
  */
 
 import type { Address, Role } from "../../kernel/role.ts";
@@ -20,6 +20,7 @@ import { onStepDownRequested, tryHandOver } from "./hand-over.ts";
 import { onHeartbeat, sendHeartbeats } from "./heartbeats.ts";
 import { onCheckpointed, onCopy, onCopyRequest, requestInitialSyncCopy } from "./initial-sync.ts";
 import { flushJournal, noteCheckpointed, noteJournaled, replayDiskRecord } from "./journal.ts";
+import type { MemberSetup } from "./member-setup.ts";
 import type { MemberMessage, MongoEffects, MongoMessage, MongoRecord } from "./messages.ts";
 import { applyUpTo } from "./oplog.ts";
 import {
@@ -44,7 +45,7 @@ import {
   reportShardSize,
   requestClusterMap,
 } from "./sharding/ownership.ts";
-import type { MemberSetup, MemberState } from "./state.ts";
+import type { MemberState } from "./state.ts";
 import { keepAlive, onResend, onTail } from "./sync-source.ts";
 import { onTakeoverTimer, planTakeover } from "./takeovers.ts";
 import { createHelloReply, scheduleElectionTimeout } from "./terms.ts";
@@ -89,8 +90,8 @@ const messageHandlers: {
   "request-vote": onRequestVote,
   vote: onVote,
   "stand-now"(state, _from, _message, effects) {
-    // The operator requests the step-down once. On a slow clock, this member's own timer would
-    // repeat it.
+    // The primary is handing over to this member. Cancel this member's own step-down timer: the
+    // operator requests the step-down only once, and on a slow clock the timer would repeat it.
     effects.cancelTimer("step-down");
     startDryRunElection(state, effects);
   },
@@ -165,7 +166,8 @@ export const member: Role<MemberState, MongoMessage, MongoRecord, MemberSetup> =
 
   handle(state, event, effects) {
     const { at } = event;
-    // Keep a monotonic clock, so that setting the clock back does not shorten a measured silence.
+    // `state.at` is a monotonic clock, so that setting the clock back does not shorten a measured
+    // time without messages. `state.clock` is the last reading of the member's own clock.
     state.at = (state.at + Math.max(0, at - state.clock)) as LocalTime;
     state.clock = at;
     if (event.kind === "message") {

@@ -51,6 +51,7 @@ export interface SessionResponse {
   readonly kind: "answer";
   readonly client: Address;
   readonly response: Response;
+  /** The optime that the response reflects. */
   readonly at: OpTime;
   /** For a partial response: the request's `turn`. */
   readonly turn?: number;
@@ -111,6 +112,7 @@ export interface CannotTail {
   readonly kind: "cannot-tail";
   /** The sender is behind, has a different history, or has truncated that part of its oplog. */
   readonly why: "behind" | "diverged" | "forgotten";
+  /** The optime of the sender's newest oplog entry. */
   readonly last: OpTime;
   /**
    * The first position of each term in the sender's oplog, so that the common point can be found in
@@ -123,6 +125,7 @@ export interface CannotTail {
 export interface Position {
   readonly kind: "position";
   readonly member: Address;
+  /** The newest optime that the member reports having. */
   readonly has: OpTime;
   /** The number of members that have forwarded the message. */
   readonly passed: number;
@@ -140,12 +143,14 @@ export interface Status {
    * yet.
    */
   readonly isCatchingUp: boolean;
-  /** It restarted with an empty disk and has not yet copied the data. */
+  /** Set if the member restarted with an empty disk and has not yet copied the data. */
   readonly hasLostData?: true;
   readonly primary: PrimarySeen;
+  /** The optime of the member's newest oplog entry. */
   readonly last: OpTime;
   /** The write time of the newest entry, on the clock of the primary that wrote it. */
   readonly lastAt: LocalTime;
+  /** The majority commit point, as far as the member knows it. */
   readonly committed: OpTime;
 }
 
@@ -243,6 +248,7 @@ export type MongoRecord =
 
 export interface LastVote {
   readonly term: number;
+  /** The candidate that received the vote. */
   readonly for: Address;
 }
 

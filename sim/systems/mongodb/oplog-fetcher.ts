@@ -1,6 +1,7 @@
 /**
- * A secondary tails the oplog of its sync source, which is the primary or another secondary that is
- * ahead of it.
+ * A secondary tails the oplog of its sync source (`state.source`), which is the primary or another
+ * secondary that is ahead of it. `state.tailers` are the members that tail this member in turn. A
+ * member's `last` is the optime of its newest oplog entry.
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -21,8 +22,8 @@ import { notePrimary, noteTerm } from "./terms.ts";
 
 /**
  * Chooses the primary if it responds, otherwise the most advanced member. Ties go to the member
- * that heard from the primary most recently. A member that knows no more than this one is not a
- * candidate.
+ * that heard from the primary most recently. A candidate must have a newer oplog than this member,
+ * or an equal oplog and recent contact with the primary.
  */
 function chooseSyncSource(state: MemberState): Address | undefined {
   const { primary, self, peers, setup, last } = state;
@@ -33,12 +34,13 @@ function chooseSyncSource(state: MemberState): Address | undefined {
   if (primary !== undefined && primary !== self && isResponsive(primary)) return primary;
   if (!setup.config.chaining) return undefined;
   let best: Address | undefined;
-  let [furthest, ago] = [last, getSourceTimeout(state)];
+  let [furthest, bestPrimaryAge] = [last, getSourceTimeout(state)];
   for (const { address, isArbiter } of listOtherMembers(state)) {
     if (isArbiter || !isResponsive(address)) continue;
     const peer = peers.get(address)!;
-    if (peer.last < furthest || (peer.last === furthest && peer.primary.ago >= ago)) continue;
-    [best, furthest, ago] = [address, peer.last, peer.primary.ago];
+    if (peer.last < furthest || (peer.last === furthest && peer.primary.ago >= bestPrimaryAge))
+      continue;
+    [best, furthest, bestPrimaryAge] = [address, peer.last, peer.primary.ago];
   }
   return best;
 }
@@ -56,7 +58,7 @@ export function checkSyncSource(state: MemberState, effects: MongoEffects): void
   startTailing(state, best, effects);
 }
 
-/** Retries shortly, because a new primary may be behind only briefly. */
+/** Checks the sync source again shortly, because a new primary may be behind only briefly. */
 export const scheduleSyncSourceCheck = (effects: MongoEffects): void =>
   effects.setTimer("follow", retryInterval, retryInterval);
 
@@ -106,11 +108,12 @@ function extractNewEntries(
   { last }: MemberState,
   { entries, after }: Batch,
 ): readonly Entry[] | undefined {
-  const known = getOpTimeLsn(last) - entries[0]!.lsn + 1;
-  if (known === 0) return after === last ? entries : undefined;
-  if (known < 0) return undefined;
-  if (known > entries.length) return [];
-  return entries[known - 1]!.term === getOpTimeTerm(last) ? entries.slice(known) : undefined;
+  // The number of entries in the batch whose positions this member already has.
+  const overlap = getOpTimeLsn(last) - entries[0]!.lsn + 1;
+  if (overlap === 0) return after === last ? entries : undefined;
+  if (overlap < 0) return undefined;
+  if (overlap > entries.length) return [];
+  return entries[overlap - 1]!.term === getOpTimeTerm(last) ? entries.slice(overlap) : undefined;
 }
 
 /**

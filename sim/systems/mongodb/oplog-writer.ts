@@ -1,4 +1,9 @@
-/** The primary appends to its oplog and tracks the majority commit point. */
+/**
+ * The primary appends to its oplog and tracks the majority commit point. `state.leading` is set
+ * only on a primary. Its `waiting` list holds responses that wait for a majority, and its
+ * `counting` list holds those that wait for N members (w:N) or for the journal. Each waits until
+ * the optime `upTo` has been replicated or journaled.
+ */
 
 import type { Address } from "../../kernel/role.ts";
 import { majority, positionReachedBy } from "../../parts/quorum.ts";
@@ -6,6 +11,7 @@ import { type Lsn, recordAt } from "../../parts/replicated-log.ts";
 import { getImplicitWriteConcern, getRequiredCopies, type WriteConcern } from "./concerns.ts";
 import type { Change } from "./documents.ts";
 import { flushJournal, getReportedPosition, scheduleJournalFlush } from "./journal.ts";
+import type { MemberSetup } from "./member-setup.ts";
 import type { MongoEffects, Position } from "./messages.ts";
 import { addEntry, applyUpTo } from "./oplog.ts";
 import { getOpTimeTerm, type OpTime } from "./optime.ts";
@@ -15,7 +21,6 @@ import {
   buggy,
   type Confirmation,
   type CountingWaiter,
-  type MemberSetup,
   type MemberState,
   type Waiter,
 } from "./state.ts";
@@ -89,6 +94,10 @@ export function writePeriodicNoop(state: MemberState, effects: MongoEffects): vo
   writeEntry(state, [], false, effects);
 }
 
+/**
+ * Handles a report that `member` has the oplog up to the optime `has`. `passed` counts the members
+ * that have forwarded the report.
+ */
 export function onPosition(
   state: MemberState,
   from: Address,

@@ -1,4 +1,8 @@
-/** The oplog records every change in the order in which the primary wrote it. */
+/**
+ * The oplog records every change in the order in which the primary wrote it. An entry's position is
+ * its log sequence number (LSN), and its optime combines its term and LSN. `state.terms` holds the
+ * first position of each term, and `state.last` is the optime of the newest entry.
+ */
 
 import {
   append,
@@ -34,6 +38,7 @@ export function addEntry(state: MemberState, entry: Entry): void {
   append(log, entry);
   state.last = getEntryOpTime(entry);
   if (terms.at(-1)?.term !== entry.term) terms.push({ term: entry.term, first: entry.lsn });
+  // Trim the oplog to its configured size, but keep entries that are uncommitted or unapplied.
   const surplus = log.last - log.first - setup.config.oplogEntries;
   if (surplus > 0)
     trimBefore(
@@ -75,6 +80,7 @@ export function rollBackAfter(
   while (terms.length > 0 && terms.at(-1)!.first > getOpTimeLsn(after)) terms.pop();
   state.last = after;
   state.applied = Math.min(state.applied, after) as OpTime;
+  // Also rewind the positions that were submitted to the disk (`asked`) and written (`has`).
   const { journal } = state;
   journal.asked = Math.min(journal.asked, getOpTimeLsn(after));
   journal.has = Math.min(journal.has, after) as OpTime;
@@ -86,21 +92,21 @@ export function rollBackAfter(
  */
 export function findCommonPoint(
   { terms, last }: Pick<MemberState, "terms" | "last">,
-  others: readonly TermStart[],
+  otherTerms: readonly TermStart[],
   otherLast: OpTime,
 ): OpTime | undefined {
   const getTermEnd = (starts: readonly TermStart[], index: number, newest: OpTime): number =>
     index + 1 < starts.length ? starts[index + 1]!.first - 1 : getOpTimeLsn(newest);
   for (let index = terms.length - 1; index >= 0; index -= 1) {
     const { term, first } = terms[index]!;
-    const otherIndex = others.findIndex((each) => each.term === term);
+    const otherIndex = otherTerms.findIndex((each) => each.term === term);
     if (otherIndex === -1) continue;
     const common = Math.min(
       getTermEnd(terms, index, last),
-      getTermEnd(others, otherIndex, otherLast),
+      getTermEnd(otherTerms, otherIndex, otherLast),
     );
     if (common >= first) return createOpTime(term, common);
   }
-  const bothFromTheBeginning = (terms[0]?.first ?? 1) === 1 && (others[0]?.first ?? 1) === 1;
+  const bothFromTheBeginning = (terms[0]?.first ?? 1) === 1 && (otherTerms[0]?.first ?? 1) === 1;
   return bothFromTheBeginning ? (0 as OpTime) : undefined;
 }

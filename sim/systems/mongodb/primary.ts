@@ -2,6 +2,10 @@
  * A new primary first catches up by fetching entries that other members have, so that those writes
  * do not have to be rolled back. It then writes a no-op in its own term and starts accepting
  * writes.
+ *
+ * `state.leading` holds the state that only a primary has. In it, `heard` is when each member was
+ * last heard from, and `unheard` lists the members that have not reported their position since the
+ * election.
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -56,8 +60,10 @@ function createClusterPrimaryState(
 ): Pick<PrimaryState, "confirmations" | "sizes" | "shard"> {
   if (state.setup.cluster === undefined) return {};
   if (getShardName(state) === undefined) return { confirmations: [], sizes: new Map() };
-  const idle = { donation: undefined, reception: undefined, leftovers: [] };
-  return { confirmations: [], shard: { isSure: false, wanted: 0, ...idle } };
+  // A shard's new primary has no outgoing or incoming range migration and no orphaned ranges. It
+  // has not yet received the cluster map (`isSure`) and knows of no map version (`wanted`).
+  const noMigrations = { donation: undefined, reception: undefined, leftovers: [] };
+  return { confirmations: [], shard: { isSure: false, wanted: 0, ...noMigrations } };
 }
 
 /**
@@ -73,18 +79,19 @@ export function catchUp(state: MemberState, effects: MongoEffects): void {
     ({ address, isArbiter }) => !isArbiter && isUp(state, address),
   );
   if (reachable.some(({ address }) => leading.unheard.has(address))) return;
-  let ahead: Address | undefined;
+  let memberAhead: Address | undefined;
   let furthest = last;
   for (const { address } of reachable) {
     const peerLast = peers.get(address)!.last;
-    if (peerLast > furthest) [ahead, furthest] = [address, peerLast];
+    if (peerLast > furthest) [memberAhead, furthest] = [address, peerLast];
   }
-  if (ahead === undefined) return startAcceptingWrites(state, effects);
-  // The request or its response may have been lost.
+  if (memberAhead === undefined) return startAcceptingWrites(state, effects);
+  // Request the oplog again if the source has been silent, because the request or its response may
+  // have been lost.
   const isAnswered = state.at - state.heardSourceAt < setup.config.heartbeatEvery;
-  if (source === ahead && isAnswered) return;
+  if (source === memberAhead && isAnswered) return;
   effects.mark("catching-up");
-  startTailing(state, ahead, effects);
+  startTailing(state, memberAhead, effects);
 }
 
 export function startAcceptingWrites(state: MemberState, effects: MongoEffects): void {
@@ -106,8 +113,8 @@ export function onMajorityTimer(state: MemberState, effects: MongoEffects): void
   const { leading, setup } = state;
   if (leading === undefined) return;
   const { electionTimeout } = setup.config;
-  const latest = [state.at, ...leading.heard.values()].sort((one, other) => other - one);
-  const silence = state.at - latest[majority(setup.members.length) - 1]!;
+  const heardTimes = [state.at, ...leading.heard.values()].sort((one, other) => other - one);
+  const silence = state.at - heardTimes[majority(setup.members.length) - 1]!;
   if (silence >= electionTimeout && !buggy(state, "never-steps-down")) {
     return stepDown(state, effects);
   }

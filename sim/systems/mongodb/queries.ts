@@ -39,11 +39,12 @@ export function findMatchingDocuments(
     const version =
       upTo === undefined ? getNewestVersion(documents, name) : getVersionAt(documents, name, upTo);
     if (version?.value === undefined || version.isInternal === true) continue;
-    const of = version.of ?? { key: name };
-    if (of.table !== request.table || !filter.document(of, version)) continue;
-    const place = itemKey(of.key, of.sort);
+    // `version.of` is the document's full identifier. It is absent if the document has only a key.
+    const documentKey = version.of ?? { key: name };
+    if (documentKey.table !== request.table || !filter.document(documentKey, version)) continue;
+    const place = itemKey(documentKey.key, documentKey.sort);
     if (filter.place(place) && isVisible(place))
-      matches.push({ place, item: toPageItem(request, of, version) });
+      matches.push({ place, item: toPageItem(request, documentKey, version) });
   }
   return matches;
 }
@@ -62,8 +63,12 @@ export function buildPage(matches: readonly DocumentMatch[], request: PageReques
   };
 }
 
+/**
+ * A document matches if it passes both tests: one on its key and content, and one on its sort
+ * position (`place`).
+ */
 interface QueryFilter {
-  document(of: DocumentKey, version: Version): boolean;
+  document(documentKey: DocumentKey, version: Version): boolean;
   place(place: string): boolean;
 }
 
@@ -75,13 +80,14 @@ function createFilter(request: PageRequest): QueryFilter {
   if (request.kind === "scan") return { document: () => true, place: isAfterCursor };
   const { index, key } = request;
   if (index !== undefined) {
-    const has = (_of: DocumentKey, { attributes }: Version): boolean =>
+    const matchesIndex = (_documentKey: DocumentKey, { attributes }: Version): boolean =>
       attributes?.[index] !== undefined && String(attributes[index]) === key;
-    return { document: has, place: isAfterCursor };
+    return { document: matchesIndex, place: isAfterCursor };
   }
+  // `request.wanted` is the sort key condition.
   const { from, to } = computeQueryBounds(key, toSortRange(request.wanted));
   return {
-    document: (of) => of.key === key,
+    document: (documentKey) => documentKey.key === key,
     place: (place) => place >= from && place < to && isAfterCursor(place),
   };
 }

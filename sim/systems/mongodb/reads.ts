@@ -1,6 +1,7 @@
 /**
  * Serves reads. The read concern determines what a read can return, and a read in a session must
- * also reflect everything that the session has seen.
+ * also reflect everything that the session has seen (the optime `ask.after`). A read that arrives
+ * before that optime is visible waits in `state.parked`.
  */
 
 import type { Get, PageRequest, Response } from "../../client/operation.ts";
@@ -55,8 +56,8 @@ export function onRead(
   if (concern !== "linearizable" || buggy(state, "no-proof-of-being-primary")) {
     return sendResponse(to, response, upTo, effects, bytes);
   }
-  // Committing a no-op proves that this member is still the only primary, and that a majority has
-  // what was read.
+  // Write a no-op and respond once it commits. The commit proves that this member is still the only
+  // primary, and that a majority has the data that was read.
   const proof = writeEntry(state, [], true, effects);
   state.leading!.waiting.push({ upTo: proof, to, response });
 }
@@ -69,12 +70,12 @@ interface ReadResult {
 function readDocument({ documents, applied }: MemberState, request: Get, upTo: OpTime): ReadResult {
   const name = formatDocumentName(request);
   // Fast path: when reading at the applied position, the newest version is the right one.
-  const found =
+  const documentVersion =
     upTo === applied ? getNewestVersion(documents, name) : getVersionAt(documents, name, upTo);
-  const value = found?.value;
-  const version = found?.value === undefined ? 0 : found.at;
+  const value = documentVersion?.value;
+  const version = documentVersion?.value === undefined ? 0 : documentVersion.at;
   const response = { kind: "done", request: request.request, value, version } as const;
-  return { response, bytes: found?.bytes ?? 0 };
+  return { response, bytes: documentVersion?.bytes ?? 0 };
 }
 
 function readPage(state: MemberState, pageRequest: PageRequest, upTo: OpTime): ReadResult {

@@ -1,4 +1,8 @@
-/** Handles client requests, and acknowledges writes according to their write concern. */
+/**
+ * Handles client requests, and acknowledges writes according to their write concern. `ask` is the
+ * driver's message that wraps a client's request, and `ask.turn` is the driver's sequence number,
+ * which identifies duplicates. `state.leading` is set only on a primary.
+ */
 
 import type { RejectReason, Response, TransactWrite, Write } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
@@ -44,13 +48,14 @@ export function resumeWaitingRequests(state: MemberState, effects: MongoEffects)
   for (const { from, ask } of takeRequestsWithMap(state)) serve(state, from, ask, effects);
   const { leading } = state;
   if (leading === undefined || leading.blocked.length === 0) return;
-  const isFree = ({ ask }: WaitingRequest): boolean =>
+  const isUnblocked = ({ ask }: WaitingRequest): boolean =>
     !isWrittenByOpenTransaction(state, formatDocumentName(ask.request));
-  const free = leading.blocked.filter(isFree);
-  if (free.length === 0) return;
-  leading.blocked = leading.blocked.filter((each) => !isFree(each));
-  for (const write of free) {
+  const unblocked = leading.blocked.filter(isUnblocked);
+  if (unblocked.length === 0) return;
+  leading.blocked = leading.blocked.filter((each) => !isUnblocked(each));
+  for (const write of unblocked) {
     const { from, ask } = write;
+    // Skip a write whose client has already timed out.
     if (isAwaited(state, write)) onWrite(state, from, ask, ask.request as Write, effects);
   }
 }
@@ -139,7 +144,8 @@ function onWrite(
   if (reason !== undefined) {
     const response = createRejection(request, reason);
     if (concern !== "majority") return sendResponse(to, response, state.applied, effects);
-    // The data that the condition read must also be safe from rollback.
+    // Send the rejection only after a no-op commits, so that the data that the condition read is
+    // also safe from rollback.
     const upTo = writeEntry(state, [], needsDisk(state, concern), effects);
     return respondWhenConcernMet(state, concern, { upTo, to, response }, effects);
   }

@@ -6,8 +6,11 @@ import type { OpTime } from "./optime.ts";
 /** The recipient of a response: the client itself, or the driver that tracks its session. */
 export interface Recipient {
   readonly client: Address;
+  /**
+   * The driver that tracks the session, or undefined if the response goes directly to the client.
+   */
   readonly session: Address | undefined;
-  /** For a partial response from one shard: the number of the request. */
+  /** For a partial response from one shard: the router's sequence number of the request. */
   readonly turn?: number;
 }
 

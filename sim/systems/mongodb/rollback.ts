@@ -11,6 +11,10 @@ import { findCommonPoint, getTermAt, rollBackAfter } from "./oplog.ts";
 import { createOpTime, getOpTimeLsn, type OpTime } from "./optime.ts";
 import { buggy, type MemberState } from "./state.ts";
 
+/**
+ * Handles the sync source's reply that its oplog does not contain this member's last entry. `last`
+ * and `terms` describe the source's oplog.
+ */
 export function onCannotTail(
   state: MemberState,
   from: Address,
@@ -22,8 +26,9 @@ export function onCannotTail(
   // Do not follow a source that is behind. The next heartbeats will reveal another one.
   if (why === "behind" || last < state.last) return;
   const common = why === "diverged" ? findCommonPoint(state, terms, last) : undefined;
-  // Versions before the commit point are gone, so a rollback cannot pass it. The others can lack committed entries
-  // after a crash with majorityJournaled off.
+  // Use initial sync if there is no common point, or if it is before the commit point. A rollback
+  // cannot go back that far, because the older document versions are gone. Other members can lack
+  // committed entries after a crash with majorityJournaled off.
   if (common === undefined || common < state.committed) return beginInitialSync(state, effects);
   const isTooFar = buggy(state, "rolls-back-too-far") && common > 0;
   rollBack(state, isTooFar ? getPreviousOpTime(state, common) : common, effects);
@@ -37,15 +42,15 @@ function getPreviousOpTime(state: MemberState, time: OpTime): OpTime {
 function rollBack(state: MemberState, after: RollbackRecord["after"], effects: MongoEffects): void {
   const { log, setup } = state;
   const entries = recordsBetween(log, getOpTimeLsn(after) + 1, log.last);
-  const [first] = entries;
+  const [firstEntry] = entries;
   state.role = "rolling-back";
-  if (first !== undefined && entries.at(-1)!.at - first.at > setup.config.rollbackLimit) {
+  if (firstEntry !== undefined && entries.at(-1)!.at - firstEntry.at > setup.config.rollbackLimit) {
     return effects.mark("rollback-refused");
   }
   effects.mark("rolled-back");
   rollBackAfter(state, after, entries);
-  for (const reader of state.tailers.keys()) {
-    effects.send(reader, { kind: "cannot-tail", why: "behind", last: after, terms: [] });
+  for (const tailer of state.tailers.keys()) {
+    effects.send(tailer, { kind: "cannot-tail", why: "behind", last: after, terms: [] });
   }
   state.tailers.clear();
   effects.persist({ kind: "undone", after, entries });

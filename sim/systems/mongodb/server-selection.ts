@@ -10,13 +10,18 @@ import type { HelloReply, MongoMessage, MongoRequest } from "./messages.ts";
 import { getReadConcern } from "./reads.ts";
 import type { Config, ReadPreference } from "./settings.ts";
 
+/** A member's latest reply to a hello message. */
 export interface ServerDescription {
   readonly term: number;
   readonly isPrimary: boolean;
   readonly isReadable: boolean;
+  /**
+   * The write time of the member's newest applied entry, on the clock of the primary that wrote it.
+   */
   readonly lastAt: LocalTime;
   /** When the reply arrived, on the driver's clock. */
   readonly toldAt: LocalTime;
+  /** True if the member has responded since the last check. */
   isHeard: boolean;
 }
 
@@ -28,6 +33,7 @@ export interface TopologyView {
   };
   readonly servers: Map<Address, ServerDescription>;
   primary: Address | undefined;
+  /** The members that can serve reads and are within the maximum staleness. */
   readable: readonly Address[];
 }
 

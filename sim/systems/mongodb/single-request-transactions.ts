@@ -2,6 +2,9 @@
  * Transactions that arrive as a single request. All of their documents are read and written at one
  * oplog position. As in any transaction, reads are safe from rollback only if the commit waits for
  * a majority.
+ *
+ * A response's `parts` holds one result per item or action. A document version's `at` is the optime
+ * at which it was written, and version 0 means that the document does not exist.
  */
 
 import type {
@@ -45,6 +48,10 @@ export function runReadTransaction(
   );
 }
 
+/**
+ * Applies all actions or none. A retry with the same idempotency `token` gets the stored result of
+ * the first attempt.
+ */
 export function runWriteTransaction(
   state: MemberState,
   to: Recipient,
@@ -53,11 +60,11 @@ export function runWriteTransaction(
 ): void {
   const { documents } = state;
   const session = token === undefined ? undefined : `config.transactions/${token}`;
-  const before = session === undefined ? undefined : getNewestVersion(documents, session);
-  if (before !== undefined && !buggy(state, "retried-transactions-run-twice")) {
+  const sessionRecord = session === undefined ? undefined : getNewestVersion(documents, session);
+  if (sessionRecord !== undefined && !buggy(state, "retried-transactions-run-twice")) {
     effects.mark("transaction-known");
-    const values: readonly (Value | null)[] = JSON.parse(String(before.value));
-    const version = before.at;
+    const values: readonly (Value | null)[] = JSON.parse(String(sessionRecord.value));
+    const version = sessionRecord.at;
     const parts = values.map((value) => ({ value: value ?? undefined, version }));
     const done = {
       kind: "done",

@@ -11,6 +11,7 @@ import type { Bug } from "./bugs.ts";
 import type { WriteConcern } from "./concerns.ts";
 import type { Change, Documents } from "./documents.ts";
 import type { Entry, TermStart } from "./entry.ts";
+import type { MemberSetup, MemberSpec } from "./member-setup.ts";
 import type {
   LastVote,
   MongoMessage,
@@ -21,49 +22,14 @@ import type {
 } from "./messages.ts";
 import type { OpTime } from "./optime.ts";
 import type { Recipient } from "./responses.ts";
-import type { Config } from "./settings.ts";
 import type { ClusterMap, Move } from "./sharding/cluster-map.ts";
 import type { MovePart } from "./sharding/messages.ts";
 
-/** One member's entry in the replica set configuration. */
-export interface MemberSpec {
-  readonly address: Address;
-  /**
-   * A member with priority 0 never starts an election. A member with a higher priority than the
-   * primary takes over.
-   */
-  readonly priority: number;
-  /** An arbiter votes but has no data. */
-  readonly isArbiter: boolean;
-}
-
-export interface MemberSetup {
-  readonly members: readonly MemberSpec[];
-  readonly configVersion: number;
-  /** The member that starts an election immediately when the set is new. */
-  readonly first: Address;
-  readonly drivers: readonly Address[];
-  readonly config: Config;
-  /** Absent if the replica set is not part of a sharded cluster. */
-  readonly cluster?: Cluster;
-}
-
-/** The sharded cluster that a replica set is part of. */
-export interface Cluster {
-  /** The set's shard name, or undefined if its members are the config servers. */
-  readonly shard: string | undefined;
-  readonly configServers: readonly Address[];
-  readonly shards: readonly ShardSpec[];
-}
-
-export interface ShardSpec {
-  readonly name: string;
-  readonly members: readonly Address[];
-}
-
 /** Additional state of a member in a sharded cluster. */
 export interface ClusterState {
-  /** The parsed cluster map, and the optime of the document version that it came from. */
+  /**
+   * The parsed cluster map. `readAt` is the optime of the document version that it was parsed from.
+   */
   map: ClusterMap | undefined;
   readAt: OpTime;
   /** Requests that wait for a newer map. */
@@ -78,7 +44,9 @@ export interface ShardPrimaryState {
   wanted: number;
   /** The outgoing range migration, if any. */
   donation: OutgoingMigration | undefined;
-  /** The incoming range migration, if any, and the number of parts received. */
+  /**
+   * The incoming range migration, if any, and the number of parts (batches of documents) received.
+   */
   reception: { readonly move: Move; parts: number } | undefined;
   /** Ranges that may hold orphaned documents, which now belong to another shard, and since when. */
   leftovers: readonly OrphanedRange[];
@@ -90,20 +58,21 @@ export interface OrphanedRange extends KeyRange {
 
 export interface OutgoingMigration {
   readonly move: Move;
-  /** The end of the part of the range that is migrated, which is limited by `rangeSize`. */
+  /**
+   * The hash at which the migrated subrange ends. It can be before the end of the range, because
+   * `rangeSize` limits how much data moves.
+   */
   readonly until: string | undefined;
   /**
    * Writes wait during "last-changes". Both reads and writes wait during "deciding", until the
    * config servers respond.
    */
   phase: "copying" | "last-changes" | "deciding" | "given-up";
-  /**
-   * Names of the documents that are still to be sent, and of those that changed during the
-   * migration.
-   */
+  /** The names of the documents that have not been sent yet. */
   names: readonly string[];
+  /** The names of the documents that changed during the migration and must be sent again. */
   readonly changed: Set<string>;
-  /** The last part sent, and when it was first sent. */
+  /** The last batch of documents sent. `sentAt` is when it was first sent. */
   part: MovePart | undefined;
   sentAt: LocalTime;
 }
@@ -115,16 +84,17 @@ export interface Peer extends Status {
 
 /** A member that tails this member's oplog. */
 export interface Tailer {
-  /** The next position to send, and the last position that the tailer is known to have. */
+  /** The next oplog position to send. */
   next: number;
+  /** The last oplog position that the tailer is known to have. */
   has: number;
-  /** The commit point that was last sent to it. */
+  /** The commit point that was last sent to the tailer. */
   told: OpTime;
-  /** True if it has been sent anything since the last heartbeat round. */
+  /** True if the tailer has been sent anything since the last heartbeat round. */
   isFresh: boolean;
   /**
-   * The position sent as of the last retransmission check, and the number of consecutive checks
-   * that found it unacknowledged.
+   * `checked` is the position that had been sent at the last retransmission check. `misses` counts
+   * the consecutive checks that found that position unacknowledged.
    */
   checked: number;
   misses: number;
@@ -148,11 +118,14 @@ export interface WaitingRequest {
 
 /** A primary's write budget for the current second. */
 export interface FlowControl {
-  /** The tickets for this second, the number remaining, and when the second began. */
+  /**
+   * `permitted` is the number of write tickets for this second, `left` is the number remaining, and
+   * `since` is when the second began.
+   */
   permitted: number;
   left: number;
   since: LocalTime;
-  /** The majority commit position at that time. */
+  /** The majority commit position when the second began. */
   sustained: number;
   waiting: readonly WaitingRequest[];
 }
@@ -173,7 +146,7 @@ export interface PrimaryState {
   /** False while the primary is catching up or stepping down. */
   isWritable: boolean;
   readonly electedAt: LocalTime;
-  /** When it stopped accepting writes for a planned step-down. */
+  /** When the primary stopped accepting writes for a planned step-down. */
   handingOverSince: LocalTime | undefined;
   /** Members that have not reported their position since the election. */
   readonly unheard: Set<Address>;
@@ -186,8 +159,9 @@ export interface PrimaryState {
   /** Writes waiting for a number of members (w:N) or for the journal. */
   counting: CountingWaiter[];
   readonly flow: FlowControl;
-  /** Open transactions by the ID of their first request, and the writes that wait for them. */
+  /** Open transactions, by the ID of their first request. */
   readonly open: Map<RequestId, OpenTransaction>;
+  /** Writes that wait for an open transaction to end. */
   blocked: readonly WaitingRequest[];
   /** Absent if the set is not a shard. */
   readonly shard?: ShardPrimaryState;
@@ -210,8 +184,9 @@ export interface OpenTransaction {
   /** The optime at which the transaction reads. */
   readonly snapshot: OpTime;
   readonly since: LocalTime;
-  /** The pending change to each document, and the result of each write in order. */
+  /** The pending change to each document. */
   readonly changes: Map<string, Change>;
+  /** The value that each write produced, in order. */
   readonly left: (Value | undefined)[];
 }
 
@@ -223,13 +198,16 @@ export interface CandidateState {
 }
 
 export interface Journal {
-  /** The position up to which writes have been requested, and the optime that is on disk. */
+  /** The oplog position up to which entries have been submitted to the disk. */
   asked: number;
+  /** The newest optime that is on disk. */
   has: OpTime;
   isBusy: boolean;
   /** True if a flush was requested while the disk was busy. */
   isWanted: boolean;
+  /** True while the journal flush timer is set. */
   isTimed: boolean;
+  /** The number of entries journaled since the last checkpoint. */
   sinceCheckpoint: number;
   /** How many checkpoints are being written. */
   checkpoints?: number;
@@ -257,23 +235,25 @@ export interface MemberState {
   documents: Documents;
   readonly journal: Journal;
   readonly peers: Map<Address, Peer>;
-  /** The presumed primary, and when there was last evidence that it was alive. */
+  /** The presumed primary. `primaryAt` is the time of the latest evidence that it was alive. */
   primary: Address | undefined;
   primaryAt: LocalTime;
-  /**
-   * The sync source, when it was last heard from, and when missing entries were last requested
-   * again.
-   */
+  /** The sync source, which is the member that this one replicates from. */
   source: Address | undefined;
+  /** When the sync source was last heard from. */
   heardSourceAt: LocalTime;
+  /** When missing entries were last requested again from the sync source. */
   askedAgainAt: LocalTime;
   readonly tailers: Map<Address, Tailer>;
+  /** Set only while this member is the primary. */
   leading: PrimaryState | undefined;
+  /** Set only while this member is a candidate in an election. */
   standing: CandidateState | undefined;
-  /** Whether the apply timer and the retransmission timer are set. */
+  /** True while the apply timer is set. */
   isApplying: boolean;
+  /** True while the retransmission timer is set. */
   isWatching: boolean;
-  /** Initial sync has its data and waits for the checkpoint. */
+  /** Set when initial sync has copied the data and is waiting for the checkpoint. */
   isCopied?: true;
   /** The reason for a scheduled takeover election, if any. */
   takeover: "priority" | "catch-up" | undefined;
@@ -281,6 +261,7 @@ export interface MemberState {
   quietUntil: LocalTime;
   readonly rollbacks: RollbackRecord[];
   parked: readonly ParkedRead[];
+  /** Tracks the sequence numbers of received requests, so that duplicates are ignored. */
   readonly turns: ReplayWindow;
   readonly cluster?: ClusterState;
 }

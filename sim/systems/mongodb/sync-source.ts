@@ -1,5 +1,8 @@
 /**
  * The sync source's side of replication: it streams new oplog entries to the members that tail it.
+ * For each such member (a tailer), it tracks the next position to send (`next`), the last
+ * acknowledged position (`has`), the last commit point sent (`told`) and the position that had been
+ * sent at the last retransmission check (`checked`).
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -12,7 +15,9 @@ import { getTermAt, hasEntry } from "./oplog.ts";
 import { createOpTime, getOpTimeLsn, getOpTimeTerm, type OpTime } from "./optime.ts";
 import { getPrimarySighting, type MemberState, type Tailer } from "./state.ts";
 
-/** Assumption; MongoDB limits a batch to 16 MB. */
+/**
+ * The maximum number of entries per batch. This is an assumption; MongoDB limits a batch to 16 MB.
+ */
 const batchEntries = 500;
 
 /**
@@ -44,6 +49,10 @@ export function onTail(
   sendBatch(state, from, tailer, effects);
 }
 
+/**
+ * Returns why this member cannot stream the entries that follow `after`: it is behind the tailer,
+ * their histories differ, or it has truncated those entries ("forgotten").
+ */
 function findTailProblem(state: MemberState, after: OpTime): CannotTail["why"] | undefined {
   if (after > state.last) return "behind";
   if (!hasEntry(state, after)) return "diverged";
@@ -77,6 +86,8 @@ export function sendBatch(
   tailer.next += entries.length;
   tailer.told = state.committed;
   tailer.isFresh = true;
+  // With an empty batch, a primary asks for the tailer's position if the tailer has not reported
+  // the newest entry of this term.
   const isUnconfirmed =
     entries.length === 0 &&
     getOpTimeTerm(last) === term &&
@@ -104,12 +115,12 @@ export function sendNewEntries(
   effects: MongoEffects,
 ): void {
   const { tailers, committed } = state;
-  const first = entries[0]!.lsn;
+  const firstLsn = entries[0]!.lsn;
   let batch: Batch | undefined;
   for (const [to, tailer] of tailers) {
-    if (tailer.next !== first) continue;
-    batch ??= createBatchAfter(state, first - 1, entries);
-    tailer.next = first + entries.length;
+    if (tailer.next !== firstLsn) continue;
+    batch ??= createBatchAfter(state, firstLsn - 1, entries);
+    tailer.next = firstLsn + entries.length;
     tailer.told = committed;
     tailer.isFresh = true;
     effects.send(to, batch, computeEntryBytes(entries));
@@ -157,6 +168,7 @@ export function recordTailerPosition(
   }
 }
 
+/** Sets the retransmission timer, unless `state.isWatching` shows that it is already set. */
 function scheduleResend(state: MemberState, effects: MongoEffects): void {
   if (state.isWatching) return;
   state.isWatching = true;

@@ -12,9 +12,9 @@ import { settingTexts } from "../../parts/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import { clientDriver } from "./client-driver.ts";
 import { member } from "./member.ts";
+import type { MemberSetup, MemberSpec } from "./member-setup.ts";
 import { type Config, configure, settings } from "./settings.ts";
 import { router } from "./sharding/router.ts";
-import type { MemberSetup, MemberSpec } from "./state.ts";
 
 /** The replica set's member configuration, by zone. */
 export interface Members {
@@ -104,16 +104,19 @@ function createReplicaSetSetup(
   drivers: readonly Address[],
   config: Config,
   { firstPrimary, priorities = {}, arbiters = [] }: Members,
-  /** If no first primary is named: its index among the electable members. */
-  turn = 0,
+  /**
+   * The index of the first primary among the electable members. Used only if `firstPrimary` selects
+   * none.
+   */
+  primaryIndex = 0,
 ): MemberSetup {
   const members = machines.map(({ name: address, zone }): MemberSpec => {
     const isArbiter = arbiters.includes(zone);
     return { address, isArbiter, priority: isArbiter ? 0 : (priorities[zone] ?? 1) };
   });
   const electable = members.filter(({ priority }) => priority > 0);
-  const inZone = machines.find(({ zone }) => zone === firstPrimary)?.name;
-  const first = inZone ?? electable[turn % electable.length]?.address;
+  const requestedPrimary = machines.find(({ zone }) => zone === firstPrimary)?.name;
+  const first = requestedPrimary ?? electable[primaryIndex % electable.length]?.address;
   if (first === undefined || !electable.some(({ address }) => address === first)) {
     throw new RangeError(
       "the replica set has no valid first primary: it must be a data-bearing member with a priority above 0",

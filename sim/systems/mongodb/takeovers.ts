@@ -23,6 +23,7 @@ export function planTakeover(state: MemberState, effects: MongoEffects): void {
   // Higher priorities go first. Each lower rank waits one more election timeout.
   const rank = setup.members.filter(({ priority }) => priority > spec.priority).length;
   const wait = (rank + 1) * setup.config.electionTimeout;
+  // Add up to 15% jitter.
   effects.setTimer("takeover", wait as Duration, Math.round(wait * 1.15) as Duration);
 }
 
@@ -50,9 +51,15 @@ function getTakeoverReason({
   return spec.priority > leader.priority ? "priority" : undefined;
 }
 
-/** priorityTakeoverFreshnessWindowSeconds */
+/**
+ * How far a member may lag and still start a priority takeover
+ * (priorityTakeoverFreshnessWindowSeconds).
+ */
 const freshness = seconds(2);
 
+/**
+ * Compares the write time of this member's newest oplog entry with that of each peer (`lastAt`).
+ */
 function isFreshEnough({ log, peers }: MemberState): boolean {
   const ownLastWrite = recordAt(log, log.last)?.at ?? 0;
   return [...peers.values()].every(({ lastAt }) => lastAt - ownLastWrite <= freshness);

@@ -1,6 +1,6 @@
 /**
- * Each primary has its own term. A member that learns of a later term adopts it, and steps down if
- * it is the primary.
+ * Each primary has its own term. A member that learns of a later term adopts it, abandons its
+ * candidacy (`state.standing`), and steps down if it is the primary (`state.leading` is set).
  */
 
 import type { Duration, LocalTime } from "../../kernel/time.ts";
@@ -17,7 +17,10 @@ export function noteTerm(state: MemberState, term: number, effects: MongoEffects
   if (state.leading !== undefined) stepDown(state, effects);
 }
 
-/** Records another member's report of the primary, which is evidence that it is alive. */
+/**
+ * Records another member's report that it saw the primary some time `ago`. The report is evidence
+ * that the primary is alive.
+ */
 export function notePrimary(
   state: MemberState,
   { term, primary }: { readonly term: number; readonly primary: PrimarySeen },
@@ -73,17 +76,26 @@ export function createHelloReply({ leading, role, term, applied, log }: MemberSt
 export const isElectable = (state: MemberState): boolean =>
   state.spec.priority > 0 || (buggy(state, "priority-0-stands") && !state.spec.isArbiter);
 
-/** Sets the election timer, which starts an election unless the primary is heard from first. */
+/**
+ * Sets the election timer, which starts an election unless the primary is heard from first.
+ * `elapsed` is the part of the timeout that has already passed.
+ */
 export function scheduleElectionTimeout(
   state: MemberState,
   effects: MongoEffects,
-  since = 0,
+  elapsed = 0,
 ): void {
   if (!isElectable(state)) return;
   const { electionTimeout } = state.setup.config;
-  const [minDelay, maxDelay] = [electionTimeout - since, electionTimeout * (1 + jitter) - since];
+  const [minDelay, maxDelay] = [
+    electionTimeout - elapsed,
+    electionTimeout * (1 + jitter) - elapsed,
+  ];
   effects.setTimer("election", Math.max(1, minDelay) as Duration, Math.round(maxDelay) as Duration);
 }
 
-/** replElectionTimeoutOffsetLimitFraction */
+/**
+ * The maximum random extension of the election timeout, as a fraction
+ * (replElectionTimeoutOffsetLimitFraction).
+ */
 const jitter = 0.15;

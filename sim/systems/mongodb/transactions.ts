@@ -2,6 +2,9 @@
  * Interactive transactions. Each reads a snapshot from when it began, and commits all its changes
  * in one oplog entry. If two write the same document, the second fails immediately instead of
  * waiting.
+ *
+ * The primary keeps open transactions in `state.leading.open`. A transaction's `left` lists the
+ * value that each of its writes produced, and the commit response returns these as `parts`.
  */
 
 import type { Get, RequestId, Response, SessionRequest, Write } from "../../client/operation.ts";
@@ -71,8 +74,11 @@ function readInTransaction(
 ) {
   const ownChange = changes.get(name);
   if (ownChange !== undefined) return { value: ownChange.value, version: 0 };
-  const found = getVersionAt(documents, name, snapshot);
-  return { value: found?.value, version: found?.value === undefined ? 0 : found.at };
+  const visibleVersion = getVersionAt(documents, name, snapshot);
+  return {
+    value: visibleVersion?.value,
+    version: visibleVersion?.value === undefined ? 0 : visibleVersion.at,
+  };
 }
 
 const getTransactionContent = (
@@ -121,7 +127,10 @@ const hasChangedSince = (
   (getNewestVersion(state.documents, name)?.at ?? 0) > snapshot &&
   !buggy(state, "transactions-overwrite-what-is-newer");
 
-/** A transaction with no changes still waits until a majority has what it read. */
+/**
+ * Writes all changes as one oplog entry and responds once the write concern is met. A transaction
+ * with no changes still waits until a majority has the data that it read.
+ */
 function commit(
   state: MemberState,
   { changes, left }: OpenTransaction,

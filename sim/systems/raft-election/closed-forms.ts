@@ -25,16 +25,18 @@ export const computeMeanFirstTimeout = (running: number): number => 1 / (running
 
 /**
  * Returns the probability that a term ends in a split vote. The first server to time out gets the
- * votes of all that do not time out before its request arrives. The vote splits if too few of those
- * remain.
+ * vote of every server that has not timed out when its request arrives. The vote splits if
+ * `tooMany` or more servers, including the first, time out within one latency, because too few
+ * voters then remain for a majority.
  */
 export function computeSplitVoteProbability({ members, running, latency }: ElectionModel): number {
   const tooMany = running - Math.floor(members / 2) + 1;
-  let share = 0;
+  let probability = 0;
   for (let count = tooMany - 1; count <= running; count += 1) {
-    share += choose(running, count) * power(latency, count) * power(1 - latency, running - count);
+    probability +=
+      choose(running, count) * power(latency, count) * power(1 - latency, running - count);
   }
-  return share;
+  return probability;
 }
 
 /** Returns the mean number of terms per election, assuming that terms are independent. */

@@ -1,4 +1,7 @@
-/** Builds the response to a commit and determines its commit level. */
+/**
+ * Returns a function that builds a commit's response once its log position (`version`) is known.
+ * The transaction's `left` holds the value that each write left in its row, in order.
+ */
 
 import type { CommitResponder } from "./commits.ts";
 import type { Transaction } from "./database.ts";
@@ -37,6 +40,10 @@ export function createCommitResponder(
   });
 }
 
+/**
+ * Returns the commit level. A single-row write may choose its own, and all other requests use the
+ * server's setting.
+ */
 export const getCommitLevel = ({ setup }: ServerState, request: SqlRequest): CommitLevel =>
   request.kind === "put" || request.kind === "update" || request.kind === "delete"
     ? ((request.consistency as CommitLevel | undefined) ?? setup.config.synchronousCommit)

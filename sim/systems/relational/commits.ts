@@ -1,6 +1,10 @@
 /**
  * The primary's commit path: a commit is logged, flushed and replicated, and only then made
- * visible, unlocked and acknowledged.
+ * visible, unlocked and acknowledged. Its commit level (PostgreSQL's `synchronous_commit`) sets how
+ * far it must get first.
+ *
+ * `state.leading` is the state that only a primary has. `leading.committing` lists the commits that
+ * are still waiting, and a commit's `isShown` means that it is already visible.
  */
 
 import type { Response } from "../../client/operation.ts";
@@ -27,6 +31,10 @@ export interface CommitRequest {
   readonly answer: CommitResponder;
 }
 
+/**
+ * Appends the transaction's commit to the log. At level "off", returns the commit so that it can be
+ * acknowledged immediately. At other levels, queues it and returns an empty list.
+ */
 export function commit(
   state: ServerState,
   { transaction, client, level, answer }: CommitRequest,
@@ -36,6 +44,7 @@ export function commit(
   const lsn = (wal.log.last + 1) as Lsn;
   const response = answer(encodeWalPosition({ timeline, lsn }));
   const changes = [...transaction.writes.values()];
+  // This commit prunes row versions that a reader before the log position `cleans` still needs.
   const cleans = computeCleanupLsn(state, changes);
   const record = { lsn, timeline, changes, request: response.request, level };
   addRecord(wal, cleans === undefined ? record : { ...record, cleans });
@@ -92,8 +101,8 @@ export function takeNewlyVisible({ leading, disk, setup }: ServerState): readonl
 }
 
 /**
- * The client has canceled the wait. The commit cannot be rolled back, so it now needs only the
- * local disk.
+ * Lowers a commit's level to "local" after the client cancels its wait. The commit cannot be rolled
+ * back, so it now waits only for the local disk.
  */
 export function stopWaiting({ leading }: ServerState, commit: PendingCommit): void {
   leading!.committing = leading!.committing.map((each) =>
@@ -120,7 +129,7 @@ export function createConfirmationLookup(state: ServerState): (level: CommitLeve
     const skipsStandbys = leading!.semiSync.isOff || buggy(state, "answer-before-the-standby");
     return skipsStandbys ? flushed : Math.min(flushed, getStandbyQuorumLsn(state, getLsn));
   };
-  const upTo = (level: CommitLevel): number => {
+  const computeConfirmedLsn = (level: CommitLevel): number => {
     switch (level) {
       case "off":
       case "local":
@@ -133,12 +142,12 @@ export function createConfirmationLookup(state: ServerState): (level: CommitLeve
         return onStandbys(({ applied }) => applied);
     }
   };
-  let latest: CommitLevel = "local";
-  let found = flushed;
+  let cachedLevel: CommitLevel = "local";
+  let cachedLsn = flushed;
   return (level) => {
     // Cache the result, because most commits have the same level.
-    if (level !== latest) [latest, found] = [level, upTo(level)];
-    return found;
+    if (level !== cachedLevel) [cachedLevel, cachedLsn] = [level, computeConfirmedLsn(level)];
+    return cachedLsn;
   };
 }
 

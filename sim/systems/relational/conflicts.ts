@@ -18,7 +18,10 @@ export function trackSsiRead(database: Database, transaction: Transaction, key: 
   }
 }
 
-/** Tracks a serializable transaction: from here on, commits of others are checked against it. */
+/**
+ * Starts tracking a serializable transaction, so that later commits of other transactions are
+ * checked against it.
+ */
 export function startSsiTracking(database: Database, transaction: Transaction): void {
   if (transaction.isolation.tracksReads) getOrTrack(database, transaction);
 }
@@ -53,6 +56,7 @@ export function trackStandaloneRead(database: Database, id: number, key: string)
   recordCommitVisible(database, id);
 }
 
+/** True if SSI has chosen this transaction to be aborted. */
 export const isDoomed = ({ tracked }: Database, { id }: Transaction): boolean =>
   tracked.get(id)?.isDoomed ?? false;
 
@@ -77,9 +81,18 @@ function track({ tracked }: Database, id: number, snapshot: number): SsiTransact
   return tracked.get(id)!;
 }
 
+/**
+ * True if the second transaction's commit is in the first one's snapshot. `committed.shown` is the
+ * commit's position among visible commits, and a snapshot is a count of visible commits.
+ */
 const isSeenBy = ({ snapshot }: SsiTransaction, { committed }: SsiTransaction): boolean =>
   committed?.shown !== undefined && committed.shown <= snapshot;
 
+/**
+ * Records the edge `reader` → `writer`, and checks each pair of consecutive edges that it
+ * completes. A transaction's `readers` are its incoming edges, and its `writers` are its outgoing
+ * edges.
+ */
 function addRwDependency(
   { tracked }: Database,
   reader: SsiTransaction,
@@ -90,8 +103,8 @@ function addRwDependency(
   for (const last of listCommittedWriters(tracked, writer)) abortIfDangerous(reader, writer, last);
   if (writer.committed === undefined) return;
   for (const first of reader.readers) {
-    const known = tracked.get(first);
-    if (known !== undefined) abortIfDangerous(known, reader, writer.committed);
+    const trackedReader = tracked.get(first);
+    if (trackedReader !== undefined) abortIfDangerous(trackedReader, reader, writer.committed);
   }
 }
 
@@ -99,12 +112,12 @@ function listCommittedWriters(
   tracked: ReadonlyMap<number, SsiTransaction>,
   { writers, pastWriter }: SsiTransaction,
 ): readonly SsiCommit[] {
-  const found = pastWriter === undefined ? [] : [pastWriter];
+  const commits = pastWriter === undefined ? [] : [pastWriter];
   for (const id of writers) {
     const committed = tracked.get(id)?.committed;
-    if (committed !== undefined) found.push(committed);
+    if (committed !== undefined) commits.push(committed);
   }
-  return found;
+  return commits;
 }
 
 /** Aborts a transaction if `first` → `pivot` → `last` (committed) is a dangerous structure. */
@@ -129,8 +142,8 @@ export function recordCommitDecision(database: Database, id: number): void {
   for (const reader of entry.readers) {
     const pivot = tracked.get(reader);
     for (const first of pivot?.readers ?? []) {
-      const known = tracked.get(first);
-      if (known !== undefined) abortIfDangerous(known, pivot!, entry.committed);
+      const trackedReader = tracked.get(first);
+      if (trackedReader !== undefined) abortIfDangerous(trackedReader, pivot!, entry.committed);
     }
   }
 }
@@ -147,21 +160,25 @@ export function untrackAborted(database: Database, id: number): void {
 }
 
 /**
- * Drops transactions that committed before all active ones began. They remain relevant only as a
- * `pastWriter`.
+ * Stops tracking transactions that committed before all active transactions began. Each reader of a
+ * dropped transaction keeps the earliest such commit in `pastWriter`.
  */
 function pruneCommitted({ tracked }: Database): void {
-  let oldest = Number.POSITIVE_INFINITY;
+  let oldestSnapshot = Number.POSITIVE_INFINITY;
   for (const { committed, snapshot } of tracked.values()) {
-    if (committed?.shown === undefined && snapshot < oldest) oldest = snapshot;
+    if (committed?.shown === undefined && snapshot < oldestSnapshot) oldestSnapshot = snapshot;
   }
-  if (oldest === Number.POSITIVE_INFINITY) return tracked.clear();
+  if (oldestSnapshot === Number.POSITIVE_INFINITY) return tracked.clear();
   for (const { id, committed, readers } of tracked.values()) {
-    if (committed?.shown === undefined || committed.shown > oldest) continue;
+    if (committed?.shown === undefined || committed.shown > oldestSnapshot) continue;
     for (const reader of readers) {
-      const known = tracked.get(reader);
-      if (known === undefined || (known.pastWriter?.order ?? Infinity) < committed.order) continue;
-      known.pastWriter = committed;
+      const trackedReader = tracked.get(reader);
+      if (
+        trackedReader === undefined ||
+        (trackedReader.pastWriter?.order ?? Infinity) < committed.order
+      )
+        continue;
+      trackedReader.pastWriter = committed;
     }
     tracked.delete(id);
   }

@@ -23,13 +23,18 @@ export interface Transaction {
   snapshot: number | undefined;
   /** Uncommitted writes, by key. */
   readonly writes: Map<string, Change>;
-  /** The result of each write, in order. */
+  /**
+   * The value that each write left in its row, in order. A write that leaves the value unchanged
+   * adds no entry.
+   */
   readonly left: (Value | undefined)[];
+  /** The keys of the rows that the transaction has locked. */
   readonly locked: string[];
   /** The statement that is waiting for a lock, if any. */
   waiting: LockWait | undefined;
   /** True once the commit is in the log and can no longer be aborted. */
   isCommitting: boolean;
+  /** When the transaction was last active, for the idle timeout. */
   heardAt: LocalTime;
 }
 
@@ -48,16 +53,15 @@ export interface SsiTransaction {
   readonly snapshot: number;
   readonly reads: Set<string>;
   readonly writes: Set<string>;
-  /**
-   * Transactions that read what this one overwrites (`readers`), and that overwrite what this one
-   * read (`writers`).
-   */
+  /** The transactions that read a row that this transaction overwrites. */
   readonly readers: Set<number>;
+  /** The transactions that overwrite a row that this transaction read. */
   readonly writers: Set<number>;
   /** The earliest commit among the `writers` that are no longer tracked. */
   pastWriter: SsiCommit | undefined;
   /** Undefined while the transaction is active. */
   committed: SsiCommit | undefined;
+  /** True if SSI has chosen this transaction to be aborted. */
   isDoomed: boolean;
 }
 
@@ -71,12 +75,13 @@ export interface SsiCommit {
 /** A long-running scan, which sees a snapshot from when it began. */
 export interface RunningScan {
   readonly client: Address;
+  /** The scan request. */
   readonly asked: Scan;
-  /**
-   * The number of visible commits (`snapshot`) and the applied log position (`sees`) at that time.
-   */
+  /** The number of visible commits when the scan began. */
   readonly snapshot: number;
+  /** The applied log position when the scan began. */
   readonly sees: number;
+  /** When the scan finishes. */
   readonly due: LocalTime;
 }
 
@@ -87,11 +92,9 @@ export interface Database {
   shown: number;
   transactions: Map<number, Transaction>;
   locks: LockTable;
-  /**
-   * Serializable transactions that can still conflict, and the number of their commits decided so
-   * far.
-   */
+  /** The serializable transactions that can still conflict, by ID. */
   tracked: Map<number, SsiTransaction>;
+  /** The number of tracked transactions whose commit has entered the log so far. */
   decided: number;
   /**
    * Set if transaction IDs are exhausted, so that no new transaction can write (see `vacuum.ts`).
@@ -144,7 +147,9 @@ export function findOldestSnapshot({ transactions, scans }: Database): number | 
   return oldest;
 }
 
-/** Makes all of a commit's changes visible atomically. */
+/**
+ * Makes all of a commit's changes visible atomically. Returns the new number of visible commits.
+ */
 export function publishChanges(
   database: Database,
   changes: readonly Change[],

@@ -25,8 +25,9 @@ export function findWaitCycle(database: Database, start: number): readonly numbe
 }
 
 /**
- * InnoDB rolls back the transaction with the fewest changes and locks. Ties go to the last one
- * along the cycle, which ends with the transaction that closed it (lock0wait.cc, trx0trx.h).
+ * Chooses the transaction with the fewest changes and locks, as InnoDB does. In a tie, the later
+ * transaction in the cycle is chosen, and the transaction that closed the cycle counts as the last
+ * (lock0wait.cc, trx0trx.h).
  */
 export function chooseDeadlockVictim(
   database: Database,
@@ -43,8 +44,9 @@ export function chooseDeadlockVictim(
 }
 
 /**
- * Gap locks count too, except for whole-table ones, which are already counted through their row
- * locks.
+ * Counts a transaction's writes (`left`), row locks (`locked`) and gap locks. A whole-table gap
+ * lock, whose bounds `after` and `before` are both undefined, is skipped because its row locks are
+ * already counted.
  */
 function computeWeight({ locks }: Database, { id, left, locked }: Transaction): number {
   const gaps = locks.gaps.filter(

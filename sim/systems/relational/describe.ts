@@ -71,6 +71,9 @@ function formatRecords(records: readonly WalRecord[]): string {
   if (first === undefined) return "";
   if (records.length > 1) return `${formatPosition(first)} to ${records.at(-1)!.lsn}`;
   const changes = first.changes.map(({ key, value }) => ` ${key}=${value ?? "nothing"}`).join("");
-  const other = first.freezes === undefined ? " a primary begins" : ` frozen to ${first.freezes}`;
-  return `${formatPosition(first)}${changes || other}`;
+  // A record without changes is either a new primary's first record or a VACUUM record, which
+  // freezes the rows up to the position `freezes`.
+  const emptyRecordLabel =
+    first.freezes === undefined ? " a primary begins" : ` frozen to ${first.freezes}`;
+  return `${formatPosition(first)}${changes || emptyRecordLabel}`;
 }

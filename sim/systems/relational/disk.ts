@@ -1,4 +1,8 @@
-/** Writes the log to disk. With group commit, one write covers all commits since the last one. */
+/**
+ * Writes the log to disk. With group commit, one write covers all commits since the previous write.
+ * `disk.asked` is the last log position submitted to the disk, and `disk.flushed` is the last
+ * durable position.
+ */
 
 import { ms } from "../../kernel/time.ts";
 import { recordsBetween } from "../../parts/replicated-log.ts";
@@ -34,7 +38,10 @@ export function scheduleWalFlush(state: ServerState, effects: ServerEffects): vo
   effects.setTimer("write-log", writerDelay, writerDelay);
 }
 
-/** Records that these records are on disk. They count unless they have been discarded since. */
+/**
+ * Advances the flushed position after a disk write completes, unless a rewind has discarded the
+ * written records in the meantime.
+ */
 export function noteFlushed(state: ServerState, records: readonly WalRecord[]): void {
   const { disk, wal } = state;
   disk.isBusy = false;
@@ -84,7 +91,8 @@ export function replayDiskRecord(state: ServerState, record: DiskRecord): void {
   switch (record.kind) {
     case "records":
       for (const each of record.records) {
-        // If a rewind was not persisted, the records that overwrite the same positions imply it.
+        // A record at an existing position implies a rewind that was not persisted, so truncate the
+        // log first.
         if (each.lsn <= wal.log.last) truncateWalAfter(wal, each.lsn - 1);
         addRecord(wal, each);
       }

@@ -9,6 +9,7 @@ import { type Engine, isolationLevels } from "./isolation.ts";
  */
 export function relationalDriver(settings: readonly SettingInForce[]): Driver {
   const getSetting = (name: string) => settings.find((each) => each.name === name)?.value;
+  // True if these settings guarantee that a synchronous commit survives a failover.
   const isSafe =
     getSetting("synchronousStandbys") !== "0" &&
     getSetting("fencing") === "on" &&
@@ -16,21 +17,21 @@ export function relationalDriver(settings: readonly SettingInForce[]): Driver {
     // MySQL stops waiting for standbys after a timeout, and PostgreSQL stops if the client cancels.
     getSetting("engine") === "postgresql" &&
     getSetting("queryTimeout") === "0s";
-  const safe: ConsistencyGuarantee = isSafe ? "linearizable" : "weaker";
-  const isWaiting = ["on", "remote_apply"].includes(getSetting("synchronousCommit") ?? "");
+  const bestGuarantee: ConsistencyGuarantee = isSafe ? "linearizable" : "weaker";
+  const waitsForStandbys = ["on", "remote_apply"].includes(getSetting("synchronousCommit") ?? "");
   return {
-    reads: { strong: isWaiting ? safe : "weaker", eventual: "weaker" },
+    reads: { strong: waitsForStandbys ? bestGuarantee : "weaker", eventual: "weaker" },
     writes: {
       off: "weaker",
       local: "weaker",
       remote_write: "weaker",
-      on: safe,
-      remote_apply: safe,
+      on: bestGuarantee,
+      remote_apply: bestGuarantee,
     },
     isolation: Object.fromEntries(
       Object.keys(isolationLevels[getSetting("engine") as Engine]).map((name) => [
         name,
-        name === "serializable" ? safe : "weaker",
+        name === "serializable" ? bestGuarantee : "weaker",
       ]),
     ),
     locksReads: true,

@@ -2,64 +2,38 @@
  * Failover. The servers jointly hold a leader lock for the primary, as etcd does for Patroni. While
  * a majority holds the lock for one server, no other can take it. A new primary needs the votes of
  * a majority and a log at least as complete as each voter's.
+ *
+ * A timeline numbers a primary's tenure, like a Raft term. `state.trial` holds the votes of a
+ * nonbinding trial election, and `state.standing` those of the real election. `state.leading` is
+ * set only on a primary, and `state.source` identifies the primary that a standby replicates from.
+ * `state.isWhole` is false while a server has not fully recovered from losing its data.
  */
 
 import type { Address } from "../../kernel/role.ts";
-import { after, type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
+import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
 import { majority } from "../../parts/quorum.ts";
 import type { Lsn } from "../../parts/replicated-log.ts";
 import { createConfirmationLookup } from "./commits.ts";
 import { createDatabase } from "./database.ts";
 import { applyWal, flushWal, rebuildRows } from "./disk.ts";
+import { holdLockFor, recordLockGrant, renewLock } from "./leader-lock.ts";
 import { addRecord, getWalEnd, type WalPosition } from "./log.ts";
 import type { Renew, Renewed, RequestVote, ServerEffects, Vote } from "./messages.ts";
 import { createStandbyStates, requestLog } from "./replication.ts";
 import { cancelScans } from "./scans.ts";
 import { buggy, listOtherServers, type ServerSetup, type ServerState } from "./state.ts";
 
-/** Assumed clock drift over the lifetime of a lock, as a fraction. */
-const clockMargin = 0.05;
-
 export function onFailoverLoop(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   if (state.leading === undefined) startTrialIfLockFree(state, at, effects);
   else renewLock(state, at, effects);
   const { renewEvery } = state.setup.config;
   // A primary that is not serving yet retries sooner, because a response may have been lost.
-  const every = state.leading?.isOpen === false ? Math.min(renewEvery, retryInterval) : renewEvery;
-  effects.setTimer("loop", every as Duration, Math.round(every * 1.1) as Duration);
+  const interval =
+    state.leading?.isOpen === false ? Math.min(renewEvery, retryInterval) : renewEvery;
+  effects.setTimer("loop", interval as Duration, Math.round(interval * 1.1) as Duration);
 }
 
 const retryInterval = seconds(1);
-
-function renewLock(state: ServerState, at: LocalTime, effects: ServerEffects): void {
-  const { timeline, self } = state;
-  const { bytes } = state.wal;
-  for (const { address } of listOtherServers(state)) {
-    effects.send(address, { kind: "renew", timeline, sentAt: at, bytes });
-  }
-  holdLockFor(state, self, bytes, at);
-  recordLockGrant(state, self, at);
-}
-
-function holdLockFor(state: ServerState, holder: Address, bytes: number, at: LocalTime): void {
-  state.lock = { holder, until: after(at, state.setup.config.lockLasts), bytes };
-}
-
-/**
- * Records a grant. The lock's lifetime starts when the latest renewal granted by a majority was
- * sent.
- */
-function recordLockGrant(state: ServerState, from: Address, sentAt: LocalTime): void {
-  const { leading, setup } = state;
-  const { granted } = leading!;
-  granted.set(from, Math.max(sentAt, granted.get(from) ?? 0) as LocalTime);
-  const { length } = setup.servers;
-  const times = [...granted.values()].sort((one, other) => other - one);
-  const since = times[majority(length) - 1];
-  if (since === undefined) return;
-  const { lockLasts } = setup.config;
-  leading!.lockedUntil = after(since, Math.floor(lockLasts * (1 - clockMargin)) as Duration);
-}
 
 export function onRenew(
   state: ServerState,
@@ -80,10 +54,12 @@ export function onRenew(
   holdLockFor(state, from, bytes, at);
   // Late votes must not promote a server that has since extended another server's lock.
   state.trial = undefined;
-  // An idle primary sends no records, so it would never notice the empty disk.
+  // A server that has lost its data requests the log. An idle primary sends no records, so it would
+  // never notice the empty disk by itself.
   if (!state.isWhole && state.source === undefined) requestLog(state, from, effects);
   if (holder === from) {
-    // While the holder is not on disk yet, the pending write sends the response.
+    // Respond now unless a change of holder is still being written to disk (`unstoredLocks`). In
+    // that case, the response is sent when the write completes.
     if (!state.unstoredLocks) effects.send(from, { kind: "renewed", timeline, sentAt });
     return;
   }
@@ -142,8 +118,9 @@ export function startTrialIfLockFree(
 }
 
 /**
- * Lag is measured against the primary's log length at its last renewal. Anything written since then
- * is lost regardless.
+ * True if a log of `bytes` bytes is too far behind for promotion. Lag is measured against the
+ * primary's log length at its last renewal (`lock.bytes`). Anything written since then is lost
+ * regardless.
  */
 const exceedsMaxLag = ({ lock, setup }: ServerState, bytes: number): boolean =>
   lock.bytes - bytes > setup.config.maximumLagOnFailover;
@@ -187,8 +164,8 @@ export function onRequestVote(
   const requiresFullLog = !isWitness && !buggy(state, "votes-for-less-of-the-log");
   const lags = exceedsMaxLag(state, bytes);
   if (lags) effects.mark("lags-too-far-behind");
-  const hasEnough = !lags && !(requiresFullLog && isBehind(end, getWalEnd(wal)));
-  if (timeline <= state.timeline || !isFree || !isWhole || !hasEnough) {
+  const isLogRecentEnough = !lags && !(requiresFullLog && isBehind(end, getWalEnd(wal)));
+  if (timeline <= state.timeline || !isFree || !isWhole || !isLogRecentEnough) {
     return effects.send(from, {
       kind: "vote",
       timeline: state.timeline,
@@ -235,7 +212,8 @@ export function onVote(
   }
   if (isGranted && timeline === state.standing?.timeline)
     return countVote(state, from, at, effects);
-  // A later timeline ends this candidacy: its votes do not count for that timeline.
+  // If the response reports a later timeline, adopt it. This ends the candidacy, because the votes
+  // collected so far do not count for that timeline.
   if (state.leading === undefined) adoptTimeline(state, timeline, effects);
 }
 
@@ -283,8 +261,8 @@ function promote(state: ServerState, at: LocalTime, effects: ServerEffects): voi
 }
 
 /**
- * A new primary starts serving once it has the lock and its first record is confirmed like a
- * synchronous commit.
+ * Lets a new primary start serving (`isOpen`) once it has the lock and its first record, at
+ * position `begins`, is confirmed like a synchronous commit.
  */
 export function startServingIfReady(
   state: ServerState,

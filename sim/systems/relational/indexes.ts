@@ -26,14 +26,17 @@ export interface Index {
 export const createIndexes = (specs: readonly IndexSpec[]): readonly Index[] =>
   specs.map((spec) => ({ spec, entries: new Map() }));
 
-/** Returns the row's key in this index, or undefined if the row is not indexed. */
+/**
+ * Returns the row's key in this index, or undefined if the row is not indexed. `row.of` is the
+ * row's full key, which includes its table.
+ */
 function getIndexValue(
   { key, table }: IndexSpec,
   row: Change | Row | undefined,
 ): string | undefined {
   if (row?.value === undefined || row.of?.table !== table) return undefined;
-  const found = row.attributes?.[key];
-  return found === undefined ? undefined : String(found);
+  const attributeValue = row.attributes?.[key];
+  return attributeValue === undefined ? undefined : String(attributeValue);
 }
 
 /** Updates the indexes for a change. Must be called before the change is applied to `rows`. */
@@ -57,7 +60,8 @@ function removeEntry(entries: Index["entries"], value: string, name: string): vo
 }
 
 /**
- * Returns the rows with one index value, in primary key order, which is their order in the index.
+ * Returns a page of the rows that have the queried index value, in primary key order, which is
+ * their order in the index. The query's sort key condition (`wanted`) must be "all".
  */
 export function queryIndex(
   { indexes, rows }: { readonly indexes: readonly Index[]; readonly rows: Rows },

@@ -31,7 +31,8 @@ export function onJobTimer(
 function runJob(state: ServerState, index: number, at: LocalTime, effects: ServerEffects): void {
   const { jobs } = state.setup;
   const { every: _every, ...statement } = jobs[index]!;
-  // Job request IDs are negative because client IDs are not. The remainder identifies the job.
+  // Job request IDs are negative so that they cannot collide with client IDs. The negated ID modulo
+  // the number of jobs is the job's index.
   state.jobsRun = (state.jobsRun ?? 0) + 1;
   const request = -(state.jobsRun * jobs.length + index) as RequestId;
   onStatement(
@@ -43,7 +44,10 @@ function runJob(state: ServerState, index: number, at: LocalTime, effects: Serve
   );
 }
 
-/** A job that failed because of concurrent transactions is retried immediately. */
+/**
+ * Handles the result of a job's statement. A job that failed because of concurrent transactions is
+ * retried immediately.
+ */
 export function onJobResponse(
   state: ServerState,
   response: Response,
@@ -53,12 +57,14 @@ export function onJobResponse(
   const index = -response.request % state.setup.jobs.length;
   if (response.kind === "done") {
     effects.mark("job-done");
+    // A job that adds no amount is a DELETE. The response's value is the number of rows.
     const isDelete = state.setup.jobs[index]!.adds === undefined;
     for (let row = 0; isDelete && row < Number(response.value); row += 1) {
       effects.mark("row-deleted-by-job");
     }
   } else if (isServing(state, at) && state.jobRetriedAt !== at) {
-    // A retry that fails immediately would fail forever without time passing. The next interval runs the job.
+    // Retry at most once per instant, because a retry that fails immediately would otherwise loop
+    // forever without time passing. The job runs again at its next interval.
     state.jobRetriedAt = at;
     effects.mark("job-run-again");
     runJob(state, index, at, effects);

@@ -5,6 +5,7 @@
 
 export type LockMode = "shared" | "exclusive";
 
+/** A transaction's hold on a row lock, or its request for one. */
 interface Claim {
   readonly transaction: number;
   readonly mode: LockMode;
@@ -66,7 +67,7 @@ const conflicts = (one: Claim, other: Claim): boolean =>
   one.transaction !== other.transaction && (one.mode === "exclusive" || other.mode === "exclusive");
 
 /**
- * Returns the claims that this one must wait for: conflicting holders, and conflicting claims ahead
+ * Returns the claims that `claim` must wait for: conflicting holders, and conflicting claims ahead
  * of it in the queue. A transaction that upgrades a shared lock bypasses queued exclusive claims,
  * because they wait for its shared lock (lock0lock.cc in MySQL 9).
  */
@@ -114,7 +115,8 @@ export function lockGap(
 }
 
 /**
- * Releases all of a transaction's locks and queue entries. Returns the transactions that have been
+ * Releases all of a transaction's locks and queue entries. `keys` are the rows that it has locked,
+ * and `awaited` is the row that it is waiting for, if any. Returns the transactions that have been
  * granted a lock as a result.
  */
 export function unlock(
@@ -137,7 +139,10 @@ export function unlock(
   return granted;
 }
 
-/** Stops waiting for this row and keeps the locks already held. */
+/**
+ * Removes the transaction from this row's queue and keeps the locks that it already holds. Returns
+ * the transactions that have been granted the lock as a result.
+ */
 export function leaveQueue(table: LockTable, transaction: number, key: string): readonly number[] {
   const granted: number[] = [];
   const lock = table.rows.get(key);

@@ -1,6 +1,6 @@
 /**
- * The write-ahead log holds commits in order. As in PostgreSQL, each promotion starts a new
- * timeline.
+ * The write-ahead log (WAL) holds commits in order. A position in the log is a log sequence number
+ * (LSN). As in PostgreSQL, each promotion of a standby to primary starts a new timeline.
  */
 
 import type { RequestId } from "../../client/operation.ts";
@@ -24,8 +24,8 @@ export interface WalRecord {
   readonly request: RequestId | undefined;
   readonly level: CommitLevel;
   /**
-   * If set, the commit removes row versions that a reader still needs if it has not applied the log
-   * up to this position.
+   * Set if the commit removes old row versions. A reader that has not applied the log up to this
+   * position still needs those versions.
    */
   readonly cleans?: number;
   /** Set on a VACUUM record: all rows up to this position are frozen. */
@@ -50,12 +50,13 @@ export interface Wal {
   bytes: number;
   /** Rows are frozen up to this position. Absent if none are. */
   frozen?: number;
-  /** Oldest first. */
+  /** Where each timeline starts in this log, oldest first. */
   starts: readonly TimelineStart[];
 }
 
 /**
- * Packs a timeline and a position into one ordered number, which responses use as their version.
+ * Packs a timeline and an LSN into one ordered number (timeline * 2^32 + LSN), which responses use
+ * as their version.
  */
 export const encodeWalPosition = ({ timeline, lsn }: WalPosition): number =>
   timeline * 4_294_967_296 + lsn;

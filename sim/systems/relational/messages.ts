@@ -14,6 +14,7 @@ export type TransactionalScan = Scan & { readonly transaction?: RequestId };
 export interface ChangeWhere {
   readonly kind: "change-where";
   readonly request: RequestId;
+  /** Always empty, because the statement does not address a single row. */
   readonly key: "";
   readonly transaction?: RequestId;
   /**
@@ -87,11 +88,13 @@ export interface StandbyStatus {
 export interface LogMismatch {
   readonly kind: "misfit";
   readonly timeline: number;
+  /** Where each timeline starts in the standby's log. */
   readonly starts: readonly TimelineStart[];
+  /** The last position in the standby's log. */
   readonly last: number;
 }
 
-/** The primary requests an extension of its lock. */
+/** The primary requests an extension of its leader lock. */
 export interface Renew {
   readonly kind: "renew";
   readonly timeline: number;
@@ -103,7 +106,7 @@ export interface Renew {
 export interface Renewed {
   readonly kind: "renewed";
   readonly timeline: number;
-  /** Undefined if the renewal was rejected. */
+  /** The `sentAt` of the renewal request, or undefined if the renewal was rejected. */
   readonly sentAt: LocalTime | undefined;
 }
 
@@ -141,11 +144,11 @@ export type DiskRecord =
   | { readonly kind: "records"; readonly records: readonly WalRecord[] }
   /** The server has cast its only vote in this timeline. */
   | { readonly kind: "voted"; readonly timeline: number; readonly for: Address }
-  /** The server holds the lock for this primary. */
+  /** The server has granted the leader lock to the primary `for`. */
   | { readonly kind: "locked"; readonly for: Address; readonly renew: Renew }
-  /** The server has discarded its log after this position. */
+  /** The server has discarded its log after this position. `lost` holds the discarded records. */
   | { readonly kind: "rewound"; readonly after: number; readonly lost: readonly WalRecord[] }
-  /** Records that the server has lost its data or has fully recovered it. */
+  /** The server has lost its data (`isWhole` is false) or has fully recovered it (true). */
   | { readonly kind: "data"; readonly isWhole: boolean };
 
 export type ServerEffects = Effects<RelationalMessage, DiskRecord>;

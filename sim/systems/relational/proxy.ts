@@ -23,10 +23,15 @@ interface ProxyState {
   readonly setup: ProxySetup;
   /** The server with the newest timeline among those that recently reported being the primary. */
   primary: { readonly address: Address; readonly timeline: number } | undefined;
+  /** True if `primary` has reported being the primary since the last poll. */
   isHeard: boolean;
-  /** Recent request IDs, used to detect network duplicates. */
+  /**
+   * Recent request IDs, used to detect network duplicates. After each `duplicateWindow`, `recent`
+   * replaces `older` and starts empty.
+   */
   recent: Set<number>;
   older: Set<number>;
+  /** The sequence number of the last forwarded request. Servers use it to detect duplicates. */
   turn: number;
   /** Requests without a response, oldest first. Only tracked if `queryTimeout` is set. */
   readonly asked: Map<RequestId, TrackedRequest>;
@@ -67,6 +72,7 @@ export const proxy: Role<ProxyState, RelationalMessage, never, ProxySetup> = {
         return effects.setTimer("forget", duplicateWindow, duplicateWindow);
       }
       if (event.timer === "cancel") return cancelSlowRequests(state, event.at, effects);
+      // The poll timer fired. Forget a primary that did not respond to the last poll.
       if (!state.isHeard) state.primary = undefined;
       state.isHeard = false;
       return pollServers(state.setup, state.primary !== undefined, effects);
@@ -75,6 +81,7 @@ export const proxy: Role<ProxyState, RelationalMessage, never, ProxySetup> = {
     const { from, message } = event;
     if (message.kind === "checked") return onHealthCheckResponse(state, from, message);
     if (!("request" in message)) return;
+    // Requests have a `key`, so a message without one is a server's response.
     if (!("key" in message)) return relayResponse(state, message as Response, effects);
     const { request } = message;
     if (state.recent.has(request) || state.older.has(request)) return;
@@ -120,7 +127,10 @@ function relayResponse(
   effects.send(waiting.client, response);
 }
 
-/** Assumption: a server that has not responded by then is down and has closed its connections. */
+/**
+ * How long the proxy tracks a canceled request, measured from when it was sent. Assumption: a
+ * server that has not responded by then is down and has closed its connections.
+ */
 const abandonAfter = minutes(1);
 
 function cancelSlowRequests(
@@ -147,20 +157,18 @@ function cancelSlowRequests(
 
 function pollServers(
   { servers, config }: ProxySetup,
-  isKnown: boolean,
+  isPrimaryKnown: boolean,
   effects: Effects<RelationalMessage, never>,
 ): void {
   for (const server of servers) effects.send(server, { kind: "check" });
   const { checkEvery } = config;
-  const wait = isKnown ? checkEvery : (Math.min(checkEvery, discoveryInterval) as Duration);
+  const wait = isPrimaryKnown ? checkEvery : (Math.min(checkEvery, discoveryInterval) as Duration);
   effects.setTimer("look", wait, wait);
 }
 
-/**
- * Assumptions: the polling interval while no primary is known, and the maximum delay of a duplicate
- * message.
- */
+/** The assumed polling interval while no primary is known. */
 const discoveryInterval = ms(20);
+/** The assumed maximum delay of a duplicate message. */
 const duplicateWindow = seconds(5);
 
 function onHealthCheckResponse(

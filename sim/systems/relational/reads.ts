@@ -57,6 +57,7 @@ function collectItems(rows: Rows, snapshot = Number.POSITIVE_INFINITY): Map<stri
   for (const key of rows.keys()) {
     const row = getRowAt(rows, key, snapshot);
     if (row?.value === undefined) continue;
+    // `of` is the row's full key. It is set only if the row has more than a partition key.
     const { value, bytes, position, of } = row;
     const item = { value, bytes, version: position };
     items.set(key, of === undefined ? item : { ...item, of });

@@ -1,6 +1,7 @@
 /**
- * A standby applies its flushed log for readers: immediately, after the configured delay, or once
- * its scans allow.
+ * A standby applies its flushed log so that readers can see it. Applying waits for the configured
+ * delay, and for running scans that still need row versions that a record would remove.
+ * `state.replays` queues the flushed positions that are waiting, each with its flush time.
  */
 
 import type { Duration, LocalTime } from "../../kernel/time.ts";
@@ -39,13 +40,14 @@ function advanceReplay(state: ServerState, at: LocalTime, effects: ServerEffects
     const { upTo, since } = replays[0]!;
     const dueAt = since + applyDelay;
     if (at < dueAt) return scheduleReplay(dueAt - at, effects);
-    // Some of these records may have been discarded since.
+    // The log may have been truncated since this position was queued.
     const last = Math.min(upTo, disk.flushed);
     const conflict = findFirstRecoveryConflict(state, last);
     applyWal(state, conflict === undefined ? last : conflict - 1);
     if (conflict === undefined) replays.shift();
     else if (at < dueAt + maxStandbyDelay)
       return scheduleReplay(dueAt + maxStandbyDelay - at, effects);
+    // The wait is over, so cancel the scans that need the removed row versions.
     else cancelScans(state, recordAt(wal.log, conflict)!.cleans!, effects);
   }
 }

@@ -28,7 +28,10 @@ const maxRecordsPerMessage = 500;
 const resendAfter = ms(200);
 const missesBeforeBackoff = 5;
 
-/** Standbys are assumed to have the existing log, which contains no commit from this primary. */
+/**
+ * Creates a new primary's view of each standby. Standbys are assumed to have the existing log,
+ * which contains no commit from this primary.
+ */
 export const createStandbyStates = (state: ServerState): Map<Address, Standby> =>
   new Map(
     listOtherServers(state)
@@ -58,8 +61,8 @@ export function streamFlushedRecords(
       message ??= createStreamMessage(state, first - 1, records);
       effects.send(to, message, bytes);
     } else {
-      const rest = records.slice(next - first);
-      effects.send(to, createStreamMessage(state, next - 1, rest), computeWalBytes(rest));
+      const unsent = records.slice(next - first);
+      effects.send(to, createStreamMessage(state, next - 1, unsent), computeWalBytes(unsent));
     }
   }
   scheduleResend(state, effects);
@@ -97,11 +100,13 @@ export function onStream(
   let isNew = false;
   for (const record of records) {
     if (hasWalPosition(wal, record)) continue;
-    // The conflicting records here came from a primary that has lost its lock.
+    // Discard the local records from this position on. They came from a primary that has since lost
+    // its leader lock.
     if (record.lsn <= wal.log.last) rewindWal(state, record.lsn - 1, effects);
     addRecord(wal, record);
     isNew = true;
   }
+  // `fits` is the position up to which this log is known to match the primary's.
   const fits = Math.max(after.lsn + records.length, state.source?.fits ?? 0);
   state.source = { address: from, fits, end };
   flushWal(state, effects);
@@ -136,10 +141,11 @@ export function reportStandbyStatus(state: ServerState, effects: ServerEffects):
     flushed,
     applied: appliedLsn,
   };
-  // A scan can start before the primary learns of it, and it will read at the current applied
-  // position.
+  // `needs` tells the primary which row versions to keep. If no scan is running, report the applied
+  // position, because a new scan would read there and can start before the primary learns of it.
   const needs = setup.config.standbyFeedback ? (getOldestScanLsn(state) ?? applied) : undefined;
   effects.send(address, needs === undefined ? received : { ...received, needs });
+  // A standby that lost its data is whole again once it has flushed the primary's entire log.
   if (state.isWhole || flushed < end) return;
   state.isWhole = true;
   effects.persist({ kind: "data", isWhole: true });
@@ -175,7 +181,8 @@ export function onLogMismatch(
   const common = findLastCommonLsn(state.wal, mismatch);
   standby.next = common + 1;
   standby.written = common;
-  // The standby may have these records only in memory.
+  // Do not raise `flushed` to the common position, because the standby may have those records only
+  // in memory.
   standby.flushed = Math.min(standby.flushed, common);
   standby.applied = Math.min(standby.applied, common);
   sendNext(state, from, standby, effects);
@@ -188,12 +195,16 @@ function scheduleResend(state: ServerState, effects: ServerEffects): void {
   effects.setTimer("resend", resendAfter, resendAfter);
 }
 
-/** Resends the records that were in flight at the last check and are still unacknowledged. */
+/**
+ * Resends the records that were in flight at the last check and are still unacknowledged.
+ * `standby.checked` is the last position that had been sent at that check.
+ */
 export function onResend(state: ServerState, _at: LocalTime, effects: ServerEffects): void {
   state.isResending = false;
   const { leading, wal } = state;
   if (leading === undefined) return;
-  // The report that a standby has applied a commit can be lost too.
+  // Also resend while a commit waits to be applied on standbys, because a standby's report that it
+  // has applied the commit can be lost too.
   const toApply = leading.committing.find(({ level }) => level === "remote_apply")?.lsn ?? 0;
   let hasUnacknowledged = toApply > 0;
   for (const [to, standby] of leading.standbys) {

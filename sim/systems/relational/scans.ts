@@ -2,6 +2,9 @@
  * Long-running scans and their recovery conflicts on standbys. A replayed commit can remove row
  * versions that a scan still needs. The standby delays that commit for a while and then cancels the
  * scan.
+ *
+ * A scan records two values when it begins: `snapshot`, the number of visible commits
+ * (`database.shown`), and `sees`, the applied log position.
  */
 
 import type { Scan } from "../../client/operation.ts";
@@ -80,9 +83,9 @@ export function findFirstRecoveryConflict(state: ServerState, upTo: number): num
 }
 
 /**
- * A write prunes the dead version that the row's previous write left, if no reader needs it.
- * Returns the latest position of those previous writes. Only a reader before that position would
- * miss the pruned versions.
+ * Computes the `cleans` position of a commit's log record. A write prunes the dead version that the
+ * row's previous write left, if no reader needs it. Returns the latest position of those previous
+ * writes. Only a reader before that position would miss the pruned versions.
  */
 export function computeCleanupLsn(
   state: ServerState,

@@ -1,6 +1,7 @@
 /**
  * MySQL's semisynchronous replication. A commit waits for standbys up to a timeout. After a
- * timeout, replication is asynchronous until enough standbys have the whole log again.
+ * timeout, replication is asynchronous (`isOff`) until enough standbys have the whole log again.
+ * `awaited` lists the flushed log positions that are not yet on enough standbys.
  */
 
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
@@ -8,7 +9,7 @@ import { getStandbyQuorumLsn } from "./commits.ts";
 import type { ServerEffects } from "./messages.ts";
 import type { ServerState } from "./state.ts";
 
-/** The log is flushed on the primary up to `lsn` and now waits for standbys. */
+/** Starts waiting for standbys after the primary has flushed its log up to `lsn`. */
 export function awaitStandbys(
   { leading, setup }: ServerState,
   lsn: number,

@@ -2,6 +2,10 @@
  * A database server. This file dispatches events to their handlers. Read it first, then
  * `sessions.ts` for transactions, `commits.ts` and `replication.ts` for replication, and
  * `failover.ts` for choosing the primary.
+ *
+ * `state.leading` is set only on a primary, and `leading.isOpen` becomes true once that primary's
+ * first record is confirmed. `state.isWhole` is false while the server is missing data that it has
+ * lost. `state.lock` is this server's view of the leader lock.
  */
 
 import type { Response } from "../../client/operation.ts";
@@ -131,6 +135,7 @@ export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetu
       effects.persist({ kind: "data", isWhole: isWitness });
     }
     const { renewEvery } = setup.config;
+    // The lock holder runs the failover loop immediately. Other servers start within one interval.
     const latest = state.lock.holder === self ? us(1) : renewEvery;
     effects.setTimer("loop", us(1), latest);
     scheduleJobs(setup.jobs, effects);
@@ -145,6 +150,7 @@ export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetu
     }
     if (event.kind === "message") {
       const { from, message } = event;
+      // A message from this server to itself is the response to a scheduled job.
       if (from === state.self) return onJobResponse(state, message as Response, at, effects);
       const handler = messageHandlers[message.kind as ServerMessage["kind"]] as Handler<unknown>;
       handler?.(state, from, message, at, effects);
@@ -191,6 +197,7 @@ function onClientRequest(
   at: LocalTime,
   effects: ServerEffects,
 ): void {
+  // `turn` is the proxy's sequence number. A repeated number is a network duplicate.
   if (!admitOnce(state.turns, from, turn)) return effects.mark("copy-ignored");
   const isPlainRead =
     request.kind === "query" ||
@@ -238,6 +245,7 @@ function onPersisted(
       return onVotePersisted(state, record, at, effects);
     case "locked": {
       const { timeline, sentAt } = record.renew;
+      // One fewer change of the lock holder is still being written to disk.
       state.unstoredLocks! -= 1;
       if (state.lock.holder === record.for) {
         effects.send(record.for, { kind: "renewed", timeline, sentAt });

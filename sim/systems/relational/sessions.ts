@@ -1,6 +1,7 @@
 /**
  * Runs transactions on the primary. A statement executes, waits for a lock if necessary, and
- * resumes once it has the lock.
+ * resumes once it has the lock. A standalone statement runs in its own transaction, whose ID is the
+ * request ID. `buggy` checks whether an injected bug is enabled.
  */
 
 import type { Response } from "../../client/operation.ts";
@@ -80,6 +81,7 @@ export function onStatement(
     }
     return;
   }
+  // Reject the statement if the transaction is unknown, committing or waiting for a lock.
   if (transaction?.isCommitting !== false || transaction.waiting !== undefined) {
     return effects.send(client, createRejection(request, "transaction-aborted"));
   }
@@ -104,8 +106,10 @@ function runStatement(
       ? writeAll(database, transaction, request)
       : executeStatement(state.database, transaction, request);
   if (result.kind === "waits") {
-    const left = result.left === undefined ? statement : { client, request: result.left };
-    return waitForLock(state, transaction, left, result.key, at, effects);
+    // `result.left` is the part of a multi-row statement that has not been processed yet.
+    const remainingStatement =
+      result.left === undefined ? statement : { client, request: result.left };
+    return waitForLock(state, transaction, remainingStatement, result.key, at, effects);
   }
   if (hasFailed(result) || isDoomed(database, transaction)) {
     const reason = hasFailed(result) ? result.kind : "serialization-failure";
@@ -118,8 +122,13 @@ function runStatement(
   if (result.kind === "done") {
     if (isStandalone) return commitTransaction(state, transaction, statement, at, effects);
     if (buggy(state, "locks-end-with-the-statement")) {
-      const free = unlock(database.locks, transaction.id, transaction.locked.splice(0), undefined);
-      resumeWaiters(state, free, at, effects);
+      const granted = unlock(
+        database.locks,
+        transaction.id,
+        transaction.locked.splice(0),
+        undefined,
+      );
+      resumeWaiters(state, granted, at, effects);
     }
     if (buggy(state, "a-snapshot-for-each-statement")) transaction.snapshot = undefined;
     const { value, position: version } = result;
@@ -168,9 +177,9 @@ export function acknowledgeConfirmedCommits(
   at: LocalTime,
   effects: ServerEffects,
 ): void {
-  for (const shown of takeNewlyVisible(state)) {
-    makeCommitVisible(state, shown);
-    const transaction = state.database.transactions.get(shown.transaction);
+  for (const visibleCommit of takeNewlyVisible(state)) {
+    makeCommitVisible(state, visibleCommit);
+    const transaction = state.database.transactions.get(visibleCommit.transaction);
     if (transaction !== undefined)
       resumeWaiters(state, endTransaction(state.database, transaction), at, effects);
   }
@@ -183,12 +192,12 @@ function completeCommits(
   at: LocalTime,
   effects: ServerEffects,
 ): void {
-  for (const done of commits) {
+  for (const pendingCommit of commits) {
     const { database } = state;
-    const transaction = database.transactions.get(done.transaction);
-    if (!done.isShown) makeCommitVisible(state, done);
+    const transaction = database.transactions.get(pendingCommit.transaction);
+    if (!pendingCommit.isShown) makeCommitVisible(state, pendingCommit);
     effects.mark("commit-acknowledged");
-    effects.send(done.client, done.response);
+    effects.send(pendingCommit.client, pendingCommit.response);
     if (transaction !== undefined)
       resumeWaiters(state, endTransaction(database, transaction), at, effects);
   }
@@ -253,7 +262,7 @@ function waitForLock(
   effects.mark("lock-waited-for");
   scheduleLockWaitCheck(state, transaction.waiting, at, effects);
   if (engine !== "mysql" || !deadlockDetection) return;
-  // One wait can close several cycles.
+  // Abort victims until no deadlock remains, because one wait can close several cycles.
   while (database.transactions.has(transaction.id)) {
     const cycle = findWaitCycle(database, transaction.id);
     const victim = cycle === undefined ? undefined : chooseDeadlockVictim(database, cycle);

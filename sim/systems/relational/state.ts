@@ -39,10 +39,14 @@ export interface Standby {
   written: number;
   flushed: number;
   applied: number;
+  /**
+   * The log position that the standby's oldest scan, or a new scan, reads at. Absent if standby
+   * feedback is off.
+   */
   needs?: number | undefined;
   /**
-   * The position sent as of the last retransmission check, and the number of consecutive checks
-   * that found it unacknowledged.
+   * `checked` is the log position that had been sent at the last retransmission check. `misses`
+   * counts the consecutive checks that found that position unacknowledged.
    */
   checked: number;
   misses: number;
@@ -61,17 +65,18 @@ export interface PendingCommit {
 
 /** State that only a primary has. */
 export interface PrimaryState {
-  /** False until the primary's first record, at `begins`, is confirmed. */
+  /**
+   * False until the primary's first log record is confirmed. `begins` is the position of that
+   * record.
+   */
   isOpen: boolean;
   readonly begins: number;
-  /**
-   * When the lock expires on this server's clock, and the send time of the latest renewal that each
-   * server granted.
-   */
+  /** When the leader lock expires, on this server's clock. */
   lockedUntil: LocalTime;
+  /** For each server, the send time of the latest lock renewal that it granted. */
   readonly granted: Map<Address, LocalTime>;
   readonly standbys: Map<Address, Standby>;
-  /** In log order. */
+  /** The commits that are not yet acknowledged, in log order. */
   committing: PendingCommit[];
   readonly semiSync: SemiSync;
 }
@@ -114,28 +119,34 @@ export interface ServerState {
   /** Flushed positions that are waiting to be applied, each with its flush time. */
   readonly replays: { readonly upTo: number; readonly since: LocalTime }[];
   /**
-   * A standby's primary, the position up to which their logs are known to match, and the end of the
-   * primary's log.
+   * Set on a standby: its primary (`address`), the position up to which their logs are known to
+   * match (`fits`), and the end of the primary's log (`end`).
    */
   source: { readonly address: Address; readonly fits: number; readonly end: number } | undefined;
   lock: LeaderLock;
   /** How many changes of the lock holder are being written to disk. */
   unstoredLocks?: number;
+  /** Set only while this server is the primary. */
   leading: PrimaryState | undefined;
-  /** The votes in the trial election, and then in the real election (`standing`). */
+  /** The votes collected in the trial election (pre-vote), which precedes the real election. */
   trial: { readonly timeline: number; readonly votes: Set<Address> } | undefined;
+  /** The votes collected in the real election, while this server is a candidate. */
   standing: { readonly timeline: number; readonly votes: Set<Address> } | undefined;
   /** The number of job runs so far. */
   jobsRun?: number;
+  /** When a failed job was last retried. Prevents endless retries at the same instant. */
   jobRetriedAt?: LocalTime;
   /** The running VACUUM, if any, and the position up to which it freezes rows. */
   vacuum?: { readonly freezes: number };
+  /** Tracks the sequence numbers of received requests, so that duplicates are ignored. */
   readonly turns: ReplayWindow;
   /** When the lock wait timer fires next. Undefined if no transaction is waiting. */
   waitsDue: LocalTime | undefined;
-  /** Whether each of these timers is set. */
+  /** True while the retransmission timer is set. */
   isResending: boolean;
+  /** True while the idle timeout timer is set. */
   isWatchingIdle: boolean;
+  /** True while the "write-log" timer is set. */
   isWritingSoon: boolean;
 }
 

@@ -1,13 +1,18 @@
 /**
  * Executes reads and writes within a transaction. A statement that blocks on a lock runs again from
  * the start once it has the lock.
+ *
+ * A `key` here is a row's name as a single string, and a row's `of` field holds its structured key
+ * (table, partition key and sort key). A snapshot is a value of `database.shown`, the number of
+ * commits visible so far. `transaction.left` lists the values that the transaction's writes
+ * produced. SSI is PostgreSQL's serializable snapshot isolation.
  */
 
 import type { Attributes, PageItem, TransactWrite } from "../../client/operation.ts";
 import type { Condition, Value } from "../../parts/condition.ts";
 import { satisfies } from "../../parts/condition.ts";
 import { inKeyOrder } from "../../parts/key-range.ts";
-import { startSsiTracking, trackSsiRead, trackSsiWrite, wholeTableKey } from "./conflicts.ts";
+import { trackSsiRead, trackSsiWrite, wholeTableKey } from "./conflicts.ts";
 import type { Database, Transaction } from "./database.ts";
 import {
   isHeldByOther,
@@ -18,7 +23,8 @@ import {
   mayInsert,
 } from "./locks.ts";
 import type { ChangeWhere, SqlRequest } from "./messages.ts";
-import { formatRowName, getRowAt, type Row, type RowKey, toRowKey } from "./rows.ts";
+import { getVisibleRow, hasChangedSinceSnapshot, takeSnapshot } from "./row-visibility.ts";
+import { formatRowName, type RowKey, toRowKey } from "./rows.ts";
 
 /** The result of executing a statement. */
 export type StatementResult =
@@ -67,6 +73,7 @@ export function readAll(database: Database, transaction: Transaction): Statement
   const { rows, locks } = database;
   const { writes, isolation, id } = transaction;
   if (isolation.reads === "locked") {
+    // A gap lock with both bounds undefined covers the whole table. Take it only once.
     if (!locks.gaps.some((gap) => gap.transaction === id && gap.after === gap.before)) {
       locks.gaps.push({ after: undefined, before: undefined, transaction: id });
     }
@@ -91,52 +98,6 @@ export function readAll(database: Database, transaction: Transaction): Statement
 export interface AllRows {
   readonly kind: "rows";
   readonly items: readonly PageItem[];
-}
-
-/** Returns the row version visible to this transaction. The caller holds any required lock. */
-export function getVisibleRow(
-  database: Database,
-  transaction: Transaction,
-  key: string,
-): Pick<Row, "value" | "position" | "bytes"> | undefined {
-  const { rows, transactions, locks } = database;
-  switch (transaction.isolation.reads) {
-    case "snapshot":
-      transaction.snapshot ??= database.shown;
-      return getRowAt(rows, key, transaction.snapshot);
-    case "uncommitted": {
-      for (const { transaction: holder } of locks.rows.get(key)?.holders ?? []) {
-        const pending = transactions.get(holder)?.writes.get(key);
-        if (pending !== undefined) return { ...pending, position: 0 };
-      }
-      return rows.get(key);
-    }
-    default:
-      return rows.get(key);
-  }
-}
-
-/**
- * SSI tracking starts here, because other transactions can commit while this one waits for its
- * first lock.
- */
-function takeSnapshot(database: Database, transaction: Transaction): void {
-  transaction.snapshot ??= database.shown;
-  startSsiTracking(database, transaction);
-}
-
-/**
- * True if the row has a committed change that the snapshot does not include. PostgreSQL checks both
- * before and after waiting for the lock.
- */
-function hasChangedSinceSnapshot(
-  { rows }: Database,
-  { isolation, snapshot }: Transaction,
-  key: string,
-): boolean {
-  const newest = rows.get(key);
-  if (!isolation.failsOnChange || newest === undefined || snapshot === undefined) return false;
-  return newest.shown > snapshot;
 }
 
 /**
@@ -180,13 +141,17 @@ export function write(
   const of =
     statement.sort === undefined && statement.table === undefined ? undefined : toRowKey(statement);
   const bytes = "bytes" in statement ? statement.bytes : 0;
-  const kept = before === undefined ? undefined : (ownWrite ?? newest)?.attributes;
-  const attributes = statement.kind === "put" ? statement.attributes : kept;
+  const existingAttributes = before === undefined ? undefined : (ownWrite ?? newest)?.attributes;
+  const attributes = statement.kind === "put" ? statement.attributes : existingAttributes;
   writes.set(key, { key, value, bytes, of, attributes });
   if (value !== before) left.push(value);
   return { kind: "done", value, position: 0 };
 }
 
+/**
+ * Runs an UPDATE, or a DELETE if `adds` is undefined, on all matching rows. When the statement
+ * resumes after a lock wait, `found` holds the rows that remain.
+ */
 function changeWhere(
   database: Database,
   transaction: Transaction,
@@ -221,8 +186,8 @@ function findCandidateRows(
     for (const key of listKeysHeldByOthers(locks, id)) candidates.add(key);
   return [...candidates].sort(inKeyOrder).flatMap((key) => {
     const value = (writes.get(key) ?? getVisibleRow(database, transaction, key))?.value;
-    const isFound = value !== undefined && (equals === undefined || value === equals);
-    if (!isolation.locksAllItSearches && !isFound) return [];
+    const isMatch = value !== undefined && (equals === undefined || value === equals);
+    if (!isolation.locksAllItSearches && !isMatch) return [];
     return (writes.get(key) ?? rows.get(key))?.of ?? { key };
   });
 }
@@ -242,7 +207,8 @@ export function writeAll(
   transaction: Transaction,
   { actions }: TransactWrite,
 ): StatementResult | Canceled {
-  // The statement may be running again after a lock wait.
+  // Discard the writes of any earlier attempt, because the statement may be running again after a
+  // lock wait.
   transaction.writes.clear();
   transaction.left.length = 0;
   const names = actions.map(formatRowName);
@@ -290,6 +256,7 @@ function computeNewValue(
   return statement.kind === "update" ? Number(before ?? 0) + statement.add : undefined;
 }
 
+/** Requests a row lock. Returns false if the transaction must wait for it. */
 function lock(
   { locks }: Database,
   { id, locked }: Transaction,

@@ -68,12 +68,12 @@ function deploy({ zones }: Plan, config: Config, layout: Layout): Deployment {
     isWitness: witnesses.includes(zone),
     isNeverPromoted: neverPromoted.includes(zone),
   }));
-  const withData = servers.filter(({ isWitness }) => !isWitness).map(({ address }) => address);
-  const inZone = storage.find(({ zone }) => zone === firstPrimary)?.name;
+  const dataServers = servers.filter(({ isWitness }) => !isWitness).map(({ address }) => address);
+  const requestedPrimary = storage.find(({ zone }) => zone === firstPrimary)?.name;
   const promotable = servers
     .filter(({ isWitness, isNeverPromoted }) => !isWitness && !isNeverPromoted)
     .map(({ address }) => address);
-  const first = inZone ?? promotable[0];
+  const first = requestedPrimary ?? promotable[0];
   if (first === undefined || !promotable.includes(first)) {
     throw new RangeError(
       "no valid first primary: its zone must have a server that is neither a witness nor excluded from promotion",
@@ -90,8 +90,8 @@ function deploy({ zones }: Plan, config: Config, layout: Layout): Deployment {
       ...proxies.map(({ name: address, zone }) => {
         const localServer = storage.find((each) => each.zone === zone)?.name;
         const near =
-          localServer !== undefined && withData.includes(localServer) ? localServer : first;
-        const proxySetup = { servers: withData, near, config };
+          localServer !== undefined && dataServers.includes(localServer) ? localServer : first;
+        const proxySetup = { servers: dataServers, near, config };
         return place({ address, machine: address, role: proxy, setup: proxySetup });
       }),
     ],

@@ -10,22 +10,27 @@ import { addRecord } from "./log.ts";
 import type { ServerEffects } from "./messages.ts";
 import type { ServerState } from "./state.ts";
 
-/** Accounts for a new transaction ID, which is modeled as the commit's log position. */
+/**
+ * Accounts for a new transaction ID, which is modeled as the commit's log position. Starts a VACUUM
+ * once `freezeAfter` IDs have been used since the last freeze (`wal.frozen`), and rejects writes
+ * once all `transactionNumbers` IDs are used.
+ */
 export function trackTransactionId(state: ServerState, effects: ServerEffects): void {
   const { database, setup, wal } = state;
   const { engine, transactionNumbers, freezeAfter, vacuumTakes } = setup.config;
-  const used = wal.log.last - (wal.frozen ?? 0);
-  if (engine !== "postgresql" || used < freezeAfter) return;
+  const idsSinceFreeze = wal.log.last - (wal.frozen ?? 0);
+  if (engine !== "postgresql" || idsSinceFreeze < freezeAfter) return;
   if (state.vacuum === undefined) {
     state.vacuum = { freezes: wal.log.last };
     effects.mark("vacuum-begins");
     effects.setTimer("vacuum", vacuumTakes, vacuumTakes);
   }
-  if (used < transactionNumbers || database.isOutOfNumbers) return;
+  if (idsSinceFreeze < transactionNumbers || database.isOutOfNumbers) return;
   database.isOutOfNumbers = true;
   effects.mark("out-of-transaction-numbers");
 }
 
+/** Finishes the VACUUM: accepts writes again and logs the position up to which rows are frozen. */
 export function onVacuumTimer(state: ServerState, effects: ServerEffects): void {
   const { database, leading, timeline, vacuum, wal } = state;
   delete state.vacuum;

@@ -37,27 +37,29 @@ export const store: Role<StoreState, Request | Response, WriteRecord, Config> = 
   describe: (message) =>
     describeOperation("write" in message ? message.write : (message as Request | Response)),
   start(_self, { bugs }, { records }) {
-    const survived = bugs.includes("last-write-lost-at-restart") ? records.slice(0, -1) : records;
-    const late = { copy: replayLog(survived), missing: undefined };
+    const survivingRecords = bugs.includes("last-write-lost-at-restart")
+      ? records.slice(0, -1)
+      : records;
+    const late = { copy: replayLog(survivingRecords), missing: undefined };
     const received = new Set<number>(records.map(({ write }) => write.request));
-    return { ...replayLog(survived), bugs, received, late };
+    return { ...replayLog(survivingRecords), bugs, received, late };
   },
   handle(state, event, effects) {
-    const isEarly = state.bugs.includes("answer-before-the-disk");
+    const acksBeforeFlush = state.bugs.includes("answer-before-the-disk");
     if (event.kind === "persisted") {
       // Apply the write only now, so that no client sees a write that a crash could still lose.
       const { client, write } = event.record;
-      if (!isEarly) effects.send(client, applyWrite(state, write));
+      if (!acksBeforeFlush) effects.send(client, applyWrite(state, write));
     } else if (event.kind === "message" && "key" in event.message) {
       const { from: client, message: request } = event;
       if (request.kind === "put" || request.kind === "update" || request.kind === "delete") {
         if (state.received.has(request.request)) return;
         state.received.add(request.request);
         effects.persist({ client, write: request }, "bytes" in request ? request.bytes : 0);
-        if (isEarly) effects.send(client, applyWrite(state, request));
+        if (acksBeforeFlush) effects.send(client, applyWrite(state, request));
       } else {
-        const isLate = state.bugs.includes("reads-from-a-late-copy");
-        effects.send(client, execute(isLate ? state.late.copy : state, request));
+        const readsStaleCopy = state.bugs.includes("reads-from-a-late-copy");
+        effects.send(client, execute(readsStaleCopy ? state.late.copy : state, request));
       }
     }
   },
@@ -69,6 +71,7 @@ function replayLog(records: readonly WriteRecord[]): ItemStore {
   return items;
 }
 
+/** Applies a write, and advances the stale copy so that it stays exactly one write behind. */
 function applyWrite(state: StoreState, write: Write): Response {
   const { copy, missing } = state.late;
   if (missing !== undefined) carryOut(copy, missing);
@@ -91,9 +94,10 @@ function execute(state: ItemStore, request: Request): Response {
       return { kind: "done", request: id, value: undefined, version: state.writes, page };
     }
     default: {
-      const found = carryOut(state, request);
-      if (found.kind === "rejected") return { kind: "rejected", request: id, reason: found.reason };
-      return { kind: "done", request: id, value: found.item?.value, version: found.version };
+      const outcome = carryOut(state, request);
+      if (outcome.kind === "rejected")
+        return { kind: "rejected", request: id, reason: outcome.reason };
+      return { kind: "done", request: id, value: outcome.item?.value, version: outcome.version };
     }
   }
 }

@@ -28,8 +28,8 @@ export function parseRedisUrl(
   { environment }: Pick<Io, "environment">,
 ): RedisAddress {
   const parts = URL.canParse(text) ? new URL(text) : undefined;
-  // Without this check, a password with an unescaped "/" or "?" would be parsed as a host, port and
-  // path.
+  // Check the raw text as well. Otherwise, a password with an unescaped "/" or "?" would be parsed
+  // as a host, port and path.
   const isWellFormed = /^rediss?:\/\/[^/?#]+(\/\d{0,5})?$/.test(text);
   if (parts === undefined || !isWellFormed || parts.hostname === "") {
     const shown = text.slice(text.lastIndexOf("@") + 1);

@@ -5,6 +5,10 @@ import type { Batch, BatchResults } from "./batch.ts";
 
 /** Performs the batches that a worker receives. */
 export interface BatchRunner {
+  /**
+   * Performs the batch's runs and returns their results. Returns no results if the sweep no longer
+   * needs them.
+   */
   judge(batch: Batch): Promise<BatchResults>;
   /** Returns the number of runs completed so far. */
   runs(): number;

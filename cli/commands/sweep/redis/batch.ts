@@ -10,7 +10,9 @@ import type { SeedLine } from "../seed-line.ts";
 export interface Batch {
   /** The session ID of the sweep that the batch belongs to. */
   readonly session: string;
+  /** The options that all runs of the sweep share. */
   readonly manner: SharedOptions;
+  /** The runs to perform. */
   readonly units: readonly RunOrder[];
 }
 
@@ -39,11 +41,11 @@ export interface BatchSizer {
  * Creates a batch sizer, which starts with one run per batch and then adapts to recent run times.
  */
 export function createBatchSizer(): BatchSizer {
-  let perUnit = targetBatchMs;
+  let msPerRun = targetBatchMs;
   return {
-    size: () => Math.min(maxBatchSize, Math.max(1, Math.ceil(targetBatchMs / perUnit))),
+    size: () => Math.min(maxBatchSize, Math.max(1, Math.ceil(targetBatchMs / msPerRun))),
     learn(units, milliseconds) {
-      if (units > 0) perUnit = (perUnit + Math.max(milliseconds, 1) / units) / 2;
+      if (units > 0) msPerRun = (msPerRun + Math.max(milliseconds, 1) / units) / 2;
     },
   };
 }

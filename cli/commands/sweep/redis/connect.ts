@@ -2,11 +2,9 @@ import type { Redis } from "ioredis";
 import { UsageError } from "../../../usage-error.ts";
 import { formatRedisAddress, type RedisAddress } from "./address.ts";
 
-/**
- * The timeout for the first response in ms, which allows for a busy machine. `reconnectDelay` is
- * also in ms.
- */
+/** The timeout for the first response in ms, which allows for a busy machine. */
 const connectTimeoutMs = 15_000;
+/** The delay between reconnection attempts, in ms. */
 const reconnectDelay = 250;
 
 /**
@@ -43,7 +41,8 @@ export async function connectToRedis(
   try {
     await client.connect();
     await client.ping();
-    // For example, the database may not exist. The client would then silently use another one.
+    // Fail on any error reported while connecting, even if the ping succeeded. For example, if the
+    // database does not exist, the client would silently use another one.
     if (lastError !== undefined) throw lastError;
     hasConnected = true;
     return client;

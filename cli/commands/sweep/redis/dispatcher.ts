@@ -19,8 +19,9 @@ export interface DispatchListener {
 }
 
 /**
- * Distributes the ledger's runs to workers through the queue until all are done. The ledger is
- * authoritative: if the server or a worker loses a batch at any time, the batch is submitted again.
+ * Distributes the ledger's runs to workers through the queue until all are done. `ledger.out` holds
+ * the batches that have been dispatched but not completed. The ledger is authoritative: if the
+ * server or a worker loses a batch at any time, the batch is submitted again.
  */
 export async function dispatchBatches(
   server: Exchange,
@@ -28,13 +29,13 @@ export async function dispatchBatches(
   listener: DispatchListener,
 ): Promise<void> {
   let statuses: BatchStatuses = new Map();
-  let done: readonly string[] = [];
+  let finishedBatches: readonly string[] = [];
   let isDisconnected = false;
   let idlePolls = 0;
   ledger.handOutMore(statuses);
   while (ledger.out.size > 0 && !(isDisconnected && !ledger.isWanted())) {
     try {
-      statuses = await server.exchange(done, ledger.out);
+      statuses = await server.exchange(finishedBatches, ledger.out);
       if (isDisconnected) listener.onReturn();
       isDisconnected = false;
     } catch (error) {
@@ -43,13 +44,15 @@ export async function dispatchBatches(
       await wait(pollInterval);
       continue;
     }
-    done = ledger.settle(statuses);
+    finishedBatches = ledger.settle(statuses);
     ledger.handOutMore(statuses);
     const isAllWaiting = [...statuses.values()].every(({ kind }) => kind === "waiting");
+    // Once a worker has taken any batch, -Infinity disables the notification permanently.
     idlePolls = isAllWaiting ? idlePolls + 1 : Number.NEGATIVE_INFINITY;
     if (idlePolls === maxIdlePolls) listener.onSilence();
     await wait(pollInterval);
   }
-  // If the server is unreachable, the last jobs are removed when they expire.
-  await server.exchange(done, new Map()).catch(() => {});
+  // Remove the last completed jobs. If the server is unreachable, they are removed when they
+  // expire.
+  await server.exchange(finishedBatches, new Map()).catch(() => {});
 }

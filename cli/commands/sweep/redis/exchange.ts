@@ -1,6 +1,6 @@
 /**
- * The status of a batch, as seen by the coordinator. One exchange with the server fetches the
- * status of every batch.
+ * The status of a batch, as seen by the coordinator. "judged" means completed, and `lines` then
+ * holds one result per run. One exchange with the server fetches the status of every batch.
  */
 
 import type { Queue } from "bullmq";

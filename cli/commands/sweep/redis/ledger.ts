@@ -5,13 +5,14 @@ import { type Batch, createBatchSizer } from "./batch.ts";
 import type { BatchStatus, BatchStatuses } from "./exchange.ts";
 
 /**
- * The minimum number of queued batches. With more active batches than this, as many are queued as
- * are active.
+ * The minimum number of batches to keep queued. If more batches than this are active, the queue
+ * holds one batch per active batch.
  */
 const minQueuedBatches = 4;
 
 /** Tracks which runs have been dispatched, in which batches, and which are still pending. */
 export interface Ledger {
+  /** The batches that have been dispatched but not completed, by name. */
   readonly out: ReadonlyMap<string, Batch>;
   /** Creates enough new batches to refill the queue, given the latest statuses. */
   handOutMore(statuses: BatchStatuses): void;
@@ -31,6 +32,7 @@ interface SweepPart {
   readonly session: string;
   /** The part number, starting at 1. */
   readonly part: number;
+  /** The options that all runs of the sweep share. */
   readonly manner: SharedOptions;
 }
 
@@ -43,7 +45,7 @@ export function createLedger(
   const sizer = createBatchSizer();
   /** The pending runs in reverse order, so that `pop` returns the next one. */
   const pending = [...units].reverse();
-  let batches = 0;
+  let batchCount = 0;
 
   const nextUnits = (): readonly RunOrder[] => {
     const next: RunOrder[] = [];
@@ -54,6 +56,8 @@ export function createLedger(
     return next;
   };
   const isUnneeded = (batch: Batch): boolean => !batch.units.some(callbacks.wants);
+  // Handles one batch's status, and returns true if the batch is no longer needed. The status
+  // "judged" means completed.
   const settleOne = (batch: Batch, status: BatchStatus): boolean => {
     if (status.kind === "failed") throw createBatchError(batch, status.reason);
     if (status.kind !== "judged") return status.kind === "waiting" && isUnneeded(batch);
@@ -67,13 +71,13 @@ export function createLedger(
   return {
     out,
     handOutMore(statuses) {
-      const ready = countByKind(statuses, "waiting");
+      const queuedCount = countByKind(statuses, "waiting");
       const target = Math.max(minQueuedBatches, countByKind(statuses, "active"));
-      for (let more = target - ready; more > 0; more -= 1) {
+      for (let toCreate = target - queuedCount; toCreate > 0; toCreate -= 1) {
         const next = nextUnits();
         if (next.length === 0) return;
-        batches += 1;
-        out.set(`${session}-${part}-${batches}`, { session, manner, units: next });
+        batchCount += 1;
+        out.set(`${session}-${part}-${batchCount}`, { session, manner, units: next });
       }
     },
     settle(statuses) {

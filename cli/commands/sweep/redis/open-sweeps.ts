@@ -19,6 +19,10 @@ const key = "quorate:sweeps";
 /** The number of seconds until an entry expires. */
 const ttlSeconds = 10;
 
+/**
+ * Adds or renews the sweep's entry. Entries are stored in a sorted set whose scores are their
+ * expiry times.
+ */
 export async function announce(client: Redis, sweep: OpenSweep): Promise<void> {
   await client.zadd(key, (await readServerTime(client)) + ttlSeconds, JSON.stringify(sweep));
 }
@@ -28,8 +32,8 @@ export async function withdraw(client: Redis, sweep: OpenSweep): Promise<void> {
 }
 
 export async function listOpenSweeps(client: Redis): Promise<readonly OpenSweep[]> {
-  const second = await readServerTime(client);
-  await client.zremrangebyscore(key, "-inf", second);
+  const nowSeconds = await readServerTime(client);
+  await client.zremrangebyscore(key, "-inf", nowSeconds);
   const texts = await client.zrange(key, 0, -1);
   return texts.map((text) => JSON.parse(text) as OpenSweep);
 }

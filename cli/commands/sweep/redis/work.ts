@@ -48,7 +48,7 @@ const shutdownTimeout = 3_000;
  */
 export async function runRedisWorker(
   io: Io,
-  { client, jobs, patience = Number.POSITIVE_INFINITY }: WorkRequest,
+  { client, jobs, patience: maxIdleMs = Number.POSITIVE_INFINITY }: WorkRequest,
   notify: (sentence: string) => void,
 ): Promise<number> {
   const program = hashProgram(io.scenarios);
@@ -71,7 +71,7 @@ export async function runRedisWorker(
   worker.on("error", () => {});
 
   const checkStatus = createStatusCheck(client, program, notify);
-  while (!shutdown.signal.aborted && runner.idleFor() < patience) {
+  while (!shutdown.signal.aborted && runner.idleFor() < maxIdleMs) {
     checkStatus();
     await wait(statusInterval, undefined, { signal: shutdown.signal }).catch(() => {});
   }

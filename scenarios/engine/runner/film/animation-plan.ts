@@ -1,4 +1,11 @@
-/** Chooses a storyline for a run and turns its steps into the animation that a report draws. */
+/**
+ * Chooses a storyline for a run and turns its steps into the animation (a `Film`) that a report
+ * draws. The details are recorded by running the case again.
+ *
+ * In the recorded data, `copies` lists the changes to each replica's value of the item, and
+ * `carried` lists the messages that propagate a write after it is acknowledged. A role's `part` is
+ * "client", "keeper" (a replica) or "between" (an intermediary).
+ */
 
 import { lengthText } from "../../../../properties/number-text.ts";
 import {
@@ -53,16 +60,16 @@ export function planAnimation(
   if (storyline === undefined) return undefined;
   const { steps, item } = storyline;
   const from = Math.min(...steps.map((step) => step.from)) - leadTime;
-  const written = storyline.about === "requests" ? steps[0]!.from : undefined;
+  const writeSentAt = storyline.about === "requests" ? steps[0]!.from : undefined;
   const last = Math.max(...steps.map((step) => step.until)) + maxReplicaDelay;
-  const until = written === undefined ? last : Math.max(last, written + maxPropagationWait);
+  const until = writeSentAt === undefined ? last : Math.max(last, writeSentAt + maxPropagationWait);
   const messages = new Set(steps.flatMap((step) => step.messages.map(getMessageKey)));
   const wanted = {
     from,
     until,
     messages,
     ...(item && { item }),
-    ...(written !== undefined && { after: written }),
+    ...(writeSentAt !== undefined && { after: writeSentAt }),
   };
   const recorder = recordAnimation(wanted, assembled.system, assembled.placements);
   return { recorder, until, film: () => buildAnimation(storyline, recorder, run, assembled) };

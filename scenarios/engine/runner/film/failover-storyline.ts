@@ -1,6 +1,7 @@
 /**
  * Plans the animation of a failover: a write, the fault, each state of the new leader, and the
- * first write afterward.
+ * first write afterward. In a `LeaderChange`, `former` and `successor` are the old and new leaders'
+ * serving intervals, and `standing` lists the new leader's states before it serves.
  */
 
 import { lengthText } from "../../../../properties/number-text.ts";
@@ -20,11 +21,11 @@ import {
 
 /** Returns undefined if there was no failover. */
 export function planFailoverStoryline(run: ObservedRun): Storyline | undefined {
-  const succession = findLeaderChange(run);
-  if (succession === undefined) return undefined;
-  const { former, successor } = succession;
+  const leaderChange = findLeaderChange(run);
+  if (leaderChange === undefined) return undefined;
+  const { former, successor } = leaderChange;
   const resumedWrite = findFirstWriteAfter(run, successor);
-  const before = findLastWriteBefore(run, succession, resumedWrite?.operation);
+  const before = findLastWriteBefore(run, leaderChange, resumedWrite?.operation);
   const item = getOperationItem((resumedWrite ?? before)?.operation);
   const from = former === undefined || former.role === successor.role ? "" : ` from ${former.role}`;
   return {
@@ -33,14 +34,14 @@ export function planFailoverStoryline(run: ObservedRun): Storyline | undefined {
     ...(item && { item }),
     steps: [
       ...(before === undefined ? [] : [createStepFromPath(before.operation, before)]),
-      ...buildFaultSteps(run, succession),
-      ...buildElectionSteps(run, succession),
+      ...buildFaultSteps(run, leaderChange),
+      ...buildElectionSteps(run, leaderChange),
       ...(resumedWrite === undefined
         ? []
         : [
             createStepFromPath(resumedWrite.operation, resumedWrite, {
               name: "writes resume",
-              text: describeTimeSinceFault(succession, resumedWrite),
+              text: describeTimeSinceFault(leaderChange, resumedWrite),
             }),
           ]),
     ],

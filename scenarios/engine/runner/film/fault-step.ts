@@ -12,6 +12,10 @@ export const createFaultStep = (fault: DescribedFault): PlannedStep => ({
 
 const formatFaultName = ({ name }: DescribedFault): string => name.replaceAll("-", " ");
 
+/**
+ * Returns a sentence about the start of a fault. `about` is the fault's target, and `words` is its
+ * full description.
+ */
 function describeFaultStart({ name, about, words }: DescribedFault): string {
   switch (name) {
     case "crash":

@@ -7,14 +7,19 @@ import type { DescribedFault, ObservedRun, PlannedStep } from "./storyline.ts";
 import { findCausalPath, findCausedMessages, readTraceSlice } from "./trace-slice.ts";
 
 export interface LeaderChange {
+  /** The interval in which the old leader served, if it can be identified. */
   readonly former: StatusInterval | undefined;
   readonly fault: DescribedFault | undefined;
   /** The new leader's states before it started serving, in order. */
   readonly standing: readonly StatusInterval[];
+  /** The interval in which the new leader serves. */
   readonly successor: StatusInterval;
 }
 
-/** Finds the first change of leader after a fault. Returns undefined if there was none. */
+/**
+ * Finds the first change of leader after a fault. Returns undefined if there was none. A status's
+ * `look` is the style in which it is drawn, `as` is its name, and `does` is its description.
+ */
 export function findLeaderChange({ statuses, faults }: ObservedRun): LeaderChange | undefined {
   const leading = statuses.filter(({ look, ballot }) => look === "serving" && ballot > 0);
   const firstFaultAt = faults[0]?.from ?? Number.POSITIVE_INFINITY;
@@ -51,6 +56,7 @@ export function buildElectionSteps(
   return standing.map((status, index) => {
     const next = standing[index + 1] ?? successor;
     const text = `${status.role} ${status.does ?? `is ${status.as}`}.`;
+    // Mention the duration if the last state takes more than 20 ms.
     const isSlow = next === successor && next.from - status.from > 20_000;
     return {
       name: status.as,
@@ -68,6 +74,7 @@ export function buildElectionSteps(
  * with them.
  */
 function findMessagesLeadingTo({ role, from: at }: StatusInterval, from: number, run: ObservedRun) {
+  // Read from at most 50 ms before the status change until 0.5 ms after it.
   const slice = readTraceSlice(run.trace, Math.max(from, at - 50_000), at + 500);
   const last = slice.records.findLast(
     (each) => each.role === role && each.time === at && each.event !== undefined,

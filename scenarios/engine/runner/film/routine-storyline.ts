@@ -35,7 +35,7 @@ export function planRoutineStoryline(run: ObservedRun): Storyline | undefined {
  * write.
  */
 function findStaleRead(load: readonly Operation[]): StorySelection | undefined {
-  const written = new Map<string, Operation>();
+  const lastWriteByKey = new Map<string, Operation>();
   const ended = load
     .filter(({ completed, outcome }) => completed !== undefined && outcome === "ok")
     .sort((one, other) => one.completed! - other.completed!);
@@ -43,9 +43,9 @@ function findStaleRead(load: readonly Operation[]): StorySelection | undefined {
   for (const read of load) {
     for (; next < ended.length && ended[next]!.completed! < read.invoked; next += 1) {
       const write = ended[next]!;
-      if (isWrite(write) && write.version !== undefined) written.set(write.key, write);
+      if (isWrite(write) && write.version !== undefined) lastWriteByKey.set(write.key, write);
     }
-    const write = written.get(read.key);
+    const write = lastWriteByKey.get(read.key);
     if (write === undefined || read.kind !== "get" || read.outcome !== "ok" || isStrong(read))
       continue;
     if (read.version === undefined || read.version >= write.version!) continue;

@@ -36,6 +36,7 @@ export interface PlannedStep {
   /** Trace records of the messages to show. */
   readonly messages: readonly TraceRecord[];
   readonly requests: readonly number[];
+  /** Set on the step that shows the violation. */
   readonly isWrong?: true;
 }
 

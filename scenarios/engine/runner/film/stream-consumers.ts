@@ -6,8 +6,9 @@ import type { Assembled } from "../assemble.ts";
 const maxConsumers = 2;
 
 /**
- * Adds stream consumers next to the replicas, showing how many records each has read and the age of
- * its backlog.
+ * Adds stream consumers to the animation, showing how many records each has read and the age of its
+ * backlog. They are drawn like replicas (the "keeper" part), with the read count in place of an
+ * item's value (`copies`).
  */
 export function withConsumers(
   film: Film,
@@ -53,6 +54,7 @@ function sampleProgress(
   const isDown = down.some(
     ({ from, until = Number.POSITIVE_INFINITY }) => from <= at && at < until,
   );
+  // `as` is the status text, and `look` is the style in which it is drawn.
   const appearance = isDown
     ? ({ as: "down", look: "down" } as const)
     : ({ as: backlogText, look: "standby" } as const);

@@ -34,8 +34,8 @@ export function planViolationStoryline(
   const chosen = broken.find(({ expected }) => expected === "holds") ?? broken[0];
   if (chosen === undefined) return undefined;
   const byRequest = new Map(run.load.map((operation) => [operation.request as number, operation]));
-  const found = chosen.operations.flatMap((request) => byRequest.get(request) ?? []);
-  const shown = withMissedWrite(found, run)
+  const namedOperations = chosen.operations.flatMap((request) => byRequest.get(request) ?? []);
+  const shown = withMissedWrite(namedOperations, run)
     .sort((one, other) => one.invoked - other.invoked)
     .slice(-limits.operations);
   const last = shown.at(-1);
@@ -66,11 +66,15 @@ function describeMissedWrite(read: Operation, { load }: ObservedRun): string {
 }
 
 /** If the check names only reads, shows the first read and the write that it missed. */
-function withMissedWrite(found: readonly Operation[], { load }: ObservedRun): Operation[] {
-  const [read] = found;
-  if (read === undefined || found.some(({ kind }) => kind !== "get")) return [...found];
+function withMissedWrite(
+  namedOperations: readonly Operation[],
+  { load }: ObservedRun,
+): Operation[] {
+  const [read] = namedOperations;
+  if (read === undefined || namedOperations.some(({ kind }) => kind !== "get"))
+    return [...namedOperations];
   const missed = findMissedWrite(read, load);
-  return missed === undefined ? [...found] : [missed, read];
+  return missed === undefined ? [...namedOperations] : [missed, read];
 }
 
 /** Builds steps for the faults that were active and for any change of leader. */
@@ -82,13 +86,13 @@ function buildContextSteps(run: ObservedRun, last: Operation): readonly PlannedS
     statuses: run.statuses.filter(({ from }) => from < before),
   };
   const activeFaults = past.faults.filter(({ until }) => until > last.invoked).slice(-2);
-  const succession = findLeaderChange(past);
+  const leaderChange = findLeaderChange(past);
   const faults = new Set([
     ...activeFaults,
-    ...(succession?.fault === undefined ? [] : [succession.fault]),
+    ...(leaderChange?.fault === undefined ? [] : [leaderChange.fault]),
   ]);
   return [
     ...[...faults].map(createFaultStep),
-    ...(succession === undefined ? [] : buildElectionSteps(run, succession)),
+    ...(leaderChange === undefined ? [] : buildElectionSteps(run, leaderChange)),
   ];
 }

@@ -67,7 +67,10 @@ export function drawReadLevel(random: RandomStream, copies: number): ReadLevel {
 export const drawWriteLevel = (random: RandomStream, copies: number): WriteLevel =>
   oneIn(random, 8) ? "ANY" : drawReadLevel(random, copies);
 
-/** Hints and repair are each off in some runs, so that neither hides a bug in the other. */
+/**
+ * Draws the hint, repair, TTL and tombstone settings. Hints and repair are each off in some runs,
+ * so that neither hides a bug in the other.
+ */
 function drawMaintenance(random: RandomStream, duration: Duration): Partial<Config> {
   return {
     hints: !oneIn(random, 3),

@@ -55,7 +55,7 @@ export function drawTenants(
         : name === "counters" && oneIn(random, 2)
           ? drawSignedUpdates(random, config, duration)
           : openLoop({
-              // A lightweight transaction costs several rounds.
+              // Halve the rate of lightweight transactions, because each costs several round trips.
               arrivals: poisson({ perSecond: name === "serial" ? perSecond / 2 : perSecond }),
               keys,
               ...table,
@@ -78,19 +78,20 @@ function drawRequests(
   keys: KeyChoice,
 ): Partial<Load> {
   const weight = (): number => pick(random, [1, 2, 4]);
-  const sometimes = (): number => pick(random, [0, 1, 2]);
+  const weightOrZero = (): number => pick(random, [0, 1, 2]);
   switch (feature) {
     case "plain":
-      return { mix: { get: 3 * sometimes(), put: weight(), delete: sometimes() } };
+      return { mix: { get: 3 * weightOrZero(), put: weight(), delete: weightOrZero() } };
     case "serial": {
       const mix = {
         get: pick(random, [2, 6, 12]),
         conditionalPut: 3,
         putIfAbsent: pick(random, [0, 0, 1]),
       };
-      // Linearizability holds only for keys without plain writes.
+      // Usually give these requests their own keys, because linearizability holds only for keys
+      // without plain writes.
       return oneIn(random, 3)
-        ? { reads: config.serialWrites, mix: { ...mix, delete: sometimes() } }
+        ? { reads: config.serialWrites, mix: { ...mix, delete: weightOrZero() } }
         : { reads: config.serialWrites, mix, keys: prefixed({ prefix: "serial-", keys }) };
     }
     case "counters":
@@ -110,7 +111,7 @@ function drawRequests(
         reads: drawReadLevel(random, config.copies),
       };
       return {
-        mix: { query: weight(), put: weight(), delete: sometimes() },
+        mix: { query: weight(), put: weight(), delete: weightOrZero() },
         queries: {
           wants: { kind: "all" },
           index,
@@ -146,7 +147,7 @@ function drawTies(random: RandomStream, duration: Duration): Workload {
  */
 function drawSignedUpdates(random: RandomStream, { copies }: Config, duration: Duration): Workload {
   const reads = drawReadLevel(random, copies);
-  // Counters do not support ANY.
+  // Draw the write level from the read levels, because counters do not support ANY.
   const writes = drawReadLevel(random, copies);
   const requests = Array.from({ length: 100 }, (): WrittenRequest => {
     const item = { key: `balance-${random.below(3)}`, bytes: 20 };

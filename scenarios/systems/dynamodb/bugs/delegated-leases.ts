@@ -36,10 +36,10 @@ const nodes = ["storage-a-1", "storage-b-1", "storage-c-1"] as const;
  */
 const rotatingBridges: readonly FaultSpec[] = Array.from({ length: 4 }, (_, index) => {
   const from = seconds(1 + 3 * index);
-  const [one, other, between] = [0, 1, 2].map((offset) => nodes[(offset + index) % 3] as string);
+  const [one, other, bridgeNode] = [0, 1, 2].map((offset) => nodes[(offset + index) % 3] as string);
   return bridge({
     sides: [[one as string], [other as string]],
-    bridge: between as string,
+    bridge: bridgeNode as string,
     from,
     until: (from + seconds(2)) as Duration,
   });

@@ -1,6 +1,9 @@
 /**
  * Injectable bugs that need a storage fleet, with their reproduction scenarios. The admission
  * control reproductions are in this file, and the others are in their own files.
+ *
+ * In a `Reproduction`, `lasts` is the duration in seconds, `quiet` is the idle seconds before the
+ * first request, and `judged` lists the checks to evaluate after the run.
  */
 
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";

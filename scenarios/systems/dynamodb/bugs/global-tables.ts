@@ -1,4 +1,8 @@
-/** Reproductions of bugs in global tables and TTL. */
+/**
+ * Reproductions of bugs in global tables and TTL. In a `Reproduction`, `lasts` is the duration in
+ * seconds, and `judged` lists the checks to evaluate after the run. `perSecond` is unused if there
+ * are `tenants`.
+ */
 
 import { regionsConverge } from "../../../../properties/dynamodb/finals/regions-converge.ts";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
@@ -120,6 +124,7 @@ const strongReadReproductions = {
   },
 } satisfies Partial<Record<keyof typeof globalTableBugs, Reproduction>>;
 
+/** Gives each item a TTL attribute, with a number of seconds drawn from [`from`, `below`). */
 const expiryAttribute = (from: number, below: number): readonly AttributeChoice[] => [
   { name: "until", values: { kind: "instants", from, below } },
 ];
@@ -152,6 +157,7 @@ const expiryReproductions: Readonly<Record<keyof typeof expiryBugs, Reproduction
   },
   "long-past-taken-for-expired": {
     ...expiring,
+    // These times are more than six years in the past, beyond the five-year limit of TTL.
     load: { ...expiring.load, attributes: expiryAttribute(-200_000_000, -199_999_990) },
   },
 };

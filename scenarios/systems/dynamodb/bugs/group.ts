@@ -1,6 +1,6 @@
 /**
  * Injectable bugs of one replication group, with the faults, settings and workload that expose each
- * one.
+ * one. A `cut` is a network partition, and `swarm` configures random faults.
  */
 
 import type { RandomFaultKind } from "../../../../properties/generators/fault-parameters.ts";
@@ -32,8 +32,10 @@ interface GroupReproduction {
   readonly faults?: readonly FaultSpec[];
   /** Kinds of random faults to add. */
   readonly kinds?: readonly RandomFaultKind[];
+  /** The intensity of the random faults. */
   readonly intensity?: number;
   readonly system?: DynamoOptions;
+  /** The request rate. */
   readonly perSecond?: number;
 }
 
@@ -52,6 +54,7 @@ const fastElections: DynamoOptions = {
   electionSpread: ms(60),
 };
 
+/** Drains each zone in turn, which makes a leader there hand over leadership. */
 const drains = ["a", "b", "c"].map((zone, index) => ({ zone, at: seconds(4 + 4 * index) }));
 
 /** A 100 ms crash every 600 ms. */

@@ -5,7 +5,10 @@ import type { Capacity, TableSpec } from "../../../../sim/systems/dynamodb/table
 import type { Tenant, Topology } from "../../../engine/scenario.ts";
 import type { FleetOptions } from "../../dynamodb.ts";
 
-/** The parameters of the scenario that reproduces one fleet bug. */
+/**
+ * The parameters of the scenario that reproduces one bug in the fleet, which is the full DynamoDB
+ * model with tables, routers and storage nodes.
+ */
 export interface Reproduction {
   readonly capacity: Capacity;
   /** Other table settings. */
@@ -19,7 +22,9 @@ export interface Reproduction {
   /** Duration in seconds. Default 12. */
   readonly lasts?: number;
   readonly system?: Partial<FleetOptions>;
+  /** The request rate of the single workload. */
   readonly perSecond: number;
+  /** Overrides for the single workload. */
   readonly load?: Partial<Load>;
   /** Idle seconds before the first request. */
   readonly quiet?: number;

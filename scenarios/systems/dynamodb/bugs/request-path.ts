@@ -1,6 +1,7 @@
 /**
  * Reproductions of bugs in the request path: frequently changing routes, and pages that span
- * partitions.
+ * partitions. `lasts` is the duration in seconds, and `judged` lists the checks to evaluate after
+ * the run, in addition to the invariants.
  */
 
 import { queriesAgree } from "../../../../properties/histories/queries-agree.ts";

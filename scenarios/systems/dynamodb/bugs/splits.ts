@@ -1,4 +1,8 @@
-/** Reproductions of bugs in partition splits. Partitions split within seconds, under load. */
+/**
+ * Reproductions of bugs in partition splits. Partitions split within seconds, under load. `lasts`
+ * is the duration in seconds, and `judged` lists the checks to evaluate after the run, in addition
+ * to the invariants.
+ */
 
 import { groupsAreWhole } from "../../../../properties/dynamodb/finals/groups-are-whole.ts";
 import { splitsHelp } from "../../../../properties/figures/splits-help.ts";
@@ -87,7 +91,8 @@ export const splitReproductions: Readonly<Record<keyof typeof splitBugs, Reprodu
       splitWatch: seconds(0.5),
     },
     perSecond,
-    // The token bucket starts full, so the first seconds are not measured.
+    // The "before" and "after" tenants measure throughput around the split. The first seconds are
+    // not measured, because the token bucket starts full.
     tenants: [
       createHotKeyTenant("first", 0, 1.5),
       createHotKeyTenant("before", 1.5, 4),

@@ -1,4 +1,8 @@
-/** Reproductions of bugs in transactions, using contended items and coordinator crashes. */
+/**
+ * Reproductions of bugs in transactions, using contended items and coordinator crashes. `lasts` is
+ * the duration in seconds, and `judged` lists the checks to evaluate after the run, in addition to
+ * the invariants.
+ */
 
 import { noItemIsPreparedForever } from "../../../../properties/dynamodb/finals/no-item-is-prepared-forever.ts";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
@@ -28,7 +32,10 @@ const fastRecovery = {
   ledgerScan: seconds(1),
 } as const;
 
-/** Transfers between six accounts in three partitions, and read transactions over all six. */
+/**
+ * Transfers between six accounts in three partitions, and read transactions over all six. `opening`
+ * is each account's initial balance.
+ */
 const bank: Reproduction = {
   capacity: { mode: "on-demand" },
   table: { partitions: 3 },
@@ -74,16 +81,16 @@ const createEarlyTenant = ({ load = {}, perSecond }: Reproduction): readonly Ten
 
 /** Applies a fault to each coordinator periodically. Times are in ms. */
 const repeatOnCoordinators = (
-  every: number,
-  lasts: number,
+  period: number,
+  faultLength: number,
   fault: typeof crash | typeof pause,
   until: number,
 ) =>
   zones.flatMap((zone, index) =>
-    Array.from({ length: Math.floor((until - 500) / every) }, (_, time) => {
-      const from = ms(500 + (every / 3) * index + every * time);
+    Array.from({ length: Math.floor((until - 500) / period) }, (_, repetition) => {
+      const from = ms(500 + (period / 3) * index + period * repetition);
       const machine = `coordinator-${zone}-1`;
-      return fault({ machine, from, until: (from + ms(lasts)) as Duration });
+      return fault({ machine, from, until: (from + ms(faultLength)) as Duration });
     }),
   );
 

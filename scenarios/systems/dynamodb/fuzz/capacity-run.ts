@@ -15,7 +15,11 @@ import { fleet } from "../../dynamodb.ts";
 /** Capacity units per second. Items are large, so a few requests per second exceed this. */
 const provisioned = 200;
 
-/** An overloaded table. Token buckets count in seconds, so these runs are long, sparse and use the default timers. */
+/**
+ * Generates a random fuzz scenario with an overloaded table. Token buckets count in seconds, so
+ * these runs are long, have few requests and use the default timers. `swarm` configures the random
+ * faults.
+ */
 export const drawCapacityRun: FuzzGenerator = (random) => {
   const duration = seconds(16);
   const settings = drawAdmissionSettings(random);
@@ -34,6 +38,7 @@ export const drawCapacityRun: FuzzGenerator = (random) => {
     system: fleet({
       ...settings,
       tables: [{ name: "orders", capacity, partitions: isSkewed ? 2 : 1, sorted: true }],
+      // Change the capacity in one of four skewed runs and in three of four other runs.
       changes:
         oneIn(random, 4) === isSkewed
           ? [{ table: "orders", at: ms(200), read: rate, write: rate }]

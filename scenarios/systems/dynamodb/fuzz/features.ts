@@ -1,4 +1,7 @@
-/** The optional features of a table. Each run combines a random subset of them. */
+/**
+ * The optional features of a table. Each fuzz run combines a random subset of them. Each `draw`
+ * function chooses one feature's settings at random.
+ */
 
 import { drawInteger, oneIn, pick } from "../../../../properties/generators/draw.ts";
 import type { RandomStream } from "../../../../sim/kernel/random/random.ts";

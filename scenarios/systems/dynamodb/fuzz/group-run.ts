@@ -7,7 +7,10 @@ import { drawDegradation, drawDeployment } from "./planned-faults.ts";
 import { drawRequests } from "./requests.ts";
 import { drawClientSettings, drawConsensusSettings } from "./settings.ts";
 
-/** One replication group without tables. These runs are the cheapest, and they test consensus hardest. */
+/**
+ * Generates a random fuzz scenario for one replication group without tables. These runs are the
+ * cheapest, and they test consensus hardest.
+ */
 export const drawGroupRun: FuzzGenerator = (random) => {
   const zones = ["a", "b", "c", "d", "e"].slice(0, pick(random, [3, 3, 3, 3, 4, 5]));
   const storage = zones.map((zone) => `storage-${zone}`);
@@ -31,7 +34,8 @@ export const drawGroupRun: FuzzGenerator = (random) => {
     }),
     client: drawClientSettings(random),
     faults: [...drawDegradation(random, storage, duration), ...restarts],
-    // A wiped replica waits for all the others, so faults need not pause while it recovers.
+    // Random faults (`swarm`) need not pause while a wiped replica is rebuilt, because that replica
+    // waits for all the others before it rejoins.
     swarm: { timing: { rebuild: seconds(0) } },
     duration,
   };

@@ -21,10 +21,13 @@ import { drawClientSettings, drawFleetSettings } from "./settings.ts";
 
 const base: TableSpec = { name: "orders", capacity: { mode: "on-demand" }, partitions: 1 };
 
-/** Scaled down like the timers. */
+/** The network delay between Regions, scaled down like the timers. */
 const regionDelay = lognormal({ median: ms(4), p99: ms(9) });
 
-/** An eventually consistent global table whose two Regions write the same items. */
+/**
+ * Generates a random fuzz scenario for an eventually consistent global table whose two Regions
+ * write the same items.
+ */
 export const drawGlobalTableRun: FuzzGenerator = (random) => {
   const duration = seconds(1.2);
   const regions = { us: ["us-a", "us-b", "us-c"], eu: ["eu-a", "eu-b", "eu-c"] };
@@ -84,7 +87,10 @@ export const drawGlobalTableRun: FuzzGenerator = (random) => {
   };
 };
 
-/** A table with multi-Region strong consistency, with or without a witness. */
+/**
+ * Generates a random fuzz scenario for a table with multi-Region strong consistency, with or
+ * without a witness.
+ */
 export const drawStrongTableRun: FuzzGenerator = (random) => {
   const duration = seconds(2);
   const { zones, ...network } = createMultiRegionTopology(

@@ -16,7 +16,10 @@ import { wipe } from "../../../../sim/faults/wipe.ts";
 import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import { type Duration, ms, us } from "../../../../sim/kernel/time.ts";
 
-/** Widens the windows between logging, flushing and committing for the whole run. */
+/**
+ * Randomly adds slow disks, duplicated and reordered messages, or packet loss for the whole run.
+ * These widen the windows between logging, flushing and committing.
+ */
 export function drawDegradation(
   random: RandomStream,
   storage: readonly string[],
@@ -44,8 +47,8 @@ export function drawDeployment(
   readonly updates: readonly { readonly node: string; readonly at: Duration }[];
   readonly restarts: readonly FaultSpec[];
 } {
-  // A node that restarts before its drain arrives never becomes leader again, so one node of each
-  // group is spared.
+  // Update at most two nodes, so that one node of each group is spared. A node that restarts before
+  // its drain message arrives never becomes leader again.
   const nodes = oneIn(random, 3) ? shuffled(random, storage).slice(0, 2) : [];
   const updates = [...nodes, ...nodes].map((node) => ({
     node,
@@ -76,7 +79,10 @@ export function drawInterruptions(
   });
 }
 
-/** Makes transactions arrive out of timestamp order. Safety does not depend on a coordinator's clock. */
+/**
+ * Randomly skews coordinators' clocks and slows their links, so that transactions arrive out of
+ * timestamp order. Safety must not depend on a coordinator's clock.
+ */
 export function drawCoordinatorLag(
   random: RandomStream,
   coordinators: readonly string[],

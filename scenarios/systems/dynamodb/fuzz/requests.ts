@@ -31,8 +31,12 @@ export interface RequestOptions {
 
 interface RequestContext extends RequestOptions {
   readonly random: RandomStream;
+  /** The item sizes to choose from, in bytes. */
   readonly sizes: readonly number[];
-  /** Whether a transaction stays within one partition key and has no token. */
+  /**
+   * Whether a transaction stays within one partition key. Such a transaction usually has no
+   * idempotency token.
+   */
   readonly singlePartition: boolean;
   /** Whether transactions also update, delete and check items, in addition to putting them. */
   readonly mixedActions: boolean;
@@ -63,6 +67,7 @@ export function drawRequests(random: RandomStream, options: RequestOptions): Wor
   return recorded({ log: writtenLog(requests), retries: !oneIn(random, 3) });
 }
 
+/** In microseconds. */
 const burstLength = 12_000;
 
 /** Returns a list in which each kind of request appears as often as its weight. */
@@ -122,7 +127,10 @@ const drawPut = (context: RequestContext) =>
     ...(context.table && { attributes: drawAttributes(context) }),
   }) as const;
 
-/** Puts write request numbers. A large step keeps sums from colliding with them. */
+/**
+ * Draws an update with a large increment. Puts write their request numbers as values, and the large
+ * increment keeps sums from colliding with those.
+ */
 const drawUpdate = (context: RequestContext) =>
   ({
     kind: "update",
@@ -143,7 +151,10 @@ const drawConditionalWrite = (context: RequestContext): WriteCall => ({
   condition: pick<WriteRequirement>(context.random, [...conditions, "unchanged"]),
 });
 
-/** The expiry times are in seconds: too old to count, already past, during the run, and after it. */
+/**
+ * Draws a put's attributes. The TTL values are in seconds: too old for TTL to delete, already past,
+ * during the run, and after the run.
+ */
 const drawAttributes = ({ random, table }: RequestContext): Attributes => ({
   ...(!oneIn(random, 5) && { color: `color-${random.below(3)}` }),
   ...(!oneIn(random, 5) && { rank: random.below(4) }),
@@ -166,7 +177,8 @@ function drawBatch(context: RequestContext): AnyCall {
 const drawPaging = (context: RequestContext) => ({
   table: context.table!.name,
   consistency: drawConsistency(context),
-  // A read of the whole table takes at most about three pages.
+  // The limit makes a read of the whole table take at most about three pages. `follow` makes the
+  // client request every page.
   limit: pick(context.random, [
     undefined,
     Math.ceil((context.partitionKeys * context.sortKeys) / 3),

@@ -1,4 +1,7 @@
-/** Timers at about a tenth of their defaults and tiny limits, so that a two-second run reaches rare states. */
+/**
+ * Draws random settings for a fuzz run. Timers are about a tenth of their defaults and limits are
+ * tiny, so that a two-second run reaches rare states.
+ */
 
 import { oneIn, pick } from "../../../../properties/generators/draw.ts";
 import type { ClientSettings } from "../../../../sim/client/settings.ts";

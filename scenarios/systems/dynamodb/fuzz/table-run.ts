@@ -27,7 +27,10 @@ import {
 import { drawRequests } from "./requests.ts";
 import { drawClientSettings, drawFleetSettings } from "./settings.ts";
 
-/** One table on three to five storage nodes, with a random subset of features. */
+/**
+ * Generates a random fuzz scenario for one table on three to five storage nodes, with a random
+ * subset of features.
+ */
 export const drawTableRun: FuzzGenerator = (random) => {
   const duration = seconds(pick(random, [1.2, 2]));
   const spares = pick(random, [0, 0, 1, 2]);
@@ -96,7 +99,8 @@ export const drawTableRun: FuzzGenerator = (random) => {
       ...drawInterruptions(random, [...coordinators, ...streams], duration),
       ...drawCoordinatorLag(random, coordinators, storage, duration),
     ],
-    // Races between requests need a system that is up for most of the run.
+    // Keep the random faults mild, because races between requests need a system that is up for most
+    // of the run.
     swarm: { intensity: pick(random, [0.3, 1]) },
     duration,
     expect: [collectionsWithinLimit, ...(hasPublishedPrices(options) ? [unitsAgree] : [])].map(
@@ -105,7 +109,10 @@ export const drawTableRun: FuzzGenerator = (random) => {
   };
 };
 
-/** AWS publishes no price for a query across partitions or for these variants of transactions. */
+/**
+ * True if the run's capacity units can be checked against AWS's prices. AWS publishes no price for
+ * a query across partitions, which splits can cause, or for these variants of transactions.
+ */
 const hasPublishedPrices = (options: Partial<FleetOptions>): boolean =>
   !(
     options.splitSize ||

@@ -18,7 +18,10 @@ const duration = ms(1_200);
 
 const table: TableSpec = { name: "orders", capacity: { mode: "on-demand" }, partitions: 3 };
 
-/** A few messages are delayed for so long that a whole transaction fits between two steps of another one. */
+/**
+ * Generates a random fuzz scenario for transactions. A few messages are delayed for so long that a
+ * whole transaction fits between two steps of another one.
+ */
 export const drawTransactionRun: FuzzGenerator = (random) => ({
   system: fleet({
     ...drawFleetSettings(random),
@@ -45,7 +48,10 @@ export const drawTransactionRun: FuzzGenerator = (random) => ({
   duration,
 });
 
-/** Each write transaction races one other transaction. Under more contention most are canceled, which hides anomalies. */
+/**
+ * Builds a workload in which each write transaction races one other transaction. Under more
+ * contention most transactions are canceled, which hides anomalies.
+ */
 function drawRaces(random: RandomStream): Workload {
   const requests: WrittenRequest[] = [];
   for (let race = 0; race < 20; race += 1) {

@@ -1,4 +1,7 @@
-/** The step-script command that sets up a replication group. */
+/**
+ * The step-script command that sets up a replication group. A step script drives replicas one event
+ * at a time. Its `Stage` holds the replicas (`actors`) and the output printed so far (`lines`).
+ */
 
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { configure } from "../../../../sim/systems/dynamodb/config.ts";
@@ -18,10 +21,10 @@ import { settle } from "../../../engine/step-scripts/settle.ts";
  * replicas know it. Without `leader=`, no election has started. Any other option is a system
  * setting (`detection=2s`) or a bug to inject (`bug=no-lease-wait`).
  */
-export function group(stage: Stage, words: readonly string[]): void {
+export function group(stage: Stage, args: readonly string[]): void {
   if (stage.actors.length > 0) throw new RangeError("a script can set up only one group");
-  const members = words.filter((word) => !word.includes("=")) as Address[];
-  const { leader, ...changes } = parseOptions(words.filter((word) => word.includes("=")));
+  const members = args.filter((word) => !word.includes("=")) as Address[];
+  const { leader, ...changes } = parseOptions(args.filter((word) => word.includes("=")));
   if (leader !== undefined && !members.includes(leader as Address)) {
     throw new RangeError(
       `leader=${leader} is not a member of the group: expected one of ${members.join(", ")}`,
@@ -42,6 +45,7 @@ export function group(stage: Stage, words: readonly string[]): void {
   for (const actor of stage.actors) if (isFirstLeader(actor)) startActor(stage, actor);
   settle(stage);
   if (leader !== undefined) announceFirstCommit(stage, leader);
+  // Discard the output of the setup.
   stage.lines.length = printed;
 }
 

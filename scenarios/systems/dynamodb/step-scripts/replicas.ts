@@ -1,4 +1,7 @@
-/** The step-script commands for DynamoDB replicas, each with an example. */
+/**
+ * The step-script commands for DynamoDB replicas, each with an example. `most` is the maximum
+ * number of arguments.
+ */
 
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { sharedCommands } from "../../../engine/step-scripts/commands.ts";

@@ -16,11 +16,11 @@ const bytes = 100;
 type Words = readonly string[];
 
 /** `put a r1 k=v1` or `put a r1 k=v1 if absent` writes an item. */
-export function put(stage: Stage, [name, id, item = "", ...rest]: Words): void {
+export function put(stage: Stage, [name, id, item = "", ...conditionArgs]: Words): void {
   const [key = "", value] = item.split("=");
   if (value === undefined)
     throw new RangeError(`invalid item "${item}": expected an item such as k=v1`);
-  const condition = parseCondition(rest);
+  const condition = parseCondition(conditionArgs);
   forward(stage, name, {
     kind: "put",
     ...parseIdAndKey(id, key),
@@ -31,11 +31,11 @@ export function put(stage: Stage, [name, id, item = "", ...rest]: Words): void {
 }
 
 /** `update a r1 k+=1` adds to a number. */
-export function update(stage: Stage, [name, id, sum = "", ...rest]: Words): void {
-  const [key = "", add] = sum.split("+=");
+export function update(stage: Stage, [name, id, increment = "", ...conditionArgs]: Words): void {
+  const [key = "", add] = increment.split("+=");
   if (!/^-?\d+$/.test(add ?? ""))
-    throw new RangeError(`invalid increment "${sum}": expected an increment such as k+=1`);
-  const condition = parseCondition(rest);
+    throw new RangeError(`invalid increment "${increment}": expected an increment such as k+=1`);
+  const condition = parseCondition(conditionArgs);
   forward(stage, name, {
     kind: "update",
     ...parseIdAndKey(id, key),
@@ -46,11 +46,11 @@ export function update(stage: Stage, [name, id, sum = "", ...rest]: Words): void
 }
 
 /** `delete a r1 k` deletes an item. */
-export function remove(stage: Stage, [name, id, key, ...rest]: Words): void {
+export function remove(stage: Stage, [name, id, key, ...conditionArgs]: Words): void {
   forward(stage, name, {
     kind: "delete",
     ...parseIdAndKey(id, key),
-    condition: parseCondition(rest),
+    condition: parseCondition(conditionArgs),
   });
 }
 

@@ -37,7 +37,10 @@ function formatState(state: ReplicaState): string[] {
   ];
 }
 
-/** Examples: "leader of 1.a until 1950 ms", "follower of a, promised 1.a". */
+/**
+ * Formats a replica's role. Examples: "leader of 1.a until 1950 ms", "follower of a, promised 1.a".
+ * Ballot "1.a" is round 1, proposed by replica a.
+ */
 function formatRole({ role, promised, leader, leaseEnd }: ReplicaState): string {
   const ballot = formatBallot(promised);
   if (role === "leader") return `leader of ${ballot} until ${formatStageTime(leaseEnd)}`;

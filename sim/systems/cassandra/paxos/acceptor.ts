@@ -35,9 +35,11 @@ export function prepare(
 ): PrepareResponse | undefined {
   const { promised } = getAcceptorState(state, key);
   if (!isLater(state, ballot, promised)) return createRejection(call, ballot, promised);
-  // A promise for a lower ballot is never sent before it is durable.
+  // Update the in-memory state immediately, so that a lower ballot is rejected while this promise
+  // is still being written. `before` is the highest ballot previously promised to a write.
   const before = getAcceptorState(state, key).promisedWrite;
   notePromise(state, key, ballot, isWrite);
+  // `tell` holds what is needed to respond once the record is durable. A ballot counts as 16 bytes.
   const tell = { to: from, call, wantsRow, before };
   effects.persist({ kind: "promised", key, ballot, isWrite, tell }, key.length + 16);
   return undefined;
@@ -66,7 +68,8 @@ export function createPrepareResponse(
   // A higher ballot arrived in the meantime.
   if (promised !== ballot) return createRejection(call, ballot, promised);
   const { cluster, config } = state.setup;
-  // Proposals must not outlive tombstones, or they could resurrect deleted data.
+  // Omit proposals older than `gc_grace_seconds`. If they outlived tombstones, they could resurrect
+  // deleted data.
   const isExpired = (proposal: Proposal | undefined): boolean =>
     proposal !== undefined &&
     getBallotTimestamp(cluster, proposal.ballot) < at - config.gcGrace &&

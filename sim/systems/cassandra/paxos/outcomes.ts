@@ -66,13 +66,16 @@ export function backOff(
 /** Sets a single timer for the earliest retry or timeout among the rounds in progress. */
 export function watchPaxos(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   const { casContentionTimeout } = state.setup.config;
-  let first = Number.POSITIVE_INFINITY;
+  let earliestDeadline = Number.POSITIVE_INFINITY;
   for (const { stage, since, triesAt } of state.paxos.values()) {
     const deadline = after(since, casContentionTimeout);
-    first = Math.min(first, stage === "waiting" ? Math.min(triesAt, deadline) : deadline);
+    earliestDeadline = Math.min(
+      earliestDeadline,
+      stage === "waiting" ? Math.min(triesAt, deadline) : deadline,
+    );
   }
-  if (first >= state.paxosAt) return;
-  state.paxosAt = first;
-  const wait = Math.max(1, first - at) as Duration;
+  if (earliestDeadline >= state.paxosAt) return;
+  state.paxosAt = earliestDeadline;
+  const wait = Math.max(1, earliestDeadline - at) as Duration;
   effects.setTimer("paxos", wait, wait);
 }

@@ -3,6 +3,10 @@
  * coordinator gets promises from a majority of the key's replicas, completes any in-progress
  * proposal, reads the row, proposes its write, and commits it through the normal write path
  * (Cassandra's `StorageProxy.cas` and `Paxos`).
+ *
+ * In each stage, `asked` lists the replicas contacted, `heard` lists those that have responded, and
+ * `needed` is the quorum size. `isOthers` is true while the round completes another coordinator's
+ * proposal instead of its own.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -37,7 +41,7 @@ import {
   recordPaxosResponse,
 } from "./rounds.ts";
 
-/** Returns false, without contacting any replica, if too few are alive. */
+/** Starts the first round. Returns false, without contacting any replica, if too few are alive. */
 export function coordinatePaxos(
   state: NodeState,
   asked: PaxosParameters,
@@ -103,7 +107,8 @@ export function onPromise(
   const isInProgress =
     accepted?.row !== undefined && accepted.ballot > (committed?.ballot ?? noBallot);
   if (isInProgress && !hasCassandraBug(state, "half-done-left-alone")) {
-    // The proposal may already have been chosen and acknowledged to its client.
+    // Complete the in-progress proposal first, because it may already have been chosen and
+    // acknowledged to its client.
     effects.mark("paxos-finished-for-another");
     paxos.isOthers = true;
     return propose(state, paxos, withBallotTimestamp(state, paxos, accepted.row), at, effects);
@@ -118,7 +123,8 @@ export function onPromise(
   }
   const isEverywhere = staleReplicas.length === 0 || hasCassandraBug(state, "commit-not-repeated");
   if (committed === undefined || isEverywhere) return readOrDecide(state, paxos, at, effects);
-  // A commit must be on a majority before the next proposal replaces it.
+  // Resend the latest commit to the replicas that lack it. A commit must be on a majority before
+  // the next proposal replaces it.
   effects.mark("paxos-commit-repeated");
   sendCommit(state, paxos, committed, staleReplicas, at, effects);
 }
@@ -230,7 +236,8 @@ function decide(
     const row = createRow(state, request, stamp, at);
     return propose(state, paxos, row, at, effects);
   }
-  // An earlier write can still be accepted unless a later proposal supersedes it.
+  // Nothing needs to be written, but an earlier write could still be accepted. An empty proposal
+  // supersedes it. Paxos v2 skips that proposal if no write is in progress.
   const isSettled =
     !hasWriteInProgress(paxos) || hasCassandraBug(state, "serial-read-settles-nothing");
   if (!isPaxosV2(state) || !isSettled) return propose(state, paxos, undefined, at, effects);
@@ -274,11 +281,12 @@ export function onAccept(
   else paxos.highest = Math.max(paxos.highest, highest);
   const { accepts, needed, asked, heard, proposal, isOthers } = paxos;
   if (accepts >= needed) return onAgreed(state, paxos, at, effects);
+  // Keep waiting while the outstanding responses could still complete a quorum.
   if (accepts + asked.length - heard.length >= needed) return;
   const isOwn = proposal !== undefined && !isOthers;
   if (!isOwn) return backOff(state, paxos, highest, at, effects);
-  // A later coordinator may complete a proposal that even one replica accepted, so retrying is
-  // unsafe.
+  // If any replica accepted the proposal, report an unknown outcome. A later coordinator may
+  // complete the proposal, so retrying is unsafe.
   if (accepts > 0) return abandonPaxos(state, paxos, effects);
   if (heard.length === asked.length) backOff(state, paxos, highest, at, effects);
 }
@@ -292,7 +300,8 @@ function onAgreed(
 ): void {
   const { client, request, key, level, ballot, proposal: row, isOthers } = paxos;
   if (row === undefined) {
-    // No write has been chosen since the row was read.
+    // The empty proposal was accepted, which proves that no write has been chosen since the row was
+    // read. If the row has not been read yet, read it now.
     if (paxos.row !== undefined) return respondWithoutWrite(state, paxos, at, effects);
     return readRows(state, paxos, at, effects);
   }

@@ -68,14 +68,17 @@ export const isConditionMet = ({ request, row }: PaxosCall, at: LocalTime): bool
   request.condition === undefined ||
   satisfies(request.condition, itemValue(row!, at));
 
-/** Returns true if a replica has promised a ballot to a write whose outcome is unknown. */
+/**
+ * Returns true if a replica has promised a ballot to a write whose outcome is unknown. A promise's
+ * `before` is the highest ballot that the replica had previously promised to a write.
+ */
 export const hasWriteInProgress = ({ promises }: PaxosCall): boolean => {
   // An empty proposal rules out earlier writes only if a majority has accepted it.
   const accepted = promises[0]?.accepted?.ballot ?? noBallot;
   const isChosen = promises.every((each) => each.accepted?.ballot === accepted);
-  const settled = Math.max(
+  const settledBallot = Math.max(
     isChosen ? accepted : noBallot,
     ...promises.map(({ committed }) => committed?.ballot ?? noBallot),
   );
-  return promises.some(({ before }) => before > settled);
+  return promises.some(({ before }) => before > settledBallot);
 };

@@ -1,9 +1,12 @@
 /**
  * Adaptive capacity (ATC '22, §4.1.2), the predecessor of global admission control. Storage nodes
- * report each partition's consumed and throttled units. The control plane periodically boosts
- * throttled partitions while the table stays within its total. The controller itself is in
- * `adaptive-share.ts`. It needs no list of partitions, which would change with every split: the
- * capacity that the reported partitions leave is attributed to idle ones.
+ * report each partition's consumed and throttled units. While the table stays within its total, the
+ * control plane periodically boosts throttled partitions, which raises their allocations above
+ * their even share (`even`).
+ *
+ * The controller itself is in `adaptive-share.ts`. It needs no list of partitions, which would
+ * change with every split. Instead, it assumes that any capacity not allocated to the reported
+ * partitions belongs to idle ones.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -44,15 +47,19 @@ function measurePartitionUse(
   nodes: readonly Address[],
   at: LocalTime,
 ): PartitionUse {
-  const watch = state.watches.get(partition);
+  const monitor = state.watches.get(partition);
   const { adaptiveInterval, consumptionWindow } = state.config;
-  const length = Math.max(1, Math.min(consumptionWindow, Math.floor(toSeconds(adaptiveInterval))));
+  const windowSeconds = Math.max(
+    1,
+    Math.min(consumptionWindow, Math.floor(toSeconds(adaptiveInterval))),
+  );
   const [reads, writes] = [
-    computeMeanUsage(watch?.read, length, at),
-    computeMeanUsage(watch?.write, length, at),
+    computeMeanUsage(monitor?.read, windowSeconds, at),
+    computeMeanUsage(monitor?.write, windowSeconds, at),
   ];
   const { read, write } = getPartitionBuckets(state, partition, table);
   const even = (direction: Direction): number => evenShare(state, partition, table, direction);
+  // Bucket rates are in micro-units per second.
   return {
     partition,
     table,
@@ -90,6 +97,7 @@ export function onCapacitySet(
 /** The control plane's view of one table. */
 export interface TableUse {
   readonly spec: TableSpec;
+  /** The table's latest capacity update, or undefined if it has had none. */
   readonly changed: TableRates | undefined;
   /** The reports from all nodes. Partitions that appear in no report are idle. */
   readonly reports: Iterable<CapacityReport>;
@@ -132,15 +140,18 @@ const toPartitionPeriod = (use: PartitionUse, direction: Direction) => ({
 });
 
 function mergeReports(table: string, reports: Iterable<CapacityReport>): readonly PartitionUse[] {
-  const found = new Map<string, PartitionUse>();
+  const usesByPartition = new Map<string, PartitionUse>();
   for (const { partitions } of reports) {
     for (const use of partitions) {
       if (use.table !== table) continue;
-      const existing = found.get(use.partition);
-      found.set(use.partition, existing === undefined ? use : mergePartitionUse(existing, use));
+      const existing = usesByPartition.get(use.partition);
+      usesByPartition.set(
+        use.partition,
+        existing === undefined ? use : mergePartitionUse(existing, use),
+      );
     }
   }
-  return [...found.values()];
+  return [...usesByPartition.values()];
 }
 
 function mergePartitionUse(existing: PartitionUse, use: PartitionUse): PartitionUse {

@@ -89,16 +89,16 @@ function nextBoosts(
     return boosts.map((boost) => boost * (1 - decay));
   }
   if (partitions.every(({ throttled }) => throttled === 0)) return boosts;
-  const wanted = partitions.map(({ throttled }, index) =>
+  const desiredBoosts = partitions.map(({ throttled }, index) =>
     Math.min(limit - evenShares[index]!, boosts[index]! + gain * throttled),
   );
-  const idle = Math.max(0, total - sum(evenShares));
+  const idleCapacity = Math.max(0, total - sum(evenShares));
   const unused = sum(
     partitions.map(({ consumed }, index) => Math.max(0, evenShares[index]! - consumed)),
   );
-  const all = sum(wanted);
-  const scale = all > unused + idle ? (unused + idle) / all : 1;
-  return wanted.map((boost) => Math.floor(boost * scale * million) / million);
+  const all = sum(desiredBoosts);
+  const scale = all > unused + idleCapacity ? (unused + idleCapacity) / all : 1;
+  return desiredBoosts.map((boost) => Math.floor(boost * scale * million) / million);
 }
 
 const million = 1_000_000;

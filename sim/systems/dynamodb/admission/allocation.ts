@@ -51,7 +51,8 @@ export const getOnDemandMaximum = (capacity: Capacity, direction: Direction): nu
 /**
  * Returns n such that the partition has 1/n of its table's throughput. Each split halves the
  * parent's share (§4), so a partition's k-th child has the share that the parent had after k
- * splits. The partition's name encodes this ancestry.
+ * splits. The partition's name encodes this ancestry, with one ".k" suffix per generation. `splits`
+ * is the number of times that the partition itself has split.
  */
 export function computeShareDivisor(table: TableSpec, partition: string, splits: number): number {
   const splitIndexes = partition.slice(table.name.length).split(".").slice(1);
@@ -63,7 +64,8 @@ export function computeShareDivisor(table: TableSpec, partition: string, splits:
 
 /**
  * Returns the rate that a partition can serve without coordination. For an unknown table, it is the
- * partition limit.
+ * partition limit. The partition has 1/`parts` of the table's throughput, and `changed` is the
+ * table's latest capacity update.
  */
 export function computePartitionAllocation(
   config: AdmissionConfig,

@@ -40,12 +40,14 @@ export function computeDemand(request: AnyRequest): Demand {
     case "change-document":
     case "replicate":
       return { table, kind: "write", bytes: request.bytes };
+    // An index write that results from a TTL deletion (`expired`) is free.
     case "index-write": {
       const demand = { table, kind: "write", bytes: request.bytes } as const;
       return request.expired === undefined ? demand : { ...demand, times: 0 };
     }
     case "delete":
       return { table, kind: "write", bytes: 0 };
+    // A transactional write costs double, paid at the prepare. Its commit or cancellation is free.
     case "prepare-part": {
       const { action } = request.part;
       const bytes = "bytes" in action ? action.bytes : 0;

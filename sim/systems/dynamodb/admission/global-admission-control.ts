@@ -58,7 +58,10 @@ interface DirectionTokens {
 
 interface TableAccount {
   readonly spec: TableSpec;
-  /** The newest token request from each router. Duplicates and older requests are ignored. */
+  /**
+   * The newest token request from each router, identified by the router's incarnation (`life`) and
+   * the request's sequence number (`ask`). Duplicates and older requests are ignored.
+   */
   readonly asks: Map<Address, { readonly life: number; readonly ask: number }>;
   readonly read: DirectionTokens;
   readonly write: DirectionTokens;
@@ -137,7 +140,8 @@ export function onAskTokens(
   }
   account.asks.set(router, { life, ask });
   const { config } = state.setup;
-  // A router's totals reset each time it restarts.
+  // Track each incarnation of a router as a separate token holder, because a router's totals reset
+  // each time it restarts.
   const holder = `${router} ${life}`;
   const read = grantTokens(account, "read", holder, message.read, at, config);
   const write = grantTokens(account, "write", holder, message.write, at, config);
@@ -174,6 +178,7 @@ function learnRates(
   for (const direction of ["read", "write"] as const) {
     const rate = rates[direction];
     const side = account[direction];
+    // An on-demand table can serve twice its previous peak, so the peak is half of the rate.
     side.growth = rates.onDemand ? onDemandGrowth(config, rate / 2, at) : undefined;
     const saved = rates.onDemand ? 0 : config.burstSeconds;
     changeTableRate(side.tokens, rate, computeBucketCapacity(config, rate, saved), at);
@@ -186,9 +191,10 @@ function onTableSteps(
   message: TableSteps,
   effects: Effects<DynamoMessage, never>,
 ): void {
-  const followed = applyTableSteps(state.specs, state.setup.tables, message, from, effects);
-  if (followed === undefined) return;
-  const { have, specs, fresh } = followed;
+  const update = applyTableSteps(state.specs, state.setup.tables, message, from, effects);
+  if (update === undefined) return;
+  // `have` is the number of table changes received so far, and `fresh` holds the new ones.
+  const { have, specs, fresh } = update;
   state.specs = { have, specs };
   for (const { table, spec, routes } of fresh) {
     if (routes.length > 0) {
@@ -218,6 +224,7 @@ function grantTokens(
   const { tokens, growth } = account[direction];
   const { granted, share, consumed, saved } = vend(tokens, holder, report, at, config);
   const { spent } = report;
+  // `saved` tells the router whether the table has burst capacity left.
   const savedField = saved === undefined ? {} : { saved };
   if (growth === undefined) {
     const limit: ExceededLimit = { mode: "provisioned", limit: "provisioned" };
@@ -261,13 +268,13 @@ function createDirectionTokens(
   const isOnDemand = getCapacityMode(spec, changed) === "on-demand";
   const rate = tableRate(spec, direction, config.tableQuota, changed);
   const bucketCapacity = computeBucketCapacity(config, rate, isOnDemand ? 0 : config.burstSeconds);
-  const interval = rate * toSeconds(config.tokenInterval);
-  const full =
+  const tokensPerInterval = rate * toSeconds(config.tokenInterval);
+  const startsFull =
     created?.has(spec.name) || (restarted && hasBug(config, "bucket-full-after-restart"));
   const tokens = tableTokens(
     rate,
     bucketCapacity,
-    full ? bucketCapacity : restarted ? 0 : interval,
+    startsFull ? bucketCapacity : restarted ? 0 : tokensPerInterval,
     since,
   );
   const peak =

@@ -12,7 +12,9 @@ import type { ExceededLimit } from "./throttles.ts";
 
 /** The tokens for one table's reads or writes. Totals are in units since the router started. */
 export interface LocalTokens {
+  /** The units admitted. */
   spent: number;
+  /** The units throttled for lack of tokens. */
   refused: number;
   /** The limit up to which `spent` may grow. */
   upTo: number;
@@ -20,7 +22,9 @@ export interface LocalTokens {
   granted: number;
   /** This router's share in units per second, or undefined if it has never been granted tokens. */
   share: number | undefined;
+  /** The limit to report when a request is throttled. */
   limit: ExceededLimit;
+  /** For an on-demand table, the highest peak throughput that the router knows of. */
   peak: number;
   /**
    * Whether the table had burst capacity left when requests last waited. Undefined if none has

@@ -75,6 +75,7 @@ export interface TokenGrant {
   readonly share: number;
   /** The limit to report if the router runs out of tokens. */
   readonly limit: ExceededLimit;
+  /** For an on-demand table, its previous peak in units per second. Otherwise 0. */
   readonly peak: number;
   /**
    * Whether the table has burst capacity left. Omitted if no request was waiting for this grant.
@@ -86,6 +87,7 @@ export interface TokenGrant {
 export interface TokenResponse {
   readonly kind: "tokens";
   readonly table: string;
+  /** The sequence number of the request. */
   readonly ask: number;
   readonly rates?: TableRates;
   readonly read: TokenGrant;

@@ -21,6 +21,10 @@ export interface NodeAdmission {
   readonly since: LocalTime;
   /** The buckets of partitions that have received requests. Idle partitions use no memory. */
   readonly partitions: Map<string, PartitionBuckets>;
+  /**
+   * The buckets that all replicas on the node share. Undefined if the node has no limits of its
+   * own.
+   */
   readonly node: Readonly<Record<Direction, TokenBucket>> | undefined;
   /** The spare write units that other nodes last reported. */
   readonly rooms: Map<Address, number>;
@@ -30,6 +34,7 @@ export interface NodeAdmission {
    */
   readonly led: Map<Address, number>;
   readonly ledBy: Map<Address, number>;
+  /** The recent traffic of each partition that receives requests. */
   readonly watches: Map<string, PartitionMonitor>;
   /** The latest capacity update for each table that has had one. */
   readonly rates: Map<string, TableRates>;
@@ -119,13 +124,13 @@ export function evenShare(
 ): number {
   const spec = tables.get(table);
   if (spec === undefined) return computePartitionAllocation(config, spec, direction);
-  const parts = computeShareDivisor(spec, partition, splits.get(partition) ?? 0);
+  const shareDivisor = computeShareDivisor(spec, partition, splits.get(partition) ?? 0);
   const changed = rates.get(table);
   return computePartitionAllocation(
     config,
     spec,
     direction,
-    changed === undefined ? { parts } : { parts, changed },
+    changed === undefined ? { parts: shareDivisor } : { parts: shareDivisor, changed },
   );
 }
 
@@ -139,6 +144,7 @@ function createPartitionBuckets(
   const createBucket = (direction: Direction): BurstBucket => {
     const rate = evenShare(state, partition, table, direction);
     const limit = partitionLimit(config, direction);
+    // With global admission control, a partition has no burst capacity of its own.
     if (config.admission === "gac") return burstBucket({ rate, burstSeconds: 0 }, at);
     return burstBucket({ rate, limit, burstSeconds: config.burstSeconds }, at);
   };
@@ -150,10 +156,10 @@ export function getPartitionMonitor(
   partition: string,
   at: LocalTime,
 ): PartitionMonitor {
-  let watch = state.watches.get(partition);
-  if (watch === undefined) {
-    watch = createPartitionMonitor(state.config, at);
-    state.watches.set(partition, watch);
+  let monitor = state.watches.get(partition);
+  if (monitor === undefined) {
+    monitor = createPartitionMonitor(state.config, at);
+    state.watches.set(partition, monitor);
   }
-  return watch;
+  return monitor;
 }

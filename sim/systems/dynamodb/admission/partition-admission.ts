@@ -84,8 +84,8 @@ export function observe(
   units: number,
   at: LocalTime,
 ): void {
-  const watch = getPartitionMonitor(state, demand.partition, at);
-  noteConsumed(watch, getDemandDirection(demand), key, units, at);
+  const monitor = getPartitionMonitor(state, demand.partition, at);
+  noteConsumed(monitor, getDemandDirection(demand), key, units, at);
 }
 
 /** Returns this node's spare write units, which it reports to the leaders of its replicas. */
@@ -97,7 +97,11 @@ export function chargeNode({ node }: NodeAdmission, units: number, at: LocalTime
   if (node !== undefined) charge(node.write, units, at);
 }
 
-/** Converts units to bucket tokens. Eventually consistent reads have their own conversion rate. */
+/**
+ * Converts units to bucket tokens. An eventually consistent read costs half a unit, and is scaled
+ * so that a replica at the partition's read limit serves `eventualReadsPerReplica` of them per
+ * second.
+ */
 function unitsToTokens(config: AdmissionConfig, { kind }: Demand, units: number): number {
   if (kind !== "eventual-read") return units;
   return (units * 2 * config.partitionReadLimit) / config.eventualReadsPerReplica;
@@ -111,7 +115,8 @@ function getBurstConstraints(state: NodeAdmission, demand: PartitionDemand): Bur
   if (state.node === undefined || hasBug(state.config, "burst-without-node-check")) return {};
   const units = estimateUnits(demand);
   const { members = [] } = demand;
-  // A node that has not reported yet is assumed to have spare capacity.
+  // `state.rooms` holds the spare write units that other nodes last reported. A node that has not
+  // reported yet is assumed to have spare capacity.
   const membersAllow =
     direction === "read" || members.every((member) => (state.rooms.get(member) ?? units) >= units);
   return { node: state.node[direction], membersAllow };

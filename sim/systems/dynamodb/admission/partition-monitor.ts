@@ -60,19 +60,19 @@ function createDirectionTraffic(
 }
 
 export function noteConsumed(
-  watch: PartitionMonitor,
+  monitor: PartitionMonitor,
   direction: Direction,
   key: string,
   units: number,
   at: LocalTime,
 ): void {
-  consume(watch[direction].consumed, units, at);
-  if (!isBusy(watch)) {
-    if (watch.sample !== undefined) watch.sample = undefined;
+  consume(monitor[direction].consumed, units, at);
+  if (!isBusy(monitor)) {
+    if (monitor.sample !== undefined) monitor.sample = undefined;
     return;
   }
-  watch.sample ??= createKeySample();
-  noteKey(watch.sample, key, units);
+  monitor.sample ??= createKeySample();
+  noteKey(monitor.sample, key, units);
 }
 
 /**
@@ -83,12 +83,12 @@ const isBusy = ({ read, write }: PartitionMonitor): boolean =>
   read.consumed.aboveSince !== undefined || write.consumed.aboveSince !== undefined;
 
 export function noteThrottled(
-  watch: PartitionMonitor,
+  monitor: PartitionMonitor,
   direction: Direction,
   units: number,
   at: LocalTime,
 ): void {
-  const traffic = watch[direction];
+  const traffic = monitor[direction];
   traffic.refused ??= throughputWindow({ length: traffic.consumed.length, threshold: 0 }, at);
   consume(traffic.refused, units, at);
 }

@@ -45,6 +45,7 @@ export interface RouterAdmission {
   readonly config: AdmissionConfig;
   /** The global admission control servers. If there are none, the router admits everything. */
   readonly servers: readonly Address[];
+  /** The table definitions, which supply each table's capacity mode. */
   modes: ReadonlyMap<string, TableSpec>;
   /** Identifies the router's incarnation across restarts. */
   readonly life: number;
@@ -78,9 +79,12 @@ export function admitAtRouter(
   expireTokens(table, at);
   if (grantFallbackTokens(table, at, config)) effects.mark("tokens-self-vended");
   const tokens = table[getDemandDirection(demand)];
+  // The router may spend until `spent` reaches `upTo`, plus a credit if it has no valid tokens.
   const credit = table.expires === undefined ? config.tokenCredit : 0;
   const isAdmitted = tokens.spent < tokens.upTo + credit;
   const waits = !isAdmitted && request !== undefined && canWaitForTokens(table, tokens, at, config);
+  // `told` is set once the request has been reported to the server. `table.unanswered` is the send
+  // time of the oldest outstanding token request.
   if (waits) {
     table.waiting ??= [];
     table.waiting.push({ request, demand, told: false });
@@ -175,12 +179,12 @@ function shouldRequestTokens(
 ): boolean {
   const { askedAt, unanswered, expires } = table;
   if (askedAt === undefined) return true;
-  const since = between(askedAt, at);
-  if (unanswered !== undefined) return since >= config.tokenPatience;
-  if (since < config.tokenSpacing) return false;
+  const elapsed = between(askedAt, at);
+  if (unanswered !== undefined) return elapsed >= config.tokenPatience;
+  if (elapsed < config.tokenSpacing) return false;
   return (
     expires === undefined ||
-    since >= config.tokenInterval ||
+    elapsed >= config.tokenInterval ||
     upTo - spent <= refillThreshold * granted
   );
 }

@@ -1,14 +1,15 @@
 /**
  * The read or write tokens of one table at its global admission control server (ATC '22, §4.2): how
- * many remain and how many each router holds.
+ * many remain and how many each router holds. The paper says that routers are vended (granted) a
+ * share of the available tokens based on estimated global consumption. The algorithm is our own.
  *
- * The paper says that routers are vended a share of the available tokens based on estimated global
- * consumption. The algorithm is our own. Tokens leave the table's bucket when they are vended. Each
- * report gives the router's total spending, so unspent tokens are returned and overspending is
- * charged. Until then, tokens held by a router count against the table, so the bucket and all
- * holdings together never exceed its capacity. The tokens of a router that stops reporting count as
- * spent. Idle routers share a quarter of an interval's tokens. If each had a quarter, many idle
- * routers would hold the whole table and busy ones would throttle.
+ * Tokens leave the table's bucket when they are vended. Each router's report gives its total
+ * spending, so unspent tokens are returned and overspending is charged. Until then, tokens held by
+ * a router count against the table, so the bucket and all holdings together never exceed its
+ * capacity. The tokens of a router that stops reporting count as spent.
+ *
+ * Idle routers share a quarter of an interval's tokens. If each had a quarter, many idle routers
+ * would hold all of the table's tokens and busy routers would throttle.
  */
 
 import { between, type Duration, type LocalTime, toSeconds } from "../../../kernel/time.ts";
@@ -34,7 +35,9 @@ export interface TableTokens {
 
 /** The server's record of one router. */
 export interface TokenHolder {
+  /** The total units that the router has admitted since it started. */
   spent: number;
+  /** The total units that the router has throttled since it started. */
   refused: number;
   /** The tokens vended to the router that are not known to be spent. */
   held: number;
@@ -43,6 +46,7 @@ export interface TokenHolder {
    * it is known.
    */
   demand: number | undefined;
+  /** When the router's last report arrived. */
   heard: LocalTime;
   /** The report from which the demand was last computed. If omitted, it is the latest report. */
   gauged?: DemandBaseline;
@@ -103,6 +107,8 @@ export function vend(
   if (hasBug(config, "gac-ignores-other-routers")) {
     return { granted: tokens.rate * toSeconds(config.tokenInterval), share: tokens.rate, consumed };
   }
+  // `wanted` is the number of units that requests waiting at the router need. They may use burst
+  // capacity.
   const { wanted } = report;
   const forWaiting =
     wanted === undefined ? 0 : Math.min(wanted, getBurstTokens(tokens, at, config));
@@ -170,12 +176,13 @@ function estimateDemand(
   const elapsed = between(heard, at);
   if (elapsed <= tokenSpacing / 2) return { demand, gauged: { spent, refused, heard } };
   const requestedUnits = report.spent - spent + (report.refused - refused);
-  const now = Math.max(0, requestedUnits / toSeconds(elapsed));
-  return { demand: demand === undefined ? now : (demand + now) / 2 };
+  const currentDemand = Math.max(0, requestedUnits / toSeconds(elapsed));
+  return { demand: demand === undefined ? currentDemand : (demand + currentDemand) / 2 };
 }
 
 /**
- * Caps the debt at one interval's tokens, because a larger debt would block the table for longer.
+ * Charges the units, but caps the bucket's debt at one interval's tokens, because a larger debt
+ * would block the table for longer.
  */
 function chargeWithDebtCap(
   { bucket, rate }: TableTokens,
@@ -236,9 +243,9 @@ function dropSilentRouters(
   at: LocalTime,
   { tokenExpiry }: AdmissionConfig,
 ): void {
-  const patience = (2 * tokenExpiry) as Duration;
+  const maxSilence = (2 * tokenExpiry) as Duration;
   for (const [router, { heard }] of tokens.holders) {
-    if (between(heard, at) > patience) tokens.holders.delete(router);
+    if (between(heard, at) > maxSilence) tokens.holders.delete(router);
   }
 }
 

@@ -84,8 +84,8 @@ export function meanOver(window: ThroughputWindow, at: LocalTime, length = windo
 /** Returns how long the mean has been above the threshold, or 0 if it is not above it. */
 export function getTimeAboveThreshold(window: ThroughputWindow, at: LocalTime): Duration {
   if (meanOver(window, at) <= window.threshold) return us(0);
-  // Without consumption the mean only falls, so if it is above now, it has been since the last
-  // update.
+  // If `aboveSince` is not set, the mean crossed the threshold when the last updated second ended.
+  // It cannot have crossed later, because the mean only falls without consumption.
   const since = window.aboveSince ?? window.second + 1;
   return us(toWindowTime(window, at) - since * second);
 }
@@ -107,7 +107,8 @@ function endSeconds(window: ThroughputWindow, now: number): void {
   window.second = now;
   if (meanUntil(window, ended, length) > threshold) window.aboveSince ??= ended + 1;
   else window.aboveSince = undefined;
-  // Without consumption, the mean only falls.
+  // Also check the end of the idle seconds. The mean only falls during them, so one check is
+  // enough.
   if (meanUntil(window, now - 1, length) <= threshold) window.aboveSince = undefined;
   // Keep the last entry before the window's start, because it is the baseline for all means.
   while (busy.length > 1 && busy[1]! < now - length) {

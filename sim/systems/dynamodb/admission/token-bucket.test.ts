@@ -91,8 +91,12 @@ test("setting the clock back adds no tokens, and refilling continues from the ne
 
 test("a negative number of units throws", (t) => {
   const bucket = fullBucket(1, 1, local(0));
-  t.throws(() => charge(bucket, -1, local(0)), { message: /non-negative number of capacity units, got -1/ });
-  t.throws(() => fullBucket(1, Infinity, local(0)), { message: /a finite, non-negative number of capacity units, got Infinity/ });
+  t.throws(() => charge(bucket, -1, local(0)), {
+    message: /non-negative number of capacity units, got -1/,
+  });
+  t.throws(() => fullBucket(1, Infinity, local(0)), {
+    message: /a finite, non-negative number of capacity units, got Infinity/,
+  });
 });
 
 const rates = fc.integer({ min: 0, max: 40_000_000_000 }).map((micro) => micro / second);

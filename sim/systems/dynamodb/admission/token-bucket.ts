@@ -74,7 +74,7 @@ export function charge(bucket: TokenBucket, units: number, at: LocalTime): void 
   bucket.level -= toMicroUnits(units);
 }
 
-/** Returns unused units to the bucket. The result is the number that did not fit. */
+/** Puts unused units back in the bucket. Returns the number of units that did not fit. */
 export function refundTokens(bucket: TokenBucket, units: number, at: LocalTime): number {
   refill(bucket, at);
   return addMicroUnits(bucket, toMicroUnits(units));

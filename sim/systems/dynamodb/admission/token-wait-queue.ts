@@ -1,4 +1,10 @@
-/** Requests that wait at a router while it fetches more tokens. */
+/**
+ * Requests that wait at a router while it fetches more tokens.
+ *
+ * A router admits requests while its total `tokens.spent` is below the granted limit `tokens.upTo`,
+ * and adds throttled units to `tokens.refused`. `tokens.saved` is false if the server reported that
+ * the table has no burst capacity left.
+ */
 
 import type { RequestId } from "../../../client/operation.ts";
 import type { Effects } from "../../../kernel/role.ts";
@@ -18,6 +24,8 @@ export interface AdmissionDecision {
 
 /**
  * Returns true if tokens may arrive soon, because a token request is in flight or can be sent now.
+ * `askedAt` is the send time of the last token request, and `unanswered` is that of the oldest
+ * outstanding one.
  */
 export function canWaitForTokens(
   { askedAt, unanswered }: RouterTable,
@@ -30,8 +38,9 @@ export function canWaitForTokens(
 }
 
 /**
- * Decides on all waiting requests in arrival order. A request that arrived after the token request
- * was sent can wait for the next one, if the table may have burst capacity left.
+ * Decides on all waiting requests in arrival order. If `mayStay` is true, a request that has not
+ * been reported to the server yet (`told` is false) can wait for the next grant, provided that the
+ * table may have burst capacity left.
  */
 export function decideWaitingRequests(
   table: RouterTable,

@@ -66,8 +66,8 @@ function sendSegmentList(
 }
 
 /**
- * Stores a segment unless one already covers its position. The response lets a second uploader
- * compare the two.
+ * Stores a segment unless one already covers its position. The response lists the stored segments,
+ * so that a second uploader can compare them with its own.
  */
 function storeSegment(
   state: ArchiveState,
@@ -95,15 +95,15 @@ function storeSegment(
 }
 
 function discardOldRecords(stored: ArchivedSegment[]): void {
-  let newer = 0;
+  let newerRecordCount = 0;
   for (let at = stored.length - 1; at >= 0; at -= 1) {
     const { segment, records } = stored[at]!;
     const [first, last] = [records[0], records[records.length - 1]];
     if (first === undefined || last === undefined) return;
-    if (newer >= minRetainedRecords) {
+    if (newerRecordCount >= minRetainedRecords) {
       const forgotten = { from: first.lsn, to: last.lsn, count: records.length };
       stored[at] = { segment, records: [], forgotten };
     }
-    newer += records.length;
+    newerRecordCount += records.length;
   }
 }

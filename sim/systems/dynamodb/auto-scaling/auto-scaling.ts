@@ -27,20 +27,26 @@ export interface AutoScalingSetup {
 interface ScaledTable {
   /** The last known provisioned capacity, or undefined if the table is on-demand. */
   bought: Rates | undefined;
+  /** The version of the last capacity change received, for ignoring stale notifications. */
   version: number;
   /** The consumed units per second in recent minutes, oldest first. */
   readonly used: Record<Direction, number[]>;
   /** The request time of a change that has not taken effect yet. */
   asked: LocalTime | undefined;
-  /** The times of the last increase (`raised`) and decrease (`lowered`). */
+  /** The time of the last increase. */
   raised: LocalTime | undefined;
+  /** The time of the last decrease. */
   lowered: LocalTime | undefined;
 }
 
 interface AutoScalingState {
   readonly setup: AutoScalingSetup;
-  /** After a restart, each router's first totals include old consumption and are not counted. */
+  /**
+   * True if this role has restarted. Each router's first totals then include old consumption and
+   * are not counted.
+   */
   readonly restarted: boolean;
+  /** The number of measurement periods completed since this role started. */
   minute: number;
   readonly tables: Map<string, ScaledTable>;
   /** The latest totals from each router. */
@@ -101,6 +107,7 @@ function onTimer(
   effects.setTimer(`look-at-${minute}`, delay, delay);
 }
 
+/** The time allowed for routers to respond, in microseconds. */
 const maxResponseTime = 500_000;
 
 function onMessage(
@@ -112,10 +119,15 @@ function onMessage(
   if (message.kind === "consumed") return onConsumed(state, from, message);
   if (message.kind === "rates-changed") return onRatesChanged(state, message, at);
   const table = message.kind === "update-refused" ? state.tables.get(message.table) : undefined;
-  // The alarm stays active, so the change is requested again a minute later.
+  // The update was rejected, so clear the pending request. The alarm stays active, and the change
+  // is requested again a minute later.
   if (table !== undefined) table.asked = undefined;
 }
 
+/**
+ * Adds a router's consumption since its previous report to the minute's total. Reports are
+ * cumulative and start from zero when the router restarts, which changes its `life`.
+ */
 function onConsumed(state: AutoScalingState, from: Address, message: ConsumedCapacityReport): void {
   const before = state.heard.get(from);
   const counted = state.counted.get(message.minute);

@@ -5,8 +5,9 @@
 
 /** A scaling policy for read or write capacity. */
 export interface ScalingPolicy {
-  /** The minimum (`least`) and maximum (`most`) provisioned capacity units. */
+  /** The minimum provisioned capacity units. */
   readonly least: number;
+  /** The maximum provisioned capacity units. */
   readonly most: number;
   /** The target utilization, as a fraction. Defaults to 0.7. */
   readonly target?: number;
@@ -20,8 +21,9 @@ interface Alarms {
 const defaultTarget = 0.7;
 
 /**
- * Utilization must be this far below the target to scale in. For a table with 5 units, the alarm
- * thresholds are 210 and 150 per minute.
+ * Utilization must be this far below the target to scale in. For example, a table with 5 units can
+ * consume 300 per minute, so a 70% target gives alarm thresholds of 210 (scale out) and 150 (scale
+ * in).
  */
 const scaleInMargin = 0.2;
 
@@ -38,6 +40,7 @@ export function computeTargetCapacity(
   { least: min, most: max, target = defaultTarget }: ScalingPolicy,
   { scaleOutAfter, scaleInAfter }: Alarms,
 ): number {
+  // Round to 12 digits first, so that a floating-point error does not make `ceil` add a unit.
   const capacityFor = (rate: number): number =>
     Math.min(max, Math.max(min, Math.ceil(Number((rate / target).toPrecision(12)))));
   if (provisioned < min || provisioned > max) return capacityFor(provisioned * target);

@@ -16,6 +16,7 @@ export interface Move {
   readonly to: Address;
 }
 
+/** The storage nodes and their loads. */
 export interface Fleet {
   readonly nodes: readonly { readonly address: Address; readonly zone: string }[];
   /**
@@ -42,6 +43,8 @@ export function chooseMove(
     .filter(({ address, zone }) => zone === sourceNode.zone && address !== from)
     .map(({ address }) => ({ address, used: fleet.loads.get(address) ?? 0 }))
     .sort((left, right) => left.used - right.used || (left.address < right.address ? -1 : 1));
+  // `share` is the fraction of a node's capacity that the replica uses, and `nodes` already host
+  // the partition.
   for (const { partition, share, nodes } of offers) {
     const to = candidates.find(
       ({ address, used }) =>

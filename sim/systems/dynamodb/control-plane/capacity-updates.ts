@@ -2,12 +2,12 @@
  * Carries out changes to table throughput, both those in the setup and those that auto scaling
  * requests. When a change takes effect, the control plane notifies the global admission control
  * servers and the storage nodes. It repeats the notification periodically, because messages can be
- * lost and nodes can restart.
+ * lost and nodes can restart. `state.capacity.asked` lists the changes accepted during the run.
  *
  * Storage nodes then request the splits that an increase needs (`storage-node/capacity.ts`). Until
- * those finish, each partition is still capped at its limit. The paper does not give the order of
- * splits and increases. If splits came first, the new partitions would temporarily have only half
- * of the old capacity each.
+ * those finish, each partition is still capped at its limit. The paper (ATC '22) does not give the
+ * order of splits and increases. If splits came first, the new partitions would temporarily have
+ * only half of the old capacity each.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -40,7 +40,10 @@ export function planChanges(
   }
 }
 
-/** An accepted change is persisted first, so that it survives a crash. */
+/**
+ * Accepts or rejects an UpdateTable request. An accepted change is persisted before it is
+ * scheduled, so that it survives a crash.
+ */
 export function onUpdateTable(
   state: ControlState,
   fleet: FleetSetup,
@@ -59,6 +62,7 @@ export function onUpdateTable(
   } else effects.persist(change);
 }
 
+/** Schedules an accepted change once it is on disk. */
 export function onAccepted(
   state: ControlState,
   { config }: FleetSetup,
@@ -100,10 +104,10 @@ export function broadcastRates(
   { nodes, admission = [], scaling }: FleetSetup,
   effects: ControlEffects,
 ): void {
-  for (const [table, each] of rates) {
-    for (const server of admission) sendRates(server, table, each, effects);
-    for (const { address } of nodes) sendRates(address, table, each, effects);
-    if (scaling !== undefined) sendRates(scaling, table, each, effects);
+  for (const [table, tableRates] of rates) {
+    for (const server of admission) sendRates(server, table, tableRates, effects);
+    for (const { address } of nodes) sendRates(address, table, tableRates, effects);
+    if (scaling !== undefined) sendRates(scaling, table, tableRates, effects);
   }
 }
 

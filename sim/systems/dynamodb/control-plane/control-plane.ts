@@ -2,6 +2,10 @@
  * The control plane, "autoadmin" (ATC '22, §3). It monitors storage nodes, replaces lost replicas,
  * splits partitions and coordinates software updates. This file dispatches events to their
  * handlers; start reading here.
+ *
+ * The fleet is the set of storage nodes that it manages. Without a fleet, it only drains machines
+ * for updates. A disk record with a `kind` is a table definition, and a record without one is an
+ * accepted capacity change.
  */
 
 import type { Address, Role } from "../../../kernel/role.ts";

@@ -25,7 +25,7 @@ export interface NodeSpec {
   readonly zone: string;
 }
 
-/** The fleet that the control plane manages. */
+/** The storage nodes and tables that the control plane manages. */
 export interface FleetSetup {
   readonly config: Config;
   readonly nodes: readonly NodeSpec[];
@@ -60,7 +60,9 @@ export interface Repair {
   readonly asked: LocalTime;
 }
 
-/** The state of a control plane without a fleet. */
+/**
+ * The state of a control plane without a fleet, which only drains machines for software updates.
+ */
 export interface UpdatesState {
   readonly drains: readonly DrainOrder[];
 }
@@ -126,8 +128,9 @@ export const hasFleet = (state: UpdatesState | ControlState): state is ControlSt
 
 /** A partition split that is in progress. */
 export interface PendingSplit {
-  /** The split key from the latest request. `wanted` is the time of that request. */
+  /** The split key from the latest request. */
   at: string;
   leader: Address;
+  /** The time of the latest request. */
   wanted: LocalTime;
 }

@@ -1,6 +1,6 @@
 /**
  * Injected bugs in replica repair, archiving and scrubbing. They are part of the table in
- * `../bugs.ts`.
+ * `../bugs.ts`. `mistake` describes the bug, and `caughtBy` names the check that must catch it.
  */
 export const healingBugs = {
   "log-replica-counts-before-it-has-the-log": {

@@ -17,7 +17,10 @@ import type { ControlEffects, ControlState, FleetSetup } from "./control-state.t
 import { isNodeHealthy } from "./health.ts";
 import type { PendingMove } from "./pending-move.ts";
 
-/** Records the node's load and starts a move if the node offers replicas. */
+/**
+ * Records the fraction of the node's capacity in use. If the node is overloaded, it lists replicas
+ * that could be moved (`offers`), and one of them may be moved.
+ */
 export function onNodeLoad(
   state: ControlState,
   from: Address,
@@ -91,7 +94,10 @@ export function onReplicaMoved(
   if (state.moves.delete(partition)) effects.mark("move-done");
 }
 
-/** Returns the destination node if a leader's replica request is part of a move. */
+/**
+ * Returns the destination node if a leader's replica request is part of a move. `wanted` is the
+ * kind of replica requested, and `inPlaceOf` is the member that it replaces.
+ */
 export function findMoveDestination(
   { moves }: ControlState,
   { partition, wanted, inPlaceOf }: ReplicaRequest,

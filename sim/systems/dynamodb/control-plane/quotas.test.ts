@@ -12,7 +12,8 @@ const table = (name: string, read: number, tenant?: string): TableSpec => ({
 test("a provisioned table cannot exceed the table quota", (t) => {
   t.notThrows(() => checkQuotas([table("t", 40_000)], configure()));
   t.throws(() => checkQuotas([table("t", 40_001)], configure()), {
-    message: "provisioned capacity exceeds the quota: expected at most 40000 RCU and 40000 WCU for table t, got 40001 RCU and 10 WCU for table t",
+    message:
+      "provisioned capacity exceeds the quota: expected at most 40000 RCU and 40000 WCU for table t, got 40001 RCU and 10 WCU for table t",
   });
 });
 
@@ -21,7 +22,8 @@ test("the provisioned tables of an account together cannot exceed the account qu
   t.notThrows(() => checkQuotas(two, configure()));
   t.notThrows(() => checkQuotas([...two, table("v", 40_000, "bank")], configure()));
   t.throws(() => checkQuotas([...two, table("v", 1, "shop")], configure()), {
-    message: /^provisioned capacity exceeds the quota: expected at most 80000 RCU and 80000 WCU for all tables of account shop, got/,
+    message:
+      /^provisioned capacity exceeds the quota: expected at most 80000 RCU and 80000 WCU for all tables of account shop, got/,
   });
 });
 

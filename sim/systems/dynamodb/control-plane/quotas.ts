@@ -43,7 +43,9 @@ export function checkQuotas(tables: readonly TableSpec[], quotas: Quotas): void 
     if (exceeded === undefined) continue;
     const quota = exceeded === "table-quota" ? quotas.tableQuota : quotas.accountQuota;
     const scope =
-      exceeded === "table-quota" ? `table ${table.name}` : `all tables of account ${getAccount(table)}`;
+      exceeded === "table-quota"
+        ? `table ${table.name}`
+        : `all tables of account ${getAccount(table)}`;
     const requested = `${rates.read} RCU and ${rates.write} WCU for table ${table.name}`;
     throw new RangeError(
       `provisioned capacity exceeds the quota: expected at most ${quota} RCU and ${quota} WCU for ${scope}, got ${requested}`,

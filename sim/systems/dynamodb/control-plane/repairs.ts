@@ -21,6 +21,10 @@ import { isNodeHealthy } from "./health.ts";
 import { findMoveDestination } from "./moves.ts";
 import { isBeingUpdated } from "./updates.ts";
 
+/**
+ * Handles a leader's request for a storage or log replica (`wanted`) to replace the member
+ * `inPlaceOf`. A repeated request keeps the same node while that node remains suitable.
+ */
 export function onAskReplica(
   state: ControlState,
   fleet: FleetSetup,
@@ -30,8 +34,8 @@ export function onAskReplica(
 ): void {
   if (isBeingUpdated(state, getHostAddress(request.inPlaceOf), at))
     return effects.mark("update-awaited");
-  const name = `${request.wanted} ${request.partition}`;
-  const existing = state.repairs.get(name);
+  const repairKey = `${request.wanted} ${request.partition}`;
+  const existing = state.repairs.get(repairKey);
   const node =
     findMoveDestination(state, request) ??
     (existing !== undefined && isPlacementValid(state, existing, request, at)
@@ -39,7 +43,7 @@ export function onAskReplica(
       : chooseNode(state, fleet, request, at, effects));
   if (node === undefined) return effects.mark("no-node-for-a-replica");
   if (node !== existing?.node) effects.mark(`${request.wanted}-replica-placed`);
-  state.repairs.set(name, { node, inPlaceOf: request.inPlaceOf, asked: at });
+  state.repairs.set(repairKey, { node, inPlaceOf: request.inPlaceOf, asked: at });
   const { partition, table, range, wanted, members } = request;
   effects.send(node, { kind: "host-replica", partition, table, range, wanted, members });
 }
@@ -67,7 +71,7 @@ function chooseNode(
   at: LocalTime,
   effects: ControlEffects,
 ): Address | undefined {
-  const free = nodes.filter(
+  const eligibleNodes = nodes.filter(
     ({ address }) =>
       isNodeHealthy(state, address, at) &&
       !isBeingUpdated(state, address, at) &&
@@ -77,11 +81,14 @@ function chooseNode(
     nodes,
     members.filter((member) => member !== inPlaceOf),
   );
-  const inZone = free.filter(({ zone }) => !usedZones.has(zone));
+  const inUnusedZone = eligibleNodes.filter(({ zone }) => !usedZones.has(zone));
   const reserve = wanted === "log" ? 1 : 0;
   const preferred =
-    inZone.length > reserve ? inZone : free.filter((node) => !inZone.includes(node));
-  const candidates = preferred.length > 0 ? preferred : free;
+    inUnusedZone.length > reserve
+      ? inUnusedZone
+      : eligibleNodes.filter((node) => !inUnusedZone.includes(node));
+  const candidates = preferred.length > 0 ? preferred : eligibleNodes;
+  // A repair counts as in progress only if its leader has repeated the request recently.
   const countRepairs = (node: Address): number => {
     let count = 0;
     for (const repair of state.repairs.values()) {

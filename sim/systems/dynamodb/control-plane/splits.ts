@@ -15,6 +15,10 @@ import type { ControlEffects, ControlState } from "./control-state.ts";
 
 const getTimerName = (partition: string): string => `split/${partition}`;
 
+/**
+ * Starts a split or refreshes a pending one. In a pending split, `at` is the split key and `wanted`
+ * is the time of the latest request.
+ */
 export function onSplitWanted(
   state: ControlState,
   { partition, leader, at: key }: SplitRequest,
@@ -45,12 +49,12 @@ export function onSplitTimer(
   at: LocalTime,
   effects: ControlEffects,
 ): boolean {
-  for (const [partition, { at: key, leader, wanted }] of state.splits) {
+  for (const [partition, { at: key, leader, wanted: lastRequestedAt }] of state.splits) {
     if (getTimerName(partition) !== timer) continue;
     state.splits.delete(partition);
     // A node repeats its request every `splitWatch`. After two missed requests, the split is no
     // longer needed.
-    if (at > after(after(wanted, config.splitWatch), config.splitWatch)) {
+    if (at > after(after(lastRequestedAt, config.splitWatch), config.splitWatch)) {
       effects.mark("split-dropped");
     } else effects.send(leader, { kind: "split-at", at: key });
     return true;

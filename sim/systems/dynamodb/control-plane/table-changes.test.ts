@@ -61,7 +61,9 @@ test("increases are limited by the table quota and the account quota", (t) => {
 
 test("a change to an unknown table is rejected", (t) => {
   const change = { table: "t", at: minutes(0), read: 10, write: 10 };
-  t.throws(() => evaluateTableChanges([change], tablesOf(), config), { message: /cannot change unknown table "t"/ });
+  t.throws(() => evaluateTableChanges([change], tablesOf(), config), {
+    message: /cannot change unknown table "t"/,
+  });
 });
 
 const toOnDemand = (hour: number) =>

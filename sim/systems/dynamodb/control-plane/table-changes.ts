@@ -114,12 +114,12 @@ const onDemandRates = (spec: TableSpec, { tableQuota }: Config): Rates => ({
 
 const countRequiredPartitions = (
   { read, write }: Rates,
-  present: number,
+  currentPartitions: number,
   { partitionReadLimit, partitionWriteLimit }: Config,
 ): number =>
   Math.max(
-    countPartitionsNeeded(read, partitionReadLimit, present),
-    countPartitionsNeeded(write, partitionWriteLimit, present),
+    countPartitionsNeeded(read, partitionReadLimit, currentPartitions),
+    countPartitionsNeeded(write, partitionWriteLimit, currentPartitions),
   );
 
 function findRejectionReason(

@@ -1,6 +1,7 @@
 /**
- * Software updates of storage machines (ATC '22, §6.4). Before its update, each machine is told to
- * hand over its leaderships and not to lead again. Its replicas are not replaced in the meantime.
+ * Software updates of storage machines (ATC '22, §6.4). Before its update, each machine is drained:
+ * it is told to hand over its leaderships and not to lead again. Its replicas are not replaced in
+ * the meantime.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -25,18 +26,22 @@ export function planDrains(
   }
 }
 
+/**
+ * Sends the drain that this timer stands for, and records in `state.updates` when the node is
+ * expected back.
+ */
 export function drainAt(
   state: UpdatesState | ControlState,
   timer: string,
   at: LocalTime,
   effects: ControlEffects,
 ): void {
-  const order = state.drains[Number(timer.slice("drain-".length))];
-  if (order === undefined) return;
+  const drain = state.drains[Number(timer.slice("drain-".length))];
+  if (drain === undefined) return;
   if (hasFleet(state) && state.setup.fleet !== undefined) {
-    state.updates.set(order.replica, after(at, state.setup.fleet.config.updateTime));
+    state.updates.set(drain.replica, after(at, state.setup.fleet.config.updateTime));
   }
-  effects.send(order.replica, { kind: "drain" });
+  effects.send(drain.replica, { kind: "drain" });
 }
 
 /** Returns true if this node is being updated and is expected to return. */

@@ -32,39 +32,40 @@ export function controlMachines(
 export function controlPlacements(
   layout: Layout,
   zones: readonly Zone[],
-  size: DeploymentOptions,
+  options: DeploymentOptions,
 ): Placement[] {
-  const { config, tables, updates, changes, region } = size;
+  const { config, tables, updates, changes, region } = options;
   const { nodes } = layout;
   const routes = new Map(layout.routes.map((route) => [route.id, route]));
   const drains = updates.map(({ node, at }) => ({ replica: node as Address, at }));
   const admission = zones.map(({ name }) => getZonalAddress("admission", name));
   const fleetFields = { config, nodes, routes, tables: indexTablesByName(tables) };
-  const scaled = tables.filter(
+  const autoScaledTables = tables.filter(
     ({ capacity }) => capacity.mode === "provisioned" && capacity.scaling !== undefined,
   );
   const scaling = getRegionalAddress("auto-scaling", region);
-  const told = [...admission, ...layout.metadata, ...allRouters(zones, size)];
+  // The roles, other than storage nodes, to notify when tables are created, updated or deleted.
+  const told = [...admission, ...layout.metadata, ...allRouters(zones, options)];
   const optionalFields = {
-    ...(scaled.length === 0 ? {} : { scaling }),
-    ...(size.changingTables ? { told } : {}),
+    ...(autoScaledTables.length === 0 ? {} : { scaling }),
+    ...(options.changingTables ? { told } : {}),
   };
   const setup = { drains, fleet: { ...fleetFields, changes, admission, ...optionalFields } };
-  const { near, far } = listRoutersByProximity(zones[0]!.name, zones, size);
+  const { near, far } = listRoutersByProximity(zones[0]!.name, zones, options);
   return [
     place({
-      address: controlAddress(size),
+      address: controlAddress(options),
       machine: getRegionalAddress("control", region),
       role: controlPlane,
       setup,
     }),
     place({
-      address: archiveAddress(size),
+      address: archiveAddress(options),
       machine: getRegionalAddress("archive", region),
       role: archive,
       setup: {},
     }),
-    ...(scaled.length === 0
+    ...(autoScaledTables.length === 0
       ? []
       : [
           place({
@@ -73,9 +74,9 @@ export function controlPlacements(
             role: autoScaling,
             setup: {
               config,
-              tables: indexTablesByName(scaled),
+              tables: indexTablesByName(autoScaledTables),
               routers: [...near, ...far],
-              control: controlAddress(size),
+              control: controlAddress(options),
             },
           }),
         ]),

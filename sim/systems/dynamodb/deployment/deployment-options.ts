@@ -28,14 +28,17 @@ export interface DeploymentOptions {
   /** The preloaded items. */
   readonly stored: readonly Stored[];
   readonly routersPerZone: number;
+  /** Whether routers start with an empty route cache. */
   readonly coldRouters: boolean;
   /** Whether tables can be created, updated and deleted during the run. */
   readonly changingTables: boolean;
-  /** Packs old stream records. By default, they are left as they are. */
+  /** The codec that packs old stream records. By default, records are not packed. */
   readonly packing?: RecordCodec;
   /** Omitted if transactions are disabled. */
   readonly transactions?: TransactionOptions;
+  /** Scheduled software updates of storage nodes. */
   readonly updates: readonly { readonly node: string; readonly at: Duration }[];
+  /** Scheduled changes to table capacity. */
   readonly changes: readonly TableChange[];
   readonly consumers: readonly ConsumerSpec[];
 }
@@ -88,7 +91,8 @@ export const streamServers = (
     : [];
 
 /**
- * Returns the routers and stream servers that handle derived data, with this zone's routers first.
+ * Returns the routers and stream servers that handle derived data (indexes and streams), with this
+ * zone's routers first.
  */
 export function listDerivedDataServers(
   zone: string,

@@ -44,15 +44,15 @@ export function frontPlacements(
   { name }: Zone,
   zones: readonly Zone[],
   layout: Layout,
-  size: DeploymentOptions,
+  options: DeploymentOptions,
 ): Placement[] {
-  const { config, tables } = size;
-  const isStrong = tables.some(({ strong }) => strong !== undefined);
-  const region = isStrong ? { region: parseZoneRegion(name) } : {};
-  const routerConfig = { ...region, ...routerSetup(zones, layout, size) };
-  const control = size.changingTables ? { control: controlAddress(size) } : {};
-  const { near, far } = listRoutersByProximity(name, zones, size);
-  const coordinators = listCoordinators(name, zones, size);
+  const { config, tables } = options;
+  const hasStrongGlobalTable = tables.some(({ strong }) => strong !== undefined);
+  const region = hasStrongGlobalTable ? { region: parseZoneRegion(name) } : {};
+  const routerConfig = { ...region, ...routerSetup(zones, layout, options) };
+  const control = options.changingTables ? { control: controlAddress(options) } : {};
+  const { near, far } = listRoutersByProximity(name, zones, options);
+  const coordinators = listCoordinators(name, zones, options);
   const locate = (kind: string) => ({
     address: getZonalAddress(kind, name),
     machine: `${kind}-${name}`,

@@ -34,6 +34,8 @@ export function selectPreloadedItems(
     const table = byName.get(item.table ?? "");
     if (table === undefined) return [];
     const { name, replica } = table;
+    // `replica` is set for one Region's copy of a global table, and `replica.of` is the global
+    // table's name.
     const id = `${replica?.of ?? name} ${itemKey(item.key, item.sort)}`;
     if (seenIds.has(id)) return [];
     seenIds.add(id);
@@ -63,7 +65,13 @@ export function groupItemsByPartition(
   return byPartition;
 }
 
-/** @param hasStream Whether the table has a stream, which then starts after the preloaded items. */
+/**
+ * Creates the checkpoint record that holds a partition's preloaded items.
+ *
+ * @param ballast Bytes of bulk data that are simulated only by their size.
+ *
+ * @param hasStream Whether the table has a stream, which then starts after the preloaded items.
+ */
 export function createPreloadCheckpoint(
   { members, leader, range }: Route,
   ballast: number,
@@ -71,13 +79,13 @@ export function createPreloadCheckpoint(
   hasStream: boolean,
 ): DiskRecord {
   const membership = { lsn: 0 as Lsn, members, roster: members };
-  const followed = hasStream ? { followed: [[streamSince, preloadLsn] as const] } : {};
+  const streamStart = hasStream ? { followed: [[streamSince, preloadLsn] as const] } : {};
   return {
     kind: "checkpoint",
     promised: createBallot(1, members.indexOf(leader ?? members[0]!)),
     items,
     upTo: preloadLsn,
     records: [],
-    group: { membership, range, ballast, ...followed },
+    group: { membership, range, ballast, ...streamStart },
   };
 }

@@ -19,9 +19,11 @@ export function deployRegions(
   regions: readonly RegionZones[],
   options: DeploymentOptions,
 ): Deployment {
-  const deployments = regions.map(({ name, zones }, place) => {
+  const deployments = regions.map(({ name, zones }, regionIndex) => {
     const regional =
-      name === undefined ? options : { ...selectRegionOptions(name, zones, options), place };
+      name === undefined
+        ? options
+        : { ...selectRegionOptions(name, zones, options), place: regionIndex };
     const region = deployRegion(zones, regional);
     return {
       machines: [...region.machines, ...replicatorMachines(zones, regional)],

@@ -21,7 +21,9 @@ interface RegionLink {
   readonly name: Address;
   readonly zone: string;
   readonly table: string;
+  /** The source Region. */
   readonly from: string;
+  /** The destination Region. */
   readonly to: string;
   /** The table's name in the destination Region. */
   readonly target: string;
@@ -34,21 +36,21 @@ function listRegionLinks(zones: readonly Zone[], { tables }: DeploymentOptions):
         .filter((to) => to !== replica?.region)
         .map((to) => ({ table, from: replica?.region ?? "", to, of: replica?.of ?? "" })),
     )
-    .map(({ table, from, to, of }, index) => ({
-      name: `replicator-${of}-${from}-${to}` as Address,
+    .map(({ table, from, to, of: globalName }, index) => ({
+      name: `replicator-${globalName}-${from}-${to}` as Address,
       zone: zones[index % zones.length]!.name,
       table,
       from,
       to,
-      target: formatRegionalTableName(to, of),
+      target: formatRegionalTableName(to, globalName),
     }));
 }
 
 export const replicatorMachines = (
   zones: readonly Zone[],
-  size: DeploymentOptions,
+  options: DeploymentOptions,
 ): MachineSpec[] =>
-  listRegionLinks(zones, size).map(({ name, zone }) => ({ name, zone, ...storageDisk }));
+  listRegionLinks(zones, options).map(({ name, zone }) => ({ name, zone, ...storageDisk }));
 
 export function replicatorPlacements(
   regions: readonly RegionZones[],

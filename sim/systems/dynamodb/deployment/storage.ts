@@ -55,11 +55,11 @@ export function storagePlacements(
     const control = controlAddress(options);
     const archive = archiveAddress(options);
     const baseSetup = { config, peers, metadata, control, archive, routes, tables: specs };
-    const followed = derived.get(zone);
+    const zoneDerivedSetups = derived.get(zone);
     const transactions = listRecoveryManagers(zone, zones, options);
     const setup = {
       ...baseSetup,
-      ...(followed?.size ? { derived: followed } : {}),
+      ...(zoneDerivedSetups?.size ? { derived: zoneDerivedSetups } : {}),
       ...(transactions === undefined ? {} : { transactions }),
       ...(options.changingTables ? { helpers: listDerivedDataServers(zone, zones, options) } : {}),
     };
@@ -83,8 +83,12 @@ export function storagePlacements(
 
 /** The addresses outside its group that a replica needs. */
 interface ReplicaDependencies {
+  /** The setup for the table's indexes and stream, if it has any. */
   readonly derived: DerivedDataSetup | undefined;
-  /** Set only if tables can change during the run. */
+  /**
+   * The routers and stream servers for an index or stream that is added later. Set only if tables
+   * can change during the run.
+   */
   readonly helpers: ReplicaSetup["helpers"];
   /** The transaction recovery managers. */
   readonly transactions: readonly Address[] | undefined;
@@ -99,14 +103,17 @@ function placeReplicas(
 ): Placement[] {
   const { id: partition, table, range, members, leader } = route;
   const witness = witnesses.get(partition);
-  const formatted = disks[members.indexOf(leader ?? members[0]!)] ?? [];
+  const initialDiskRecords = disks[members.indexOf(leader ?? members[0]!)] ?? [];
   const hasStream = options.tables.some(
     ({ name, stream }) => name === table && stream !== undefined,
   );
   const disk =
     stored === undefined
-      ? formatted
-      : [...formatted, createPreloadCheckpoint(route, ballast.get(table) ?? 0, stored, hasStream)];
+      ? initialDiskRecords
+      : [
+          ...initialDiskRecords,
+          createPreloadCheckpoint(route, ballast.get(table) ?? 0, stored, hasStream),
+        ];
   return members.map((member) => {
     const node = member.slice(member.indexOf("@") + 1) as Address;
     const { derived, helpers, transactions } = getDependencies(node);

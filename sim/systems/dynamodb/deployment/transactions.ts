@@ -78,8 +78,9 @@ export function transactionMachines(
 }
 
 /**
- * Coordinators contact item leaders directly (ATC '23, §3.1), so each has its own router on its
- * machine. The ledger is an ordinary table, which they access through the customers' routers.
+ * Places the recovery managers and coordinators. Coordinators contact item leaders directly (ATC
+ * '23, §3.1), so each has its own router on its machine. The ledger is an ordinary table, which
+ * they access through the customers' routers.
  */
 export function transactionPlacements(
   layout: Layout,
@@ -105,8 +106,9 @@ export function transactionPlacements(
       ...upTo(coordinatorsPerZone).flatMap((number) => {
         const machine = coordinatorName(zone, number);
         const ownRouter = getCoordinatorRouter(machine);
-        const count = (regionIndex * zones.length + index) * coordinatorsPerZone + number;
-        const setup = { config, number: count, own: ownRouter, near, far, ...region };
+        const coordinatorNumber =
+          (regionIndex * zones.length + index) * coordinatorsPerZone + number;
+        const setup = { config, number: coordinatorNumber, own: ownRouter, near, far, ...region };
         return [
           place({ address: machine, machine, role: transactionCoordinator, setup }),
           place({ address: ownRouter, machine, role: requestRouter, setup: routerConfig }),

@@ -62,13 +62,14 @@ const createWrittenResult = (item: Document | undefined) =>
 
 /**
  * Returns the size that is compared with the item size limit for an update. Key attributes are
- * excluded, but each action adds a few bytes (as measured on the service by the dynoxide emulator
- * project, 2026-08).
+ * excluded, but the update adds 3 bytes, plus 19 per SET or ADD action and 2 per REMOVE or DELETE
+ * action (as measured on the service by the dynoxide emulator project, 2026-08). The result is
+ * never less than the item's size.
  */
 function computeUpdateSize(bytes: number, key: Document, actions: readonly UpdateAction[]): number {
   // Skip the calculation for items far below the limit.
   if (bytes < itemSizeLimit / 2) return bytes;
-  const clearing = actions.filter(({ kind }) => kind === "remove" || kind === "delete").length;
-  const writing = actions.length - clearing;
-  return Math.max(bytes, bytes - documentSize(key) + 3 + 19 * writing + 2 * clearing);
+  const removalCount = actions.filter(({ kind }) => kind === "remove" || kind === "delete").length;
+  const writeCount = actions.length - removalCount;
+  return Math.max(bytes, bytes - documentSize(key) + 3 + 19 * writeCount + 2 * removalCount);
 }

@@ -26,6 +26,10 @@ const maxListIndex = 2_147_483_647;
  */
 const placeholderValue: AttributeValue = { NULL: true };
 
+/**
+ * A deferred validation error. `kind` determines its priority ("word" is a reserved word or an
+ * out-of-range list index), and `action` is the number of the update action that contains it.
+ */
 export interface Problem {
   readonly kind: "word" | "function" | "section" | "path" | "operand";
   readonly message: string;
@@ -35,6 +39,7 @@ export interface Problem {
 export class ExpressionReader {
   /** The request parameter's name, such as "FilterExpression". */
   readonly parameter: string;
+  /** The request's expression attribute names and values. */
   readonly given: Substitutions;
   readonly tokens: Tokens;
   /** True if the last term parsed was enclosed in its own parentheses. */
@@ -50,6 +55,7 @@ export class ExpressionReader {
     this.parameter = parameter;
     this.given = given;
     if (text === "") this.refuse("The expression can not be empty;");
+    // A UTF-16 code unit takes at most 3 bytes in UTF-8, so short text needs no exact count.
     const size = text.length * 3 > maxExpressionBytes ? utf8Length(text) : text.length;
     if (size > maxExpressionBytes) {
       // The API includes the size in the message only for conditions.

@@ -32,18 +32,20 @@ export function valueSize(value: AttributeValue): number {
  * excluded.
  */
 function numberBytes(text: string): number {
-  const start = text.startsWith("-") ? 1 : 0;
+  const signLength = text.startsWith("-") ? 1 : 0;
   const point = text.indexOf(".");
   if (point === -1) {
     let end = text.length;
-    while (end > start && text.charCodeAt(end - 1) === zero) end -= 1;
-    return 1 + start + ((end - start + 1) >> 1);
+    while (end > signLength && text.charCodeAt(end - 1) === zero) end -= 1;
+    return 1 + signLength + ((end - signLength + 1) >> 1);
   }
-  let first = point + 1;
-  const isFraction = text.charCodeAt(start) === zero;
-  while (isFraction && text.charCodeAt(first) === zero) first += 1;
-  const whole = isFraction ? 0 : point - start;
-  return 1 + start + ((whole + 1) >> 1) + ((text.length - first + 1) >> 1);
+  let firstFractionDigit = point + 1;
+  const isBelowOne = text.charCodeAt(signLength) === zero;
+  while (isBelowOne && text.charCodeAt(firstFractionDigit) === zero) firstFractionDigit += 1;
+  const integerDigits = isBelowOne ? 0 : point - signLength;
+  return (
+    1 + signLength + ((integerDigits + 1) >> 1) + ((text.length - firstFractionDigit + 1) >> 1)
+  );
 }
 
 const zero = "0".charCodeAt(0);

@@ -27,8 +27,9 @@ export const encodeKeyAttributes = (values: readonly AttributeValue[]): string =
     : values.map((value) => encodeOrderedText(encodeKeyAttribute(value))).join("\0");
 
 /**
- * Encodes the sign, a three-digit exponent and the digits. For a negative number, the exponent and
- * digits are complemented and a terminator is added.
+ * Encodes the sign ("0" for negative, "1" for zero, "2" for positive), the exponent and the digits.
+ * The exponent is offset by 500 so that it always has three digits. For a negative number, the
+ * exponent and digits are complemented and a terminator is added.
  */
 function encodeNumberKey(text: string): string {
   const { negative, digits, exponent } = parseDecimal(text)!;

@@ -32,7 +32,10 @@ export function normalizeNumber(text: string): ParsedNumber {
     : { kind: "refused", message };
 }
 
-/** Checks the range of 0.digits * 10^`exponent`, where `digits` is the digit count. */
+/**
+ * Returns the API's error message if a number is out of range. The number is 0.ddd * 10^`exponent`,
+ * and `digits` is its count of significant digits.
+ */
 function findRangeError(digits: number, exponent: number): string | undefined {
   if (digits === 0) return undefined;
   if (digits > 38) return "Attempting to store more than 38 significant digits in a Number";
@@ -50,8 +53,8 @@ export function compareNumbers(left: string, right: string): number {
   if (left === right) return 0;
   const negative = left.startsWith("-");
   if (negative !== right.startsWith("-")) return negative ? -1 : 1;
-  const greater = isLonger(left, right) ?? left > right;
-  return greater === negative ? -1 : 1;
+  const hasGreaterMagnitude = isLonger(left, right) ?? left > right;
+  return hasGreaterMagnitude === negative ? -1 : 1;
 }
 
 /**

@@ -1,4 +1,8 @@
-/** Parse-time validation of the operands of condition operators and functions. */
+/**
+ * Parse-time validation of the operands of condition operators and functions. The checks do not
+ * throw. `reader.note` records each error with a category, and the parser reports the one with the
+ * highest priority after parsing.
+ */
 
 import type { AttributeValue } from "./document.ts";
 import type { Condition, Operand, Path } from "./expression.ts";
@@ -146,6 +150,7 @@ export function checkOrdered(
 
 type MaybePath = { readonly kind: "path"; readonly path: Path } | { readonly kind: unknown };
 
+/** Records an error if the first operand is a path that also appears among the other operands. */
 export function checkDistinct(
   reader: ExpressionReader,
   operator: string,

@@ -2,6 +2,11 @@
  * Parses `ConditionExpression`, `FilterExpression` and `KeyConditionExpression`, which share one
  * grammar. Precedence increases from OR to AND to NOT. Parentheses can hold an operand or a
  * condition, and the parser decides which after reading them, so it never backtracks.
+ *
+ * `reader.sees` tests the next token, and `reader.took` consumes it if it matches. `reader.note`
+ * records an error, and `reader.refuseFirst` throws the first recorded error of a category.
+ * `reader.inParentheses` is true if the last term had its own parentheses, which is how redundant
+ * parentheses are detected.
  */
 
 import type { Comparator, Condition, Operand } from "./expression.ts";
@@ -163,10 +168,10 @@ function parseIn(reader: ExpressionReader, subject: Operand): Condition {
 /** Parses a parenthesized, comma-separated list of at least one operand. */
 function parseOperandList(reader: ExpressionReader): Operand[] {
   reader.expect("(");
-  const found = [parseOperand(reader)];
-  while (reader.took(",")) found.push(parseOperand(reader));
+  const operands = [parseOperand(reader)];
+  while (reader.took(",")) operands.push(parseOperand(reader));
   reader.expect(")");
-  return found;
+  return operands;
 }
 
 const parseOperand = (reader: ExpressionReader): Operand =>

@@ -1,6 +1,11 @@
 /**
  * Parses an `UpdateExpression`. The SET, REMOVE, ADD and DELETE sections can each appear once, in
  * any order.
+ *
+ * `reader.sees` tests the next token, and `reader.took` consumes it if it matches. `reader.note`
+ * records an error under the number of the current action (`reader.action`), and
+ * `reader.refuseFirst` throws the first recorded error of a category. `reader.inParentheses` is
+ * used to detect redundant parentheses.
  */
 
 import type { AttributeValue } from "./document.ts";
@@ -54,8 +59,8 @@ function throwFirstProblem(reader: ExpressionReader, actions: readonly UpdateAct
   const clash = findPathConflict(actions.map(({ path }) => path));
   if (clash !== undefined) reader.refuse(clash);
   // The API checks all actions and reports the last invalid one.
-  const last = reader.problems.at(-1)?.action;
-  const problem = reader.problems.find(({ action }) => action === last);
+  const lastInvalidAction = reader.problems.at(-1)?.action;
+  const problem = reader.problems.find(({ action }) => action === lastInvalidAction);
   if (problem !== undefined) reader.refuse(problem.message);
   reader.refuseTooManyOperators();
 }
@@ -189,9 +194,9 @@ function checkType(
   reader: ExpressionReader,
   name: string,
   value: NewValue,
-  wanted: "L" | "N",
+  expectedType: "L" | "N",
 ): void {
   if (value.kind !== "value") return;
   const type = getValueType(value.value);
-  if (type !== wanted) noteWrongType(reader, name, type);
+  if (type !== expectedType) noteWrongType(reader, name, type);
 }

@@ -5,9 +5,11 @@ import { formatDocumentPath } from "./expression-reader.ts";
 
 /** A node in the trie of paths. */
 interface PathNode {
+  /** The child nodes, by attribute name or list index. */
   readonly inside: Map<string | number, PathNode>;
   /** The first path that ends at or passes through this node. */
   readonly path: Path;
+  /** True if a path ends at this node. */
   ends: boolean;
 }
 
@@ -18,9 +20,9 @@ interface PathNode {
 export function findPathConflict(paths: readonly Path[]): string | undefined {
   if (paths.length < 2) return undefined;
   const roots: PathNode["inside"] = new Map();
-  let found: string | undefined;
-  for (const path of paths) found = insertPath(roots, path) ?? found;
-  return found;
+  let conflict: string | undefined;
+  for (const path of paths) conflict = insertPath(roots, path) ?? conflict;
+  return conflict;
 }
 
 function insertPath(roots: PathNode["inside"], path: Path): string | undefined {

@@ -5,8 +5,8 @@ import type { Path } from "./expression.ts";
 import { getAttribute, getElement, groupByPathStep, setAttribute } from "./path.ts";
 
 /**
- * The paths must not overlap. For the `ReturnValues` of an update, they are the paths of its
- * actions.
+ * Returns the parts of the item that the paths select. The paths must not overlap. For the
+ * `ReturnValues` of an update, they are the paths of its actions.
  */
 export const projectDocument = (item: Document, paths: readonly Path[]): Document =>
   projectMap(item, paths, 0);
@@ -14,13 +14,13 @@ export const projectDocument = (item: Document, paths: readonly Path[]): Documen
 const identity = (path: Path): Path => path;
 
 function projectMap(map: Document, paths: readonly Path[], depth: number): Document {
-  const part: Record<string, AttributeValue> = {};
+  const projected: Record<string, AttributeValue> = {};
   for (const [step, subpaths] of groupByPathStep(paths, depth, identity)) {
     const value = typeof step === "string" ? getAttribute(map, step) : undefined;
     const kept = value && projectValue(value, subpaths, depth + 1);
-    if (kept !== undefined) setAttribute(part, step as string, kept);
+    if (kept !== undefined) setAttribute(projected, step as string, kept);
   }
-  return part;
+  return projected;
 }
 
 function projectValue(

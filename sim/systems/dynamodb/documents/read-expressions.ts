@@ -136,6 +136,7 @@ export function parseProjection(text: string, definitions: Substitutions): Path[
   const paths = [reader.documentPath()];
   while (reader.took(",")) paths.push(reader.documentPath());
   if (!reader.sees("end")) reader.refuseToken();
+  // Throw the errors recorded during parsing: reserved words first, then invalid paths.
   reader.refuseFirst("word");
   reader.refuseFirst("path");
   const clash = findPathConflict(paths);

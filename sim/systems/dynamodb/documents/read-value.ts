@@ -45,21 +45,21 @@ function readNestedValue(json: unknown, level: number): AttributeValue {
       "Unrecognized collection type class com.amazonaws.dynamodb.v20120810.AttributeValue",
     );
   }
-  let found: AttributeValue | undefined;
-  let count = 0;
+  let parsed: AttributeValue | undefined;
+  let typeCount = 0;
   for (const type of Object.keys(json)) {
     const raw = (json as Readonly<Record<string, unknown>>)[type];
     const read = Object.hasOwn(readers, type) ? readers[type as Type] : undefined;
     if (read === undefined || raw === null || raw === undefined) continue;
-    found = read(raw, level);
-    count += 1;
+    parsed = read(raw, level);
+    typeCount += 1;
   }
-  if (found === undefined) {
+  if (parsed === undefined) {
     throw new ValidationError(
       "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes",
     );
   }
-  if (count === 1) return found;
+  if (typeCount === 1) return parsed;
   throw new ValidationError(
     "Supplied AttributeValue has more than one datatypes set, must contain exactly one of the supported datatypes",
   );

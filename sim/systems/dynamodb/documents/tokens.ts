@@ -38,6 +38,9 @@ classify("0123456789", digit | inName);
 classify("_", inName);
 classify(" \t\r\n", space);
 
+/**
+ * A cursor over the tokens of an expression. `start` and `end` are the offsets of the next token.
+ */
 export class Tokens {
   readonly text: string;
   /** The kind of the next token. */

@@ -1,6 +1,7 @@
 /**
  * Applies an update expression to an item. Every action reads the original item, so the order of
- * the actions does not matter. List indexes also refer to the original item.
+ * the actions does not matter. List indexes also refer to the original item. A function here that
+ * returns a string is returning an error message.
  */
 
 import { nestingLimit } from "../../../parts/item-size.ts";
@@ -26,6 +27,7 @@ export function applyUpdateActions(
   const edits: Edit[] = [];
   for (const action of actions) {
     const value = evaluateAction(item, action);
+    // `isOlder` marks an action from the legacy `AttributeUpdates`, which has its own message.
     if (value === messages.type && "isOlder" in action) return messages.olderType;
     if (typeof value === "string") return value;
     if (value !== undefined && isTooDeep(value, action.path.length)) return messages.depth;
@@ -130,6 +132,7 @@ function applyDelete(
   const elements = getSetElements(value);
   if (elements === undefined || !(type in current)) return messages.type;
   const removed = new Set(elements);
+  // The elements that remain in the set.
   const left = getSetElements(current)!.filter((element) => !removed.has(element));
   return left.length === 0 ? undefined : ({ [type]: left } as unknown as AttributeValue);
 }
@@ -140,6 +143,7 @@ function applyDelete(
  * wrong type.
  */
 function editMap(map: Document, edits: readonly Edit[], depth: number): Document | undefined {
+  // A copy of the map, to which the edits are applied.
   const left: Record<string, AttributeValue> = { ...map };
   for (const [step, stepEdits] of groupByPathStep(edits, depth, getEditPath)) {
     if (typeof step === "number") return undefined;
@@ -159,6 +163,7 @@ function editList(
   edits: readonly Edit[],
   depth: number,
 ): AttributeValue[] | undefined {
+  // A copy of the list. Removed elements stay as undefined so that indexes do not shift.
   const left: (AttributeValue | undefined)[] = [...list];
   const beyondEnd: (readonly [position: number, value: AttributeValue])[] = [];
   for (const [step, stepEdits] of groupByPathStep(edits, depth, getEditPath)) {

@@ -1,4 +1,7 @@
-/** Injectable bugs for global tables. All are off by default. */
+/**
+ * Injectable bugs for global tables. All are off by default. `mistake` describes the bug, and
+ * `caughtBy` names the check that must catch it.
+ */
 
 export const globalTableBugs = {
   "last-arrival-wins": {

@@ -13,7 +13,8 @@ import type { ReplicaState } from "../replication-group/state.ts";
 
 /**
  * Rejects the write if another Region has an uncommitted write to the same item. Returns true if it
- * sent a rejection.
+ * sent a rejection. `state.tentative` holds the uncommitted writes by key, and `state.origins`
+ * holds their Regions.
  */
 export function rejectIfRegionConflict(
   state: ReplicaState,

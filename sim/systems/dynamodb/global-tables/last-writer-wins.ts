@@ -1,7 +1,7 @@
 /**
  * How a leader versions writes to a global table. A client's write gets a new version, and a write
  * replicated from another Region already has one (developer guide, global tables: last writer
- * wins).
+ * wins). An item stores its version in `extras.global`.
  */
 
 import type { LocalTime } from "../../../kernel/time.ts";
@@ -20,9 +20,9 @@ type WriteOutcome = Extract<Outcome, { kind: "write" }>;
  */
 export function resolveReplicatedWrite(
   { value, bytes, version, attributes }: Replicate,
-  found: CurrentItem,
+  currentItem: CurrentItem,
 ): Outcome {
-  const storedVersion = found.extras?.global;
+  const storedVersion = currentItem.extras?.global;
   if (storedVersion !== undefined && !isNewer(version, storedVersion)) return { kind: "nothing" };
   const extras = attributes === undefined ? undefined : { attributes };
   return { kind: "write", value, bytes, extras: { ...extras, global: version } };
@@ -36,13 +36,13 @@ export function resolveReplicatedWrite(
 export function assignGlobalVersion(
   state: ReplicaState,
   outcome: WriteOutcome,
-  found: CurrentItem,
+  currentItem: CurrentItem,
   at: LocalTime,
 ): WriteOutcome {
   const region = state.setup.derived?.table.replica?.region;
   if (region === undefined) return outcome;
-  const storedVersion = found.extras?.global;
-  const isNew = isChange(found, outcome) || buggy(state, "stamped-without-a-change");
+  const storedVersion = currentItem.extras?.global;
+  const isNew = isChange(currentItem, outcome) || buggy(state, "stamped-without-a-change");
   const global = isNew ? createVersion(state, region, storedVersion, at) : storedVersion;
   return global === undefined ? outcome : { ...outcome, extras: withVersion(outcome, global) };
 }

@@ -57,6 +57,8 @@ export function startQuorumRead(
   const ticket = state.nextTicket;
   state.nextTicket += 1;
   effects.fetch(ticket);
+  // `readsHere` holds the quorum reads in progress. Each one lists the members that have responded
+  // (`heard`) and the highest position that they reported (`upTo`).
   state.readsHere ??= new Map();
   const { self, members } = state;
   const upTo = findLastWriteLsn(state, key);
@@ -154,6 +156,8 @@ const hasQuorumResponded = ({ heard, memberships }: QuorumRead): boolean =>
  */
 function isSafeToReturn(state: ReplicaState, key: string): boolean {
   const { role, promised, delegated, servedIn = noBallot, log, committed } = state;
+  // Find the newest ballot whose leader is known to have served. A follower knows this when the
+  // ballot's lease is delegated to the storage nodes, now (`delegated`) or earlier (`servedIn`).
   const servingBallot = role === "leader" ? promised : (delegated ?? servedIn);
   if (servingBallot === promised || buggy(state, "read-ahead-of-the-old-lease")) return true;
   for (let lsn = committed; lsn > 0; lsn = (lsn - 1) as Lsn) {

@@ -40,8 +40,7 @@ test("without global tables, all zones form one deployment regardless of their n
 test("a global table requires a stream with images and at least two distinct Regions", (t) => {
   const { stream: _, ...bare } = orders;
   t.throws(() => expandGlobalTables([bare]), {
-    message:
-      "global table orders: replication requires a stream with new and old images, got none",
+    message: "global table orders: replication requires a stream with new and old images, got none",
   });
   t.throws(() => expandGlobalTables([{ ...orders, regions: ["us", "us"] }]), {
     message: "global table orders: expected at least two Regions with no duplicates, got us, us",
@@ -51,7 +50,8 @@ test("a global table requires a stream with images and at least two distinct Reg
 test("global tables cannot be mixed with single-Region tables", (t) => {
   const other: TableSpec = { name: "books", capacity: { mode: "on-demand" } };
   t.throws(() => expandGlobalTables([orders, other]), {
-    message: "table books lists no Regions: if one table is a global table, every table must list its Regions",
+    message:
+      "table books lists no Regions: if one table is a global table, every table must list its Regions",
   });
 });
 

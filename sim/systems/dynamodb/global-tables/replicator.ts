@@ -6,6 +6,9 @@
  * A batch is complete when all of its writes are acknowledged. If a batch has several changes to
  * one item, only the last is sent. Changes that came from another Region are left to that Region's
  * replicator.
+ *
+ * Each unacknowledged write occupies a numbered slot in `sendings` and counts its rejections in
+ * `refused`. `asked` maps request IDs to slots.
  */
 
 import type { RequestId, Response } from "../../../client/operation.ts";
@@ -40,11 +43,11 @@ export function replicate(
   const localChanges = keepLastPerItem(records).filter(
     ({ version }) => version?.region === replication.from,
   );
-  const merged = records.length - keepLastPerItem(records).length;
-  for (let count = 0; count < merged; count += 1) effects.mark("change-merged");
+  const mergedCount = records.length - keepLastPerItem(records).length;
+  for (let count = 0; count < mergedCount; count += 1) effects.mark("change-merged");
   for (const record of localChanges) {
-    const sending = { shard, record, request: undefined, refused: 0 };
-    send(state, acquireSlot(state.replicating.sendings, sending), effects);
+    const pendingWrite = { shard, record, request: undefined, refused: 0 };
+    send(state, acquireSlot(state.replicating.sendings, pendingWrite), effects);
   }
   return localChanges.length > 0;
 }
@@ -58,14 +61,14 @@ function keepLastPerItem(records: readonly StreamRecord[]): readonly StreamRecor
 
 function send({ self, setup, replicating }: ConsumerState, slot: number, effects: ConsumerEffects) {
   const { replication, config } = setup;
-  const sending = replicating.sendings.taken.get(slot);
-  if (replication === undefined || sending === undefined) return;
+  const pendingWrite = replicating.sendings.taken.get(slot);
+  if (replication === undefined || pendingWrite === undefined) return;
   const { routers, table } = replication;
   replicating.requests += 1;
   const request = createInternalRequestId(self, replicating.requests);
-  sending.request = request;
+  pendingWrite.request = request;
   replicating.asked.set(request, slot);
-  const message = createReplicateMessage(sending.record, table, request);
+  const message = createReplicateMessage(pendingWrite.record, table, request);
   effects.send(routers[replicating.router % routers.length]!, message, message.bytes);
   const { replicationPatience } = config;
   effects.setTimer(formatTimerName(slot), replicationPatience, replicationPatience);
@@ -95,7 +98,8 @@ const formatTimerName = (slot: number): string => `replicate ${slot}`;
 export const isReplicateTimer = (timer: string): boolean => timer.startsWith("replicate ");
 
 /**
- * The retry backoff has ended, or the request timed out. After a timeout, the next router is tried.
+ * Resends a write when its retry backoff ends or its request times out. After a timeout, the next
+ * router is tried.
  */
 export function onReplicateTimer(
   state: ConsumerState,
@@ -120,21 +124,21 @@ export function onReplicated(
   effects: ConsumerEffects,
 ): string | undefined {
   const slot = replicating.asked.get(response.request);
-  const sending = slot === undefined ? undefined : replicating.sendings.taken.get(slot);
-  if (slot === undefined || sending === undefined) return undefined;
+  const pendingWrite = slot === undefined ? undefined : replicating.sendings.taken.get(slot);
+  if (slot === undefined || pendingWrite === undefined) return undefined;
   replicating.asked.delete(response.request);
   if (response.kind !== "done") {
     const { replicationRetry: baseWait, replicationRetryMost: maxWait } = setup.config;
-    const wait = Math.min(maxWait, baseWait * (1 << Math.min(sending.refused, 20)));
-    sending.request = undefined;
-    sending.refused += 1;
+    const wait = Math.min(maxWait, baseWait * (1 << Math.min(pendingWrite.refused, 20)));
+    pendingWrite.request = undefined;
+    pendingWrite.refused += 1;
     effects.mark("replication-refused");
     effects.setTimer(formatTimerName(slot), Math.ceil(wait / 2) as Duration, wait as Duration);
     return undefined;
   }
   effects.cancelTimer(formatTimerName(slot));
   releaseSlot(replicating.sendings, slot);
-  const { shard } = sending;
+  const { shard } = pendingWrite;
   for (const other of replicating.sendings.taken.values())
     if (other.shard === shard) return undefined;
   return shard;

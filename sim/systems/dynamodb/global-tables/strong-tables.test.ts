@@ -48,7 +48,8 @@ test("unsupported features are rejected with an explanatory error", (t) => {
   t.throws(
     () => two.deploy({ zones: [...zones.slice(0, 2), { name: "us-b", machines: 1 }], clients: 1 }),
     {
-      message: "multi-Region strong consistency requires three Regions with the same number of zones in each, got 2 in us, 1 in eu",
+      message:
+        "multi-Region strong consistency requires three Regions with the same number of zones in each, got 2 in us, 1 in eu",
     },
   );
   const elsewhere = fleet({ tables: [{ ...orders, strong: { witness: "sa" } }] });

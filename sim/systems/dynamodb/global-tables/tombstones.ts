@@ -31,8 +31,9 @@ export const computeTombstoneCutoff = ({ setup }: ReplicaState, at: LocalTime): 
   at - setup.config.tombstoneLife - setup.config.clockBound;
 
 /**
- * True if a write is so old that the item could have been deleted, and its tombstone purged, since
- * the write was made.
+ * True if a replicated write is so old that the item could have been deleted, and its tombstone
+ * purged, since the write was made. `extras.global` is the version stored with an item or its
+ * tombstone.
  */
 export const isOlderThanTombstones = (
   { setup }: ReplicaState,

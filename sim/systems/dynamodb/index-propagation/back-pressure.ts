@@ -20,9 +20,9 @@ export function findIndexBackPressure(state: ReplicaState): Throttle | undefined
   const { propagating, setup } = state;
   if (propagating === undefined || !setup.config.indexBackPressure) return undefined;
   if (buggy(state, "index-queue-not-counted")) return undefined;
-  for (const feed of propagating.feeds) {
-    if (feed.backlog >= computeIndexQueueLimit(setup.config, feed.index))
-      return getThrottleReason(feed);
+  for (const queue of propagating.feeds) {
+    if (queue.backlog >= computeIndexQueueLimit(setup.config, queue.index))
+      return getThrottleReason(queue);
   }
   return undefined;
 }

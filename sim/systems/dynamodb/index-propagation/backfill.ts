@@ -4,6 +4,10 @@
  * are propagated from the log, and earlier items are found by a scan. Each entry carries the
  * position of its source write, so neither path can overwrite a newer entry from the other. A new
  * leader restarts the scan from the beginning.
+ *
+ * The start and the end of the backfill are logged as markers, which are named log positions.
+ * Committed markers are in `state.followed`, and those that this leader has logged are in
+ * `propagating.ordered`.
  */
 
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
@@ -25,19 +29,20 @@ import type { IndexQueue } from "./index-queues.ts";
 export function advanceIndexCreation(
   state: ReplicaState,
   queueIndex: number,
-  feed: IndexQueue,
+  queue: IndexQueue,
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
-  const { index, name } = feed;
+  const { index, name } = queue;
   if (index.from === undefined || state.followed?.has(formatScannedMarker(name))) return;
   if (state.followed?.has(formatBegunMarker(name))) {
-    if (feed.scan !== undefined) return;
+    if (queue.scan !== undefined) return;
     keepOrder(state.items);
-    feed.scan = { next: state.range.from, underWay: 0, ended: false };
-    return scan(state, queueIndex, feed, at, effects);
+    queue.scan = { next: state.range.from, underWay: 0, ended: false };
+    return scan(state, queueIndex, queue, at, effects);
   }
-  // `from` is measured from the start of the run, which is also when clocks start.
+  // `index.from` is the index's creation time. It is measured from the start of the run, which is
+  // also when clocks start.
   const wait = (index.from - at) as Duration;
   if (wait > 0) return effects.setTimer("index-creation", wait, wait);
   logMarkerOnce(state, formatBegunMarker(name), at, effects);
@@ -59,43 +64,47 @@ export function logMarkerOnce(
 export function continueBackfill(
   state: ReplicaState,
   queueIndex: number,
-  feed: IndexQueue,
+  queue: IndexQueue,
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
-  if (feed.scan === undefined) return;
-  feed.scan.underWay -= 1;
-  scan(state, queueIndex, feed, at, effects);
+  if (queue.scan === undefined) return;
+  queue.scan.underWay -= 1;
+  scan(state, queueIndex, queue, at, effects);
 }
 
+/**
+ * Sends more items to the index, keeping at most `backfillWindow` entries unconfirmed (`underWay`).
+ * Logs the end marker once all items are sent and confirmed.
+ */
 function scan(
   state: ReplicaState,
   queueIndex: number,
-  feed: IndexQueue,
+  queue: IndexQueue,
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
-  const { scan: progress } = feed;
+  const { scan: progress } = queue;
   if (progress === undefined) return;
   const { backfillWindow } = state.setup.config;
   if (!progress.ended && progress.underWay < backfillWindow) {
     progress.ended = true;
-    const found: (readonly [string, Item])[] = [];
+    const itemsToSend: (readonly [string, Item])[] = [];
     visitBetween(state.items, progress.next, state.range.to, (key, item) => {
-      if (found.length + progress.underWay >= backfillWindow) {
+      if (itemsToSend.length + progress.underWay >= backfillWindow) {
         progress.next = key;
         progress.ended = false;
         return false;
       }
-      if (projectIndexEntry(feed.index, key, item) !== undefined) found.push([key, item]);
+      if (projectIndexEntry(queue.index, key, item) !== undefined) itemsToSend.push([key, item]);
       return true;
     });
-    for (const [key, item] of found) sendItem(state, queueIndex, feed, key, item, effects);
-    progress.underWay += found.length;
+    for (const [key, item] of itemsToSend) sendItem(state, queueIndex, queue, key, item, effects);
+    progress.underWay += itemsToSend.length;
   }
   if (!progress.ended || progress.underWay > 0) return;
   effects.mark("index-partition-scanned");
-  logMarkerOnce(state, formatScannedMarker(feed.name), at, effects);
+  logMarkerOnce(state, formatScannedMarker(queue.name), at, effects);
 }
 
 function sendItem(
@@ -109,13 +118,14 @@ function sendItem(
   const entry = projectIndexEntry(index, item, image);
   if (entry === undefined) return;
   const omitsSource = buggy(state, "backfill-forgets-what-it-had");
+  // `source` is the log position of the write that produced the item's value.
   const source = omitsSource ? (Number.MAX_SAFE_INTEGER as Lsn) : (image.extras?.made ?? image.lsn);
   const { value, bytes } = entry;
   const key = buildIndexEntryKey(index, entry, item);
-  const rest = { scanned: true, request: undefined, refused: 0 };
+  const initialFields = { scanned: true, request: undefined, refused: 0 };
   queueIndexWrite(
     state,
-    { feed: queueIndex, source, item, key, value, bytes, ...rest },
+    { feed: queueIndex, source, item, key, value, bytes, ...initialFields },
     true,
     effects,
   );

@@ -1,4 +1,7 @@
-/** Injectable bugs for secondary indexes. All are off by default. */
+/**
+ * Injectable bugs for secondary indexes. All are off by default. `mistake` describes the bug, and
+ * `caughtBy` names the check that must catch it.
+ */
 
 export const indexBugs = {
   "removed-entry-comes-back": {

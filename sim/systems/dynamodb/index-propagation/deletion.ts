@@ -17,17 +17,18 @@ import type { IndexQueue } from "./index-queues.ts";
 export function advanceIndexDeletion(
   state: ReplicaState,
   queueIndex: number,
-  feed: IndexQueue,
+  queue: IndexQueue,
   at: LocalTime,
   effects: ReplicaEffects,
 ): boolean {
-  const { index, name } = feed;
+  const { index, name } = queue;
   if (index.until === undefined) return false;
   if (isIndexDeleted(state, name)) {
-    dropQueue(state, queueIndex, feed, effects);
+    dropQueue(state, queueIndex, queue, effects);
     return true;
   }
-  // `until` is measured from the start of the run, which is also when clocks start.
+  // `index.until` is the index's deletion time. It is measured from the start of the run, which is
+  // also when clocks start.
   const wait = (index.until - at) as Duration;
   if (wait > 0) effects.setTimer("index-deletion", wait, wait);
   else logMarkerOnce(state, formatDeletedMarker(name), at, effects);
@@ -38,17 +39,18 @@ export function advanceIndexDeletion(
 function dropQueue(
   state: ReplicaState,
   queueIndex: number,
-  feed: IndexQueue,
+  queue: IndexQueue,
   effects: ReplicaEffects,
 ): void {
-  feed.counted = state.committed;
-  feed.walked = state.committed;
-  if (feed.backlog === 0 && feed.open.size === 0) return;
+  // Move both of the queue's log cursors past all committed records.
+  queue.counted = state.committed;
+  queue.walked = state.committed;
+  if (queue.backlog === 0 && queue.open.size === 0) return;
   effects.mark("index-queue-dropped");
-  feed.backlog = 0;
-  feed.open.clear();
-  feed.items.clear();
-  feed.throttle = undefined;
-  feed.scan = undefined;
+  queue.backlog = 0;
+  queue.open.clear();
+  queue.items.clear();
+  queue.throttle = undefined;
+  queue.scan = undefined;
   dropPendingIndexWrites(state, queueIndex, effects);
 }

@@ -13,6 +13,7 @@ import type { ProjectedEntry } from "./projected-entry.ts";
 
 /**
  * Returns the document's index entry, or undefined if the document lacks an index key attribute.
+ * `shows` is the projection: "all" or a list of attribute names. `isLocal` is true for an LSI.
  */
 export function projectDocumentEntry(
   { partition, sort, shows }: DocumentKeys,
@@ -46,7 +47,8 @@ function encodeKey(document: Document, attributes: readonly KeyAttribute[]): str
 }
 
 /**
- * Keeps the item's attribute order, so that an unchanged entry always serializes to the same text.
+ * Returns only the attributes named in `shows`. The item's attribute order is kept, so that an
+ * unchanged entry always serializes to the same text.
  */
 function projectAttributes(document: Document, shows: readonly string[]): Document {
   const projected: Record<string, AttributeValue> = {};

@@ -1,5 +1,9 @@
 /**
  * Sends entries to a GSI after the propagation delay, and retries after a timeout or a rejection.
+ *
+ * Each pending write occupies a numbered slot in `propagating.sendings` and has its own timer. Its
+ * `feed` is the position of its index's queue in `propagating.feeds`, and `refused` counts its
+ * rejections. `propagating.asked` maps request IDs to slots.
  */
 
 import type { Response } from "../../../client/operation.ts";
@@ -41,15 +45,15 @@ const randomResolution = 1 << 20;
 
 function send(state: ReplicaState, slot: number, effects: ReplicaEffects): void {
   const { propagating, setup } = state;
-  const sending = propagating?.sendings.taken.get(slot);
+  const pendingWrite = propagating?.sendings.taken.get(slot);
   const routers = setup.derived?.routers ?? [];
   const router = routers[(propagating?.router ?? 0) % routers.length];
-  if (propagating === undefined || sending === undefined || router === undefined) return;
-  const { feed, key, value, bytes, source, expired } = sending;
+  if (propagating === undefined || pendingWrite === undefined || router === undefined) return;
+  const { feed, key, value, bytes, source, expired } = pendingWrite;
   const table = propagating.feeds[feed]?.name ?? "";
   state.ownRequests += 1;
   const request = createInternalRequestId(state.self, state.ownRequests);
-  sending.request = request;
+  pendingWrite.request = request;
   propagating.asked.set(request, slot);
   const baseWrite = { kind: "index-write", request, key, table, value, bytes, source } as const;
   const write = { ...baseWrite, extras: {} };
@@ -59,8 +63,8 @@ function send(state: ReplicaState, slot: number, effects: ReplicaEffects): void 
 }
 
 /**
- * The propagation delay or backoff has ended, or the request timed out. After a timeout, the next
- * router is tried.
+ * Sends an index write when its propagation delay or backoff ends, or its request times out. After
+ * a timeout, the next router is tried.
  */
 export function onIndexWriteTimer(
   state: ReplicaState,
@@ -68,11 +72,11 @@ export function onIndexWriteTimer(
   effects: ReplicaEffects,
 ): void {
   const { propagating } = state;
-  const sending = propagating?.sendings.taken.get(slot);
-  if (propagating === undefined || sending === undefined) return;
-  if (sending.request !== undefined) {
+  const pendingWrite = propagating?.sendings.taken.get(slot);
+  if (propagating === undefined || pendingWrite === undefined) return;
+  if (pendingWrite.request !== undefined) {
     effects.mark("index-router-silent");
-    propagating.asked.delete(sending.request);
+    propagating.asked.delete(pendingWrite.request);
     propagating.router += 1;
   }
   send(state, slot, effects);
@@ -91,31 +95,31 @@ export function handleIndexWriteResponse(
   const slot = propagating?.asked.get(response.request);
   if (propagating === undefined || slot === undefined) return undefined;
   propagating.asked.delete(response.request);
-  const sending = propagating.sendings.taken.get(slot);
-  if (sending === undefined) return undefined;
+  const pendingWrite = propagating.sendings.taken.get(slot);
+  if (pendingWrite === undefined) return undefined;
   if (response.kind === "done") {
     releaseSlot(propagating.sendings, slot);
     effects.cancelTimer(formatTimerName(slot));
-    return sending;
+    return pendingWrite;
   }
   if (response.kind === "rejected" && response.throttle !== undefined) {
     effects.mark("index-throttled");
-    propagating.feeds[sending.feed]!.throttle = response.throttle;
+    propagating.feeds[pendingWrite.feed]!.throttle = response.throttle;
   }
-  scheduleRetry(state, slot, sending, effects);
+  scheduleRetry(state, slot, pendingWrite, effects);
   return undefined;
 }
 
 function scheduleRetry(
   state: ReplicaState,
   slot: number,
-  sending: PendingIndexWrite,
+  pendingWrite: PendingIndexWrite,
   effects: ReplicaEffects,
 ): void {
   const { indexRetry, indexRetryMost } = state.setup.config;
-  sending.request = undefined;
-  const wait = Math.min(indexRetryMost, indexRetry * (1 << Math.min(sending.refused, 20)));
-  sending.refused += 1;
+  pendingWrite.request = undefined;
+  const wait = Math.min(indexRetryMost, indexRetry * (1 << Math.min(pendingWrite.refused, 20)));
+  pendingWrite.refused += 1;
   effects.setTimer(formatTimerName(slot), Math.ceil(wait / 2) as Duration, wait as Duration);
 }
 
@@ -136,9 +140,9 @@ export function dropPendingIndexWrites(
 ): void {
   const { propagating } = state;
   if (propagating === undefined) return;
-  for (const [slot, sending] of [...propagating.sendings.taken]) {
-    if (sending.feed !== feed) continue;
-    if (sending.request !== undefined) propagating.asked.delete(sending.request);
+  for (const [slot, pendingWrite] of [...propagating.sendings.taken]) {
+    if (pendingWrite.feed !== feed) continue;
+    if (pendingWrite.request !== undefined) propagating.asked.delete(pendingWrite.request);
     releaseSlot(propagating.sendings, slot);
     effects.cancelTimer(formatTimerName(slot));
   }

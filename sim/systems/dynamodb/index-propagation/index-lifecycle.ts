@@ -7,7 +7,10 @@ import type { Lsn } from "../../../parts/replicated-log.ts";
 import type { ReplicaState } from "../replication-group/state.ts";
 import type { IndexSpec } from "../tables.ts";
 
-/** Marker names. Markers are stored in `followed`, next to the positions of the log consumers. */
+/**
+ * Marker names. Markers are stored in `ReplicaState.followed`, which maps the name of each log
+ * consumer or marker to a log position.
+ */
 export const formatBegunMarker = (name: string): string => `${name} begun`;
 export const formatScannedMarker = (name: string): string => `${name} scanned`;
 export const formatDeletedMarker = (name: string): string => `${name} deleted`;
@@ -18,8 +21,8 @@ export const isIndexDeleted = (
 ): boolean => followed?.has(formatDeletedMarker(name)) === true;
 
 /**
- * True if writes are currently propagated to the index. An index created with its table needs no
- * start marker.
+ * True if writes are currently propagated to the index. An index created with its table has no
+ * creation time (`from`) and needs no start marker.
  */
 export const isIndexPropagating = (
   { followed }: Pick<ReplicaState, "followed">,

@@ -8,7 +8,7 @@ import type { IndexSpec } from "../tables.ts";
 
 /** An entry that is being sent to its index partition. */
 export interface PendingIndexWrite {
-  /** Position of the entry's index in `feeds`. */
+  /** The position of the entry's GSI queue in `PropagatorState.feeds`. */
   readonly feed: number;
   /** Log position of the table write that produced the entry. */
   readonly source: Lsn;
@@ -45,12 +45,17 @@ export interface IndexQueue {
   items: Map<string, Lsn[]>;
   /** The latest reason the index throttled a write. Cleared when the queue empties. */
   throttle: Throttle | undefined;
-  /** Progress of the backfill while the index is being created. */
+  /**
+   * Progress of the backfill while the index is being created: the next key to scan, the number of
+   * entries in flight (`underWay`), and whether the scan has reached the end.
+   */
   scan: { next: string; underWay: number; ended: boolean } | undefined;
 }
 
 export interface PropagatorState {
+  /** One queue per GSI. */
   readonly feeds: IndexQueue[];
+  /** The index writes that have not been confirmed yet. */
   sendings: SlotPool<PendingIndexWrite>;
   /** Maps the request ID of each attempt to its slot in `sendings`. */
   asked: Map<RequestId, number>;

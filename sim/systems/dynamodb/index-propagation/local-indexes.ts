@@ -1,8 +1,8 @@
 /**
  * Local secondary indexes (developer guide, LSI). An entry is stored under its item's partition key
  * in the same replica, so it is always as current as the item. Entries are derived from the items
- * and are never logged or copied. A replica builds them on first use and maintains them from then
- * on.
+ * and are never logged or copied. A replica builds them on first use, keeps them in `state.locals`
+ * and maintains them from then on.
  */
 
 import {
@@ -41,6 +41,7 @@ export function getLsiEntries(state: ReplicaState, index: string): OrderedMap<It
 export function computeCollectionBytes(state: ReplicaState, item: string): number {
   const collection = getItemCollectionKey(item);
   let bytes = getOrBuildLsis(state).collections.get(collection) ?? 0;
+  // `state.tentative` holds the latest uncommitted write of each key.
   for (const [key, newest] of state.tentative ?? []) {
     if (getItemCollectionKey(key) !== collection) continue;
     const applied = lookUp(state.items, key);
@@ -64,11 +65,11 @@ export function computeReservedBytes(state: ReplicaState, item: string, image: I
     }
     if (action.kind !== "put" && action.kind !== "update") continue;
     const { bytes } = action;
-    const left =
+    const preparedImage =
       action.kind === "put"
         ? { value: action.value, bytes, extras: { attributes: action.attributes ?? {} } }
         : { value: image.value ?? 0, bytes, extras: image.extras };
-    maxBytes = Math.max(maxBytes, computeStoredBytes(state, item, left));
+    maxBytes = Math.max(maxBytes, computeStoredBytes(state, item, preparedImage));
   }
   return maxBytes;
 }
@@ -122,6 +123,7 @@ function addOrRemoveItem(
     if (projected === undefined || map === undefined) continue;
     const entry = buildIndexEntryKey(index, projected, key);
     const { value, bytes: size } = projected;
+    // The log position of the write that set the item's value.
     const source = item.extras?.made ?? item.lsn;
     if (sign === -1) remove(map, entry);
     else insert(map, entry, { value, bytes: size, lsn: item.lsn, extras: { source } });

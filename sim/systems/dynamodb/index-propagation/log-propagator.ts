@@ -58,6 +58,10 @@ export function propagateToIndexes(
   }
 }
 
+/**
+ * Adds the index entries of newly committed records to the backlog, except for TTL deletions
+ * (`byService`).
+ */
 function countNewEntries(state: ReplicaState, feed: IndexQueue): void {
   for (; feed.counted < getPropagationEnd(state); feed.counted = (feed.counted + 1) as Lsn) {
     const record = recordAt(state.log, feed.counted + 1);
@@ -81,6 +85,7 @@ function computeRecordChange(
   record: LogRecord,
 ): EntryChange {
   const { key, order, lsn, before } = record;
+  // A new leader's first record (empty key) and group commands (`order`) change no item.
   if (key === "" || order !== undefined || !isPropagatedAt(state, feed.index, feed.name, lsn))
     return noChange;
   const change = computeEntryChange(feed.index, key, before, record);
@@ -96,13 +101,19 @@ function applySparseIndexBug(
 ): EntryChange {
   if (change.after !== undefined || record.value === undefined) return change;
   const { sort, ...plain } = index;
-  const empty = Object.fromEntries(listKeyAttributes(index.key).map((name) => [name, ""]));
-  const attributes = { ...record.extras?.attributes, ...empty };
+  const emptyKeyAttributes = Object.fromEntries(
+    listKeyAttributes(index.key).map((name) => [name, ""]),
+  );
+  const attributes = { ...record.extras?.attributes, ...emptyKeyAttributes };
   const after = projectIndexEntry(plain, record.key, { ...record, extras: { attributes } });
   return { ...change, after, change: change.before === undefined ? "none" : "key" };
 }
 
-/** Starts propagating further log records while the window has room. */
+/**
+ * Starts propagating further log records while the window has room. `walked` is the last position
+ * started, `open` holds the positions in flight, and `items` holds the positions that wait behind
+ * an earlier change to the same item.
+ */
 function fillWindow(
   state: ReplicaState,
   queueIndex: number,
@@ -169,7 +180,11 @@ function sendChange(
   for (const entry of entries) queueIndexWrite(state, entry, hasWaited, effects);
 }
 
-/** @param expired true for a TTL deletion, which is not counted in the backlog */
+/**
+ * Counts one entry of the write at `source` as confirmed.
+ *
+ * @param expired true for a TTL deletion, which is not counted in the backlog
+ */
 function confirmEntry(feed: IndexQueue, source: Lsn, expired = false): void {
   if (!expired) feed.backlog -= 1;
   feed.open.set(source, (feed.open.get(source) ?? 1) - 1);
@@ -194,10 +209,10 @@ export function onIndexResponse(
   if ((feed.open.get(source) ?? 0) > 0) return;
   feed.open.delete(source);
   if (feed.backlog === 0) feed.throttle = undefined;
-  const next = feed.items.get(item)?.shift();
-  if (next === undefined) feed.items.delete(item);
+  const nextLsn = feed.items.get(item)?.shift();
+  if (nextLsn === undefined) feed.items.delete(item);
   else {
-    const record = recordAt(state.log, next);
+    const record = recordAt(state.log, nextLsn);
     if (record !== undefined) {
       sendChange(
         state,

@@ -36,7 +36,11 @@ export const createPropagatorState = (
   ordered: new Set(),
 });
 
-/** Returns the log position up to which the index has confirmed every change. */
+/**
+ * Returns the log position up to which the index has confirmed every change. This is just before
+ * the oldest position in flight (`open`) or, if there is none, the last position processed
+ * (`walked`).
+ */
 export function getConfirmedLsn(feed: IndexQueue): Lsn {
   for (const lsn of feed.open.keys()) return (lsn - 1) as Lsn;
   return feed.walked;

@@ -25,10 +25,14 @@ export function computeSkewedDelay(
     [0.998, Math.min(most, 2 * slow)],
     [1, most],
   ] as const;
-  let [low, from] = knots[0] as readonly [number, number];
-  for (const [high, to] of knots) {
-    if (quantile < high) return Math.round(from + ((to - from) * (quantile - low)) / (high - low));
-    [low, from] = [high, to];
+  let [lowQuantile, lowDelay] = knots[0] as readonly [number, number];
+  for (const [highQuantile, highDelay] of knots) {
+    if (quantile < highQuantile)
+      return Math.round(
+        lowDelay +
+          ((highDelay - lowDelay) * (quantile - lowQuantile)) / (highQuantile - lowQuantile),
+      );
+    [lowQuantile, lowDelay] = [highQuantile, highDelay];
   }
   return most;
 }

@@ -17,7 +17,10 @@ const maxPurgeInterval = seconds(3_600);
 
 const minDuration = (one: Duration, other: Duration): Duration => (one < other ? one : other);
 
-/** Leader only: schedules a purge if there are tombstones. */
+/**
+ * Leader only: schedules a purge if there are tombstones. `purging.gone` counts the tombstones, and
+ * `purging.armed` is true while the timer is set.
+ */
 export function schedulePurge(state: ReplicaState, effects: ReplicaEffects): void {
   const { purging } = state;
   if (purging === undefined || purging.armed || purging.gone === 0) return;
@@ -38,8 +41,8 @@ export function onPurgeTimer(state: ReplicaState, at: LocalTime, effects: Replic
   if (state.role !== "leader") return;
   const { upTo } = purging;
   const purge = { kind: "purge", upTo } as const;
-  const order = isGlobalTableReplica(state)
+  const command = isGlobalTableReplica(state)
     ? { ...purge, before: computeTombstoneCutoff(state, at) }
     : purge;
-  logGroupCommand(state, order, at, effects);
+  logGroupCommand(state, command, at, effects);
 }

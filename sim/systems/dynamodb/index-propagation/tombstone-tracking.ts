@@ -9,15 +9,19 @@ import type { GroupCommand, Item } from "../messages/records.ts";
 import type { ReplicaState } from "../replication-group/state.ts";
 import type { PurgeState } from "./purge-state.ts";
 
+/**
+ * A tombstone has no value, but has an index entry's source position (`source`) or a global table
+ * version (`global`).
+ */
 export const isTombstoneItem = ({ value, extras }: Pick<Item, "value" | "extras">): boolean =>
   value === undefined && (extras?.source !== undefined || extras?.global !== undefined);
 
 /** Counts tombstones from scratch, for a table that has not been tracking them. */
 export function countTombstones({ items }: ReplicaState): PurgeState {
-  let gone = 0;
+  let tombstoneCount = 0;
   for (const bucket of items.buckets)
-    for (const item of bucket.values()) if (isTombstoneItem(item)) gone += 1;
-  return { gone, armed: false, upTo: 0 as Lsn };
+    for (const item of bucket.values()) if (isTombstoneItem(item)) tombstoneCount += 1;
+  return { gone: tombstoneCount, armed: false, upTo: 0 as Lsn };
 }
 
 type Purge = Omit<Extract<GroupCommand, { kind: "purge" }>, "kind">;

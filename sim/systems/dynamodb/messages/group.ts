@@ -98,6 +98,7 @@ export interface FollowerUncovered {
  */
 export interface LeaderNodeSilent {
   readonly kind: "leader-node-silent";
+  /** When the leader's node was last heard from. */
   readonly heard: LocalTime;
   readonly until: LocalTime;
 }

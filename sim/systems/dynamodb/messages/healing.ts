@@ -14,6 +14,10 @@ export interface ReplicaRequest {
   readonly partition: string;
   readonly table: string;
   readonly range: KeyRange;
+  /**
+   * The kind of replica: a storage replica has the items and the log, and a log replica has only
+   * the log.
+   */
   readonly wanted: "storage" | "log";
   readonly inPlaceOf: Address;
   readonly members: readonly Address[];
@@ -30,7 +34,10 @@ export interface HostReplica {
   readonly members: readonly Address[];
 }
 
-/** Control plane to the members, repeated until done: move the replica at `from` to `to` (§4.3). */
+/**
+ * Control plane to the members, repeated until done: move the replica at `from` to `to` (ATC '22,
+ * §4.3).
+ */
 export interface MoveReplica {
   readonly kind: "move-replica";
   readonly from: Address;
@@ -54,7 +61,9 @@ export interface Join {
   readonly part: number;
   /** The next key to copy, or undefined once all items have been received. */
   readonly cursor: string | undefined;
-  /** Bytes of simulated bulk data (ballast or log) received so far. */
+  /**
+   * Bytes received so far of the bulk data (ballast or log), which is simulated only by its size.
+   */
   readonly weighed: number;
   /** The last log record received, or undefined at the start of the transfer. */
   readonly have: Lsn | undefined;
@@ -71,6 +80,7 @@ export interface JoinPart {
   readonly items: readonly (readonly [string, Item])[];
   /** The next key to copy, or undefined if there are no more items. */
   readonly cursor: string | undefined;
+  /** Bytes of simulated bulk data sent so far. */
   readonly weighed: number;
   /** True once all simulated bulk data has been sent. */
   readonly allWeighed: boolean;

@@ -65,8 +65,11 @@ export interface Heartbeat {
 
 export interface HeartbeatReply {
   readonly kind: "beat-reply";
+  /** The lease start time from the heartbeat that this message answers. */
   readonly asked: LocalTime;
+  /** The incarnation number of the replying node. */
   readonly life: number;
+  /** The reply's sequence number, which a later heartbeat acknowledges in `heard`. */
   readonly number: number;
   /**
    * Groups that the lease grant no longer covers, because their followers on this node have

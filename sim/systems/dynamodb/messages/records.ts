@@ -93,7 +93,8 @@ export interface ChildGroup {
 
 /**
  * A command that changes the group. It goes through the log, so all members apply it at the same
- * position.
+ * position. In a membership change, `roster` lists every replica that has ever been a member, in
+ * order of joining.
  */
 export type GroupCommand =
   | {
@@ -116,7 +117,7 @@ export type GroupCommand =
       readonly before?: number;
     }
   | {
-      /** All members compute a checksum of their items at this position (§5.3). */
+      /** All members compute a checksum of their items at this position (ATC '22, §5.3). */
       readonly kind: "scrub";
     }
   | {
@@ -171,6 +172,7 @@ export interface GroupState {
     readonly logMembers?: readonly Address[];
   };
   readonly range: KeyRange;
+  /** Bytes of bulk data that are simulated only by their size. */
   readonly ballast: number;
   /** Partitions split from this one, oldest first. Defaults to none. */
   readonly children?: readonly ChildGroup[];

@@ -39,6 +39,7 @@ export interface TableSteps {
 /** Sent in response by a role that is missing some steps. */
 export interface TableStepsRequest {
   readonly kind: "ask-table-steps";
+  /** The number of steps that the sender has received. */
   readonly have: number;
 }
 

@@ -1,4 +1,10 @@
-/** Applies committed records to the B-tree in log order, on the leader and on followers. */
+/**
+ * Applies committed records to the B-tree in log order, on the leader and on followers. A record's
+ * `order` field holds its group command, if it has one.
+ *
+ * Applying a write also updates the bytes to archive (`upkeep.unarchived`), the tombstone count
+ * (`purging.gone`), the LSI entries (`locals`) and the leader's uncommitted writes (`tentative`).
+ */
 
 import { assertNever } from "../../../kernel/assert.ts";
 import { committedMembership } from "../../../parts/consensus/membership.ts";
@@ -29,6 +35,8 @@ function applyWrite(state: ReplicaState, record: LogRecord): void {
   const { key, bytes, lsn } = record;
   if (state.upkeep !== undefined) state.upkeep.unarchived += bytes;
   if (record.deleteStamp !== undefined) recordDeleteTimestamp(state, record.deleteStamp);
+  // A new leader's first record has an empty key and changes no item. A log replica stores no
+  // items.
   if (key === "" || state.setup.kind === "log") return;
   const item = createItem(state, record);
   if (state.purging !== undefined && isTombstoneItem(record)) state.purging.gone += 1;
@@ -61,26 +69,26 @@ const shouldCorruptWrite = (state: ReplicaState, lsn: Lsn): boolean =>
 function applyGroupCommand(
   state: ReplicaState,
   { lsn, ballot }: LogRecord,
-  order: GroupCommand,
+  command: GroupCommand,
   effects: ReplicaEffects,
 ): void {
-  switch (order.kind) {
+  switch (command.kind) {
     case "membership":
-      return applyMembership(state, lsn, order, effects);
+      return applyMembership(state, lsn, command, effects);
     case "followed":
-      return applyConsumerPositions(state, order.upTo);
+      return applyConsumerPositions(state, command.upTo);
     case "purge":
-      return applyPurge(state, order);
+      return applyPurge(state, command);
     case "table":
-      return applyTable(state, lsn, order, effects);
+      return applyTable(state, lsn, command, effects);
     case "scrub":
       return applyScrubRecord(state, lsn, effects);
     case "split":
-      applySplit(state, lsn, order, ballot, effects);
+      applySplit(state, lsn, command, ballot, effects);
       // Checkpoint so that replaying the log does not create the child again.
       return writeCheckpoint(state, effects);
     default:
-      return assertNever(order);
+      return assertNever(command);
   }
 }
 
@@ -108,15 +116,15 @@ function applyMembership(
  */
 export function checkpointIfDue(state: ReplicaState, before: Lsn, effects: ReplicaEffects): void {
   const { checkpointEvery, retainedRecords } = state.setup.config;
-  const due = Math.max(checkpointEvery, state.items.size);
-  if (state.committed - state.checkpointed < due) return;
-  const kept = Math.max(retainedRecords, state.committed - before, 1);
-  const recent = Math.max(state.log.first, state.committed + 1 - kept);
-  // Keep records that have not been archived.
+  const checkpointInterval = Math.max(checkpointEvery, state.items.size);
+  if (state.committed - state.checkpointed < checkpointInterval) return;
+  const retainedCount = Math.max(retainedRecords, state.committed - before, 1);
+  const firstRecentLsn = Math.max(state.log.first, state.committed + 1 - retainedCount);
+  // Also keep the records that have not been archived or that a log consumer still needs.
   const archived = state.setup.archive === undefined ? undefined : state.upkeep?.archived;
-  const followed = getMinConsumerPosition(state);
-  const needed = Math.min(archived ?? recent, followed ?? recent);
-  const keepFrom = Math.min(recent, needed + 1);
+  const minConsumerLsn = getMinConsumerPosition(state);
+  const releasableUpTo = Math.min(archived ?? firstRecentLsn, minConsumerLsn ?? firstRecentLsn);
+  const keepFrom = Math.min(firstRecentLsn, releasableUpTo + 1);
   trimBefore(state.log, keepFrom as Lsn);
   writeCheckpoint(state, effects);
 }
@@ -134,8 +142,8 @@ export function writeCheckpoint(state: ReplicaState, effects: ReplicaEffects): v
 }
 
 /**
- * Applies a scrub record, so that all members compute their checksums at the same log position
- * (§5.3).
+ * Applies a scrub record, so that all members compute their checksums at the same log position (ATC
+ * '22, §5.3). The leader collects the checksums in `upkeep.scrub`.
  */
 
 export function applyScrubRecord(state: ReplicaState, lsn: Lsn, effects: ReplicaEffects): void {

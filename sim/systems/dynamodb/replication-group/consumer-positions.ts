@@ -1,6 +1,7 @@
 /**
  * Positions of the log consumers (GSIs and the stream). They are recorded in the log, so that every
- * member knows how much of the log is still needed.
+ * member knows how much of the log is still needed. `setup.derived.followers` names the consumers,
+ * and `state.followed` holds their recorded positions.
  */
 
 import type { Lsn } from "../../../parts/replicated-log.ts";
@@ -9,7 +10,7 @@ import type { ReplicaState } from "./state.ts";
 
 /**
  * Returns a consumer's position as recorded in the log. In a child partition, consumers start at
- * the split position.
+ * the split position (`born`).
  */
 export const getConsumerPosition = (state: ReplicaState, name: string): Lsn =>
   state.followed?.get(name) ?? state.setup.born ?? (0 as Lsn);

@@ -1,4 +1,7 @@
-/** The leader tracks the progress of its log consumers and periodically records it in the log. */
+/**
+ * The leader tracks the progress of its log consumers and periodically records it in the log, as a
+ * "followed" command. `state.following` holds the positions that have not been logged yet.
+ */
 
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
@@ -59,7 +62,11 @@ function logConsumerPositions(state: ReplicaState, at: LocalTime, effects: Repli
   if (moved.length > 0) logGroupCommand(state, { kind: "followed", upTo: moved }, at, effects);
 }
 
-/** Two log consumers would otherwise keep logging their progress over each other's progress records. */
+/**
+ * True if a consumer has advanced by more than one record, and at least one of those is not a
+ * progress record. Without this check, two consumers would keep logging their progress over each
+ * other's progress records.
+ */
 function hasAdvanced({ log }: ReplicaState, from: Lsn, upTo: Lsn): boolean {
   if (upTo <= from + 1) return false;
   for (let lsn = from + 1; lsn <= upTo; lsn += 1) {

@@ -61,8 +61,8 @@ export function revokeDelegation(
 }
 
 /**
- * Records that the ballot's leader was serving, which delegation implies. Quorum reads need this
- * information.
+ * Records that the ballot's leader was serving, which delegation implies. Only replicas that serve
+ * quorum reads (those with `readsHere`) need this information.
  */
 function recordServingBallot(state: ReplicaState, ballot: Ballot): void {
   if (state.readsHere !== undefined) state.servedIn = ballot;
@@ -80,14 +80,15 @@ export function onLeaderNodeSilent(
   recordServingBallot(state, ballot);
   state.grants.push({ ballot, until });
   if (heard > state.heard) state.heard = heard;
-  // Stagger the followers: see `detectionSpread`.
+  // Start failure detection after a random delay of up to `detectionSpread`, so that the followers
+  // do not all act at once.
   const { detectionSpread } = state.setup.config;
   effects.setTimer("detect", 0 as typeof detectionSpread, detectionSpread);
 }
 
 /**
- * Leader only: records that a follower has delegated to its node and no longer needs group
- * heartbeats.
+ * Leader only: records that follower `by` has delegated to its node. The follower is then "covered"
+ * by node heartbeats and no longer needs group heartbeats.
  */
 export function noteCovered(
   state: ReplicaState,
@@ -113,8 +114,10 @@ export function onUncovered(
   state.covered = state.covered.filter((follower) => getHostAddress(follower) !== by);
   for (const peer of state.peers) {
     if (getHostAddress(peer) !== by) continue;
+    // Restart the timeout after which an unresponsive member is replaced.
     state.upkeep?.answered.set(peer, at);
-    // A follower that restarted may have forgotten the last commit, so it must confirm it again.
+    // Reset the commit position that the follower is known to have. A follower that restarted may
+    // have forgotten the last commit, so it must confirm it again.
     const progress = state.progress.get(peer);
     if (progress !== undefined) progress.knows = 0 as Lsn;
   }
@@ -129,11 +132,17 @@ export function renewDelegatedLease(state: ReplicaState, effects: ReplicaEffects
   const { node, partition } = state.setup;
   if (node === undefined || partition === undefined) return;
   state.covered = state.covered.filter((follower) => state.peers.includes(follower));
-  const [first] = state.covered;
-  if (first === undefined) return effects.send(node, { kind: "uncover", partition });
+  const [coveredFollower] = state.covered;
+  if (coveredFollower === undefined) return effects.send(node, { kind: "uncover", partition });
   const peers = state.peers.map(getHostAddress);
   const { promised: ballot } = state;
-  effects.send(node, { kind: "covered", partition, ballot, by: getHostAddress(first), peers });
+  effects.send(node, {
+    kind: "covered",
+    partition,
+    ballot,
+    by: getHostAddress(coveredFollower),
+    peers,
+  });
 }
 
 /** Tells the node to stop holding a lease, because this replica is no longer the leader. */

@@ -27,6 +27,7 @@ export function logGroupCommand(
     key: orderKey,
     value: undefined,
     bytes: commandBytes,
+    // No client request corresponds to this record.
     request: -1 as RequestId,
     order,
   };

@@ -42,6 +42,7 @@ const store: Store<LogRecord> = {
     key: "",
     value: undefined,
     bytes: 0,
+    // A new leader's first record is a no-op, so it has no key and no real request ID.
     request: -1 as RequestId,
   }),
   unfinished: listUnfinishedTransactionRecords,
@@ -56,6 +57,8 @@ const store: Store<LogRecord> = {
   },
   onServing(state: ReplicaState, at, effects: ReplicaEffects) {
     initializeReadTimestampFloor(state, at);
+    // `ownFrom` is the position of this leader's first record, so each new leader raises the route
+    // version.
     state.routeVersion = Math.max(state.routeVersion, state.ownFrom) as Lsn;
     announceRoute(state, effects);
   },
@@ -86,9 +89,10 @@ export const createGroupContext = (
   effects: ReplicaEffects,
 ): Context<LogRecord> => ({ state, at, effects, protocol });
 
-/** Clears all leader-only state and timers when a replica steps down. */
-
-/** Pending writes fail with `leader-changed`, which means that their outcome is unknown. */
+/**
+ * Clears all leader-only state and timers when a replica steps down (`state.ts` describes each
+ * field). Pending writes fail with `leader-changed`, which means that their outcome is unknown.
+ */
 export function stopLeading(state: ReplicaState, effects: ReplicaEffects): void {
   for (const { to, response } of state.pending) {
     effects.send(to, { kind: "failed", request: response.request, reason: "leader-changed" });
@@ -99,7 +103,9 @@ export function stopLeading(state: ReplicaState, effects: ReplicaEffects): void 
   for (const timer of ["followed", "stream", "scrub", "expiry", "purge"]) {
     effects.cancelTimer(timer);
   }
+  // Record that the scrub and TTL timers are no longer set.
   if (state.upkeep !== undefined) state.upkeep.keepsHouse = false;
+  // Discard the log consumers' progress that has not been logged yet.
   state.followTimer = false;
   state.following = undefined;
   state.publishing = undefined;
@@ -107,5 +113,6 @@ export function stopLeading(state: ReplicaState, effects: ReplicaEffects): void 
   stopPropagating(state, effects);
   if (state.purging !== undefined) state.purging.armed = false;
   endDelegatedLease(state, effects);
+  // Forget the split key of any uncommitted split.
   state.leaving = undefined;
 }

@@ -1,6 +1,10 @@
 /**
- * Background work that a hosted replica checks for after every event. The checks are cheap when
- * there is nothing to do.
+ * Checks for background work after every event. The checks are cheap when there is nothing to do.
+ *
+ * `state.promised` is the current ballot, and `state.followedIn` is the ballot in which this leader
+ * started its log consumers. `state.purging` tracks tombstones to remove. `state.upkeep` holds the
+ * state of healing, archiving and scrubbing, and its `keepsHouse` is true while the scrub and TTL
+ * timers are set.
  */
 
 import type { LocalTime } from "../../../kernel/time.ts";

@@ -1,4 +1,7 @@
-/** The initial state of a replica, built from its setup alone. */
+/**
+ * Builds the initial state of a replica from its setup alone. The fields are documented in
+ * `ReplicaState` (`state.ts`) and `MemberState` (`sim/parts/consensus/state.ts`).
+ */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";

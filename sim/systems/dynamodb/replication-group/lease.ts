@@ -13,7 +13,7 @@ export { findReasonNotToServe, getServingDeadline } from "../../../parts/consens
 
 /**
  * True if the key is moving to the child of a split. No replica serves it until the split
- * completes.
+ * completes. While a split is uncommitted, `leaving` is the first key that moves.
  */
 export const isKeySplittingOff = ({ leaving }: ReplicaState, key: string): boolean =>
   leaving !== undefined && key >= leaving;
@@ -32,6 +32,7 @@ export function rejectAsNotLeader(
   request: RequestId,
   effects: ReplicaEffects,
 ): void {
+  // During a leadership transfer, point the router to the next leader (`successor`).
   const leader = state.successor ?? state.leader;
   effects.mark("request-refused");
   effects.send(to, {

@@ -12,8 +12,8 @@ import { publishToStream } from "../streams/stream-publisher.ts";
 import type { ReplicaState } from "./state.ts";
 
 /**
- * Leader only: passes newly committed records to the log consumers. Returns immediately if there
- * are none.
+ * Leader only: passes newly committed records to the log consumers. Returns immediately if the
+ * table has no indexes or stream (`setup.derived`).
  */
 export function runLogConsumers(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
   if (state.setup.derived === undefined || state.role !== "leader") return;

@@ -20,7 +20,10 @@ type WriteIdentity = Pick<AnyWrite, "key" | "request">;
 /** The state of a key that has never been written. */
 const missingItem: CurrentItem = { value: undefined, bytes: 0, lsn: 0 as Lsn };
 
-/** Returns the latest version of an item, committed or not. */
+/**
+ * Returns the latest version of an item, committed or not. `tentative` holds each key's latest
+ * uncommitted write.
+ */
 export const getLatestItem = ({ tentative, items }: ReplicaState, key: string): CurrentItem =>
   tentative?.get(key) ?? lookUp(items, key) ?? missingItem;
 
@@ -65,7 +68,8 @@ export function createLogRecord(
   }
   const baseRecord = { lsn, ballot, key, value, bytes, request };
   const { derived, helpers } = state.setup;
-  // A log consumer may be added before the record is committed.
+  // Keep the old image if the table has log consumers (`derived`), or if one could be added before
+  // the record is committed. `helpers` is set when tables can change during the run.
   const hasConsumers = derived !== undefined || helpers !== undefined;
   const before = hasConsumers ? toOldImage(found) : undefined;
   return withOptionalFields(baseRecord, outcome, before);
@@ -81,7 +85,8 @@ function withOptionalFields(
   before: Item | undefined,
 ): LogRecord {
   const { extras, deleteStamp, byService } = outcome;
-  // TTL deletions can be numerous, and most have no other optional fields.
+  // `byService` marks a TTL deletion. These can be numerous, and most have no other optional
+  // fields.
   if (byService !== undefined && deleteStamp === undefined && extras === undefined) {
     return before === undefined
       ? { byService, ...baseRecord }

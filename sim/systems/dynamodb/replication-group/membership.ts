@@ -9,7 +9,11 @@ import type { Timestamp } from "../messages/transactions.ts";
 import { adoptTable } from "../table-life/replica-table-changes.ts";
 import type { ReplicaState } from "./state.ts";
 
-/** Returns the group state as of the commit position. */
+/**
+ * Returns the group state as of the commit position. `ballast` is the size of the simulated bulk
+ * data, `followed` holds the log consumers' positions, and `tableIs` is the latest table
+ * definition.
+ */
 export const captureGroupState = (state: ReplicaState): GroupState => ({
   membership: committedMembership(state),
   range: state.range,

@@ -33,20 +33,20 @@ export function onPage(
   effects: ReplicaEffects,
 ): void {
   const { request, consistency } = page;
-  const wanted = getRequestedRange(page);
+  const requestedRange = getRequestedRange(page);
   const cannotServe =
     consistency === "strong"
-      ? findReasonNotToServe(state, at) !== undefined || isRangeSplittingOff(state, wanted)
+      ? findReasonNotToServe(state, at) !== undefined || isRangeSplittingOff(state, requestedRange)
       : state.role === "recovering";
   if (cannotServe) return rejectAsNotLeader(state, from, request, effects);
-  if (!startsInRange(state.range, wanted, isBackwards(page))) {
+  if (!startsInRange(state.range, requestedRange, isBackwards(page))) {
     return effects.send(from, { kind: "out-of-range", request });
   }
   keepOrder(state.items);
   const ticket = state.nextTicket;
   state.nextTicket += 1;
   state.pages ??= new Map();
-  state.pages.set(ticket, { from, page, wanted });
+  state.pages.set(ticket, { from, page, wanted: requestedRange });
   effects.fetch(ticket);
 }
 
@@ -54,10 +54,12 @@ export function onPage(
  * True if the page starts in this partition: at the first requested key or, for a backward read,
  * just before the end of the range.
  */
-function startsInRange(range: KeyRange, wanted: KeyRange, backwards: boolean): boolean {
-  if (!backwards) return contains(range, wanted.from);
-  if (wanted.to === undefined) return range.to === undefined;
-  return wanted.to > range.from && (range.to === undefined || wanted.to <= range.to);
+function startsInRange(range: KeyRange, requestedRange: KeyRange, backwards: boolean): boolean {
+  if (!backwards) return contains(range, requestedRange.from);
+  if (requestedRange.to === undefined) return range.to === undefined;
+  return (
+    requestedRange.to > range.from && (range.to === undefined || requestedRange.to <= range.to)
+  );
 }
 
 /**
@@ -71,11 +73,11 @@ function getRequestedRange(page: PageRequest): KeyRange {
 
 export function sendPage(
   state: ReplicaState,
-  { from, page, wanted }: PendingPage,
+  { from, page, wanted: requestedRange }: PendingPage,
   effects: ReplicaEffects,
 ): void {
   // The partition may have been split during the fetch.
-  if (!startsInRange(state.range, wanted, isBackwards(page))) {
+  if (!startsInRange(state.range, requestedRange, isBackwards(page))) {
     return effects.send(from, { kind: "out-of-range", request: page.request });
   }
   const items: PageItem[] = [];
@@ -84,6 +86,7 @@ export function sendPage(
   let responseBytes = 0;
   let fetchUnits = 0;
   let last: string | undefined;
+  // `gathered` is the number of bytes that earlier partitions have read for this page.
   const { limit = Number.POSITIVE_INFINITY, gathered = 0 } = page;
   const isFull = (): boolean => itemsRead >= limit || gathered + bytes >= maxPageBytes;
   const visit = (key: string, item: Item) => {
@@ -103,7 +106,13 @@ export function sendPage(
   };
   const backwards = isBackwards(page) && !buggy(state, "backwards-read-forwards");
   const source = page.index === undefined ? state.items : getLsiEntries(state, page.index);
-  visitBetween(source, wanted.from, clampRangeEnd(wanted, state.range), visit, backwards);
+  visitBetween(
+    source,
+    requestedRange.from,
+    clampRangeEnd(requestedRange, state.range),
+    visit,
+    backwards,
+  );
   const returnsAllRead = page.filter === undefined && page.fetches === undefined;
   const counts = returnsAllRead ? {} : { read: { items: itemsRead, bytes } };
   effects.send(
@@ -116,7 +125,7 @@ export function sendPage(
       units: readUnits(bytes, page.consistency) + fetchUnits,
       page: {
         items,
-        last: isFull() ? last : getPartitionEndCursor(page, wanted, state.range),
+        last: isFull() ? last : getPartitionEndCursor(page, requestedRange, state.range),
         ...counts,
       },
     },
@@ -155,6 +164,8 @@ function toPageItem(
     const { partition, sort } = parseItemKey(key);
     return { key: partition, sort, value, bytes };
   }
+  // `of` is the base item's key. The entry's version is `extras.source`, the log position of the
+  // table write that produced it.
   const { partition, sort, of } = parseEntryKey(key);
   const item = parseItemKey(of);
   const version = extras?.source ?? lsn;
@@ -168,18 +179,23 @@ function toPageItem(
   };
 }
 
-/** The router's route may predate a split, so the response reports where this partition ends. */
+/**
+ * Returns a cursor at the end of this partition if the requested range continues past it. The
+ * router needs this because its route may predate a split.
+ */
 function getPartitionEndCursor(
   page: PageRequest,
-  wanted: KeyRange,
+  requestedRange: KeyRange,
   { to }: KeyRange,
 ): string | undefined {
   if (to === undefined || isBackwards(page)) return undefined;
-  return wanted.to === undefined || to < wanted.to ? getKeyJustBefore(to) : undefined;
+  return requestedRange.to === undefined || to < requestedRange.to
+    ? getKeyJustBefore(to)
+    : undefined;
 }
 
 /** Clamps the end of the requested range to this partition's range. */
-function clampRangeEnd(wanted: KeyRange, range: KeyRange): string | undefined {
-  if (wanted.to === undefined) return range.to;
-  return range.to === undefined || wanted.to < range.to ? wanted.to : range.to;
+function clampRangeEnd(requestedRange: KeyRange, range: KeyRange): string | undefined {
+  if (requestedRange.to === undefined) return range.to;
+  return range.to === undefined || requestedRange.to < range.to ? requestedRange.to : range.to;
 }

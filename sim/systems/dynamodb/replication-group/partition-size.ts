@@ -29,6 +29,7 @@ export function measurePartitionBytes({ items, ballast }: Readonly<ReplicaState>
 export function reportSize(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
   const { node, partition, config } = state.setup;
   if (node === undefined || partition === undefined || !config.splitting) return;
+  // `leaving` is set while a split is in progress, and `weighed` is the previous measurement.
   if (!isLeading(state) || state.leaving !== undefined) return;
   if (state.weighed !== undefined && !shouldMeasure(state, state.weighed, at)) return;
   const bytes = measurePartitionBytes(state);
@@ -65,28 +66,30 @@ export function findMiddleKey(
 ): string | undefined {
   const entries = listSortedEntries(items);
   const half = (entries.reduce((sum, [, { bytes }]) => sum + bytes, 0) + ballast) / 2;
-  const perShare = ballast / computeHashSpaceFraction(range);
+  const ballastDensity = ballast / computeHashSpaceFraction(range);
   let bytesBefore = 0;
-  let reached = range.from;
-  let shareReached = computeHashSpaceFraction({ from: "", to: reached });
+  let previousKey = range.from;
+  let previousPosition = computeHashSpaceFraction({ from: "", to: previousKey });
   for (const [key, { bytes }] of entries) {
-    const share = computeHashSpaceFraction({ from: "", to: key });
-    const ballastBytes = perShare * (share - shareReached);
+    const hashPosition = computeHashSpaceFraction({ from: "", to: key });
+    const ballastBytes = ballastDensity * (hashPosition - previousPosition);
     if (ballast > 0 && bytesBefore + ballastBytes >= half)
-      return keepIfInterior(range, advanceByBallast(reached, half - bytesBefore));
+      return keepIfInterior(range, advanceByBallast(previousKey, half - bytesBefore));
     bytesBefore += ballastBytes;
     // The item on the boundary goes to the side that makes the halves more even.
     if (bytesBefore + bytes / 2 >= half && key !== range.from) return key;
     bytesBefore += bytes;
-    reached = key;
-    shareReached = share;
+    previousKey = key;
+    previousPosition = hashPosition;
   }
   return ballast === 0
-    ? keepIfInterior(range, reached)
-    : keepIfInterior(range, advanceByBallast(reached, half - bytesBefore));
+    ? keepIfInterior(range, previousKey)
+    : keepIfInterior(range, advanceByBallast(previousKey, half - bytesBefore));
 
   function advanceByBallast(key: string, bytes: number): string {
-    return pointAt(computeHashSpaceFraction({ from: "", to: key }) + Math.max(0, bytes) / perShare);
+    return pointAt(
+      computeHashSpaceFraction({ from: "", to: key }) + Math.max(0, bytes) / ballastDensity,
+    );
   }
 }
 

@@ -4,7 +4,10 @@
  *
  * The lease can expire while the page is being fetched from disk. This is safe: the lease was valid
  * at one instant between request and response, and at that instant the replica had every committed
- * write. Checking the lease again after the fetch made no difference to any check.
+ * write. Checking the lease again after the fetch made no difference to any checker's result.
+ *
+ * `isPart` marks a read that belongs to a read transaction, and `stamp` is its timestamp, if it has
+ * one. `state.tentative` holds the leader's uncommitted writes.
  */
 
 import type { Done, Get, Rejected } from "../../../client/operation.ts";
@@ -100,9 +103,9 @@ export function onFetched(
   if (!contains(state.range, read.key)) {
     return effects.send(read.from, { kind: "out-of-range", request: read.request });
   }
-  // A replica that has stepped down no longer tracks uncommitted writes, which may be ordered
-  // before this read. If it is elected again, it knows them only once they are committed, which is
-  // when it starts serving.
+  // Reject a timestamped read if this replica stepped down during the fetch. It no longer tracks
+  // uncommitted writes, which may be ordered before this read. If it is elected again, it knows
+  // those writes only once they are committed, which is when it starts serving.
   if (read.stamp !== undefined && state.role !== "leader") {
     return rejectAsNotLeader(state, read.from, read.request, effects);
   }
@@ -141,7 +144,10 @@ function hasReadConflict(state: ReplicaState, read: PendingRead, item: Item | un
   return isPart === true || !setup.config.singleReadsPassPrepared;
 }
 
-/** An uncommitted prepare does not count, because the read is ordered before it. */
+/**
+ * True if the item has an uncommitted write. An uncommitted prepare does not count, because the
+ * read is ordered before it.
+ */
 const isBeingWritten = (uncommitted: Item | undefined): boolean =>
   uncommitted !== undefined && uncommitted.extras?.transaction === undefined;
 
@@ -155,13 +161,13 @@ function violatesTimestampOrder(
   stamp: Timestamp,
   item: Item = missingItem,
 ): boolean {
-  const stamping = getTimestampContext(state, key);
-  if (stamping === undefined) return false;
+  const timestampContext = getTimestampContext(state, key);
+  if (timestampContext === undefined) return false;
   const hasEarlierPrepare = listPreparedParts(item.extras).some((part) => part.stamp < stamp);
   return (
     state.tentative?.has(key) === true ||
     hasEarlierPrepare ||
-    getLastWriteTimestamp(item, stamping) > stamp
+    getLastWriteTimestamp(item, timestampContext) > stamp
   );
 }
 

@@ -60,6 +60,7 @@ export const replica: Role<ReplicaState, DynamoMessage, DiskRecord, ReplicaSetup
   handle(state, event, effects) {
     dispatch(state, event, effects);
     runHousekeeping(state, event.at, effects);
+    // `readsHere` holds the quorum reads in progress, which any event may complete.
     if (state.readsHere !== undefined) completeQuorumReads(state, effects);
   },
 };
@@ -98,6 +99,8 @@ function onMessage(
     if (message.lease !== undefined) noteNodeLease(state, message.lease);
     const { request, region } = message;
     if (region === undefined) return onRequest(state, from, request, at, effects);
+    // With multi-Region strong consistency, a non-leader in the client's Region serves the read by
+    // quorum.
     if (region.readsHere && needsQuorumRead(state, request, at)) {
       return startQuorumRead(state, from, request, at, effects);
     }

@@ -41,7 +41,8 @@ export function startReplica(
     beginJoining(state, disk.restarted, at, effects);
     return state;
   }
-  // The node may not know about this replica, or may have forgotten it.
+  // Announce the route, because the storage node may not know about this replica or may have
+  // forgotten it.
   if (setup.established !== true) announceRoute(state, effects);
   if (wiped && !buggy(state, "wiped-replica-votes")) {
     state.role = "recovering";
@@ -91,6 +92,7 @@ function initializeEstablished(state: ReplicaState, at: LocalTime): void {
     return;
   }
   state.role = "leader";
+  // All followers start out covered by node heartbeats, so they need no group heartbeats.
   state.covered = [...state.peers];
   syncProgress(state, at);
 }
@@ -125,6 +127,7 @@ function readRecord(state: ReplicaState, record: DiskRecord): Lsn {
       state.log = emptyLog(record.records[0]?.lsn ?? ((record.upTo + 1) as Lsn));
       for (const entry of record.records) {
         append(state.log, entry);
+        // `order` is a group command, such as a membership change or a split.
         if (entry.order !== undefined) noteLogged(state, entry);
       }
       return record.upTo;

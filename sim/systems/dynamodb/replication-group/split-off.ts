@@ -42,35 +42,35 @@ export type SplitCommand = Extract<GroupCommand, { kind: "split" }>;
 export function applySplit(
   state: ReplicaState,
   lsn: Lsn,
-  order: SplitCommand,
+  command: SplitCommand,
   ballot: Ballot,
   effects: ReplicaEffects,
 ): void {
-  if (buggy(state, "split-without-committing") && state.range.to === order.at) return;
-  const [left, right] = splitAt(state.range, order.at);
+  if (buggy(state, "split-without-committing") && state.range.to === command.at) return;
+  const [left, right] = splitAt(state.range, command.at);
   if (!buggy(state, "parent-serves-moved-keys")) state.range = left;
   state.leaving = undefined;
   rejectBlockedWrites(state, effects);
-  state.ballast -= order.ballast;
+  state.ballast -= command.ballast;
   state.routeVersion = lsn;
-  const child = createChildGroup(state, order.child, right);
+  const child = createChildGroup(state, command.child, right);
   state.children = [...(state.children ?? []), child];
-  const items = extractChildItems(state, order.at);
+  const items = extractChildItems(state, command.at);
   effects.mark("split-applied");
   const { members } = child;
   const membership = { lsn, members, roster: members };
-  // The parent still propagates all writes from before the split. The child propagates only its
-  // own.
+  // Start each of the child's log consumers (`followers`) at the split's position. The parent still
+  // propagates all writes from before the split, and the child propagates only its own.
   const followers = state.setup.derived?.followers ?? [];
   const followed = [
     ...followers.map((name) => [name, lsn] as const),
-    // The child inherits the index lifecycle markers.
+    // The other entries in `followed` are index lifecycle markers, which the child inherits.
     ...[...(state.followed ?? [])].filter(([name]) => !followers.includes(name)),
   ];
   const group: GroupState = {
     membership,
     range: right,
-    ballast: order.ballast,
+    ballast: command.ballast,
     ...(followed.length === 0 ? {} : { followed }),
     ...(state.deleteStamp === undefined ? {} : { deleteStamp: state.deleteStamp }),
     ...(state.tableIs === undefined ? {} : { tableIs: state.tableIs }),
@@ -80,7 +80,7 @@ export function applySplit(
     { kind: "checkpoint", promised: noBallot, items, upTo: lsn, records: [], group },
   ];
   const parentLeader = findBallotProposer(state, ballot);
-  const firstLeader = parentLeader && replicaOn(order.child, getHostAddress(parentLeader));
+  const firstLeader = parentLeader && replicaOn(command.child, getHostAddress(parentLeader));
   hostChild(state, child, firstLeader, disk, effects);
   announceRoute(state, effects);
   announceChild(state, child, lsn, firstLeader, effects);
@@ -92,6 +92,7 @@ export function applySplit(
  */
 function extractChildItems(state: ReplicaState, at: string): readonly (readonly [string, Item])[] {
   const items = listSortedEntries(splitOff(state.items, at));
+  // Drop the LSI entries so that they are rebuilt on next use.
   state.locals = undefined;
   if (!buggy(state, "split-forgets-transactions")) return items;
   return items.map(([key, { extras, ...item }]) => {
@@ -103,6 +104,7 @@ function extractChildItems(state: ReplicaState, at: string): readonly (readonly 
 /** The child's members are on the same nodes as the parent's. */
 function createChildGroup(state: ReplicaState, partition: string, range: KeyRange): ChildGroup {
   const { members } = committedMembership(state);
+  // `born` is the position of the split in the parent's log.
   const born = state.routeVersion;
   return {
     partition,

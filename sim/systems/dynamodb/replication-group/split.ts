@@ -23,11 +23,12 @@ export function onSplitAt(
   const key = alignSplitKey(state, requestedKey);
   if (findSplitBlocker(state, key) !== undefined) return effects.mark("split-refused");
   effects.mark("split-begun");
-  const order = createSplitCommand(state, key);
+  const command = createSplitCommand(state, key);
   if (buggy(state, "split-without-committing")) {
-    applySplit(state, nextLsn(state), order, state.promised, effects);
+    applySplit(state, nextLsn(state), command, state.promised, effects);
+    // Stop serving the keys from `key` onward until the split commits.
   } else if (!buggy(state, "child-forgets-writes-during-split")) state.leaving = key;
-  logGroupCommand(state, order, at, effects);
+  logGroupCommand(state, command, at, effects);
 }
 
 function findSplitBlocker(
@@ -43,8 +44,9 @@ function findSplitBlocker(
 }
 
 /**
- * The child's name comes from its number among the parent's children. The log determines that
- * number, so names are never reused.
+ * Builds the command for a split at the key `at`, dividing the simulated bulk data (`ballast`) in
+ * proportion to the key ranges. The child is named by its number among the parent's children. The
+ * log determines that number, so names are never reused.
  */
 function createSplitCommand(state: ReplicaState, at: string): SplitCommand {
   const { range, children = [], setup } = state;

@@ -14,11 +14,14 @@ import type { SingleWrite } from "./outcome.ts";
 export interface JoinProgress {
   /** The next key to copy, or undefined once all items have been received. */
   cursor: string | undefined;
+  /** Bytes of simulated bulk data received so far. */
   weighed: number;
+  /** True once all simulated bulk data has been received. */
   allWeighed: boolean;
   /** The log position at which the snapshot starts, or undefined before the first part arrives. */
   upTo: Lsn | undefined;
   group: GroupState | undefined;
+  /** The number of the next snapshot part to receive. */
   part: number;
   /** When the replica requested the part that it is waiting for. */
   asked: LocalTime;
@@ -108,6 +111,7 @@ export interface WaitingWrite {
 /** A measurement of the partition's size. */
 export interface SizeMeasurement {
   readonly at: LocalTime;
+  /** The commit position at the time of the measurement. */
   readonly upTo: Lsn;
   readonly bytes: number;
 }
@@ -123,5 +127,6 @@ export interface ReadTimestamps {
 export interface PendingPage {
   readonly from: Address;
   readonly page: PagePart;
+  /** The key range that remains to be read. */
   readonly wanted: KeyRange;
 }

@@ -43,6 +43,7 @@ export interface ReplicaState extends MemberState<LogRecord> {
   setup: ReplicaSetup;
   /** The partition's key range. */
   range: KeyRange;
+  /** Bytes of simulated bulk data in addition to `items`. */
   ballast: number;
   /** Partitions split from this one, oldest first. Absent if there are none. */
   children?: readonly ChildGroup[];
@@ -55,6 +56,7 @@ export interface ReplicaState extends MemberState<LogRecord> {
   items: OrderedMap<Item>;
   /** The log position that the last checkpoint covers. */
   checkpointed: Lsn;
+  /** Leader only: responses that wait for their log records to commit, in log order. */
   pending: PendingResponse[];
   /**
    * Leader only: the latest uncommitted write of each key. Like the other maps here, it is
@@ -70,6 +72,7 @@ export interface ReplicaState extends MemberState<LogRecord> {
    * by key.
    */
   origins?: Map<string, string>;
+  /** Single-item reads that wait for a disk fetch, by ticket. */
   reads: Map<number, PendingRead> | undefined;
   /**
    * With multi-Region strong consistency: quorum reads that are waiting for other members, by
@@ -81,8 +84,11 @@ export interface ReplicaState extends MemberState<LogRecord> {
    * serving.
    */
   servedIn?: Ballot;
+  /** Queries and scans that wait for a disk fetch, by ticket. */
   pages: Map<number, PendingPage> | undefined;
+  /** The number that identifies the next disk fetch. */
   nextTicket: number;
+  /** Detects network duplicates among forwarded requests. */
   seen: ReplayWindow;
   /** While recovering: the promised ballots that peers report. */
   recovered: Map<Address, Ballot> | undefined;
@@ -107,6 +113,7 @@ export interface ReplicaState extends MemberState<LogRecord> {
   followed: Map<string, Lsn> | undefined;
   /** Leader only: consumer positions that have not been logged yet. */
   following: Map<string, Lsn> | undefined;
+  /** Leader only: true while the timer that logs the consumer positions is set. */
   followTimer: boolean;
   /** The ballot in which this leader started its log consumers. */
   followedIn: Ballot;

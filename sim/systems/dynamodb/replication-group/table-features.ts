@@ -29,6 +29,9 @@ export interface IncomingWrite {
   readonly found: CurrentItem;
 }
 
+/**
+ * `setup.derived` is set if the table has data derived from its log, such as indexes or a stream.
+ */
 export const hasFeatures = ({ setup }: ReplicaState): boolean =>
   setup.derived !== undefined || setup.transactions !== undefined;
 
@@ -37,11 +40,11 @@ export const hasFeatures = ({ setup }: ReplicaState): boolean =>
  */
 export function rejectIfIndexQueueFull(
   state: ReplicaState,
-  { from, write, found }: IncomingWrite,
+  { from, write, found: currentItem }: IncomingWrite,
   at: LocalTime,
   effects: ReplicaEffects,
 ): boolean {
-  reportIfStalled(state, write, found, at, effects);
+  reportIfStalled(state, write, currentItem, at, effects);
   const throttle = isNewWrite(write) ? findIndexBackPressure(state) : undefined;
   if (throttle === undefined) return false;
   effects.mark("throttled-by-index");
@@ -53,18 +56,22 @@ export function rejectIfIndexQueueFull(
 /** Evaluates the write, adding the version and the timestamp that the table's features require. */
 export function evaluateWriteWithFeatures(
   state: ReplicaState,
-  { write, found }: IncomingWrite,
+  { write, found: currentItem }: IncomingWrite,
   at: LocalTime,
 ): Outcome {
-  if (write.kind === "replicate" && isOlderThanTombstones(state, write, found, at)) {
+  if (write.kind === "replicate" && isOlderThanTombstones(state, write, currentItem, at)) {
     return { kind: "nothing" };
   }
-  const stamping = getTimestampContext(state, write.key);
-  const evaluated = evaluateWrite(write, applyLostVersionBugs(state, write, found), stamping);
-  const outcome = validateIndexKeys(state, write, found, evaluated);
+  const timestampContext = getTimestampContext(state, write.key);
+  const evaluated = evaluateWrite(
+    write,
+    applyLostVersionBugs(state, write, currentItem),
+    timestampContext,
+  );
+  const outcome = validateIndexKeys(state, write, currentItem, evaluated);
   const isLocalWrite = write.kind !== "replicate" && write.kind !== "index-write";
   return outcome.kind === "write" && isLocalWrite
-    ? assignGlobalVersion(state, outcome, found, at)
+    ? assignGlobalVersion(state, outcome, currentItem, at)
     : outcome;
 }
 
@@ -72,14 +79,15 @@ export function evaluateWriteWithFeatures(
 function validateIndexKeys(
   { setup }: ReplicaState,
   write: AnyWrite,
-  found: CurrentItem,
+  currentItem: CurrentItem,
   outcome: Outcome,
 ): Outcome {
   const indexes = setup.derived?.table.indexes;
   const change = indexes === undefined ? undefined : getDocumentChange(write);
   if (change?.write.kind !== "update" || outcome.kind !== "write") return outcome;
   // A prepare does not change the item yet, so compute the result that the commit would have.
-  const result = write.kind === "prepare-part" ? evaluateDocumentChange(change, found) : outcome;
+  const result =
+    write.kind === "prepare-part" ? evaluateDocumentChange(change, currentItem) : outcome;
   const message = result.kind === "write" ? findIndexKeyError(indexes!, result.value) : undefined;
   return message === undefined ? outcome : { kind: "refused", reason: "invalid", message };
 }
@@ -97,13 +105,16 @@ function getDocumentChange(write: AnyWrite): DocumentChange | undefined {
 export function applyLostVersionBugs(
   state: ReplicaState,
   { kind }: AnyWrite,
-  found: CurrentItem,
+  currentItem: CurrentItem,
 ): CurrentItem {
+  // An item's `extras` hold its version, so omitting them makes the item forget its source.
   const forgets =
     kind === "index-write"
       ? buggy(state, "removed-entry-comes-back")
-      : kind === "replicate" && forgetsVersion(state, found);
-  return forgets ? { value: found.value, bytes: found.bytes, lsn: found.lsn } : found;
+      : kind === "replicate" && forgetsVersion(state, currentItem);
+  return forgets
+    ? { value: currentItem.value, bytes: currentItem.bytes, lsn: currentItem.lsn }
+    : currentItem;
 }
 
 /**
@@ -112,23 +123,26 @@ export function applyLostVersionBugs(
  */
 export function deferOrRejectWrite(
   state: ReplicaState,
-  { from, write, found }: IncomingWrite,
+  { from, write, found: currentItem }: IncomingWrite,
   outcome: Outcome,
   effects: ReplicaEffects,
 ): boolean {
   if (outcome.kind === "refused" && isSingleWrite(write) && mayWait(state, outcome.reason)) {
-    queueBlockedWrite(state, from, write, found, effects);
+    queueBlockedWrite(state, from, write, currentItem, effects);
     return true;
   }
   if (outcome.kind !== "write" || !isNewWrite(write)) return false;
-  if (!isCollectionFull(state, write.key, found, outcome)) return false;
+  if (!isCollectionFull(state, write.key, currentItem, outcome)) return false;
   effects.mark("collection-full");
   const reason = "item-collection-size-limit";
   effects.send(from, { kind: "rejected", request: write.request, reason });
   return true;
 }
 
-/** Returns the writes that were waiting for the item, once no transaction holds it. */
+/**
+ * Returns the writes that were waiting for the record's item, or none if a transaction still has
+ * the item prepared.
+ */
 export const releaseBlockedWrites = (
   state: ReplicaState,
   { key, extras }: LogRecord,

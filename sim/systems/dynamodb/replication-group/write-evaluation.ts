@@ -1,4 +1,8 @@
-/** Evaluates a write against the current item. The leader does this before it logs anything. */
+/**
+ * Evaluates a write against the current item. The leader does this before it logs anything. A
+ * "part" is one action of a transaction. An item's `extras` hold its metadata: `transaction` is the
+ * transaction that has prepared the item, and `further` lists any additional ones.
+ */
 
 import type { Attributes, Update } from "../../../client/operation.ts";
 import { satisfies } from "../../../parts/condition.ts";
@@ -21,53 +25,59 @@ const conditionFailed: Outcome = { kind: "refused", reason: "condition-failed" }
 const tooLarge: Outcome = { kind: "refused", reason: "item-too-large" };
 const noEffect: Outcome = { kind: "nothing" };
 
-/** @param stamping undefined if the table does not support transactions */
+/**
+ * Returns the write's outcome: a new item, a rejection or no effect.
+ *
+ * @param stamping undefined if the table does not support transactions
+ */
 export function evaluateWrite(
   write: AnyWrite,
-  found: CurrentItem,
+  currentItem: CurrentItem,
   stamping: TimestampContext | undefined,
 ): Outcome {
   switch (write.kind) {
     case "index-write":
-      return evaluateIndexWrite(write, found);
+      return evaluateIndexWrite(write, currentItem);
     case "replicate":
       return stamping === undefined
-        ? resolveReplicatedWrite(write, found)
-        : evaluateTimestampedReplication(write, found, stamping);
+        ? resolveReplicatedWrite(write, currentItem)
+        : evaluateTimestampedReplication(write, currentItem, stamping);
     case "prepare-part":
     case "commit-part":
     case "cancel-part":
       if (stamping === undefined) return { kind: "refused", reason: "unsupported" };
-      return evaluateTransactionPart(write, found, stamping);
+      return evaluateTransactionPart(write, currentItem, stamping);
     default:
       return stamping === undefined
-        ? evaluateSingleWrite(write, found)
-        : evaluateTimestampedWrite(write, found, stamping);
+        ? evaluateSingleWrite(write, currentItem)
+        : evaluateTimestampedWrite(write, currentItem, stamping);
   }
 }
 
 /**
- * Evaluates a single write on a table with transactions. The write is rejected if a transaction has
- * prepared the item (ATC '23, §3.3).
+ * Evaluates a single write on a table with transactions. If a transaction has prepared the item,
+ * the write is rejected (ATC '23, §3.3), unless an optimization can order it before or after that
+ * transaction.
  */
 function evaluateTimestampedWrite(
   write: SingleWrite,
-  found: CurrentItem,
+  currentItem: CurrentItem,
   stamping: TimestampContext,
 ): Outcome {
-  const outcome = evaluateSingleWrite(write, found);
-  const prepared = found.extras?.transaction;
+  const outcome = evaluateSingleWrite(write, currentItem);
+  const prepared = currentItem.extras?.transaction;
   if (prepared !== undefined) {
-    const passing =
-      outcome.kind === "write" && found.extras?.further === undefined
-        ? reorderAroundPrepared(write, outcome, found, prepared, stamping)
+    const reordered =
+      outcome.kind === "write" && currentItem.extras?.further === undefined
+        ? reorderAroundPrepared(write, outcome, currentItem, prepared, stamping)
         : undefined;
-    return passing ?? { kind: "refused", reason: "transaction-conflict" };
+    return reordered ?? { kind: "refused", reason: "transaction-conflict" };
   }
   if (outcome.kind !== "write") return outcome;
-  const stamp = computeNextTimestamp(found, stamping);
+  const stamp = computeNextTimestamp(currentItem, stamping);
   if (outcome.value === undefined) return { deleteStamp: stamp, ...outcome, extras: undefined };
-  const readDependency = updateLookedAt(write, stamp, found.extras, stamping.config);
+  // `lookedAt` is the timestamp of the last write that depended on the item's value.
+  const readDependency = updateLookedAt(write, stamp, currentItem.extras, stamping.config);
   return { ...outcome, extras: { ...withTimestamp(outcome.extras, stamp), ...readDependency } };
 }
 
@@ -77,23 +87,26 @@ function evaluateTimestampedWrite(
  */
 function evaluateTimestampedReplication(
   write: Replicate,
-  found: CurrentItem,
+  currentItem: CurrentItem,
   stamping: TimestampContext,
 ): Outcome {
-  const outcome = resolveReplicatedWrite(write, found);
+  const outcome = resolveReplicatedWrite(write, currentItem);
   if (outcome.kind !== "write") return outcome;
-  if (found.extras?.transaction !== undefined) {
+  if (currentItem.extras?.transaction !== undefined) {
     return { kind: "refused", reason: "transaction-conflict" };
   }
-  const stamp = computeNextTimestamp(found, stamping);
+  const stamp = computeNextTimestamp(currentItem, stamping);
   if (outcome.value === undefined) return { deleteStamp: stamp, ...outcome };
   return { ...outcome, extras: withTimestamp(outcome.extras, stamp) };
 }
 
-/** An update of an item that is not a number fails as if it had a condition requiring a number. */
-function evaluateSingleWrite(write: SingleWrite, found: CurrentItem): Outcome {
-  if (write.kind === "change-document") return evaluateDocumentChange(write.change, found);
-  const { value: current, extras } = found;
+/**
+ * Evaluates a non-transactional write. An update of an item that is not a number fails as if it had
+ * a condition requiring a number.
+ */
+function evaluateSingleWrite(write: SingleWrite, currentItem: CurrentItem): Outcome {
+  if (write.kind === "change-document") return evaluateDocumentChange(write.change, currentItem);
+  const { value: current, extras } = currentItem;
   if (write.condition !== undefined && !satisfies(write.condition, current)) return conditionFailed;
   if (write.requires !== undefined && !hasRequiredAttributes(write.requires, extras))
     return conditionFailed;
@@ -125,7 +138,10 @@ const withSetAttributes = (sets: Attributes, extras: CurrentItem["extras"]): Ite
   attributes: { ...extras?.attributes, ...sets },
 });
 
-/** Only needed for conditional updates. The router has already checked the size of the others. */
+/**
+ * True if the update exceeds the item size limit. Only conditional updates need this check, because
+ * the router has already checked the size of the others.
+ */
 function isTooLarge(update: Update): boolean {
   const { table, key } = update;
   if (table === undefined) return exceedsItemSizeLimit(update, { key });
@@ -139,8 +155,9 @@ function isTooLarge(update: Update): boolean {
  */
 function evaluateIndexWrite(
   { value, bytes, source, extras }: Extract<InternalRequest, { kind: "index-write" }>,
-  found: CurrentItem,
+  currentItem: CurrentItem,
 ): Outcome {
-  if (found.extras?.source !== undefined && found.extras.source >= source) return noEffect;
+  if (currentItem.extras?.source !== undefined && currentItem.extras.source >= source)
+    return noEffect;
   return { kind: "write", value, bytes, extras: { source, ...extras } };
 }

@@ -25,33 +25,34 @@ import { buggy, type ReplicaState } from "./state.ts";
 export function computeWriteCharge(
   state: ReplicaState,
   write: AnyWrite,
-  found: CurrentItem,
+  currentItem: CurrentItem,
   newImage: Image,
 ): Charge {
   const { table } = state.setup.derived ?? {};
   const tableUnits = buggy(state, "write-units-rounded-down")
     ? computeTableWriteUnits(
         write,
-        { bytes: found.bytes - maxPartialKilobyte },
+        { bytes: currentItem.bytes - maxPartialKilobyte },
         newImage.bytes - maxPartialKilobyte,
       )
-    : computeTableWriteUnits(write, found, newImage.bytes);
+    : computeTableWriteUnits(write, currentItem, newImage.bytes);
   if (table === undefined) return { units: tableUnits };
-  const local = computeLsiWriteUnits(table, write, found, newImage);
-  const indexUnits = computeGsiWriteUnits(state, write, found, newImage);
-  const units = tableUnits + local;
-  // This is an upper bound, because only the last of several rapid changes may be replicated.
+  const lsiUnits = computeLsiWriteUnits(table, write, currentItem, newImage);
+  const indexUnits = computeGsiWriteUnits(state, write, currentItem, newImage);
+  const units = tableUnits + lsiUnits;
+  // The units charged in each other Region. This is an upper bound, because only the last of
+  // several rapid changes may be replicated.
   const replicated = isSingleWrite(write)
     ? tableUnits
-    : computeReplicatedCommitUnits(write, found, newImage);
+    : computeReplicatedCommitUnits(write, currentItem, newImage);
   const remoteUnits =
     replicated === 0
       ? 0
-      : countOtherBilledRegions(table) * (replicated + local + (indexUnits ?? 0));
+      : countOtherBilledRegions(table) * (replicated + lsiUnits + (indexUnits ?? 0));
   return {
     units,
     ...(indexUnits === undefined ? {} : { indexUnits }),
-    ...(local === 0 ? {} : { localIndexUnits: local }),
+    ...(lsiUnits === 0 ? {} : { localIndexUnits: lsiUnits }),
     ...(remoteUnits === 0 ? {} : { otherRegionUnits: remoteUnits }),
   };
 }
@@ -59,11 +60,11 @@ export function computeWriteCharge(
 /** A transaction's writes are replicated to other Regions, and charged there, as single writes. */
 function computeReplicatedCommitUnits(
   write: AnyWrite,
-  found: CurrentItem,
+  currentItem: CurrentItem,
   newImage: Image,
 ): number {
   const isWritten = write.kind === "commit-part" && write.part.action.kind !== "condition-check";
-  return isWritten ? writeUnits(found.bytes, newImage.bytes) : 0;
+  return isWritten ? writeUnits(currentItem.bytes, newImage.bytes) : 0;
 }
 
 /** The largest partial kilobyte, in bytes. The injected bug subtracts it to round sizes down. */
@@ -75,52 +76,57 @@ const maxPartialKilobyte = 1_023;
  */
 export function computeTableWriteUnits(
   write: AnyWrite,
-  found: Pick<CurrentItem, "bytes"> & Partial<CurrentItem>,
-  after: number,
+  currentItem: Pick<CurrentItem, "bytes"> & Partial<CurrentItem>,
+  newBytes: number,
 ): number {
-  const { bytes: before } = found;
+  const { bytes: oldBytes } = currentItem;
   switch (write.kind) {
     case "prepare-part": {
       const { action } = write.part;
-      if (action.kind === "condition-check") return conditionCheckUnits(before);
+      if (action.kind === "condition-check") return conditionCheckUnits(oldBytes);
       if (action.kind === "change-document") {
-        return transactWriteUnits(before, computeSizeAfterChange(action, found.value));
+        return transactWriteUnits(oldBytes, computeSizeAfterChange(action, currentItem.value));
       }
-      return transactWriteUnits(before, "bytes" in action ? action.bytes : 0);
+      return transactWriteUnits(oldBytes, "bytes" in action ? action.bytes : 0);
     }
     case "commit-part":
     case "cancel-part":
       return 0;
     case "index-write":
-      return write.expired === undefined ? writeUnits(before, after) : expiryUnits;
+      return write.expired === undefined ? writeUnits(oldBytes, newBytes) : expiryUnits;
     default:
-      return writeUnits(before, after);
+      return writeUnits(oldBytes, newBytes);
   }
 }
 
 /**
- * A failed condition is charged. So is a canceled transaction, with each action charged as if it
- * had run. AWS does not document whether a single write that conflicts with a transaction is
- * charged; in this model it is not.
+ * Returns the WCU that a rejected write consumes, or undefined if it is free. A failed condition is
+ * charged. So is a canceled transaction, with each action charged as if it had run. AWS does not
+ * document whether a single write that conflicts with a transaction is charged; in this model it is
+ * not.
  */
 export function computeRejectedWriteUnits(
   write: AnyWrite,
-  found: CurrentItem,
+  currentItem: CurrentItem,
   reason: DynamoDbRejectionReason,
 ): number | undefined {
   if (write.kind === "prepare-part") {
-    return reason === "unsupported" ? undefined : computeTableWriteUnits(write, found, 0);
+    return reason === "unsupported" ? undefined : computeTableWriteUnits(write, currentItem, 0);
   }
   if (reason !== "condition-failed") return undefined;
   switch (write.kind) {
     case "put":
     case "update":
-      return failedConditionWriteUnits(write.kind, found.bytes, write.bytes);
+      return failedConditionWriteUnits(write.kind, currentItem.bytes, write.bytes);
     case "delete":
-      return failedConditionWriteUnits(write.kind, found.bytes, 0);
+      return failedConditionWriteUnits(write.kind, currentItem.bytes, 0);
     case "change-document": {
       const { kind } = write.change.write;
-      return failedConditionWriteUnits(kind === "put" ? "put" : "update", found.bytes, write.bytes);
+      return failedConditionWriteUnits(
+        kind === "put" ? "put" : "update",
+        currentItem.bytes,
+        write.bytes,
+      );
     }
     default:
       return undefined;

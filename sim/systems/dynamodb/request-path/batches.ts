@@ -40,16 +40,16 @@ export function enforceBatchSizeLimit(
   partition: string,
   response: Response,
 ): Response {
-  const open = state.batches?.get(batch);
-  if (open === undefined || response.kind !== "done" || response.itemBytes === undefined)
+  const pendingBatch = state.batches?.get(batch);
+  if (pendingBatch === undefined || response.kind !== "done" || response.itemBytes === undefined)
     return response;
   const { itemBytes, request } = response;
-  const partitionBytes = (open.byPartition.get(partition) ?? 0) + itemBytes;
-  if (open.bytes + itemBytes > maxResponseBytes || partitionBytes > maxBytesPerPartition) {
+  const partitionBytes = (pendingBatch.byPartition.get(partition) ?? 0) + itemBytes;
+  if (pendingBatch.bytes + itemBytes > maxResponseBytes || partitionBytes > maxBytesPerPartition) {
     return { kind: "rejected", request, reason: "answer-full" };
   }
-  open.bytes += itemBytes;
-  open.byPartition.set(partition, partitionBytes);
+  pendingBatch.bytes += itemBytes;
+  pendingBatch.byPartition.set(partition, partitionBytes);
   return response;
 }
 
@@ -60,19 +60,19 @@ export function recordBatchResponse(
   response: Response,
   effects: RouterEffects,
 ): void {
-  const open = state.batches?.get(batch);
-  if (open === undefined) return;
-  open.answers.set(response.request, response);
-  if (open.answers.size < open.requests.length) return;
+  const pendingBatch = state.batches?.get(batch);
+  if (pendingBatch === undefined) return;
+  pendingBatch.answers.set(response.request, response);
+  if (pendingBatch.answers.size < pendingBatch.requests.length) return;
   state.batches?.delete(batch);
-  const answers = open.requests.map((request) => open.answers.get(request)!);
+  const answers = pendingBatch.requests.map((request) => pendingBatch.answers.get(request)!);
   const unprocessed = answers.filter(({ kind }) => kind !== "done").length;
   if (unprocessed === answers.length) {
-    return effects.send(open.client, { ...chooseBatchError(answers), request: batch });
+    return effects.send(pendingBatch.client, { ...chooseBatchError(answers), request: batch });
   }
   if (unprocessed > 0) effects.mark("left-unprocessed");
   const done = { kind: "done", request: batch, value: undefined, answers } as const;
-  effects.send(open.client, done, open.bytes);
+  effects.send(pendingBatch.client, done, pendingBatch.bytes);
 }
 
 /**

@@ -13,7 +13,10 @@ export interface RecentWrites {
 
 const generationSize = 2_048;
 
-/** Records the message. Reads and DynamoDB's own writes are idempotent, so they are never duplicates. */
+/**
+ * Returns true if this client write was seen recently, and otherwise remembers it. Reads and
+ * DynamoDB's own writes are idempotent, so they are never treated as duplicates.
+ */
 export function isDuplicateWrite(
   state: { recentWrites?: RecentWrites },
   message: DynamoMessage,

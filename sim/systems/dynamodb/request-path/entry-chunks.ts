@@ -6,8 +6,9 @@
 import type { EntryChunk, PartitionEntry, PartitionRange } from "./partition-entry.ts";
 
 /**
- * The chunks [`firstChunk`, `endChunk`), their `entries`, and the entries [`first`, `end`) that
- * overlap a key range.
+ * The location of the entries that overlap a key range. [`firstChunk`, `endChunk`) are the affected
+ * chunks, `entries` holds all entries of those chunks, and [`first`, `end`) are the indexes in
+ * `entries` that overlap the range.
  */
 export interface OverlapLocation {
   readonly firstChunk: number;
@@ -25,10 +26,10 @@ const maxEntriesPerChunk = 128;
 
 /** Divides sorted entries into chunks of nearly equal size. */
 export function splitIntoChunks(entries: readonly PartitionEntry[]): EntryChunk[] {
-  const parts = Math.ceil(entries.length / maxEntriesPerChunk);
-  return Array.from({ length: parts }, (_, part) => {
-    const start = Math.floor((part * entries.length) / parts);
-    const end = Math.floor(((part + 1) * entries.length) / parts);
+  const chunkCount = Math.ceil(entries.length / maxEntriesPerChunk);
+  return Array.from({ length: chunkCount }, (_, chunkIndex) => {
+    const start = Math.floor((chunkIndex * entries.length) / chunkCount);
+    const end = Math.floor(((chunkIndex + 1) * entries.length) / chunkCount);
     const chunkEntries = entries.slice(start, end);
     return {
       from: chunkEntries[0]!.range.from,
@@ -70,8 +71,9 @@ export function locateOverlap(
   // A range below all entries belongs at the start of the first chunk.
   endChunk = Math.min(Math.max(endChunk, firstChunk + 1), chunks.length);
   const entries = collectEntries(chunks, firstChunk, endChunk);
-  const before = findFloorIndex(entries, range.from, (entry) => entry.range.from);
-  const first = before >= 0 && reachesInto(entries[before]!, range.from) ? before : before + 1;
+  const floorIndex = findFloorIndex(entries, range.from, (entry) => entry.range.from);
+  const first =
+    floorIndex >= 0 && reachesInto(entries[floorIndex]!, range.from) ? floorIndex : floorIndex + 1;
   let end = first;
   while (end < entries.length && beginsBefore(entries[end]!.range.from, range.to)) end += 1;
   return { firstChunk, endChunk, entries, first, end };
@@ -91,7 +93,10 @@ export function spliceChunks(
   return [...chunks.slice(0, firstChunk), ...touched, ...chunks.slice(endChunk)];
 }
 
-/** Avoids a copy in the common case of a single chunk. */
+/**
+ * Returns the entries of the chunks [`first`, `end`), without a copy in the common case of a single
+ * chunk.
+ */
 function collectEntries(
   chunks: readonly EntryChunk[],
   first: number,

@@ -1,6 +1,11 @@
 /**
  * The router's best guess of each partition's leader. A hint starts from the route, is corrected by
  * replicas, and is dropped if the replica is unresponsive.
+ *
+ * `state.beliefs` holds the hints by partition. `state.voices` counts the messages received from
+ * storage nodes, and `voice` is one message's number in that count. A hint's `since` is the count
+ * when the hint was set, so only later messages are evidence for its leader. Until one arrives, the
+ * hint keeps the previous leader's last-heard time (`heardBefore`).
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -15,8 +20,8 @@ import type { LeaderHint, RouterEffects, RouterState } from "./state.ts";
  */
 export function getLeaderHint(state: RouterState, route: Route): LeaderHint {
   const { id, version, members, leader } = route;
-  const known = state.beliefs.get(id);
-  if (known === undefined) {
+  const existingHint = state.beliefs.get(id);
+  if (existingHint === undefined) {
     const hint: LeaderHint = {
       leader: leader ?? members[0]!,
       version,
@@ -26,12 +31,12 @@ export function getLeaderHint(state: RouterState, route: Route): LeaderHint {
     state.beliefs.set(id, hint);
     return hint;
   }
-  if (version > known.version) {
-    known.version = version;
-    const mayStay = leader === undefined && members.includes(known.leader);
-    if (!mayStay) setLeaderHint(state, known, leader ?? members[0]!);
+  if (version > existingHint.version) {
+    existingHint.version = version;
+    const keepsLeader = leader === undefined && members.includes(existingHint.leader);
+    if (!keepsLeader) setLeaderHint(state, existingHint, leader ?? members[0]!);
   }
-  return known;
+  return existingHint;
 }
 
 export function setLeaderHint(state: RouterState, hint: LeaderHint, leader: Address): void {
@@ -41,8 +46,8 @@ export function setLeaderHint(state: RouterState, hint: LeaderHint, leader: Addr
 }
 
 /**
- * Returns when the presumed leader's node last responded to anything. It may be alive but unable to
- * write.
+ * Returns when the presumed leader's node last responded to anything. A response shows only that
+ * the node is alive, not that it can write.
  */
 export function getLeaderLastHeard(state: RouterState, hint: LeaderHint): LocalTime {
   const heard = state.heard.get(getHostAddress(hint.leader));
@@ -75,8 +80,8 @@ export function pickReplica(
   const resolution = 1 << 20;
   const roll = effects.pick(resolution) / resolution;
   const share = state.setup.config.eventualReadsAtLeader;
-  const others = members.length - 1;
-  if (roll < share || others === 0) return leader;
-  const chosen = Math.floor(((roll - share) / (1 - share)) * others);
+  const followerCount = members.length - 1;
+  if (roll < share || followerCount === 0) return leader;
+  const chosen = Math.floor(((roll - share) / (1 - share)) * followerCount);
   return members[chosen < members.indexOf(leader) ? chosen : chosen + 1]!;
 }

@@ -39,7 +39,9 @@ export interface BalancerState {
   heard: Map<Address, LocalTime>;
   /** The time until which each unresponsive router is skipped. */
   resting: Map<Address, LocalTime>;
+  /** The round-robin counter for choosing a router. */
   turn: number;
+  /** True while the timer that checks for timeouts is set. */
   sweeping: boolean;
   recentWrites?: RecentWrites;
 }

@@ -7,7 +7,14 @@ import type { Bug } from "../bugs.ts";
 import { configure } from "../config.ts";
 import type { LookUp, Route } from "../messages/routing.ts";
 import { metadataServer } from "./metadata-service.ts";
-import { createRoleHarness, halves, mapOf, marks, routeTo, sent } from "./role-harness.test-helper.ts";
+import {
+  createRoleHarness,
+  halves,
+  mapOf,
+  marks,
+  routeTo,
+  sent,
+} from "./role-harness.test-helper.ts";
 
 const peers = ["metadata-b", "metadata-c"] as Address[];
 

@@ -91,8 +91,9 @@ function onMessage(
 }
 
 /**
- * Acknowledges a change only once all servers have it, because this one could crash and lose it.
- * Until then the node keeps resending.
+ * Handles a route change from a storage node. The change is acknowledged only once all peers have
+ * it, because this server could crash and lose it. Until then the partition is in `state.passing`,
+ * and the node keeps resending.
  */
 function onRouteChanged(
   state: MetadataState,
@@ -150,8 +151,9 @@ function onAllRoutes(
 function requestMapFromNextPeer(state: MetadataState, effects: MetadataEffects): void {
   if (state.ready) return;
   const { peers, routes, config } = state.setup;
-  const next = peers[state.asked];
-  if (next === undefined) {
+  // `state.asked` counts the peers tried so far.
+  const peer = peers[state.asked];
+  if (peer === undefined) {
     for (const table of routes.tables.keys()) {
       for (const route of listTableRoutes(routes, table)) mergeRoute(state, route);
     }
@@ -159,6 +161,6 @@ function requestMapFromNextPeer(state: MetadataState, effects: MetadataEffects):
     return effects.mark("metadata-starts-over");
   }
   state.asked += 1;
-  effects.send(next, { kind: "ask-routes" });
+  effects.send(peer, { kind: "ask-routes" });
   effects.setTimer("ask", config.metadataRepeat, config.metadataRepeat);
 }

@@ -32,6 +32,7 @@ export interface MetadataState {
   routes: PartitionMap;
   /** Unacknowledged changes by partition. Only the newest change of each is forwarded. */
   passing: Map<string, PendingRouteChange>;
+  /** True while the timer that resends unacknowledged changes is set. */
   repeating: boolean;
   /** True if the server has a map and can serve lookups. */
   ready: boolean;
@@ -50,9 +51,9 @@ export function onTableSteps(
   message: TableSteps,
   effects: MetadataEffects,
 ): void {
-  const followed = applyTableSteps(state.tables, new Map(), message, from, effects);
-  if (followed === undefined) return;
-  const { have, specs, fresh } = followed;
+  const update = applyTableSteps(state.tables, new Map(), message, from, effects);
+  if (update === undefined) return;
+  const { have, specs, fresh } = update;
   state.tables = { have, specs };
   for (const { table, spec, routes } of fresh) {
     if (spec === undefined) state.routes = withTable(state.routes, table, []);

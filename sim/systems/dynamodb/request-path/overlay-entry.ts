@@ -9,12 +9,12 @@ export function overlayEntry(
   existing: readonly PartitionEntry[],
   entry: PartitionEntry,
 ): PartitionEntry[] | undefined {
-  const staying = existing.filter(({ version }) => version >= entry.version);
-  const free = findUncoveredRanges(entry.range, staying);
-  if (free.length === 0) return undefined;
+  const sameOrNewer = existing.filter(({ version }) => version >= entry.version);
+  const uncovered = findUncoveredRanges(entry.range, sameOrNewer);
+  if (uncovered.length === 0) return undefined;
   const merged = [
-    ...staying,
-    ...free.map((range) => restrictEntry(entry, range)),
+    ...sameOrNewer,
+    ...uncovered.map((range) => restrictEntry(entry, range)),
     ...findOverhangs(existing, entry),
   ];
   return merged.sort((left, right) => (left.range.from < right.range.from ? -1 : 1));
@@ -25,14 +25,14 @@ function findUncoveredRanges(
   range: PartitionRange,
   entries: readonly PartitionEntry[],
 ): PartitionRange[] {
-  const free: PartitionRange[] = [];
+  const uncovered: PartitionRange[] = [];
   let from: string | undefined = range.from;
   for (const { range: taken } of entries) {
-    if (from !== undefined && from < taken.from) free.push({ from, to: taken.from });
+    if (from !== undefined && from < taken.from) uncovered.push({ from, to: taken.from });
     from = taken.to;
   }
-  if (from !== undefined && isBelow(from, range.to)) free.push({ from, to: range.to });
-  return free;
+  if (from !== undefined && isBelow(from, range.to)) uncovered.push({ from, to: range.to });
+  return uncovered;
 }
 
 /**

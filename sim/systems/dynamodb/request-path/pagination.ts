@@ -1,9 +1,12 @@
 /**
  * Runs a query or scan across partitions, one at a time, until the page is full. The items of one
- * partition key can span several partitions, because ranges are split by hash and sort key (§3).
+ * partition key can span several partitions, because ranges are split by hash and sort key (ATC
+ * '22, §3).
  *
  * The paper does not say which component does this. In this model the router combines the
- * partitions' pages and reports where the last one ended.
+ * partitions' pages and reports where the last one ended. A `PageWalk` tracks the progress: `rest`
+ * is the key range not yet requested, and `fetched` is the RCU spent fetching attributes that an
+ * LSI does not project.
  */
 
 import type { Done, Page, PageItem, PageRequest } from "../../../client/operation.ts";
@@ -65,7 +68,8 @@ export function onPartitionPage(
   const { walk, request } = pending;
   const queriedRoute = pending.route;
   if (walk === undefined || queriedRoute === undefined || !isPageRequest(request)) return;
-  // A duplicate of this response can arrive while the route to the next partition is looked up.
+  // Forget the ID of this partition's request, so that a duplicate response is ignored if it
+  // arrives while the next route is being looked up.
   state.steps.delete(done.request);
   const fullPage = done.page ?? { items: [], last: undefined };
   const page = clipToRoute(request, fullPage, queriedRoute);
@@ -74,8 +78,8 @@ export function onPartitionPage(
   walk.items = [...walk.items, ...page.items];
   walk.read += read.items;
   walk.bytes = [...walk.bytes, read.bytes];
-  // Each partition rounds up its own reads for its capacity accounting, but the client's page is
-  // rounded only once.
+  // Add only the units charged beyond the read itself. Each partition rounds up its own reads for
+  // its capacity accounting, but the client's page is rounded only once, in `finishPage`.
   walk.fetched += (done.units ?? 0) - readUnits(getReadCounts(fullPage).bytes, request.consistency);
   walk.version = Math.max(walk.version, done.version ?? 0);
   if (last !== undefined && !isBoundary(last))
@@ -89,6 +93,7 @@ export function onPartitionPage(
   if (sumBytesRead(walk) >= maxPageBytes)
     return finishPage(state, pending, walk, walk.startAfter, effects);
   pending.cursor = getRoutingCursor(request, rest);
+  // Reset the timeout and retry state for the next partition.
   pending.arrived = at;
   pending.hops = 0;
   pending.hints = 0;
@@ -109,8 +114,8 @@ function clipToRoute(request: PageRequest, page: Page, { range }: Route): Page {
   const isInside = (item: PageItem): boolean => contains(range, toStoredKey(request, item));
   const ends = [items[0], items[items.length - 1]];
   if (ends.every((item) => item === undefined || isInside(item))) return page;
-  const inside = last !== undefined && contains(range, last);
-  return { ...page, items: items.filter(isInside), last: inside ? last : undefined };
+  const isLastInside = last !== undefined && contains(range, last);
+  return { ...page, items: items.filter(isInside), last: isLastInside ? last : undefined };
 }
 
 /**
@@ -137,6 +142,7 @@ const sumReturnedBytes = (
   maxItemBytes = Number.POSITIVE_INFINITY,
 ): number => items.reduce((sum, { bytes }) => sum + Math.min(bytes, maxItemBytes), 0);
 
+/** Returns an item's B-tree key. For an index entry, `of` is the key of the base table item. */
 function toStoredKey({ table }: PageRequest, { key, sort, of }: PageItem): string {
   if (table === undefined) return key;
   if (of === undefined) return itemKey(key, sort);

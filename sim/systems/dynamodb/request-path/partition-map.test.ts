@@ -122,7 +122,10 @@ test("a map can start empty and reports which keys it does not cover", (t) => {
   t.is(findPartitionEntry(one, "orders", "a"), undefined);
   t.is(findPartitionEntry(one, "orders", "b")?.id, "p");
   t.is(findPartitionEntry(one, "orders", "c"), undefined);
-  t.is(describeCoverageGap(one, "orders"), 'expected partition p to start at "", but it starts at "b"');
+  t.is(
+    describeCoverageGap(one, "orders"),
+    'expected partition p to start at "", but it starts at "b"',
+  );
   const two = withEntries(one, "orders", [entryOf("first", "", "b")]);
   t.is(describeCoverageGap(two, "orders"), 'no partition covers the keys from "c" onward');
   t.true(coversAll(withEntries(two, "orders", [entryOf("last", "c", undefined)]), "orders"));

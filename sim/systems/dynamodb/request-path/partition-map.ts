@@ -84,16 +84,16 @@ export const coversAll = (map: PartitionMap, table: string): boolean =>
  * Describes the first gap or overlap in the table's entries. Returns undefined if there is none.
  */
 export function describeCoverageGap(map: PartitionMap, table: string): string | undefined {
-  let reached: string | undefined = "";
+  let coveredUpTo: string | undefined = "";
   for (const { id, range } of listTableEntries(map, table)) {
-    if (range.from !== reached) {
-      return `expected partition ${id} to start at ${formatKey(reached)}, but it starts at ${formatKey(range.from)}`;
+    if (range.from !== coveredUpTo) {
+      return `expected partition ${id} to start at ${formatKey(coveredUpTo)}, but it starts at ${formatKey(range.from)}`;
     }
-    reached = range.to;
+    coveredUpTo = range.to;
   }
-  return reached === undefined
+  return coveredUpTo === undefined
     ? undefined
-    : `no partition covers the keys from ${formatKey(reached)} onward`;
+    : `no partition covers the keys from ${formatKey(coveredUpTo)} onward`;
 }
 
 function withEntry(chunks: readonly EntryChunk[], entry: PartitionEntry): readonly EntryChunk[] {

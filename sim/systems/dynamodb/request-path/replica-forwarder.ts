@@ -38,6 +38,10 @@ export function forwardToPartition(
   forward(state, pending, route, target, at, effects);
 }
 
+/**
+ * Sends the request to `target`. `pending.hops` counts the replicas tried in this partition, and
+ * `state.turn` numbers the router's messages to replicas.
+ */
 export function forward(
   state: RouterState,
   pending: RoutedRequest,
@@ -63,8 +67,8 @@ export function forward(
 }
 
 /**
- * Builds the forwarded message. A standalone replica has no partition ID, so it gets the client's
- * request unchanged.
+ * Builds the forwarded message. A standalone replica has an empty partition ID and gets the
+ * client's request unchanged.
  */
 function createForwardMessage(
   state: RouterState,
@@ -107,6 +111,7 @@ function createPageStep(
   const itemsRead = walk?.read ?? 0;
   const limit = request.limit === undefined ? undefined : request.limit - itemsRead;
   const part = { ...request, request: step, startAfter: walk?.startAfter, limit };
+  // Tell the partition how many bytes earlier partitions have read for this page.
   const gathered = walk === undefined ? 0 : sumBytesRead(walk);
   return gathered === 0 ? part : { ...part, gathered };
 }
@@ -126,6 +131,7 @@ export function holdForRetry(
   effects: RouterEffects,
 ): void {
   pending.stage = "held";
+  // Reset the count of leader redirects followed.
   pending.hints = 0;
   if (state.retrying) return;
   state.retrying = true;

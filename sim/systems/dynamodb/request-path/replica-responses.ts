@@ -20,6 +20,7 @@ export function onResponse(
 ): void {
   const pending = findPendingRequest(state, response.request);
   if (pending === undefined) return;
+  // Only a query or scan has a `walk`. Its request to each partition has its own ID (`step`).
   if (pending.walk !== undefined && response.kind === "done") {
     return onPartitionPage(state, pending, response, at, effects);
   }
@@ -29,8 +30,9 @@ export function onResponse(
 }
 
 /**
- * The request had no effect, so follow the replica's leader hint, or wait briefly and try another
- * replica.
+ * Handles a response from a replica that is not the leader. The request had no effect, so the
+ * router follows the replica's leader hint, or waits briefly and tries another replica.
+ * `pending.hints` limits the hints followed, because two replicas can point at each other.
  */
 export function onNotLeader(
   state: RouterState,

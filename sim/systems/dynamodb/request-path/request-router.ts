@@ -74,6 +74,8 @@ export const requestRouter: Role<RouterState, DynamoMessage, never, RouterSetup>
 
   start(_self, setup, { restarted }, at, effects) {
     requestTablesAfterRestart(setup.control, restarted, effects);
+    // A cold router starts with an empty route cache. The state's fields are documented in
+    // `RouterState`.
     const isCold = setup.metadata.length > 0 && (setup.cold === true || restarted);
     return {
       setup,
@@ -85,8 +87,9 @@ export const requestRouter: Role<RouterState, DynamoMessage, never, RouterSetup>
       admission: routerAdmission(setup.config, setup.admission ?? [], setup.tables ?? noTables, at),
       pending: new Map(),
       steps: new Map(),
-      // Start at the clock value so that numbers are not reused after a restart. A router forwards
-      // less than one request per microsecond.
+      // `turn` is the sequence number of messages to replicas. It starts at the clock value so that
+      // numbers are not reused after a restart. A router forwards less than one request per
+      // microsecond.
       turn: Math.max(0, at),
       sweeping: false,
       retrying: false,
@@ -265,11 +268,6 @@ function createPendingRequest(client: Address, request: AnyRequest, at: LocalTim
 }
 
 /**
- * Routes queries and scans on an index. A GSI is stored as a separate table, and an LSI is stored
- * in its base table.
- */
-
-/**
  * Rewrites a GSI request to target the index's table. Returns undefined if the index does not
  * exist, or if the request asks a GSI for a strongly consistent read or for unprojected attributes
  * (developer guide, GSI).
@@ -282,6 +280,7 @@ export function resolveIndexRequest(
   if (!isPageRequest(request) || request.index === undefined) return request;
   const { index, ...page } = request;
   const indexes = tables?.get(page.table ?? "")?.indexes ?? [];
+  // `called` is the name that requests use, if it differs from the index's internal name.
   const spec = indexes.findLast(({ name, called = name }) => called === index);
   if (spec === undefined) return undefined;
   if (!isGlobal(spec)) return request;

@@ -134,8 +134,8 @@ export function getFullRequestRange(request: PageRequest): KeyRange {
 }
 
 /**
- * Returns a parallel scan segment: an equal share of the hash space, which never divides an item
- * collection.
+ * Returns the key range of parallel scan segment `index` out of `of` segments. It is an equal share
+ * of the hash space, which never divides an item collection.
  */
 function segmentRange({ segment }: Scan): KeyRange {
   if (segment === undefined) return wholeRange;

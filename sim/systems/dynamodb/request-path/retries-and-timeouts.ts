@@ -1,10 +1,11 @@
 /**
  * How a router handles replicas that cannot serve or do not respond.
  *
- * The paper describes neither case. In this model, while there is no leader the router retries for
- * a limited time and then rejects the request. A write that got no response may have taken effect,
- * so it is never resent. The client gets an error saying that the outcome is unknown, and decides
- * what to do.
+ * The DynamoDB paper (ATC '22) describes neither case. In this model, while there is no leader the
+ * router holds the request, retries it until `routerGivesUp` has passed, and then rejects it. A
+ * replica times out after `routerPatience`. A write that got no response may have taken effect, so
+ * it is never resent. The client gets an error saying that the outcome is unknown, and decides what
+ * to do.
  */
 
 import type { Response } from "../../../client/operation.ts";
@@ -45,6 +46,7 @@ function resend(
 ): void {
   const route = findCachedRoute(state, pending);
   if (route === undefined) return lookUpRoute(state, pending, at, effects);
+  // Allow another attempt on the route that a storage node rejected earlier.
   pending.refused = undefined;
   forward(state, pending, route, getLeaderHint(state, route).leader, at, effects);
 }

@@ -1,6 +1,7 @@
 /**
  * The router's cache of the partition map (ATC '22, §6.6). It has a bounded size, and the newest
- * version wins for each key.
+ * version wins for each key. `state.routes` holds the routes, `state.cached` lists their partitions
+ * from oldest to newest, and `state.beliefs` holds each partition's leader hint.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -62,9 +63,9 @@ export function cacheRoutes(state: RouterState, routes: readonly Route[]): void 
 }
 
 function evictOldest(state: RouterState): void {
-  const [first] = state.cached;
-  if (first === undefined) return;
-  const [id, table] = first;
+  const [oldest] = state.cached;
+  if (oldest === undefined) return;
+  const [id, table] = oldest;
   state.cached.delete(id);
   state.beliefs.delete(id);
   state.routes = withTable(

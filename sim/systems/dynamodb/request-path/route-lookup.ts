@@ -24,7 +24,10 @@ export function refreshRoute(
   sendLookup(state, pending, effects.pick(metadata.length), "route", effects);
 }
 
-/** Looks up the route and makes the request wait for the result. */
+/**
+ * Looks up the route and makes the request wait for the result. `pending.asks` counts the lookups
+ * sent, and `pending.asked` is the index of the metadata server that got the last one.
+ */
 export function lookUpRoute(
   state: RouterState,
   pending: RoutedRequest,
@@ -40,7 +43,10 @@ export function lookUpRoute(
   scheduleHedge(state, effects);
 }
 
-/** The original design fetched a table's entire map on first use. */
+/**
+ * Returns how much a lookup fetches. The original on-miss design fetched a table's entire map on
+ * first use.
+ */
 const getLookupScope = ({ setup }: RouterState): LookUp["wanted"] =>
   setup.config.routeRefresh === "on-miss" ? "table" : "route";
 
@@ -82,6 +88,7 @@ export function hedgeLookups(state: RouterState, at: LocalTime, effects: RouterE
       continue;
     }
     waiting = true;
+    // The wait doubles with each attempt. The exponent is capped so that the shift cannot overflow.
     const wait = (lookUpHedge * (1 << Math.min(20, pending.asks - 1))) as Duration;
     if (at >= after(pending.askedAt, wait)) retryAtAnotherServer(state, pending, at, effects);
   }

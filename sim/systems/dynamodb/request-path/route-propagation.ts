@@ -1,6 +1,8 @@
 /**
  * Propagates a route change to every metadata server (ATC '22, §6.6). The server that receives the
- * change forwards it to all others and resends it until they acknowledge it.
+ * change forwards it to all others and resends it until they acknowledge it. `state.passing` holds
+ * the changes in progress by partition, each with the peers that have not acknowledged it
+ * (`waiting`).
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -20,7 +22,7 @@ export function scheduleRoutePropagation(
   const { peers, config } = state.setup;
   if (peers.length === 0) return;
   state.passing.set(route.id, { route, waiting: [...peers], sent: false });
-  const { metadataPush: median, metadataPushSlow: slow } = config;
+  const { metadataPush: median, metadataPushSlow: p99 } = config;
   const typicalMax = Math.ceil(1.5 * median) as Duration;
   if (effects.pick(100) >= 2) {
     effects.setTimer(`pass-${route.id}`, Math.floor(median / 2) as Duration, typicalMax);
@@ -28,18 +30,18 @@ export function scheduleRoutePropagation(
     effects.setTimer(
       `pass-${route.id}`,
       typicalMax,
-      Math.max(typicalMax, 2 * slow - typicalMax) as Duration,
+      Math.max(typicalMax, 2 * p99 - typicalMax) as Duration,
     );
   }
 }
 
 /** Sends the change to the peers that have not acknowledged it. */
 export function sendRouteChange(state: MetadataState, id: string, effects: MetadataEffects): void {
-  const passing = state.passing.get(id);
-  if (passing === undefined) return;
-  passing.sent = true;
-  for (const server of passing.waiting) {
-    effects.send(server, { kind: "pass-route", route: passing.route });
+  const propagation = state.passing.get(id);
+  if (propagation === undefined) return;
+  propagation.sent = true;
+  for (const server of propagation.waiting) {
+    effects.send(server, { kind: "pass-route", route: propagation.route });
   }
   scheduleResend(state, effects);
 }
@@ -49,10 +51,10 @@ export function onRouteAcknowledged(
   from: Address,
   { partition, version }: RoutePassed,
 ): void {
-  const passing = state.passing.get(partition);
-  if (passing === undefined || passing.route.version !== version) return;
-  passing.waiting = passing.waiting.filter((server) => server !== from);
-  if (passing.waiting.length === 0) state.passing.delete(partition);
+  const propagation = state.passing.get(partition);
+  if (propagation === undefined || propagation.route.version !== version) return;
+  propagation.waiting = propagation.waiting.filter((server) => server !== from);
+  if (propagation.waiting.length === 0) state.passing.delete(partition);
 }
 
 /** Resends all unacknowledged changes. */

@@ -7,7 +7,15 @@ import type { Bug } from "../bugs.ts";
 import { configure } from "../config.ts";
 import type { Route } from "../messages/routing.ts";
 import { requestRouter } from "./request-router.ts";
-import { createRoleHarness, halves, mapOf, marks, put, routeTo, sent } from "./role-harness.test-helper.ts";
+import {
+  createRoleHarness,
+  halves,
+  mapOf,
+  marks,
+  put,
+  routeTo,
+  sent,
+} from "./role-harness.test-helper.ts";
 
 const metadata = ["metadata-a", "metadata-b", "metadata-c"] as Address[];
 

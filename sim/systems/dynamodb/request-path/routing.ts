@@ -47,8 +47,8 @@ export function routeRequest(
 }
 
 /**
- * Expires a fixed fraction of cache accesses regardless of the request rate, because the published
- * number is a hit rate.
+ * Decides at random whether this cache access counts as expired. A fixed fraction of accesses
+ * expires, regardless of the request rate, because AWS has published only a hit rate.
  */
 function hasExpired({ setup }: RouterState, effects: RouterEffects): boolean {
   const { routeRefresh, routeExpiry } = setup.config;
@@ -76,12 +76,14 @@ export function onRoutesFound(
   const pending = state.pending.get(request);
   if (!isAlreadyCached(state, routes, pending?.route)) cacheRoutes(state, routes);
   if (pending?.stage !== "looking" || pending.cursor !== key) return;
-  // A cache that is too small for the table may already have evicted the route.
-  const covers = ({ range }: Route): boolean => contains(range, pending.cursor);
-  const found = findCachedRoute(state, pending) ?? routes.find(covers);
-  if (found === undefined) return rejectUnknownTable(state, pending, effects);
-  if (isSameRoute(found, pending.refused)) return holdForRetry(state, pending, effects);
-  forwardToPartition(state, pending, found, at, effects);
+  // Fall back to the routes in the response, because a cache that is too small for the table may
+  // already have evicted the route.
+  const containsCursor = ({ range }: Route): boolean => contains(range, pending.cursor);
+  const route = findCachedRoute(state, pending) ?? routes.find(containsCursor);
+  if (route === undefined) return rejectUnknownTable(state, pending, effects);
+  // If a storage node has already rejected this same route, wait before retrying.
+  if (isSameRoute(route, pending.refused)) return holdForRetry(state, pending, effects);
+  forwardToPartition(state, pending, route, at, effects);
 }
 
 /**
@@ -100,8 +102,9 @@ const isAlreadyCached = (
   cached.size < setup.config.routesCached;
 
 /**
- * If the node sent newer routes, retries immediately. Otherwise queries the metadata service (ATC
- * '22, §6.6). The request had no effect, so retrying a write is safe too.
+ * Handles a node's response that it does not have the key's partition. If the node sent newer
+ * routes, retries immediately. Otherwise queries the metadata service (ATC '22, §6.6). The request
+ * had no effect, so retrying a write is safe too.
  */
 export function onWrongPartition(
   state: RouterState,

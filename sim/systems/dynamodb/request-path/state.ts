@@ -45,7 +45,10 @@ export interface LeaderHint {
   leader: Address;
   /** Version of the route that named the leader. */
   version: number;
-  /** The value of `RouterState.voices` when the hint was set. */
+  /**
+   * The router's count of messages from storage nodes (`RouterState.voices`) when the hint was set.
+   * Only later messages count as hearing from this leader.
+   */
   since: number;
   /** When the previous presumed leader was last heard from. */
   heardBefore: LocalTime;
@@ -64,6 +67,7 @@ export interface PageWalk {
   bytes: readonly number[];
   /** RCU consumed by fetching attributes that an LSI does not project. */
   fetched: number;
+  /** The highest version in the partitions' responses so far. */
   version: number;
 }
 
@@ -80,6 +84,7 @@ export interface RoutedRequest {
    * The key that selects the current partition. It equals `key` unless the request reads a range.
    */
   cursor: string;
+  /** The progress so far, if the request is a query or scan. */
   readonly walk: PageWalk | undefined;
   /** When the request arrived, or when it moved on to the current partition. */
   arrived: LocalTime;
@@ -89,10 +94,14 @@ export interface RoutedRequest {
    */
   stage: "sent" | "held" | "looking";
   route: Route | undefined;
-  /** The replica that the request was last sent to, and when. */
+  /** The replica that the request was last sent to. */
   target: Address | undefined;
+  /** When the request was last sent to a replica. */
   sent: LocalTime;
-  /** For a query or scan: the request ID of the current step. */
+  /**
+   * For a query or scan: the request ID of the current step. A step is one request to one
+   * partition.
+   */
   step: RequestId | undefined;
   /** The number of steps so far. */
   steps: number;
@@ -105,12 +114,11 @@ export interface RoutedRequest {
   hints: number;
   /** The route that a storage node rejected without supplying a newer one. */
   refused: Route | undefined;
-  /**
-   * During a lookup: the number of metadata servers tried, the index of the last one, and when it
-   * was tried.
-   */
+  /** During a route lookup: the number of attempts so far. */
   asks: number;
+  /** The index of the metadata server that got the last lookup. */
   asked: number;
+  /** When the last lookup was sent. */
   askedAt: LocalTime;
 }
 
@@ -118,13 +126,13 @@ export interface RouterState {
   readonly setup: RouterSetup;
   /** The start time on the router's own clock. It is the initial last-heard time for all nodes. */
   readonly started: LocalTime;
-  /** An immutable snapshot. Each update creates a new one. */
+  /** The cached routes. The map is immutable, so each update replaces it. */
   routes: PartitionMap;
   /** Cached partitions, oldest first, each with its table. */
   cached: Map<string, string>;
   /** Leader hints for the partitions that have been used. */
   beliefs: Map<string, LeaderHint>;
-  /** When each storage node was last heard from, and the sequence number of that message. */
+  /** When each storage node was last heard from, and the value of `voices` for that message. */
   heard: Map<Address, { readonly at: LocalTime; readonly voice: number }>;
   /** The number of messages received from storage nodes. */
   voices: number;
@@ -137,8 +145,11 @@ export interface RouterState {
   steps: Map<RequestId, RequestId>;
   /** Sequence number for messages sent to replicas. */
   turn: number;
+  /** True while the timer that checks for replica timeouts is set. */
   sweeping: boolean;
+  /** True while the timer that retries held requests is set. */
   retrying: boolean;
+  /** True while the timer that hedges slow lookups is set. */
   hedging: boolean;
   /** Batches in progress, by request ID. Absent until first used. */
   batches?: Map<RequestId, PendingBatch>;
@@ -151,6 +162,7 @@ export interface RouterState {
    * avoided.
    */
   resting?: Map<Address, LocalTime>;
+  /** The IDs of recent writes, for detecting duplicates. Absent until first used. */
   recentWrites?: RecentWrites;
 }
 

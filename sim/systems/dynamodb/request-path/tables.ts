@@ -1,5 +1,6 @@
 /**
- * Updates a router's cache with the partitions of new tables and removes those of deleted tables.
+ * Updates a router's cache with the partitions of new tables and removes those of deleted tables. A
+ * table step is one change to a table's definition, sent by the control plane.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -15,15 +16,16 @@ export function onTableSteps(
   message: TableSteps,
   effects: RouterEffects,
 ): void {
-  const followed = applyTableSteps(
+  const update = applyTableSteps(
     state.tables,
     state.setup.tables ?? new Map(),
     message,
     from,
     effects,
   );
-  if (followed === undefined) return;
-  const { have, specs, fresh } = followed;
+  if (update === undefined) return;
+  // `have` counts the steps applied so far, and `fresh` lists the steps that were just applied.
+  const { have, specs, fresh } = update;
   state.tables = { have, specs };
   state.admission.modes = specs;
   for (const { table, spec, routes } of fresh) {
@@ -38,6 +40,7 @@ function forgetTable(state: RouterState, table: string): void {
   for (const [partition, partitionTable] of state.cached) {
     if (partitionTable !== table) continue;
     state.cached.delete(partition);
+    // Drop the partition's leader hint too.
     state.beliefs.delete(partition);
   }
 }

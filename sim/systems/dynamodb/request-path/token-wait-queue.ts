@@ -23,6 +23,10 @@ export function watchTokens({ setup, waiting }: RouterState, effects: RouterEffe
   effects.setTimer("tokens", tokenPatience, tokenPatience);
 }
 
+/**
+ * Removes the requests that admission control has decided from the queue, and returns them with
+ * their decisions.
+ */
 export function takeDecidedRequests(
   { waiting }: RouterState,
   decided: readonly AdmissionDecision[],

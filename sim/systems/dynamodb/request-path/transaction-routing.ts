@@ -45,8 +45,9 @@ function getForwardedTransactions(state: RouterState): Map<RequestId, ForwardedT
 }
 
 /**
- * Returns the first coordinator that is not known to be unresponsive, or undefined if transactions
- * are disabled.
+ * Returns the first coordinator that is not being avoided, or the first of all if every one is.
+ * `resting` maps each unresponsive coordinator to the time until which it is avoided. Returns
+ * undefined if transactions are disabled.
  */
 function pickCoordinator({ setup, resting }: RouterState, at: LocalTime): Address | undefined {
   const { coordinators = [] } = setup;

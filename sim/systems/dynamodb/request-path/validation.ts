@@ -114,13 +114,17 @@ interface KeyedRequest {
 }
 
 /**
- * Document tables are exempt. Their encoded keys can be longer than the actual keys, which the API
- * layer has already validated.
+ * True if the partition key or sort key is too long. Document tables are exempt, because their
+ * encoded keys can be longer than the actual keys, which the API layer has already validated.
  */
 const hasLongKey = ({ table = soleTable, key, sort }: KeyedRequest, tables: Tables): boolean =>
   (isKeyTooLong("partition", key) || isLong("sort", sort)) &&
   tables?.get(table)?.documents !== true;
 
+/**
+ * True if an attribute is too long to be a key of an index that exists at this time (between its
+ * `from` and `until`).
+ */
 function hasLongIndexKey(
   { table = soleTable, attributes }: Pick<Put, "table" | "attributes">,
   tables: Tables,

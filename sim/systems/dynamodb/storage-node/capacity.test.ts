@@ -4,7 +4,12 @@ import { seconds } from "../../../kernel/time.ts";
 import { pointAt } from "../../../parts/key-range.ts";
 import { type Config, configure } from "../config.ts";
 import type { Route } from "../messages/routing.ts";
-import { createRoleHarness, marks, routeTo, sent } from "../request-path/role-harness.test-helper.ts";
+import {
+  createRoleHarness,
+  marks,
+  routeTo,
+  sent,
+} from "../request-path/role-harness.test-helper.ts";
 import type { TableSpec } from "../tables.ts";
 import type { NodeSetup } from "./node-setup.ts";
 import { storageNode } from "./storage-node.ts";

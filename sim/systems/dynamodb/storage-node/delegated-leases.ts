@@ -1,8 +1,13 @@
 /**
- * Tracks the leases that groups have delegated to this node. For each local leader, it tracks which
- * followers' nodes renew the lease. For each local follower, it tracks which node's heartbeats
- * represent the leader. All groups start out delegated, and only differences from that are stored,
- * so an idle group costs nothing.
+ * Tracks the leases that replication groups have delegated to this node, so that heartbeats between
+ * nodes can replace each group's own heartbeats. A follower is "covered" when its node's heartbeat
+ * replies renew the leader's lease.
+ *
+ * For each local leader, `state.covers` records which followers' nodes renew the lease. For each
+ * local follower, `state.follows` records which node's heartbeats represent the leader. All groups
+ * start out delegated, and only differences from that are stored, so an idle group costs nothing.
+ * The initial delegations apply only until this node first restarts, that is, while `state.life` is
+ * 0.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -33,10 +38,15 @@ export function getNodeLease(state: NodeState, partition: string): NodeLease | u
     if (requestedAt !== undefined && since !== undefined && requestedAt >= since)
       granted.push(requestedAt);
   }
-  const asked = findNthLatest(granted, majority(delegation.peers.length + 1) - 1);
-  if (asked === undefined) return undefined;
+  // The lease starts at the latest request time that a majority has granted. The leader itself
+  // counts as one member of that majority.
+  const leaseStart = findNthLatest(granted, majority(delegation.peers.length + 1) - 1);
+  if (leaseStart === undefined) return undefined;
   const { leaderLease, clockBound } = state.setup.config;
-  return { ballot: delegation.ballot, end: after(asked, (leaderLease - clockBound) as Duration) };
+  return {
+    ballot: delegation.ballot,
+    end: after(leaseStart, (leaderLease - clockBound) as Duration),
+  };
 }
 
 /**
@@ -79,15 +89,16 @@ function getMutableDelegatedLease(state: NodeState, partition: string): Delegate
   return delegation;
 }
 
+/** Records that the node `by` now renews the lease for this group. */
 export function onCovered(
   state: NodeState,
   { partition, ballot, by, peers }: FollowerCovered,
   at: LocalTime,
 ): void {
-  const known = getMutableDelegatedLease(state, partition);
+  const existing = getMutableDelegatedLease(state, partition);
   const since = new Map<Address, LocalTime>();
-  if (known?.ballot === ballot) {
-    for (const [node, from] of known.since) if (peers.includes(node)) since.set(node, from);
+  if (existing?.ballot === ballot) {
+    for (const [node, from] of existing.since) if (peers.includes(node)) since.set(node, from);
   }
   // A grant requested before this time does not include this group.
   if (!since.has(by)) since.set(by, at);
@@ -95,7 +106,11 @@ export function onCovered(
   getOrCreatePeer(state, by, at);
 }
 
-/** A follower's agreement can be overtaken by its own withdrawal. The leader must then ask again. */
+/**
+ * Drops a delegation if the follower's node withdrew it or restarted after the time `sent`. The
+ * withdrawal can arrive before the follower's agreement does, and the leader must then request the
+ * delegation again.
+ */
 export function dropIfWithdrawn(
   state: NodeState,
   { partition, by, sent }: FollowerCovered,
@@ -136,13 +151,13 @@ export function dropGrantsFromNode(state: NodeState, by: Address, effects: NodeE
 
 /** Returns all partitions with a delegated lease on this node, in a deterministic order. */
 function listCoveredPartitions(state: NodeState): string[] {
-  const found = [...state.covers.keys()];
-  if (state.life > 0) return found;
+  const partitions = [...state.covers.keys()];
+  if (state.life > 0) return partitions;
   for (const route of state.setup.routes.values()) {
     const isLocalLeader = route.leader === getLocalReplicaAddress(state, route.id);
-    if (isLocalLeader && !state.covers.has(route.id)) found.push(route.id);
+    if (isLocalLeader && !state.covers.has(route.id)) partitions.push(route.id);
   }
-  return found;
+  return partitions;
 }
 
 export function onFollow(state: NodeState, { partition, leader }: Follow, at: LocalTime): void {
@@ -150,6 +165,10 @@ export function onFollow(state: NodeState, { partition, leader }: Follow, at: Lo
   getOrCreatePeer(state, leader, at).takenBack.delete(partition);
 }
 
+/**
+ * Revokes a local follower's delegation. `peer.takenBack` records the number of the first heartbeat
+ * reply that will report the revocation to the leader's node.
+ */
 export function onUnfollow(state: NodeState, { partition }: Unfollow, at: LocalTime): void {
   const leader = getLeaderNode(state, partition);
   state.follows.set(partition, undefined);

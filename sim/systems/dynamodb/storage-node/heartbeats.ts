@@ -2,7 +2,11 @@
  * Node heartbeats. One periodic message between two storage nodes replaces the heartbeats of all
  * groups with the leader on one node and a follower on the other
  * (`replication-group/delegation.ts`). A reply grants the lease to all of these groups except those
- * that it lists.
+ * in its `takenBack` list, whose followers have revoked the delegation.
+ *
+ * `life` is a node's incarnation number, which increases with each restart. Replies are numbered,
+ * and a heartbeat acknowledges the highest reply number received (`heard`) from the incarnation
+ * `heardLife`.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -15,7 +19,11 @@ import {
 } from "./delegated-leases.ts";
 import { getOrCreatePeer, type NodeEffects, type NodeState, type Peer } from "./node-state.ts";
 
-/** Sends a heartbeat to every peer and detects unresponsive ones. */
+/**
+ * Sends a heartbeat to every peer and detects unresponsive peers. A peer is `deaf` if it has
+ * stopped replying (last reply at `answered`), and `silent` if it has stopped sending heartbeats
+ * (last heartbeat at `beat`).
+ */
 export function onHeartbeatTimer(state: NodeState, at: LocalTime, effects: NodeEffects): void {
   const { heartbeat, detection, leaderLease } = state.setup.config;
   for (const [node, peer] of state.peers) {
@@ -58,6 +66,7 @@ export function onHeartbeat(
     peer.beatLife = life;
   }
   const { takenBack: revoked } = peer;
+  // Stop repeating the revocations that the peer has acknowledged.
   if (revoked.size > 0 && heardLife === state.life) {
     for (const [partition, number] of revoked) if (number <= heard) revoked.delete(partition);
   }

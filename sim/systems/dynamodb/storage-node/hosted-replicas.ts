@@ -1,7 +1,8 @@
 /**
  * Tracks the replicas that a storage node hosts: those in the initial layout, plus those assigned
  * by the control plane, minus those discarded. Changes are persisted, so that the node knows where
- * to send requests after a crash.
+ * to send requests after a crash. `state.giving` holds the discarded replicas whose removal is not
+ * on disk yet.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -60,7 +61,11 @@ export function hostReplica(
   effects.host({ address: replicaOn(partition, state.self), role: "replica", setup, disk });
 }
 
-/** Returns the table's current indexes and stream. */
+/**
+ * Returns the table's derived data, meaning its current indexes and stream. `helpers` lists the
+ * routers and stream servers that they use, and is present only if tables can change during the
+ * run.
+ */
 function getCurrentDerived(
   { setup, tables }: NodeState,
   table: string,
@@ -79,6 +84,7 @@ export function onDiscardReplica(state: NodeState, partition: string, effects: N
   effects.mark("replica-given-up");
   state.hosting.set(partition, false);
   state.giving.add(partition);
+  // End the replica's lease delegation, both as a leader (`covers`) and as a follower (`follows`).
   state.covers.set(partition, undefined);
   state.follows.set(partition, undefined);
   effects.persist({ kind: "given-up", partition });
@@ -108,12 +114,12 @@ export function onDrainNode(state: NodeState, effects: NodeEffects): void {
 
 /** Returns all hosted partitions in a deterministic order. */
 export function listHostedPartitions(state: NodeState): string[] {
-  const found: string[] = [];
+  const partitions: string[] = [];
   for (const partition of state.setup.routes.keys()) {
-    if (hostsPartition(state, partition)) found.push(partition);
+    if (hostsPartition(state, partition)) partitions.push(partition);
   }
   for (const [partition, isHosted] of state.hosting) {
-    if (isHosted && !state.setup.routes.has(partition)) found.push(partition);
+    if (isHosted && !state.setup.routes.has(partition)) partitions.push(partition);
   }
-  return found;
+  return partitions;
 }

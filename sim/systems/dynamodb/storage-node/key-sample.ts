@@ -50,7 +50,9 @@ export interface KeySpan {
 
 /** Fractions of the traffic above which a split would not help. These are not from the paper. */
 export interface SplitRules {
+  /** The limit on the hottest key's fraction of the traffic. */
   readonly hottestShare: number;
+  /** The limit on the fraction of accesses that move through the keys in sequence. */
   readonly movingShare: number;
 }
 
@@ -156,7 +158,10 @@ export function findReasonNotToSplit(
   return computeSequentialShare(sample) > rules.movingShare ? "moving-front" : undefined;
 }
 
-/** Of any n consecutive accesses, n / every are kept, give or take two. */
+/**
+ * Decides whether to sample this access. Of any n consecutive accesses, n / every are kept, give or
+ * take two.
+ */
 const isKept = (index: number, every: number): boolean =>
   Math.imul(index, golden) >>> 0 < 0x1_0000_0000 / every;
 

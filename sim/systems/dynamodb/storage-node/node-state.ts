@@ -36,13 +36,17 @@ export interface DelegatedLease {
 export interface Peer {
   /** When this node requested the newest lease that the peer has granted. */
   granted: LocalTime | undefined;
+  /** When the peer's last heartbeat reply arrived. */
   answered: LocalTime;
-  /** The highest reply number received from the peer's latest incarnation (`life`). */
+  /** The highest reply number received from the peer's latest incarnation. */
   heard: number;
+  /** The peer's incarnation number in its latest reply (see `NodeState.life`). */
   life: number;
-  /** When the peer's last heartbeat arrived, and which incarnation sent it. */
+  /** When the peer's last heartbeat arrived. */
   beat: LocalTime;
+  /** The peer's incarnation number in its last heartbeat. */
   beatLife: number;
+  /** The number of heartbeat replies sent to the peer, which also numbers them. */
   replies: number;
   /**
    * Groups whose local followers have revoked their delegation, each with the number of the first
@@ -66,8 +70,11 @@ export interface NodeState {
   readonly life: number;
   /** Admission control state for this node. */
   readonly admission: NodeAdmission;
+  /** The sequence number of the last request forwarded to a local replica. */
   turn: number;
+  /** Detects network duplicates among the requests from routers. */
   seen: ReplayWindow;
+  /** The requests that are waiting for a local replica's response. */
   asked: Map<RequestId, AdmittedRequest>;
   /** Routes that are newer than those in the setup. */
   routes: Map<string, Route>;
@@ -90,7 +97,10 @@ export interface NodeState {
   follows: Map<string, Address | undefined>;
   /** The current table definitions. Absent if they have not changed since the setup. */
   tables?: TrackedTables;
-  /** Tables that have changed, each with the number of the last step that changed it. */
+  /**
+   * Tables that have changed, each with the sequence number of the control plane's last change to
+   * it.
+   */
   changed?: Map<string, number>;
 }
 
@@ -140,6 +150,7 @@ export const getPartitionRoute = (state: NodeState, partition: string): Route | 
 export function hostsPartition(state: NodeState, partition: string): boolean {
   const changed = state.hosting.get(partition);
   if (changed !== undefined) return changed;
+  // `isFirst` is true if the node hosted the replica at the start of the run.
   return getLocalPlacement(state, partition).isFirst;
 }
 

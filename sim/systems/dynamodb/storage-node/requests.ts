@@ -1,4 +1,7 @@
-/** Forwards requests to local replicas and relays their responses to the routers. */
+/**
+ * Forwards requests to local replicas and relays their responses to the routers. `state.asked`
+ * holds the requests that are waiting for a replica's response.
+ */
 
 import type { RequestId, Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
@@ -33,6 +36,7 @@ export function onForward(
   at: LocalTime,
   effects: NodeEffects,
 ): void {
+  // Ignore a network duplicate, which is detected by the sender's sequence number (`turn`).
   if (!admitOnce(state.seen, from, turn)) return effects.mark("copy-ignored");
   if (!hostsPartition(state, partition)) {
     return sendWrongPartition(state, from, request.request, partition, request.key, effects);

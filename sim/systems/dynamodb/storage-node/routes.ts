@@ -1,6 +1,7 @@
 /**
  * Storage nodes are the authority on partition locations (ATC '22, §6.6). A replica reports every
  * route change to its node, and the leader's node reports it to the metadata service.
+ * `state.untold` holds the route changes that the metadata service has not yet acknowledged.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -21,16 +22,19 @@ export function onRouteChanged(
   // Only local replicas send routes to a node, for their own partition or for its children.
   const isHere = route.members.includes(replicaOn(route.id, state.self));
   if (isHere && !state.hosting.has(route.id)) state.hosting.set(route.id, true);
-  const known = getPartitionRoute(state, route.id);
-  if (!isNewer(route, known)) return;
-  // Consumption measured before a split does not apply to the remaining range.
-  if (known !== undefined && known.range.to !== route.range.to) {
+  const knownRoute = getPartitionRoute(state, route.id);
+  if (!isNewer(route, knownRoute)) return;
+  // A changed range means that the partition has split. Discard its usage monitor, because
+  // consumption measured before the split does not apply to the remaining range.
+  if (knownRoute !== undefined && knownRoute.range.to !== route.range.to) {
     state.admission.watches.delete(route.id);
   }
-  if (known === undefined && isHere) noteNewReplica(state.admission, route.id, route.table, at);
+  if (knownRoute === undefined && isHere)
+    noteNewReplica(state.admission, route.id, route.table, at);
   noteSplits(state.admission, route.id, route.table, route.splits ?? 0, at);
   state.routes.set(route.id, route);
   if (route.leader === undefined || getHostAddress(route.leader) !== state.self) return;
+  // `state.changed` lists the tables whose definitions have changed during the run.
   if (state.changed !== undefined) sendTableSpecToReplica(state, route.id, route.table, effects);
   const { metadata } = state.setup;
   if (metadata.length === 0) return;
@@ -59,13 +63,13 @@ export function onRouteResendTimer(state: NodeState, effects: NodeEffects): void
   if (state.untold.size > 0) scheduleRouteResend(state, effects);
 }
 
-/** All metadata servers have this version of the partition's route or a newer one. */
+/** Stops resending a route once all metadata servers have this version of it or a newer one. */
 export function onRoutePassed(state: NodeState, { partition, version }: RoutePassed): void {
   if (state.untold.get(partition)?.version === version) state.untold.delete(partition);
 }
 
-const isNewer = (route: Route, known: Route | undefined): boolean =>
-  known === undefined || route.version > known.version;
+const isNewer = (route: Route, knownRoute: Route | undefined): boolean =>
+  knownRoute === undefined || route.version > knownRoute.version;
 
 /** Returns the routes that this node knows for a key that was sent to the wrong partition. */
 export function findNewerRoutes(
@@ -73,12 +77,12 @@ export function findNewerRoutes(
   partition: string,
   key: string,
 ): readonly Route[] {
-  const found: Route[] = [];
+  const newerRoutes: Route[] = [];
   const partitionRoute = state.routes.get(partition);
-  if (partitionRoute !== undefined) found.push(partitionRoute);
+  if (partitionRoute !== undefined) newerRoutes.push(partitionRoute);
   // The node learns the routes of a split's children when it applies the split.
   for (const route of state.routes.values()) {
-    if (route.id !== partition && contains(route.range, key)) found.push(route);
+    if (route.id !== partition && contains(route.range, key)) newerRoutes.push(route);
   }
-  return found;
+  return newerRoutes;
 }

@@ -3,7 +3,12 @@ import type { Address } from "../../../kernel/role.ts";
 import { type Config, configure } from "../config.ts";
 import type { Route } from "../messages/routing.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { createRoleHarness, marks, routeTo, sent } from "../request-path/role-harness.test-helper.ts";
+import {
+  createRoleHarness,
+  marks,
+  routeTo,
+  sent,
+} from "../request-path/role-harness.test-helper.ts";
 import type { TableSpec } from "../tables.ts";
 import type { NodeSetup } from "./node-setup.ts";
 import { storageNode } from "./storage-node.ts";

@@ -1,8 +1,11 @@
 /**
- * Storage nodes that have node-level limits exchange their spare write capacity. A partition can
- * exceed its allocation only if the nodes of all its members have spare capacity (ATC '22, §4.1.1:
- * the leader collects this periodically). The same message reports the writes led from this node
- * that the recipient had to replicate. The paper does not say how a follower's node learns of that
+ * Storage nodes that have node-level limits exchange their spare write capacity, and store each
+ * other's reports in `admission.rooms`. A partition can exceed its allocation only if the nodes of
+ * all its members have spare capacity (ATC '22, §4.1.1: the leader collects this periodically).
+ *
+ * The same message carries `led`: the running total of write units that leaders on the sender have
+ * replicated to the recipient. The recipient stores it in `admission.ledBy` and charges the
+ * increase against its own capacity. The paper does not say how a follower's node learns of that
  * load.
  */
 

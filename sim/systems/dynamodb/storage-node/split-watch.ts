@@ -2,6 +2,9 @@
  * A storage node monitors the throughput and size of its partitions, and asks the control plane to
  * split partitions or move replicas (ATC '22, §4.3, §4.4). It repeats each request as long as the
  * cause remains, so requests survive a control plane crash.
+ *
+ * `admission.watches` holds a usage monitor for each partition. In a "split-wanted" message, `at`
+ * is the key at which to split, not a time.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -133,9 +136,13 @@ function reportLoad(state: NodeState, control: Address, at: LocalTime, effects: 
 type ReplicaShare = Pick<MoveCandidate, "partition" | "share">;
 
 /** Returns the fraction of the node's capacity that each local replica uses, busiest first. */
-function computeReplicaShares(state: NodeState, length: number, at: LocalTime): ReplicaShare[] {
+function computeReplicaShares(
+  state: NodeState,
+  durationSeconds: number,
+  at: LocalTime,
+): ReplicaShare[] {
   const { nodeReadCapacity, nodeWriteCapacity, consumptionWindow } = state.setup.config;
-  const windowSeconds = Math.min(length, consumptionWindow);
+  const windowSeconds = Math.min(durationSeconds, consumptionWindow);
   const shares: ReplicaShare[] = [];
   for (const [partition, { read, write }] of state.admission.watches) {
     const share =

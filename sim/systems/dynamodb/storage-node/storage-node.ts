@@ -52,6 +52,7 @@ export const storageNode: Role<NodeState, DynamoMessage, NodeRecord, NodeSetup> 
     scheduleSplitWatch(state, effects);
     scheduleSpareCapacityReport(state, effects);
     scheduleCapacityReport(state, effects);
+    // `setup.helpers` is set only if tables can be created, updated and deleted during the run.
     requestTablesAfterRestart(setup.helpers && setup.control, disk.restarted, effects);
     return state;
   },
@@ -110,6 +111,8 @@ function onMessage(
       return onAllocations(state, message, at);
     case "rates-changed":
       return onRatesChanged(state, message, at, effects);
+    // The next four messages start and stop the use of node heartbeats to renew a group's lease.
+    // "follow" comes from a local follower and "covered" from a local leader.
     case "follow":
       return onFollow(state, message, at);
     case "unfollow":
@@ -128,7 +131,8 @@ function onMessage(
     case "host-replica":
       return onHostReplica(state, message, effects);
     case "give-up":
-      // Otherwise this node would keep vouching for a replica that no longer exists.
+      // A local replica is no longer needed. Stop using node heartbeats on its behalf, or this node
+      // would keep granting leases for a replica that no longer exists.
       onUnfollow(state, { kind: "unfollow", partition: message.partition }, at);
       return onDiscardReplica(state, message.partition, effects);
     case "table-steps":

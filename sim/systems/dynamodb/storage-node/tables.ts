@@ -1,6 +1,7 @@
 /**
  * A storage node hosts the partitions of tables created during the run, and discards those of
- * deleted tables.
+ * deleted tables. Table changes arrive as numbered steps. A step without a `spec` deletes a table,
+ * a step with routes creates partitions, and any other step updates a table's definition.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -17,9 +18,10 @@ export function onTableSteps(
   message: TableSteps,
   effects: NodeEffects,
 ): void {
-  const followed = applyTableSteps(state.tables, state.setup.tables, message, from, effects);
-  if (followed === undefined) return;
-  const { have, specs, fresh } = followed;
+  const update = applyTableSteps(state.tables, state.setup.tables, message, from, effects);
+  if (update === undefined) return;
+  // `have` is the number of steps received so far, and `fresh` holds the new steps.
+  const { have, specs, fresh } = update;
   state.tables = { have, specs };
   state.admission.tables = specs;
   for (const [index, { table, spec, routes }] of fresh.entries()) {
@@ -31,6 +33,7 @@ export function onTableSteps(
   }
 }
 
+/** Records that step `number` changed the table, and notifies the table's local replicas. */
 function changeTable(state: NodeState, table: string, number: number, effects: NodeEffects): void {
   state.changed ??= new Map();
   state.changed.set(table, number);
@@ -72,7 +75,9 @@ function hostNewPartition(state: NodeState, route: Route, effects: NodeEffects):
   const { id: partition, table, range, members, leader: firstLeader } = route;
   if (!members.includes(replicaOn(partition, state.self)) || state.hosting.has(partition)) return;
   if (!state.routes.has(partition)) state.routes.set(partition, route);
+  // `standsAfter` is the delay before the first leader starts an election.
   const { splitPause: standsAfter } = state.setup.config;
+  // `state.life` is 0 until the node's first restart. Only then is the disk known to be new.
   const disk = state.life === 0 ? [{ kind: "formatted" }] : [];
   hostReplica(state, { members, firstLeader, partition, table, range, standsAfter }, disk, effects);
 }

@@ -1,4 +1,7 @@
-/** Injectable bugs for streams. All are off by default. */
+/**
+ * Injectable bugs for streams. All are off by default. `mistake` describes the bug, and `caughtBy`
+ * names the guarantee whose check detects it.
+ */
 
 export const streamBugs = {
   "stream-shows-uncommitted": {

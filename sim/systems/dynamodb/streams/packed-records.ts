@@ -13,7 +13,7 @@ export interface RecordCodec {
   unpack(text: string): unknown;
 }
 
-/** The per-record data of a `Shard`. */
+/** The per-record data of a `Shard`: the records and their arrival times (`came`). */
 export type ShardRecords = Pick<Shard, "records" | "came">;
 
 /**
@@ -21,7 +21,10 @@ export type ShardRecords = Pick<Shard, "records" | "came">;
  */
 const recordsPerPack = 1_000;
 
-/** Packs old records that are durable and visible to readers. Returns false if there were none. */
+/**
+ * Packs old records that are both durable (up to position `kept`) and visible to readers (up to
+ * position `shown`). Returns false if there were none.
+ */
 export function packOldRecords(
   { shards, shown, kept }: PartitionShards,
   packing: RecordCodec,
@@ -53,8 +56,8 @@ export function getRecordsAfter(
   after: Lsn,
   packing: RecordCodec | undefined,
 ): ShardRecords {
-  const old = packing && shard.packed?.find(({ to }) => to > after);
-  return old === undefined ? shard : (packing!.unpack(old.text) as ShardRecords);
+  const matchingPack = packing && shard.packed?.find(({ to }) => to > after);
+  return matchingPack === undefined ? shard : (packing!.unpack(matchingPack.text) as ShardRecords);
 }
 
 /** Copies the shards for a checkpoint, so that later changes do not affect it. */

@@ -1,4 +1,11 @@
-/** Operations on the shards of one partition on their stream server. */
+/**
+ * Operations on the shards of one partition on their stream server. Records are received up to the
+ * log position `upTo`, on disk up to `kept`, and visible to readers up to `shown`. A shard's `came`
+ * list holds each record's arrival time.
+ *
+ * A batch's `since` is the position after which the stream starts, if the stream was enabled on an
+ * existing table. Its `rolls` flag closes the open shard because of its age.
+ */
 
 import { between, type Duration, type LocalTime } from "../../../kernel/time.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
@@ -85,14 +92,16 @@ function appendToOpenShard(
 export function isShardDueForRollover(
   { shards }: PartitionShards,
   at: LocalTime,
-  life: Duration,
+  lifetime: Duration,
 ): boolean {
   const { packed, came } = shards[shards.length - 1]!;
   const first = packed?.[0]?.began ?? came[0];
-  return first !== undefined && between(first, at) >= life;
+  return first !== undefined && between(first, at) >= lifetime;
 }
 
 /**
+ * Closes the open shard at position `end` and opens its successor.
+ *
  * @param successors the partitions whose shards continue this one: this partition and, after a
  * split, the child
  */
@@ -145,11 +154,11 @@ export function listPartitionShards(
   { shards, partition }: PartitionShards,
   withEnds = false,
 ): ShardInfo[] {
-  const found = new Map<string, ShardInfo>();
+  const shardsById = new Map<string, ShardInfo>();
   for (const { id, next, to, isFirst } of shards) {
-    if (!found.has(id)) found.set(id, { id, partition, ...(isFirst && { isFirst }) });
-    if (withEnds && to !== undefined) found.set(id, { ...found.get(id)!, to });
-    for (const info of next) found.set(info.id, info);
+    if (!shardsById.has(id)) shardsById.set(id, { id, partition, ...(isFirst && { isFirst }) });
+    if (withEnds && to !== undefined) shardsById.set(id, { ...shardsById.get(id)!, to });
+    for (const info of next) shardsById.set(info.id, info);
   }
-  return [...found.values()];
+  return [...shardsById.values()];
 }

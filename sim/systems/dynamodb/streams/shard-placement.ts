@@ -7,7 +7,10 @@ import type { Address } from "../../../kernel/role.ts";
 import { keyHash } from "../../../parts/key-hash.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 
-/** `servers` must not be empty. The paper does not say how shards are placed. */
+/**
+ * Returns the server that stores the partition's shards. `servers` must not be empty. The DynamoDB
+ * paper does not say how shards are placed.
+ */
 export function findShardServer(partition: string, servers: readonly Address[]): Address {
   const index = Number.parseInt(keyHash(partition).slice(0, 6), 16) % servers.length;
   return servers[index]!;

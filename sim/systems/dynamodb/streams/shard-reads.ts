@@ -1,4 +1,9 @@
-/** Serves GetShardIterator and GetRecords for a shard (API reference, DynamoDB Streams). */
+/**
+ * Serves GetShardIterator and GetRecords for a shard (API reference, DynamoDB Streams). A `shelf`
+ * holds all shards of one partition, and `shelf.shown` is the last position that is visible to
+ * readers. `came` holds each record's arrival time, and `shard.to` is the last position of a closed
+ * shard.
+ */
 
 import type { Address } from "../../../kernel/role.ts";
 import { between, type LocalTime } from "../../../kernel/time.ts";
@@ -31,10 +36,10 @@ export function onGetIterator(
   at: LocalTime,
   effects: StreamServerEffects,
 ): void {
-  const found = findShard(state, id);
-  const iterator: ShardIterator | undefined = found && {
+  const lookup = findShard(state, id);
+  const iterator: ShardIterator | undefined = lookup && {
     shard: id,
-    after: resolveStartPosition(found, type),
+    after: resolveStartPosition(lookup, type),
     issued: at,
   };
   effects.send(to, { kind: "iterator-given", shard: id, iterator, ...echoCallNumber(request) });
@@ -61,10 +66,10 @@ export function onGetRecords(
   effects: StreamServerEffects,
 ): void {
   const { shard: id, after } = iterator;
-  const found = findShard(state, id);
+  const lookup = findShard(state, id);
   const reader = isReplicator === true ? undefined : to;
-  const reason = findRejectionReason(state, reader, iterator, found, at);
-  if (reason !== undefined || found === undefined) {
+  const reason = findRejectionReason(state, reader, iterator, lookup, at);
+  if (reason !== undefined || lookup === undefined) {
     effects.mark(`reader-refused-${reason}`);
     return effects.send(to, {
       kind: "stream-refused",
@@ -75,15 +80,15 @@ export function onGetRecords(
     });
   }
   const { config, packing } = state.setup;
-  const stored = getRecordsAfter(found.shard, after, packing);
+  const stored = getRecordsAfter(lookup.shard, after, packing);
   const { records, came, more } = readPage(
-    found,
+    lookup,
     stored,
     after,
     Math.min(limit, config.streamPage),
   );
   const last = records[records.length - 1]?.sequence ?? after;
-  const isExhausted = isShardExhausted(state, found, more);
+  const isExhausted = isShardExhausted(state, lookup, more);
   const next = isExhausted ? undefined : { shard: id, after: last, issued: at };
   const bytes = records.reduce((sum, record) => sum + record.bytes, 0);
   const page = { kind: "stream-records", shard: id, asked: after, records, next } as const;
@@ -91,24 +96,31 @@ export function onGetRecords(
   effects.send(to, { ...page, came, call: request.call }, bytes);
 }
 
-/** @param reader undefined for a caller that does not count toward the reader limit */
+/**
+ * Returns why the read must be rejected, or undefined if it is allowed.
+ *
+ * @param reader undefined for a caller that does not count toward the reader limit
+ */
 function findRejectionReason(
   { setup, readers }: StreamServerState,
   reader: Address | undefined,
   { shard: id, after, issued }: ShardIterator,
-  found: ShardLookup | undefined,
+  lookup: ShardLookup | undefined,
   at: LocalTime,
 ): StreamReadRejected["reason"] | undefined {
-  if (found === undefined) return "no-such-shard";
+  if (lookup === undefined) return "no-such-shard";
   if (between(issued, at) > setup.config.streamIteratorLife) return "expired-iterator";
-  if (after < found.shard.trimmed) return "trimmed";
+  if (after < lookup.shard.trimmed) return "trimmed";
   if (reader === undefined) return undefined;
   const shardReaders = readers.get(id) ?? new Map();
   readers.set(id, shardReaders);
   return admitReader(shardReaders, reader, at, setup.config) ? undefined : "limit-exceeded";
 }
 
-/** Reads the visible records after a position, up to the limits of one response. */
+/**
+ * Reads the visible records after a position, up to the limits of one response. `more` is true if
+ * the shard has further records.
+ */
 function readPage(
   { shelf, shard }: ShardLookup,
   stored: ShardRecords,
@@ -116,21 +128,22 @@ function readPage(
   limit: number,
 ): ShardRecords & { readonly more: boolean } {
   const records: StreamRecord[] = [];
-  const first = findFirstAfter(stored.records, after);
+  const firstIndex = findFirstAfter(stored.records, after);
   const page = (more: boolean): ShardRecords & { readonly more: boolean } => ({
     records,
-    came: stored.came.slice(first, first + records.length),
+    came: stored.came.slice(firstIndex, firstIndex + records.length),
     more,
   });
   let bytes = 0;
-  for (let index = first; index < stored.records.length; index += 1) {
+  for (let index = firstIndex; index < stored.records.length; index += 1) {
     const record = stored.records[index]!;
     if (record.sequence > shelf.shown) return page(true);
     if (records.length >= limit || bytes >= maxResponseBytes) return page(true);
     records.push(record);
     bytes += record.bytes;
   }
-  // Packed records are always followed by unpacked ones.
+  // If `stored` is an unpacked group instead of the shard itself, there are more records, because
+  // packed records are always followed by unpacked ones.
   return page(stored !== shard);
 }
 

@@ -19,7 +19,11 @@ import type { ShardSplit, StreamAck, StreamAppend, StreamRecord } from "./messag
 import { findShardServer } from "./shard-placement.ts";
 import { toStreamRecord } from "./stream-record.ts";
 
-/** Sends the next batch, unless one is awaiting acknowledgment. */
+/**
+ * Sends the next batch, unless one is awaiting acknowledgment. `setup.derived` describes the
+ * table's indexes and stream. `state.publishing.kept` is the last position that the stream server
+ * has acknowledged, and `waiting` is true while a batch is in flight.
+ */
 export function publishToStream(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
   const { derived, partition } = state.setup;
   if (derived?.table.stream === undefined || partition === undefined) return;
@@ -49,12 +53,14 @@ function buildNextBatch(state: ReplicaState, after: Lsn): StreamAppend | undefin
   for (let lsn = after + 1; lsn <= upTo; lsn += 1) {
     const record = recordAt(state.log, lsn);
     if (record === undefined) continue;
+    // `record.order` is set on a record that changes the group itself instead of an item.
     if (record.order?.kind === "split") splits.push({ at: record.lsn, child: record.order.child });
     const change = toStreamRecord(record, view, buggy(state, "stream-shows-what-changed-nothing"));
     if (change !== undefined) records.push(change);
   }
   const table = derived?.table.name ?? "";
   const append = { kind: "stream-append", table, partition, after, upTo, records, splits } as const;
+  // The log records where the stream starts if it was enabled after the table was created.
   const since = state.followed?.get(streamSince);
   return since === undefined ? append : { ...append, since };
 }

@@ -3,6 +3,10 @@
  * persists records before it acknowledges them. AWS presumably uses a fleet of such servers with
  * three copies of each record, but has not published the design; this model has one copy on a disk
  * that is never lost. The server has its own machine, so readers cannot slow down the partition.
+ *
+ * `state.shelves` holds each partition's shards, whose records are received up to the position
+ * `upTo`, on disk up to `kept`, and visible to readers up to `shown`. `state.tellers` holds the
+ * leader that receives each partition's acknowledgments.
  */
 
 import type { Address, Role } from "../../../kernel/role.ts";
@@ -156,7 +160,10 @@ function onBatchPersisted(
     writeCheckpoint(state, effects);
 }
 
-/** Writes a checkpoint so that the disk does not hold more than memory does. */
+/**
+ * Writes a checkpoint that replaces the earlier disk records, so that records that have been packed
+ * or trimmed in memory do not stay on disk.
+ */
 function writeCheckpoint({ shelves }: StreamServerState, effects: StreamServerEffects): void {
   effects.checkpoint({
     kind: "stream-checkpoint",
@@ -204,6 +211,7 @@ function onTimer(
     if (state.setup.packing !== undefined) writeCheckpoint(state, effects);
     return scheduleTrim(state, effects);
   }
+  // Any other timer is named "show <position> <partition>" and makes records visible.
   const [, upTo = "0", ...partition] = timer.split(" ");
   const shelf = state.shelves.get(partition.join(" "));
   if (shelf !== undefined && Number(upTo) > shelf.shown) shelf.shown = Number(upTo) as Lsn;

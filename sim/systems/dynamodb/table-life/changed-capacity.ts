@@ -9,7 +9,7 @@ import { countPartitionsForCapacity } from "../partitions.ts";
 import type { Capacity, TableSpec } from "../tables.ts";
 
 /**
- * Returns undefined if the capacity has not changed.
+ * Returns the table's new rates, or undefined if its capacity has not changed.
  *
  * @param version increases with each change
  */
@@ -32,7 +32,8 @@ export function computeChangedRates(
 }
 
 /**
- * A table switched to on-demand mode can immediately handle its previous provisioned throughput.
+ * Records the previous provisioned throughput of a table that switches to on-demand mode, because
+ * the table can immediately handle that much.
  */
 function withSwitchedFrom(before: Capacity, after: Capacity): Capacity {
   if (before.mode === "on-demand" || after.mode === "provisioned") return after;

@@ -2,9 +2,12 @@ import type { Duration } from "../../../kernel/time.ts";
 import { type IndexSpec, isGlobal, type TableSpec } from "../tables.ts";
 
 /**
- * Returns the new table definition with its index changes scheduled: added indexes are created from
- * `now`, and removed ones are deleted at `now` (`index-propagation/backfill.ts`, `deletion.ts`). An
- * index that reuses an old name is a separate index.
+ * Returns the new table definition with its index changes scheduled. An added index gets `now` as
+ * its creation time (`from`), and a removed index gets `now` as its deletion time (`until`). See
+ * `index-propagation/backfill.ts` and `deletion.ts`.
+ *
+ * An index that reuses an old name is a separate index. It gets a unique internal name such as
+ * "name~2", and `called` holds the name that requests use.
  */
 export function scheduleIndexChanges(
   before: TableSpec,
@@ -16,21 +19,27 @@ export function scheduleIndexChanges(
   const isActive = ({ until }: IndexSpec): boolean => until === undefined;
   const findActiveMatch = ({ name }: IndexSpec): IndexSpec | undefined =>
     existing.findLast((index) => (index.called ?? index.name) === name && isActive(index));
-  const kept = existing.map((index): IndexSpec => {
+  const updatedExisting = existing.map((index): IndexSpec => {
     if (!isActive(index) || !isGlobal(index)) return index;
-    const next = requested.find((one) => findActiveMatch(one) === index);
-    if (next === undefined) return { ...index, until: now };
-    return next.capacity === undefined ? index : { ...index, capacity: next.capacity };
+    const requestedIndex = requested.find((one) => findActiveMatch(one) === index);
+    if (requestedIndex === undefined) return { ...index, until: now };
+    return requestedIndex.capacity === undefined
+      ? index
+      : { ...index, capacity: requestedIndex.capacity };
   });
   const added = requested
     .filter((index) => findActiveMatch(index) === undefined)
     .map((index): IndexSpec => {
-      const earlier = existing.filter(({ name, called = name }) => called === index.name).length;
+      const sameNameCount = existing.filter(
+        ({ name, called = name }) => called === index.name,
+      ).length;
       const uniqueName =
-        earlier === 0 ? {} : { name: `${index.name}~${earlier + 1}`, called: index.name };
+        sameNameCount === 0
+          ? {}
+          : { name: `${index.name}~${sameNameCount + 1}`, called: index.name };
       return { ...index, ...uniqueName, from: now };
     });
-  const indexes = [...kept, ...added];
-  const { indexes: _asked, ...others } = after;
-  return indexes.length === 0 ? others : { ...others, indexes };
+  const indexes = [...updatedExisting, ...added];
+  const { indexes: _requestedIndexes, ...tableWithoutIndexes } = after;
+  return indexes.length === 0 ? tableWithoutIndexes : { ...tableWithoutIndexes, indexes };
 }

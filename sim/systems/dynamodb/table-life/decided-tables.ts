@@ -4,5 +4,6 @@ import type { TableStep } from "../messages/tables.ts";
 export interface DecidedTables {
   /** The number of the last `SetTable` request. */
   readonly number: number;
+  /** All changes in order. Each step creates, updates or deletes one table. */
   readonly steps: readonly TableStep[];
 }

@@ -2,6 +2,11 @@
  * A table change reaches a partition's replicas through its log. Every leader therefore agrees on
  * whether an index, a stream or TTL exists, and new log consumers start at a definite position.
  * Storage nodes notify their replicas of the change, and the leader logs it if it has not already.
+ *
+ * Changes are numbered. `state.tableIs` is the latest definition taken from the log, and
+ * `state.tableLogged` is the number of the last change that this leader logged.
+ * `setup.derived.followers` names the log's consumers (GSIs and the stream), and `state.followed`
+ * holds the log position of each.
  */
 
 import type { LocalTime } from "../../../kernel/time.ts";
@@ -36,13 +41,13 @@ export function onTableSpecUpdate(
 export function applyTable(
   state: ReplicaState,
   lsn: Lsn,
-  order: TableChangeCommand,
+  command: TableChangeCommand,
   effects: ReplicaEffects,
 ): void {
-  const before = state.setup.derived?.followers ?? [];
-  adoptTable(state, order);
+  const previousConsumers = state.setup.derived?.followers ?? [];
+  adoptTable(state, command);
   for (const name of state.setup.derived?.followers ?? []) {
-    if (before.includes(name)) continue;
+    if (previousConsumers.includes(name)) continue;
     state.followed ??= new Map();
     state.followed.set(name, lsn);
     if (name === streamName) state.followed.set(streamSince, lsn);
@@ -61,11 +66,13 @@ export function adoptTable(
   state: ReplicaState,
   { number, spec }: Omit<TableChangeCommand, "kind">,
 ): void {
+  // `helpers` lists the routers and stream servers for a later index or stream. It is set only if
+  // tables can change during the run.
   const { helpers } = state.setup;
   if (helpers === undefined || number <= (state.tableIs?.number ?? 0)) return;
   state.tableIs = { number, spec };
-  const { derived: _before, ...others } = state.setup;
+  const { derived: _previousDerived, ...baseSetup } = state.setup;
   const derived = createDerivedDataSetup(spec, helpers);
-  const setup: ReplicaSetup = derived === undefined ? others : { ...others, derived };
+  const setup: ReplicaSetup = derived === undefined ? baseSetup : { ...baseSetup, derived };
   state.setup = asSetup(setup);
 }

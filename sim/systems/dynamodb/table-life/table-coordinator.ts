@@ -1,8 +1,11 @@
 /**
  * The control plane's handling of tables that are created, updated and deleted during a run. It
- * places the partitions, persists the change, and notifies every role that tracks tables. Steps are
- * numbered, so a role that missed some or has restarted can request them. No published source
- * describes this.
+ * places the partitions, persists the change, and notifies every role that tracks tables. No
+ * published source describes this.
+ *
+ * A change consists of steps, each of which sets or deletes the definition of one table or GSI
+ * table. Steps are numbered, so a role that missed some or has restarted can request them. `fleet`
+ * is the initial configuration of nodes, tables and routes.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -62,7 +65,7 @@ export function onSetTable(
   effects.persist({ kind: "table-record", number, steps: planSteps(state, fleet, request, at) });
 }
 
-/** The change is on disk, so it takes effect. */
+/** Applies and announces a table change once it is on disk. */
 export function onTablePersisted(
   state: ControlState,
   fleet: FleetSetup,
@@ -82,6 +85,9 @@ function recordTableSet(number: number, effects: ControlEffects): void {
   effects.note(fact);
 }
 
+/**
+ * Returns the storage nodes and the other roles that must be notified of table changes (`told`).
+ */
 const listTableTrackers = ({ nodes, told = [] }: FleetSetup): readonly Address[] => [
   ...nodes.map(({ address }) => address),
   ...told,
@@ -101,6 +107,7 @@ export function announceTableStepCount(
   for (const recipient of listTableTrackers(fleet)) effects.send(recipient, message);
 }
 
+/** Sends the steps that the requester lacks. `have` is the number of steps that it has received. */
 export function onTableStepsRequest(
   { tables }: ControlState,
   from: Address,
@@ -117,22 +124,22 @@ function planSteps(
   { table, spec: requested }: SetTable,
   at: LocalTime,
 ): readonly TableStep[] {
-  const known = getCurrentSpec(state, fleet, table);
+  const currentSpec = getCurrentSpec(state, fleet, table);
   const spec =
-    requested && known
-      ? scheduleIndexChanges(known, requested, at as number as Duration)
+    requested && currentSpec
+      ? scheduleIndexChanges(currentSpec, requested, at as number as Duration)
       : requested;
   if (spec === undefined) {
-    const indexes = (known?.indexes ?? []).filter(isGlobal);
+    const indexes = (currentSpec?.indexes ?? []).filter(isGlobal);
     const names = [table, ...indexes.map(({ name }) => indexTable(table, name))];
     return names.map((name) => ({ table: name, spec: undefined, routes: [] }));
   }
   const steps: TableStep[] = [];
-  for (const each of applyDefaultPeaks(withIndexTables([spec]), fleet.config)) {
-    const before = getCurrentSpec(state, fleet, each.name);
-    if (JSON.stringify(before) === JSON.stringify(each)) continue;
-    const routes = before === undefined ? placePartitions(state, fleet, each, steps) : [];
-    steps.push({ table: each.name, spec: each, routes });
+  for (const tableSpec of applyDefaultPeaks(withIndexTables([spec]), fleet.config)) {
+    const before = getCurrentSpec(state, fleet, tableSpec.name);
+    if (JSON.stringify(before) === JSON.stringify(tableSpec)) continue;
+    const routes = before === undefined ? placePartitions(state, fleet, tableSpec, steps) : [];
+    steps.push({ table: tableSpec.name, spec: tableSpec, routes });
   }
   return steps;
 }

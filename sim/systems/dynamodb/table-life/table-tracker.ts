@@ -15,8 +15,9 @@ export interface TrackedTables {
 }
 
 /**
- * Returns the updated tables and the new steps. Returns undefined if nothing is new, or if there is
- * a gap, in which case it requests the missing steps.
+ * Applies steps from the control plane, where `after` is the number of steps that precede them.
+ * Returns the updated tables and the new steps (`fresh`). Returns undefined if nothing is new, or
+ * if there is a gap, in which case it requests the missing steps.
  */
 export function applyTableSteps(
   known: TrackedTables | undefined,

@@ -18,18 +18,21 @@ export function getItemExpiry(
   { value, extras }: Pick<Item, "value" | "extras">,
   attribute: string,
 ): number | undefined {
-  const found = extras?.attributes?.[attribute];
-  return value === undefined || typeof found !== "number" ? undefined : found;
+  const ttlValue = extras?.attributes?.[attribute];
+  return value === undefined || typeof ttlValue !== "number" ? undefined : ttlValue;
 }
 
-/** Returns a document's expiry time, converted from Unix seconds to simulation seconds. */
+/**
+ * Returns a document's expiry time, converted from Unix seconds to simulation seconds. `began` is
+ * the Unix time at which the simulation started.
+ */
 export function getDocumentExpiry(
   { value }: Pick<Item, "value">,
   { attribute, began = 0 }: ExpirySpec,
 ): number | undefined {
   if (value === undefined) return undefined;
-  const found = getAttribute(JSON.parse(String(value)) as Document, attribute);
-  return found !== undefined && "N" in found ? Number(found.N) - began : undefined;
+  const ttlValue = getAttribute(JSON.parse(String(value)) as Document, attribute);
+  return ttlValue !== undefined && "N" in ttlValue ? Number(ttlValue.N) - began : undefined;
 }
 
 /** @param ignoresAgeLimit injects a bug that also expires timestamps more than five years old */
@@ -43,6 +46,7 @@ export function hasExpired(expiry: number, now: LocalTime, ignoresAgeLimit = fal
  * `maxDelay`. It is derived from the item, so every leader computes the same delay.
  */
 export function computeDeletionDelay(key: string, expiry: number, maxDelay: Duration): number {
+  // Map the first 32 bits of the hash to [0, 1).
   const fraction = Number.parseInt(keyHash(`${key} ${expiry}`).slice(0, 8), 16) / 0x1_0000_0000;
   return fraction * toSeconds(maxDelay);
 }

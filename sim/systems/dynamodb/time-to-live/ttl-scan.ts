@@ -27,6 +27,10 @@ import type { ExpirySpec } from "../tables.ts";
 import { computeDeletionDelay, getDocumentExpiry, getItemExpiry, hasExpired } from "./expiry.ts";
 import type { ItemExpired } from "./facts.ts";
 
+/**
+ * Sets the scan timer if the table has TTL and this is not a log-only replica.
+ * `setup.derived.table` is the table's definition.
+ */
 export function scheduleTtlScan({ setup }: ReplicaState, effects: ReplicaEffects): void {
   if (setup.derived?.table.expiry === undefined || setup.kind === "log") return;
   const { expiryInterval } = setup.config;
@@ -42,6 +46,8 @@ export function onExpiryTimer(state: ReplicaState, at: LocalTime, effects: Repli
   keepOrder(state.items);
   const scannedItems = entriesBetween(state.items, state.expiryCursor ?? "", undefined, { limit });
   const last = scannedItems[scannedItems.length - 1];
+  // Resume just after the last scanned key, or wrap around to the start ("") at the end of the
+  // range.
   state.expiryCursor = scannedItems.length < limit || last === undefined ? "" : `${last[0]}\0`;
   const records: LogRecord[] = [];
   for (const [key, committed] of scannedItems) {
@@ -56,8 +62,9 @@ export function onExpiryTimer(state: ReplicaState, at: LocalTime, effects: Repli
 }
 
 /**
- * An idle group delegates its lease to the nodes, so the leader may not know of a valid lease. A
- * delete does not need one: it is a write, and a deposed leader's write cannot reach a quorum.
+ * True if this replica may delete expired items, which it may do even without a lease. An idle
+ * group delegates its lease to the nodes, so the leader may not know of a valid lease. A delete
+ * does not need a lease, because it is a write, and a deposed leader's write cannot reach a quorum.
  */
 function mayRemove(state: ReplicaState, at: LocalTime): boolean {
   const reason = findReasonNotToServe(state, at);
@@ -95,8 +102,11 @@ function createDeleteRecord(
   at: LocalTime,
   effects: ReplicaEffects,
 ): LogRecord {
-  const stamping = getTimestampContext(state, key);
-  const stamp = stamping === undefined ? {} : { deleteStamp: computeNextTimestamp(item, stamping) };
+  const timestampContext = getTimestampContext(state, key);
+  const stamp =
+    timestampContext === undefined
+      ? {}
+      : { deleteStamp: computeNextTimestamp(item, timestampContext) };
   const deletion = {
     kind: "write",
     value: undefined,

@@ -12,8 +12,9 @@ import type {
 import type { LedgerEntry } from "./ledger.ts";
 
 /**
- * Responds to the waiting client, at most once. If no client is waiting, the charge is still
- * recorded.
+ * Responds to the waiting client (`asker`), at most once. If no client is waiting, the charge is
+ * still recorded. The ledger entry has `reasons` if the transaction was canceled, and per-action
+ * results (`parts`) if it committed.
  */
 export function respondToTransaction(
   running: WriteTransactionState,

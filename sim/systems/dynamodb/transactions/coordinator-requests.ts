@@ -1,5 +1,11 @@
 /**
  * Sends a coordinator's requests through routers and retries them until they get a final response.
+ * `state.asks` holds the pending requests, and `refused` marks those that the next periodic sweep
+ * must retry.
+ *
+ * Requests for a transaction's items use the router on the same machine (`own`). Other requests
+ * rotate through the routers in the same zone (`near`), and after a timeout also through those in
+ * other zones (`far`).
  */
 
 import type { Response } from "../../../client/operation.ts";
@@ -64,7 +70,7 @@ export function takeCompletedRequest(
 
 /**
  * True if the request must be retried. A request with an unknown outcome is retried only if it is
- * idempotent.
+ * idempotent, which a one-round transaction ("write-together") is not.
  */
 function needsRetry({ kind }: AnyRequest, response: Response): boolean {
   if (response.kind === "failed") return kind !== "write-together";
@@ -83,7 +89,7 @@ function scheduleSweep(state: CoordinatorState, effects: CoordinatorEffects): vo
 /** Retries rejected requests, and resends timed-out requests through another router. */
 export function retryCoordinatorRequests(
   state: CoordinatorState,
-  isWanted: (purpose: RequestPurpose) => boolean,
+  isStillNeeded: (purpose: RequestPurpose) => boolean,
   at: LocalTime,
   effects: CoordinatorEffects,
 ): void {
@@ -93,7 +99,7 @@ export function retryCoordinatorRequests(
     const isTimedOut = at >= after(pending.sent, config.coordinatorPatience);
     if (!pending.refused && !isTimedOut) continue;
     state.asks.delete(id);
-    if (!isWanted(pending.about)) continue;
+    if (!isStillNeeded(pending.about)) continue;
     if (pending.request.kind === "write-together" && !pending.refused) continue;
     effects.mark("coordinator-asks-again");
     const routers = isTimedOut && !pending.refused ? [...near, ...far] : near;

@@ -35,7 +35,10 @@ export interface TransactionClient {
   readonly request: RequestId;
 }
 
-/** Details of why a document change failed, in addition to the reason code. */
+/**
+ * Details of why a document change failed, in addition to the reason code. `found` is the existing
+ * item.
+ */
 export type FailureDetail = Pick<Rejected, "found" | "message">;
 
 /** The result for one item of a transaction. */
@@ -54,12 +57,16 @@ export interface WriteTransactionState {
   readonly id: TransactionId;
   /** Undefined if no client is waiting or the response has been sent. */
   asker: TransactionClient | undefined;
-  /** In the "creating" and "looking" stages, no requests have been sent to items yet. */
+  /**
+   * "creating" writes a new ledger entry, and "looking" reads the entry of a transaction that is
+   * being recovered. In both stages, no requests have been sent to items yet.
+   */
   stage: "creating" | "looking" | "preparing" | "deciding" | "ending" | "completing";
   /** Undefined if only the transaction's ID is known so far. */
   entry: LedgerEntry | undefined;
   /** The last known text of the ledger entry, or undefined if there is no entry. */
   text: string | undefined;
+  /** The result for each item, or undefined until the item responds. */
   answers: (PartResult | undefined)[];
   /** An item that was found still prepared by this transaction. */
   readonly found?: { readonly table: string; readonly key: string };
@@ -72,12 +79,17 @@ export interface ReadTransactionState {
   readonly begun: LocalTime;
   /** The current round, starting at 1. */
   round: number;
+  /** The result for each item in the current round, or undefined until the item responds. */
   answers: (PartResult | undefined)[];
   /** The results of the previous round, if any. */
   before: readonly (PartResult | undefined)[] | undefined;
 }
 
-/** The purpose of a coordinator's request, which determines how its response is handled. */
+/**
+ * The purpose of a coordinator's request, which determines how its response is handled. "part" is
+ * for one item of a write transaction, "read" is for one item of a read transaction, and "at-once"
+ * is for a one-round transaction.
+ */
 export type RequestPurpose =
   | { readonly kind: "ledger"; readonly id: TransactionId }
   | { readonly kind: "part"; readonly id: TransactionId; readonly index: number }
@@ -104,12 +116,17 @@ export interface CoordinatorState {
   readonly setup: CoordinatorSetup;
   /** Counter for request IDs. */
   count: number;
+  /** The round-robin counter for choosing a router. */
   turn: number;
   /** The last timestamp that the coordinator issued. */
   stamp: Timestamp;
+  /** Write transactions in progress. */
   running: Map<TransactionId, WriteTransactionState>;
+  /** Read transactions in progress. */
   readings: Map<RequestId, ReadTransactionState>;
+  /** The coordinator's own requests that have no final response yet. */
   asks: Map<RequestId, CoordinatorRequest>;
+  /** True while the retry timer is set. */
   sweeping: boolean;
   recentWrites?: RecentWrites;
 }

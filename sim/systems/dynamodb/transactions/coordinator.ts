@@ -79,6 +79,10 @@ function onMessage(
   }
 }
 
+/**
+ * Dispatches a response by the purpose of its request: a ledger access, one item of a write
+ * transaction ("part"), a one-round transaction ("at-once"), or one item of a read transaction.
+ */
 function onResponse(
   state: CoordinatorState,
   response: Response,
@@ -98,11 +102,15 @@ function onResponse(
   }
 }
 
+/**
+ * Periodically drops abandoned reads and retries the requests that are still needed. A "stray"
+ * request is one whose response nothing waits for.
+ */
 function onSweep(state: CoordinatorState, at: LocalTime, effects: CoordinatorEffects): void {
   dropAbandonedReads(state, at);
-  const isWanted = (about: RequestPurpose): boolean => {
+  const isStillNeeded = (about: RequestPurpose): boolean => {
     if (about.kind === "stray" || about.kind === "at-once") return true;
     return about.kind === "read" ? state.readings.has(about.reading) : state.running.has(about.id);
   };
-  retryCoordinatorRequests(state, isWanted, at, effects);
+  retryCoordinatorRequests(state, isStillNeeded, at, effects);
 }

@@ -2,6 +2,10 @@
  * Handles responses from the ledger. An unexpected entry means that another coordinator is handling
  * the same transaction or that the token was used before. The coordinator then reads the entry and
  * continues from its state.
+ *
+ * `running` is this coordinator's state for the transaction. Its `entry` is the entry that it
+ * intends to write, `text` is the last entry seen in the ledger, `asker` is the waiting client, and
+ * `found` is an item that was found still prepared.
  */
 
 import type { Response } from "../../../client/operation.ts";
@@ -88,7 +92,9 @@ function onEntry(
 }
 
 /**
- * The transaction never started or has been purged, so any item that it prepared must be released.
+ * Handles a missing ledger entry. If this coordinator is creating the entry, it writes it again.
+ * Otherwise the transaction never started or has been purged, so any item that it prepared must be
+ * released.
  */
 function onMissingEntry(
   state: CoordinatorState,
@@ -110,7 +116,7 @@ function onExistingEntry(
   effects: CoordinatorEffects,
 ): void {
   const { entry: ownEntry, asker } = running;
-  // The earlier write succeeded even though its response was lost.
+  // The entry is this coordinator's own: its earlier write succeeded, but the response was lost.
   if (ownEntry?.stamp === entry.stamp)
     return runTransactionStage(state, running, entry, at, effects);
   const { stalledAfter, tokenLife } = state.setup.config;
@@ -119,6 +125,7 @@ function onExistingEntry(
     if (asker !== undefined) rejectTransaction(asker, reason, effects);
   };
   const { stage, completed } = entry;
+  // The idempotency token has expired, so run the request as a new transaction.
   if (completed !== undefined && between(completed, at) >= tokenLife) {
     return writeLedgerEntry(state, running, at, effects);
   }

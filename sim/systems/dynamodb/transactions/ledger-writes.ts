@@ -74,8 +74,8 @@ export function completeTransaction(
         }
       : { value: undefined, version: 0 },
   );
-  const ended: LedgerEntry = { ...entry, stage: "completed", completed: at };
-  running.entry = entry.reasons === undefined ? { ...ended, parts } : ended;
+  const completedEntry: LedgerEntry = { ...entry, stage: "completed", completed: at };
+  running.entry = entry.reasons === undefined ? { ...completedEntry, parts } : completedEntry;
   // The index charges are known from the commit responses.
   const indexCharges = running.answers.filter((result) => result !== undefined);
   respondToTransaction(
@@ -97,7 +97,7 @@ export function writeLedgerEntry(
   const { id, entry, text, stage } = running;
   if (entry === undefined) return;
   const put = createLedgerPut(state.setup.region, id, serializeLedgerEntry(entry), text);
-  const isBlind = stage === "deciding" && buggy(state, "decides-by-itself");
-  const request = isBlind && put.kind === "put" ? { ...put, condition: undefined } : put;
+  const skipsCondition = stage === "deciding" && buggy(state, "decides-by-itself");
+  const request = skipsCondition && put.kind === "put" ? { ...put, condition: undefined } : put;
   sendCoordinatorRequest(state, { kind: "ledger", id }, request, at, effects);
 }

@@ -37,7 +37,7 @@ export function canRunInOneRound(
 export function sendOneRoundTransaction(
   state: CoordinatorState,
   asker: TransactionClient,
-  asked: TransactDocuments,
+  clientRequest: TransactDocuments,
   actions: readonly LedgerAction[],
   at: LocalTime,
   effects: CoordinatorEffects,
@@ -53,7 +53,13 @@ export function sendOneRoundTransaction(
     stamp,
     actions,
   } as const;
-  sendCoordinatorRequest(state, { kind: "at-once", asker, asked }, request, at, effects);
+  sendCoordinatorRequest(
+    state,
+    { kind: "at-once", asker, asked: clientRequest },
+    request,
+    at,
+    effects,
+  );
 }
 
 /**

@@ -20,6 +20,7 @@ export function toPartResult(response: Response): PartResult {
   };
 }
 
+/** Copies the existing item (`found`) and the error message, omitting either if it is undefined. */
 export const pickFailureDetail = ({ found, message }: FailureDetail): FailureDetail => ({
   ...(found === undefined ? {} : { found }),
   ...(message === undefined ? {} : { message }),

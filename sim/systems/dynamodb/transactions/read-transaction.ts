@@ -75,6 +75,10 @@ function startRound(
   });
 }
 
+/**
+ * Records one item's result in `answers`. Once the round is complete, compares it with the previous
+ * round (`before`), and then responds, cancels or starts another round.
+ */
 export function onReadPartResponse(
   state: CoordinatorState,
   { reading: request, index }: Extract<RequestPurpose, { kind: "read" }>,
@@ -101,8 +105,8 @@ export function onReadPartResponse(
   }
   // A rejected round leaves nothing to compare with, so two more rounds are needed (one in
   // one-round mode).
-  const needed = isRejected && !readsInOneRound ? 2 : 1;
-  if (round + needed > readRounds) return cancel(state, reading, effects);
+  const roundsNeeded = isRejected && !readsInOneRound ? 2 : 1;
+  if (round + roundsNeeded > readRounds) return cancel(state, reading, effects);
   reading.before = isRejected ? undefined : answers;
   startRound(state, reading, at, effects);
 }

@@ -43,9 +43,11 @@ interface ManagerState {
 interface LedgerScan {
   /** The ID of the outstanding page request. */
   readonly request: RequestId;
+  /** The random key at which the scan started. */
   readonly from: string;
   /** True if the scan has reached the end of the ledger and continued from the start. */
   readonly wrapped: boolean;
+  /** The number of entries read so far. */
   readonly seen: number;
 }
 
@@ -109,7 +111,10 @@ function allocateRequestId(state: ManagerState): RequestId {
 const pickRouter = ({ setup, count }: ManagerState): Address =>
   setup.routers[count % setup.routers.length]!;
 
-/** A lost page is not requested again. The next scan starts from another key. */
+/**
+ * Inspects a page of the ledger and requests the next page, unless the scan is finished. A lost
+ * page is not requested again, and the next scan starts from another key.
+ */
 function onPage(
   state: ManagerState,
   response: Response,
@@ -163,7 +168,10 @@ function purge(state: ManagerState, key: string, value: Value, effects: ManagerE
   effects.send(pickRouter(state), { kind: "delete", request, table, key, condition });
 }
 
-/** Many requests can report the same item before its transaction is finished. */
+/**
+ * Handles a storage node's report that a stalled transaction blocks an item. The same item may be
+ * reported many times, so `requestFinish` ignores repeats.
+ */
 function onStalled(
   state: ManagerState,
   { id, table, key }: StalledTransactionReport,
@@ -173,7 +181,11 @@ function onStalled(
   requestFinish(state, id, { table, key }, at, effects);
 }
 
-/** Asks a random coordinator to finish the transaction, because any one of them may be down. */
+/**
+ * Asks a coordinator to finish the transaction, unless one was asked recently. The coordinator is
+ * chosen at random, because any particular one may be down. `found` is the blocked item, if a
+ * storage node reported one.
+ */
 function requestFinish(
   state: ManagerState,
   id: TransactionId,
@@ -182,8 +194,9 @@ function requestFinish(
   effects: ManagerEffects,
 ): void {
   const { coordinators, config } = state.setup;
-  const told = state.told.get(id);
-  if (told !== undefined && at < after(told, config.coordinatorPatience)) return;
+  const lastRequestedAt = state.told.get(id);
+  if (lastRequestedAt !== undefined && at < after(lastRequestedAt, config.coordinatorPatience))
+    return;
   state.told.set(id, at);
   const coordinator = coordinators[effects.pick(coordinators.length)]!;
   effects.send(coordinator, {

@@ -3,7 +3,10 @@
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { Timestamp } from "../messages/transactions.ts";
 
-/** Coordinators are numbered from 1. Number 0 is for single writes. */
+/**
+ * A timestamp is the time in microseconds multiplied by this number, plus the issuer's number.
+ * Coordinators are numbered from 1, and 0 is reserved for single writes outside transactions.
+ */
 const slotsPerMicrosecond = 64;
 
 export function createTimestamp(at: LocalTime, coordinator: number): Timestamp {

@@ -1,5 +1,8 @@
 /**
  * Recovery: a coordinator completes a transaction that another coordinator started (ATC '23, §3.5).
+ * It begins in the "looking" stage, in which it reads the transaction's ledger entry. `found` is an
+ * item that was reported as still prepared by the transaction. `asker` is undefined because no
+ * client is waiting.
  */
 
 import type { LocalTime } from "../../../kernel/time.ts";
@@ -52,5 +55,6 @@ export function releaseLatePrepare(
   if (found === undefined) return;
   effects.mark("late-prepare-released");
   const request = { kind: "cancel-part", request: unassignedRequestId, ...found, id } as const;
+  // "stray" means that nothing waits for the response.
   sendCoordinatorRequest(state, { kind: "stray" }, request, at, effects);
 }

@@ -1,4 +1,8 @@
-/** Advances a write transaction from the stage recorded in the ledger. */
+/**
+ * Advances a write transaction from the stage recorded in the ledger. A part is the transaction's
+ * action on one item, and `running.answers` collects the result of each part. The coordinator's
+ * "ending" stage covers both committing and canceling.
+ */
 
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { InternalRequest } from "../messages/internal-requests.ts";

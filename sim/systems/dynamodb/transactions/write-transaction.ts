@@ -2,6 +2,9 @@
  * A write transaction (ATC '23, Listing 2) prepares all items. If every prepare succeeds, it
  * commits them; otherwise it cancels them. The client gets its response once every item has been
  * written or released (§3.3).
+ *
+ * A part is the transaction's action on one item. `asker` identifies the router and the request to
+ * respond to.
  */
 
 import type { ChangeAction, Response, TransactAction } from "../../../client/operation.ts";
@@ -161,6 +164,11 @@ function toPartAction({ condition, ...requested }: TransactAction | ChangeAction
   }
 }
 
+/**
+ * Records one item's response. Once all items have responded, decides the outcome (after the
+ * prepares) or completes the transaction (after the commits or cancellations, which is the "ending"
+ * stage).
+ */
 export function onPartResponse(
   state: CoordinatorState,
   { id, index }: Extract<RequestPurpose, { kind: "part" }>,

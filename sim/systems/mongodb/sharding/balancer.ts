@@ -14,14 +14,18 @@ import type { ShardSizeResponse } from "./messages.ts";
 /** A migration starts when two shards differ by this many times the range size. */
 const threshold = 3;
 
+/**
+ * Plans range migrations by pairing the largest idle shard with the smallest, and so on, while
+ * their sizes differ enough.
+ */
 export function planMoves(
   map: ClusterMap,
   sizes: ReadonlyMap<string, number>,
   rangeSize: number,
 ): readonly Omit<Move, "id">[] {
   const busy = new Set(map.moves.flatMap(({ donor, recipient }) => [donor, recipient]));
-  const free = [...sizes].filter(([shard]) => !busy.has(shard));
-  const bySize = free.sort(([, one], [, other]) => other - one);
+  const idleShards = [...sizes].filter(([shard]) => !busy.has(shard));
+  const bySize = idleShards.sort(([, one], [, other]) => other - one);
   const planned: Omit<Move, "id">[] = [];
   while (bySize.length > 1) {
     const [donor, largest] = bySize.shift()!;

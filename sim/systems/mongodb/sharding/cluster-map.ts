@@ -117,9 +117,9 @@ export function withoutMove(
   const moves = map.moves.filter((each) => each !== move);
   if (moved === "nothing") return { ...map, version, moves };
   const { from, to, donor, recipient } = move;
-  const rest = moved.until === to ? [] : [{ from: moved.until!, shard: donor }];
+  const donorRemainder = moved.until === to ? [] : [{ from: moved.until!, shard: donor }];
   const chunks = map.chunks.flatMap((chunk) =>
-    chunk.from === from ? [{ from, shard: recipient }, ...rest] : [chunk],
+    chunk.from === from ? [{ from, shard: recipient }, ...donorRemainder] : [chunk],
   );
   const { shards } = map;
   return {

@@ -18,6 +18,11 @@ import {
 import { getLocalMap } from "./local-map.ts";
 import type { MapRequest, MoveOver } from "./messages.ts";
 
+/**
+ * Handles a request for the cluster map. `as` holds the shard name and term if the sender is a
+ * shard's primary, and is absent for a router. An older term is ignored, and a newer term is
+ * recorded in the map.
+ */
 export function onMapRequest(
   state: MemberState,
   from: Address,
@@ -30,10 +35,13 @@ export function onMapRequest(
   const { term } = map.shards[as.shard]!;
   if (as.term < term) return;
   if (as.term === term) return sendMapWhenCommitted(state, [from], map, [], effects);
-  const ended = map.moves.filter(
+  const canceledMoves = map.moves.filter(
     ({ donor, recipient }) => donor === as.shard || recipient === as.shard,
   );
-  const affected = [as.shard, ...ended.flatMap(({ donor, recipient }) => [donor, recipient])];
+  const affected = [
+    as.shard,
+    ...canceledMoves.flatMap(({ donor, recipient }) => [donor, recipient]),
+  ];
   publishMap(state, withPrimary(map, as.shard, as.term), affected, effects);
 }
 
@@ -42,11 +50,14 @@ function createFoundingMap({ setup: { cluster, config } }: MemberState): Cluster
   return createInitialMap(names, Math.min(names.length, config.filledShards || names.length));
 }
 
-/** Any member can serve a router, because a router that gets a stale map asks again. */
+/**
+ * Sends the majority-committed map to a router. Any member can do this, because a router that gets
+ * a stale map asks again.
+ */
 function sendMapToRouter(state: MemberState, router: Address, effects: MongoEffects): void {
-  const found = getVersionAt(state.documents, mapDocumentName, state.committed);
-  if (found === undefined) return;
-  effects.send(router, { kind: "cluster-map", map: JSON.parse(String(found.value)) });
+  const mapDocument = getVersionAt(state.documents, mapDocumentName, state.committed);
+  if (mapDocument === undefined) return;
+  effects.send(router, { kind: "cluster-map", map: JSON.parse(String(mapDocument.value)) });
 }
 
 /** Ends a migration. Only the donor's primary whose term is recorded in the map may do so. */
@@ -58,7 +69,8 @@ export function onMoveOver(
 ): void {
   const map = getLocalMap(state);
   if (state.leading?.isWritable !== true || map === undefined) return;
-  // Migrations that begin in the same balancer round share an ID.
+  // Match on the donor as well as the ID, because migrations that begin in the same balancer round
+  // share an ID.
   const sender = state.setup.cluster!.shards.find(({ members }) => members.includes(from));
   const move = map.moves.find((each) => each.id === id && each.donor === sender?.name);
   if (move === undefined) return sendMapWhenCommitted(state, [from], map, [], effects);

@@ -8,11 +8,12 @@ import { type ClusterMap, mapDocumentName } from "./cluster-map.ts";
  */
 export function getLocalMap({ cluster, documents }: MemberState): ClusterMap | undefined {
   if (cluster === undefined) return undefined;
-  const found = getNewestVersion(documents, mapDocumentName);
-  if (found === undefined) return undefined;
-  if (cluster.readAt !== found.at) {
-    cluster.readAt = found.at;
-    cluster.map = JSON.parse(String(found.value));
+  const mapDocument = getNewestVersion(documents, mapDocumentName);
+  if (mapDocument === undefined) return undefined;
+  // Parse the document again only if its optime (`at`) differs from that of the cached map.
+  if (cluster.readAt !== mapDocument.at) {
+    cluster.readAt = mapDocument.at;
+    cluster.map = JSON.parse(String(mapDocument.value));
   }
   return cluster.map;
 }

@@ -7,7 +7,8 @@ import type { ClusterMap } from "./cluster-map.ts";
 export interface MapRequest {
   readonly kind: "ask-map";
   /**
-   * Set by a shard's primary, which fences out the primaries of earlier terms. Absent for a router.
+   * The sender's shard and term, if it is a shard's primary. The term fences out the primaries of
+   * earlier terms. Absent for a router.
    */
   readonly as?: { readonly shard: string; readonly term: number };
 }
@@ -54,12 +55,13 @@ export interface MovePartResponse {
   readonly part: number;
 }
 
-/** The donor's primary asks the config servers to end a move. */
+/** The donor's primary asks the config servers to end a range migration. */
 export interface MoveOver {
   readonly kind: "move-over";
   readonly id: number;
   /** The donor's term. */
   readonly term: number;
+  /** The end of the subrange that was migrated, or "nothing" if the migration was aborted. */
   readonly moved: "nothing" | { readonly until: string | undefined };
 }
 

@@ -1,6 +1,10 @@
 /**
  * The donor's side of a range migration. It copies all documents, then sends the changes made in
  * the meantime, blocking writes for the last of them. The config servers then commit the migration.
+ *
+ * A `Move` is the migration's entry in the cluster map, `donation` is the donor's progress, and a
+ * part is one batch of documents. A document's `of` field holds its structured key, if it has more
+ * than a name.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -45,25 +49,25 @@ export function syncOutgoingMigration(
  */
 function planMigration(state: MemberState, move: Move): OutgoingMigration {
   const { documents, setup, at } = state;
-  const found: { readonly name: string; readonly hash: string; readonly bytes: number }[] = [];
+  const candidates: { readonly name: string; readonly hash: string; readonly bytes: number }[] = [];
   const sessionRecords: string[] = [];
   for (const name of documents.keys()) {
     const version = getNewestVersion(documents, name);
     if (version?.value === undefined || !isInMigratedRange(move, name, version)) continue;
     const { of, bytes, isInternal } = version;
     if (isInternal === true) sessionRecords.push(name);
-    else found.push({ name, hash: getCachedKeyHash(of?.key ?? name), bytes });
+    else candidates.push({ name, hash: getCachedKeyHash(of?.key ?? name), bytes });
   }
-  found.sort((one, other) => (one.hash < other.hash ? -1 : 1));
+  candidates.sort((one, other) => (one.hash < other.hash ? -1 : 1));
   let bytes = 0;
-  const end = found.findIndex((each, index) => {
+  const cutoffIndex = candidates.findIndex((each, index) => {
     bytes += each.bytes;
-    return bytes > setup.config.rangeSize && index > 0 && each.hash !== found[index - 1]!.hash;
+    return bytes > setup.config.rangeSize && index > 0 && each.hash !== candidates[index - 1]!.hash;
   });
-  const selected = end === -1 ? found : found.slice(0, end);
+  const selected = cutoffIndex === -1 ? candidates : candidates.slice(0, cutoffIndex);
   return {
     move,
-    until: end === -1 ? move.to : found[end]!.hash,
+    until: cutoffIndex === -1 ? move.to : candidates[cutoffIndex]!.hash,
     phase: "copying",
     names: [...sessionRecords, ...selected.map(({ name }) => name)],
     changed: new Set(),
@@ -72,25 +76,32 @@ function planMigration(state: MemberState, move: Move): OutgoingMigration {
   };
 }
 
+/**
+ * Sends the next batch: first the documents not yet copied, then those that changed meanwhile.
+ * Requests the commit when none remain.
+ */
 function sendNext(state: MemberState, donation: OutgoingMigration, effects: MongoEffects): void {
   const { names, changed } = donation;
   const isCopied = names.length === 0;
-  const next = (isCopied ? [...changed] : names).slice(0, state.setup.config.documentsAtOnce);
-  if (isCopied && next.length === changed.size) {
+  const batchNames = (isCopied ? [...changed] : names).slice(0, state.setup.config.documentsAtOnce);
+  if (isCopied && batchNames.length === changed.size) {
     // The recipient must have acknowledged at least one part.
-    const isAgreed = donation.part !== undefined;
-    if (isAgreed && (next.length === 0 || buggy(state, "moves-without-the-last-changes"))) {
+    const hasAcknowledgedPart = donation.part !== undefined;
+    if (
+      hasAcknowledgedPart &&
+      (batchNames.length === 0 || buggy(state, "moves-without-the-last-changes"))
+    ) {
       return requestCommit(state, effects);
     }
     donation.phase = "last-changes";
   }
-  if (isCopied) for (const name of next) changed.delete(name);
-  else donation.names = names.slice(next.length);
+  if (isCopied) for (const name of batchNames) changed.delete(name);
+  else donation.names = names.slice(batchNames.length);
   donation.part = {
     kind: "move-part",
     id: donation.move.id,
     part: (donation.part?.part ?? 0) + 1,
-    changes: next.map((name) => readDocumentContent(state, name)),
+    changes: batchNames.map((name) => readDocumentContent(state, name)),
   };
   donation.sentAt = state.at;
   send(state, donation, effects);

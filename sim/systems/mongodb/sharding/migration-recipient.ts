@@ -2,6 +2,10 @@
  * The recipient's side of a range migration. Incoming documents are written like any others but
  * stay invisible until the map assigns the range to this shard. Orphaned documents, whose range
  * belongs to another shard, are deleted after a delay.
+ *
+ * `shard.isSure` is true once this primary has received the map from the config servers.
+ * `shard.reception` tracks the incoming migration, and `shard.leftovers` lists the ranges that may
+ * hold orphans.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -15,7 +19,10 @@ import { type ClusterMap, listShardRanges } from "./cluster-map.ts";
 import { getLocalMap } from "./local-map.ts";
 import type { MovePart } from "./messages.ts";
 
-/** Handles a migration part. Returns false if the local map does not include the migration yet. */
+/**
+ * Handles a part (one batch of documents) of a migration. Returns false if the local map does not
+ * include the migration yet.
+ */
 export function receiveMovePart(
   state: MemberState,
   from: Address,
@@ -26,6 +33,7 @@ export function receiveMovePart(
   const shard = leading?.shard;
   if (leading?.isWritable !== true || shard?.isSure !== true) return true;
   const map = getLocalMap(state)!;
+  // A migration's ID is the version of the map that started it.
   if (map.version < id) return false;
   const move = map.moves.find(
     (each) => each.id === id && each.recipient === state.setup.cluster!.shard,
@@ -54,13 +62,13 @@ export function receiveMovePart(
 }
 
 function listDocumentsInRange({ documents }: MemberState, range: KeyRange): readonly string[] {
-  const found: string[] = [];
+  const documentNames: string[] = [];
   for (const name of documents.keys()) {
     const version = getNewestVersion(documents, name)!;
     if (version.value === undefined || version.isInternal === true) continue;
-    if (contains(range, getCachedKeyHash(version.of?.key ?? name))) found.push(name);
+    if (contains(range, getCachedKeyHash(version.of?.key ?? name))) documentNames.push(name);
   }
-  return found;
+  return documentNames;
 }
 
 /**
@@ -79,17 +87,21 @@ export function recordOrphanedRanges(
   const incoming = map.moves.find(({ recipient }) => recipient === name);
   if (reception !== undefined && incoming?.id !== reception.move.id) {
     shard.reception = undefined;
-    // These documents were never visible here, so they can be deleted immediately.
+    // These documents were never visible here, so they can be deleted immediately, which `since: 0`
+    // indicates.
     const { from, to } = reception.move;
     shard.leftovers = [...shard.leftovers, { from, to, since: 0 as typeof at }];
   }
   // A new primary does not know how long orphans have been here, so it restarts the delay for the
   // whole range.
-  const lost: readonly KeyRange[] =
+  const previousRanges: readonly KeyRange[] =
     before === undefined ? [wholeRange] : listShardRanges(before, name);
   const currentRanges = JSON.stringify(listShardRanges(map, name));
-  if (before !== undefined && JSON.stringify(lost) === currentRanges) return;
-  shard.leftovers = [...shard.leftovers, ...lost.map((range) => ({ ...range, since: at }))];
+  if (before !== undefined && JSON.stringify(previousRanges) === currentRanges) return;
+  shard.leftovers = [
+    ...shard.leftovers,
+    ...previousRanges.map((range) => ({ ...range, since: at })),
+  ];
 }
 
 /** Maximum number of deletes per oplog entry. */
@@ -101,20 +113,20 @@ export function deleteOrphans(state: MemberState, effects: MongoEffects): void {
   if (leading?.isWritable !== true || shard?.isSure !== true) return;
   const isDue = ({ since }: OrphanedRange): boolean =>
     since === 0 || at - since >= setup.config.orphansStay;
-  const due = shard.leftovers.find(isDue);
-  if (due === undefined) return;
+  const dueRange = shard.leftovers.find(isDue);
+  if (dueRange === undefined) return;
   const map = getLocalMap(state)!;
   const name = setup.cluster!.shard!;
-  const kept: readonly KeyRange[] = [
+  const retainedRanges: readonly KeyRange[] = [
     ...listShardRanges(map, name),
     ...map.moves.filter(({ recipient }) => recipient === name),
   ];
-  const names = listDocumentsInRange(state, due).filter((each) => {
+  const names = listDocumentsInRange(state, dueRange).filter((each) => {
     const hash = getCachedKeyHash(getNewestVersion(state.documents, each)!.of?.key ?? each);
-    return !kept.some((range) => contains(range, hash));
+    return !retainedRanges.some((range) => contains(range, hash));
   });
   if (names.length <= deleteBatchSize)
-    shard.leftovers = shard.leftovers.filter((each) => each !== due);
+    shard.leftovers = shard.leftovers.filter((each) => each !== dueRange);
   if (names.length === 0) return;
   effects.mark("orphans-deleted");
   const changes = names.slice(0, deleteBatchSize).map((key): Change => {

@@ -1,6 +1,7 @@
 /**
- * Tracks a range during its outgoing migration: which documents change, and which requests must
- * wait.
+ * Tracks a range during its outgoing migration (the primary's `donation`): which documents change,
+ * and which requests must wait. Writes wait while the last changes are sent ("last-changes"). Reads
+ * also wait while the config servers commit the migration ("deciding").
  */
 
 import { getCachedKeyHash } from "../../../parts/key-hash.ts";
@@ -12,8 +13,9 @@ import type { MemberState, OutgoingMigration } from "../state.ts";
 import { mapDocumentName } from "./cluster-map.ts";
 
 /**
- * True if the document migrates with the range. Session records migrate with every range, because a
- * client may retry at the new shard.
+ * True if the document migrates with the range. Session records, which are the internal documents
+ * other than the map, migrate with every range, because a client may retry at the new shard. `of`
+ * is the document's structured key, if it has one.
  */
 export function isInMigratedRange(
   range: KeyRange,

@@ -2,6 +2,10 @@
  * A shard serves only requests that were routed with its current shard version. Its primary gets
  * the map from the config servers before it serves requests, and the oplog replicates the map to
  * the secondaries.
+ *
+ * `isSure` is true once the primary has received the map since its election. `wanted` is the
+ * highest map version that another node is known to have. `cluster.kept` queues the requests that
+ * must wait.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -48,12 +52,12 @@ export function onMapResponse(
   const { leading, term } = state;
   const name = getShardName(state);
   if (name === undefined || leading?.isWritable !== true) return;
-  const before = getLocalMap(state);
-  if (map.shards[name]?.term !== term || map.version < (before?.version ?? 0)) return;
+  const previousMap = getLocalMap(state);
+  if (map.shards[name]?.term !== term || map.version < (previousMap?.version ?? 0)) return;
   const shard = leading.shard!;
-  recordOrphanedRanges(state, shard.isSure ? before : undefined, map);
+  recordOrphanedRanges(state, shard.isSure ? previousMap : undefined, map);
   shard.isSure = true;
-  if (map.version > (before?.version ?? 0)) {
+  if (map.version > (previousMap?.version ?? 0)) {
     effects.mark("map-learnt");
     writeEntry(state, [createMapChange(map)], false, effects);
   }
@@ -135,10 +139,10 @@ export function admitByShardVersion(
 export function takeRequestsWithMap(state: MemberState): readonly WaitingRequest[] {
   const { cluster } = state;
   if (cluster === undefined || cluster.kept.length === 0) return [];
-  const awaited = cluster.kept.filter((each) => isAwaited(state, each));
-  const ready = awaited.filter(({ ask }) => checkShardVersion(state, ask) !== "later");
-  if (ready.length === 0 && awaited.length === cluster.kept.length) return [];
-  cluster.kept = awaited.filter((each) => !ready.includes(each));
+  const unexpired = cluster.kept.filter((each) => isAwaited(state, each));
+  const ready = unexpired.filter(({ ask }) => checkShardVersion(state, ask) !== "later");
+  if (ready.length === 0 && unexpired.length === cluster.kept.length) return [];
+  cluster.kept = unexpired.filter((each) => !ready.includes(each));
   return ready;
 }
 
@@ -146,7 +150,7 @@ export function takeRequestsWithMap(state: MemberState): readonly WaitingRequest
  * True if this shard owns the hash. Other documents are orphans of a migration or are still
  * arriving.
  */
-export function isOwnedByShard(state: MemberState, place: string): boolean {
+export function isOwnedByShard(state: MemberState, hash: string): boolean {
   const map = getLocalMap(state);
-  return map === undefined || findShardForHash(map, place) === getShardName(state);
+  return map === undefined || findShardForHash(map, hash) === getShardName(state);
 }

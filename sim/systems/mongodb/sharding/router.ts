@@ -10,6 +10,7 @@ import { getCachedKeyHash } from "../../../parts/key-hash.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import { admitOnce, emptyWindow, type ReplayWindow } from "../../../parts/replay-window.ts";
 import { describe } from "../describe.ts";
+import type { ShardSpec } from "../member-setup.ts";
 import type {
   MongoMessage,
   MongoRequest,
@@ -40,7 +41,6 @@ import {
   type TopologyView,
 } from "../server-selection.ts";
 import type { Config } from "../settings.ts";
-import type { ShardSpec } from "../state.ts";
 import {
   type ClusterMap,
   findShardForHash,
@@ -61,8 +61,9 @@ interface RouterSetup {
 }
 
 interface Shard extends TopologyView {
-  /** Sequence number of messages to this shard. */
+  /** The sequence number of the last request sent to this shard. */
   turn: number;
+  /** Detects network duplicates among the requests that this shard's members have sent back. */
   readonly returned: ReplayWindow;
 }
 
@@ -71,8 +72,9 @@ interface RouterState extends RequestQueueState {
   readonly shards: Map<string, Shard>;
   readonly shardOfMember: Map<Address, string>;
   map: ClusterMap | undefined;
-  /** The highest map version that a shard has reported, and when the map was last requested. */
+  /** The highest map version that a shard has reported. An older cached map is stale. */
   wanted: number;
+  /** When the router last requested the map. */
   askedAt: LocalTime;
   /** Scatter-gather requests in progress, by request ID. */
   readonly gatherings: Map<number, ScatterGather>;
@@ -196,7 +198,7 @@ function routeRequest(state: RouterState, asked: QueuedRequest, effects: RouterE
   const preference = getReadPreference(request, setup.config);
   const members = names.map((name) => selectMember(shards.get(name)!, preference, effects));
   if (members.includes(undefined)) return enqueueRequest(state, asked, effects);
-  const isPart = names.length > 1;
+  const isScatterGather = names.length > 1;
   const bytes = "bytes" in request ? request.bytes : 0;
   const missing = new Map<string, number>();
   for (const [index, name] of names.entries()) {
@@ -213,12 +215,13 @@ function routeRequest(state: RouterState, asked: QueuedRequest, effects: RouterE
       ...(skipsShardVersion(request, setup.config)
         ? {}
         : { shardVersion: getShardVersion(map, name) }),
-      ...(isPart ? { isPart: true } : {}),
+      ...(isScatterGather ? { isPart: true } : {}),
     };
     if (request.kind === "query") effects.mark("shard-queried");
     effects.send(members[index]!, ask, bytes);
   }
-  if (isPart) state.gatherings.set(request.request, { asked, missing, found: [], hasMore: false });
+  if (isScatterGather)
+    state.gatherings.set(request.request, { asked, missing, found: [], hasMore: false });
 }
 
 const skipsShardVersion = (request: MongoRequest, config: Config): boolean =>
@@ -264,13 +267,15 @@ function onReturned(
   const { turn, client, request } = message;
   if (!admitOnce(shard.returned, from, turn)) return;
   if (message.kind === "not-primary") noteNoPrimary(shard, from, message.term);
+  // `message.known` is the version of the shard's map.
   else if (message.known > state.wanted) {
     state.wanted = message.known;
     if (isMapStale(state)) requestMap(state, at, effects);
   }
   if (message.isPart === true) {
     const gathering = state.gatherings.get(request.request);
-    // Another shard has already returned the request, and it was resent to all shards.
+    // Ignore a request that is no longer awaited. This happens if another shard sent it back first
+    // and the router has already resent it to all shards.
     if (gathering?.missing.get(state.shardOfMember.get(from)!) !== turn) return;
     state.gatherings.delete(request.request);
   }
@@ -296,6 +301,7 @@ function onShardResponse(
   }
   const { items, last } = result.page;
   for (const item of items) {
+    // For an index entry, `of` is the key of the document that it points to.
     const { key, sort } = item.of ?? item;
     gathering.found.push({ place: itemKey(key, sort), item });
   }

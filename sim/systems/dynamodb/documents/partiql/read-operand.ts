@@ -1,4 +1,8 @@
-/** Parses the paths, literals and parameters of PartiQL statements. */
+/**
+ * Parses the paths, literals and parameters of PartiQL statements. `reader.sees` tests the next
+ * token, and `reader.took` consumes it if it matches. `reader.tookKind` consumes a token of a given
+ * kind and returns its text. `reader.within` parses one nesting level deeper.
+ */
 
 import type { AttributeValue } from "../document.ts";
 import type { Path } from "../expression.ts";
@@ -57,12 +61,12 @@ const readNestedValue = (reader: StatementReader): AttributeValue =>
     : (reader.within(() => readLiteral(reader)) ?? reader.refuse("Unexpected term"));
 
 function readElements(reader: StatementReader, end: string): AttributeValue[] {
-  const found: AttributeValue[] = [];
-  if (reader.took(end)) return found;
-  do found.push(readNestedValue(reader));
+  const values: AttributeValue[] = [];
+  if (reader.took(end)) return values;
+  do values.push(readNestedValue(reader));
   while (reader.took(","));
   reader.expect(end);
-  return found;
+  return values;
 }
 
 /**
@@ -70,11 +74,11 @@ function readElements(reader: StatementReader, end: string): AttributeValue[] {
  * then rejects.
  */
 function readSetLiteral(reader: StatementReader): AttributeValue {
-  const found = readElements(reader, ">>");
-  const numbers = found.flatMap((value) => ("N" in value ? value.N : []));
-  if (numbers.length > 0 && numbers.length === found.length) return { NS: numbers };
-  const texts = found.flatMap((value) => ("S" in value ? value.S : []));
-  if (texts.length === found.length) return { SS: texts };
+  const values = readElements(reader, ">>");
+  const numbers = values.flatMap((value) => ("N" in value ? value.N : []));
+  if (numbers.length > 0 && numbers.length === values.length) return { NS: numbers };
+  const texts = values.flatMap((value) => ("S" in value ? value.S : []));
+  if (texts.length === values.length) return { SS: texts };
   return reader.refuseHere(
     "Unsupported data type in Bag. DynamoDB only supports either numbers or strings in bags",
   );
@@ -82,16 +86,16 @@ function readSetLiteral(reader: StatementReader): AttributeValue {
 
 /** Reads the members of a map. The opening brace has already been consumed. */
 export function readMapMembers(reader: StatementReader): Record<string, AttributeValue> {
-  const found: Record<string, AttributeValue> = {};
-  if (reader.took("}")) return found;
+  const values: Record<string, AttributeValue> = {};
+  if (reader.took("}")) return values;
   do {
     const name = reader.tookKind("string");
     if (name === undefined) {
       return reader.refuseHere("Tuple keys must be of type String. Actual type: Id under root");
     }
     reader.expect(":");
-    setAttribute(found, name, readNestedValue(reader));
+    setAttribute(values, name, readNestedValue(reader));
   } while (reader.took(","));
   reader.expect("}");
-  return found;
+  return values;
 }

@@ -1,6 +1,7 @@
 /**
  * Parses `SET path = value` in a PartiQL statement, including arithmetic, `list_append`, `set_add`
- * and `set_delete`.
+ * and `set_delete`. `reader.took` consumes the next token if it matches, and `reader.within` parses
+ * one nesting level deeper.
  */
 
 import type { AttributeValue } from "../document.ts";
@@ -47,9 +48,9 @@ function readTerm(reader: StatementReader): NewValue | SetChange {
   const isWord = reader.kind === "word";
   const path = readPath(reader);
   if (!isWord || path.length > 1 || !reader.took("(")) return { kind: "path", path };
-  const found = reader.within(() => readCall(reader, String(path[0]).toLowerCase()));
+  const call = reader.within(() => readCall(reader, String(path[0]).toLowerCase()));
   reader.expect(")");
-  return found;
+  return call;
 }
 
 function readCall(reader: StatementReader, name: string): NewValue | SetChange {

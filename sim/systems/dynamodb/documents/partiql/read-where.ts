@@ -1,5 +1,8 @@
 /**
  * Parses a PartiQL `WHERE` clause into the same `Condition` tree that condition expressions use.
+ *
+ * `reader.took(word)` consumes the next token if it matches and returns whether it did.
+ * `reader.within` enforces the nesting limit, and `reader.refuse` throws a syntax error.
  */
 
 import type { Comparator, Condition, Operand } from "../expression.ts";
@@ -87,8 +90,8 @@ function readIsPredicate(reader: StatementReader, left: Operand): Condition {
 }
 
 function readValueOperand(reader: StatementReader): Operand {
-  const found = readOperandOrCondition(reader);
-  return isOperand(found) ? found : reader.refuse("Unexpected term");
+  const term = readOperandOrCondition(reader);
+  return isOperand(term) ? term : reader.refuse("Unexpected term");
 }
 
 /** Reads an operand, or a function call that is itself a condition. */

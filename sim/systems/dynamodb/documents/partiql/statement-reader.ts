@@ -6,6 +6,10 @@
 import type { AttributeValue } from "../document.ts";
 import { ValidationError } from "../validation-error.ts";
 
+/**
+ * "quoted" is a double-quoted identifier, "string" is a single-quoted literal, and "sign" is an
+ * operator or punctuation.
+ */
 type StatementTokenKind = "word" | "quoted" | "string" | "number" | "sign" | "end";
 
 /** Sticky patterns: each matches where the previous token ended, without rescanning the input. */
@@ -24,11 +28,14 @@ const maxNestingDepth = 200;
 export class StatementReader {
   private readonly text: string;
   private readonly parameters: readonly AttributeValue[];
+  /** The number of parameters consumed so far. */
   private used = 0;
   private depth = 0;
+  /** The kind of the next token. */
   kind: StatementTokenKind = "end";
   /** The source text of the next token. */
   word = "";
+  /** The offset of the next token in the text. */
   private start = 0;
 
   constructor(text: string, parameters: readonly AttributeValue[]) {
@@ -37,6 +44,7 @@ export class StatementReader {
     this.take();
   }
 
+  /** Advances to the following token. */
   take(): void {
     const { text } = this;
     space.lastIndex = this.start + this.word.length;
@@ -47,10 +55,10 @@ export class StatementReader {
     if (this.start === text.length) return;
     for (const [kind, pattern] of patterns) {
       pattern.lastIndex = this.start;
-      const found = pattern.exec(text);
-      if (found === null) continue;
+      const match = pattern.exec(text);
+      if (match === null) continue;
       this.kind = kind;
-      [this.word] = found;
+      [this.word] = match;
       return;
     }
   }
@@ -61,6 +69,7 @@ export class StatementReader {
     return this.kind === "word" && this.word.toUpperCase() === word;
   }
 
+  /** Consumes the next token if it is this symbol or keyword. Returns true if it did. */
   took(word: string): boolean {
     if (!this.sees(word)) return false;
     this.take();
@@ -100,6 +109,7 @@ export class StatementReader {
     return result;
   }
 
+  /** Throws the API's syntax error with this reason. */
   refuse(reason: string): never {
     throw new ValidationError(`Statement wasn't well formed, can't be processed: ${reason}`);
   }

@@ -30,18 +30,22 @@ export function planSelect({ where }: Select, { partition, sort }: KeyNames): Se
   const usedAsKey = new Set<Condition>();
   let keyConditions: readonly (readonly Condition[])[] = [[]];
   for (const name of partition) {
-    const found = conditions.find((condition) => findAllowedValues(condition, name) !== undefined);
-    if (found === undefined) return { keyConditions: [], filter: where };
-    usedAsKey.add(found);
-    const equalities = findAllowedValues(found, name)!.map((value) => createEquality(name, value));
+    const keyCondition = conditions.find(
+      (condition) => findAllowedValues(condition, name) !== undefined,
+    );
+    if (keyCondition === undefined) return { keyConditions: [], filter: where };
+    usedAsKey.add(keyCondition);
+    const equalities = findAllowedValues(keyCondition, name)!.map((value) =>
+      createEquality(name, value),
+    );
     keyConditions = keyConditions.flatMap((before) => equalities.map((one) => [...before, one]));
   }
   const sortConditions: Condition[] = [];
   for (const name of sort) {
-    const found = conditions.find((condition) => isSortKeyCondition(condition, name));
-    if (found === undefined) break;
-    usedAsKey.add(found);
-    sortConditions.push(found);
+    const keyCondition = conditions.find((condition) => isSortKeyCondition(condition, name));
+    if (keyCondition === undefined) break;
+    usedAsKey.add(keyCondition);
+    sortConditions.push(keyCondition);
   }
   return {
     keyConditions: keyConditions.map(

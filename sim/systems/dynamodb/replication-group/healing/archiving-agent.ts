@@ -17,7 +17,11 @@ import type { ReplicaEffects } from "../../messages.ts";
 import { buggy, type ReplicaState } from "../state.ts";
 import { checksumLogRecords } from "./checksum.ts";
 
-/** Sets the archiving timer if there are unarchived records. */
+/**
+ * Sets the archiving timer if there are unarchived records. `state.upkeep` holds the replica's
+ * background work: `archived` is the last position known to be archived, `archiveUpTo` is the
+ * target of the current round, and `archiving` is true while the timer is set.
+ */
 export function scheduleArchiving(state: ReplicaState, effects: ReplicaEffects): void {
   const { setup, upkeep } = state;
   if (setup.archive === undefined || upkeep === undefined) return;
@@ -66,18 +70,18 @@ export function onArchived(
   }
   const archivedUpTo = skipsVerification ? upkeep.archived : upTo;
   if (archivedUpTo >= upkeep.archiveUpTo) return;
-  const next = collectNextSegment(state, archivedUpTo);
-  if (next === undefined) return effects.mark("archive-not-continued");
+  const segmentRecords = collectNextSegment(state, archivedUpTo);
+  if (segmentRecords === undefined) return effects.mark("archive-not-continued");
   const { archive, partition, table = "" } = state.setup;
   if (archive === undefined || partition === undefined) return;
-  const from = next[0]!.lsn;
-  const to = next[next.length - 1]!.lsn;
-  const segment = { partition, table, from, to, checksum: checksumLogRecords(next) };
+  const from = segmentRecords[0]!.lsn;
+  const to = segmentRecords[segmentRecords.length - 1]!.lsn;
+  const segment = { partition, table, from, to, checksum: checksumLogRecords(segmentRecords) };
   let bytes = 0;
-  for (const record of next) bytes += record.bytes;
+  for (const record of segmentRecords) bytes += record.bytes;
   if (skipsVerification) upkeep.archived = to;
   effects.mark("segment-sent");
-  effects.send(archive, { kind: "archive-segment", segment, records: next }, bytes);
+  effects.send(archive, { kind: "archive-segment", segment, records: segmentRecords }, bytes);
 }
 
 /** Compares an archived segment with the local log, if the log still has those records. */
@@ -93,7 +97,7 @@ function verifySegment(state: ReplicaState, segment: Segment, effects: ReplicaEf
 /** Returns up to one segment of records after `upTo`, or undefined if they fail validation. */
 function collectNextSegment(state: ReplicaState, upTo: Lsn): readonly LogRecord[] | undefined {
   const collected: LogRecord[] = [];
-  // The log of a split's child starts at the split position in the parent's log.
+  // The log of a split's child starts at the split position in the parent's log (`setup.born`).
   const from = Math.max(upTo, state.setup.born ?? 0);
   let bytes = 0;
   for (const record of recordsBetween(state.log, from + 1, state.upkeep?.archiveUpTo ?? 0)) {
@@ -106,7 +110,8 @@ function collectNextSegment(state: ReplicaState, upTo: Lsn): readonly LogRecord[
 
 /**
  * True if the records start right after `upTo`, have no gaps and belong to this partition. A
- * truncated log may lack the first record.
+ * truncated log may lack the first record. Group commands (`order`) and records with an empty key
+ * change no item, so their keys are not checked.
  */
 function mayArchive(state: ReplicaState, upTo: number, records: readonly LogRecord[]): boolean {
   const [first] = records;
@@ -119,8 +124,8 @@ function mayArchive(state: ReplicaState, upTo: number, records: readonly LogReco
 }
 
 /**
- * Uses the partition's original range, because a key that has moved to a child belonged to this
- * partition when it was written.
+ * True if the key is in the partition's original range. The current range is not used, because a
+ * key that has moved to a child belonged to this partition when it was written.
  */
 const belongsToPartition = ({ setup, range }: ReplicaState, key: string): boolean =>
   contains(setup.range ?? range, key);

@@ -4,6 +4,7 @@ import type { Value } from "../../../../parts/condition.ts";
 import type { OrderedMap } from "../../../../parts/ordered-map.ts";
 import type { Item, LogRecord } from "../../messages/records.ts";
 
+/** The 32-bit FNV prime. */
 const prime = 0x01000193;
 
 /** FNV-1a over 32 bits (two UTF-16 code units) at a time, with the length mixed in at the end. */
@@ -21,6 +22,7 @@ function hashText(text: string, seed: number): number {
 const hashNumber = (count: number, seed: number): number =>
   Math.imul(Math.imul(seed ^ count, prime) ^ Math.floor(count / 0x1_0000_0000), prime);
 
+/** Varies the seed by type, so that a number and a string with the same digits hash differently. */
 const hashValue = (value: Value | undefined, seed: number): number =>
   Number.isSafeInteger(value)
     ? hashNumber(value as number, seed ^ 1)
@@ -37,7 +39,10 @@ export function checksumItems(items: OrderedMap<Item>): number {
   return sum >>> 0;
 }
 
-/** Returns a checksum of the records' contents in order, ignoring their ballots. */
+/**
+ * Returns a checksum of the records' contents in order, ignoring their ballots. For a group command
+ * (`order`), its kind is hashed instead of a value.
+ */
 export function checksumLogRecords(records: readonly LogRecord[]): number {
   let hash = prime;
   for (const { lsn, key, value, request, order } of records) {

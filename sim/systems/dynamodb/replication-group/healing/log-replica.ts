@@ -5,7 +5,13 @@
  *
  * The leader keeps requesting missing replicas from the control plane, adds those that are ready,
  * and removes surplus members. It makes one change at a time and waits for each to commit
- * (`membership.ts`). It adds before it removes, so the quorum never depends on fewer disks.
+ * (`membership.ts`). It adds before it removes, so the quorum never depends on fewer disks. It
+ * makes no change during a leadership handover (`state.successor`) or an uncommitted split
+ * (`state.leaving`).
+ *
+ * `state.upkeep` holds the state of this background work. `state.covered` lists the followers that
+ * storage node heartbeats monitor in place of group heartbeats. `state.roster` lists every storage
+ * replica that has ever been a member.
  */
 
 import type { Address } from "../../../../kernel/role.ts";
@@ -38,7 +44,10 @@ const maxRosterSize = 64;
 const listTemporaryLogReplicas = ({ logMembers, setup }: ReplicaState): readonly Address[] =>
   setup.witness === undefined ? logMembers : logMembers.filter((one) => one !== setup.witness);
 
-/** Returns the number of storage replicas in a healthy group. */
+/**
+ * Returns the number of storage replicas in a healthy group, which is one fewer if the group has a
+ * permanent witness.
+ */
 const getTargetStorageCount = (state: ReplicaState): number =>
   listTemporaryLogReplicas(state).length === state.logMembers.length ? groupSize : groupSize - 1;
 
@@ -106,17 +115,17 @@ function findMissingReplica(
   at: LocalTime,
 ): { readonly wanted: MemberKind; readonly inPlaceOf: Address } | undefined {
   const silent = findUnresponsiveMembers(state, at);
-  const [first] = silent;
-  if (first !== undefined && countResponsive(state, silent, "log") < groupSize) {
+  const [firstSilent] = silent;
+  if (firstSilent !== undefined && countResponsive(state, silent, "log") < groupSize) {
     const { logReplicas } = state.setup.config;
-    return { wanted: logReplicas ? "log" : "storage", inPlaceOf: first };
+    return { wanted: logReplicas ? "log" : "storage", inPlaceOf: firstSilent };
   }
-  const [log] = listTemporaryLogReplicas(state);
+  const [logReplica] = listTemporaryLogReplicas(state);
   if (
-    log !== undefined &&
+    logReplica !== undefined &&
     countResponsive(state, silent, "storage") < getTargetStorageCount(state)
   ) {
-    return { wanted: "storage", inPlaceOf: log };
+    return { wanted: "storage", inPlaceOf: logReplica };
   }
   const moving = getActiveMove(state, at);
   if (moving === undefined || state.members.includes(moving.to)) return undefined;
@@ -143,6 +152,7 @@ export function onJoin(
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
+  // Wait until this leader's first record (`ownFrom`) is committed.
   if (state.role !== "leader" || state.committed < state.ownFrom) return;
   if (state.members.includes(from)) return;
   const isMoved = getActiveMove(state, at)?.to === from;
@@ -180,8 +190,8 @@ function addMember(
     at,
     effects,
   );
-  // Commits can stall until the new member has the records that were logged while its request was
-  // in flight.
+  // Send the log to the new member now, because commits can stall until it has the records that
+  // were logged while its request was in flight.
   sendBatch(createGroupContext(state, at, effects), newcomer);
   const excess = buggy(state, "two-changes-at-once") ? findExcessMember(state, at) : undefined;
   if (excess !== undefined) removeMember(state, excess, at, effects);
@@ -195,9 +205,10 @@ function removeMember(
 ): void {
   if (findMembershipChangeBlocker(state) !== undefined || state.leaving !== undefined) return;
   effects.mark(state.logMembers.includes(removed) ? "log-replica-removed" : "replica-removed");
-  const others = (addresses: readonly Address[]) => addresses.filter((one) => one !== removed);
+  const withoutRemoved = (addresses: readonly Address[]) =>
+    addresses.filter((one) => one !== removed);
   const { members, roster, logMembers } = state;
-  const next = { members: others(members), roster, logMembers: others(logMembers) };
+  const next = { members: withoutRemoved(members), roster, logMembers: withoutRemoved(logMembers) };
   changeMembership(state, next, at, effects);
 }
 

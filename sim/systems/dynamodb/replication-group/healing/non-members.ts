@@ -1,8 +1,8 @@
 /**
  * Handles messages from replicas that are not members of the group. A replica that was removed
- * while it was unreachable does not know that. It starts an election, and its high ballot would
- * depose a healthy leader. Members therefore make no promises to it and report the record that
- * removed it, after which it deletes itself.
+ * while it was unreachable does not know that it was removed. It starts an election, and its high
+ * ballot would depose a healthy leader. Members therefore ignore its election request and send it
+ * the membership record that removed it. The replica then deletes itself.
  *
  * Only election, health check and recovery requests are rejected. An unknown leader is still
  * accepted based on its ballot, because it may have joined through a record that has not arrived

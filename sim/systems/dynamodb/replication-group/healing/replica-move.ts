@@ -33,9 +33,11 @@ export function onMoveReplica(
     return effects.send(control, { kind: "replica-moved", partition });
   }
   if (from === self) return handOverFirst(state, at, effects);
+  // `told` is when the control plane last requested the move.
   upkeep.moving = { from, to, told: at };
 }
 
+/** Starts a leadership handover, unless one is already in progress (`state.successor`). */
 function handOverFirst(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
   if (state.successor !== undefined || !state.setup.config.handOver) return;
   effects.mark("hands-over-to-move");

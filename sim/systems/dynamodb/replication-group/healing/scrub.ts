@@ -30,7 +30,10 @@ export function onScrubTimer(state: ReplicaState, at: LocalTime, effects: Replic
   logGroupCommand(state, { kind: "scrub" }, at, effects);
 }
 
-/** Records a member's checksum, and compares the checksums once all have arrived. */
+/**
+ * Records a member's checksum in the running scrub (`state.upkeep.scrub`), and compares the
+ * checksums once all have arrived.
+ */
 export function onScrubbed(
   state: ReplicaState,
   from: Address,
@@ -50,7 +53,8 @@ export function onScrubbed(
   if (mismatched.length === 0) return effects.mark("scrub-agrees");
   effects.mark("scrub-mismatch");
   if (mismatched.includes(state.self)) {
-    // The next leader's scrub will detect the mismatch and rebuild this replica.
+    // Hand over leadership as a drain would, but do not stay drained. The next leader's scrub will
+    // detect the mismatch and rebuild this replica.
     onDrain(state, at, effects);
     state.draining = false;
     return;

@@ -28,8 +28,8 @@ export function sendReplicaSnapshot(
   const from = Math.min(upTo, getMinConsumerPosition(state) ?? upTo) + 1;
   // Also include the last committed record, which a future leader needs to determine what may
   // follow it.
-  const first = Math.max(Math.min(from, upTo), state.log.first);
-  const records = recordsBetween(state.log, first, state.log.last);
+  const firstSent = Math.max(Math.min(from, upTo), state.log.first);
+  const records = recordsBetween(state.log, firstSent, state.log.last);
   let bytes = 0;
   for (const [key, item] of items) bytes += key.length + item.bytes;
   for (const record of records) if (record.lsn >= from) bytes += record.bytes;
@@ -55,6 +55,7 @@ export function onReplicaSnapshot(
   if (!shouldInstallSnapshot(state, snapshot)) return;
   effects.mark("copy-received");
   state.items = fromEntries(snapshot.items);
+  // Discard the LSI entries, which were built from the old items.
   state.locals = undefined;
   hostMissedChildren(state, snapshot.group, effects);
   adoptGroup(state, snapshot.group);

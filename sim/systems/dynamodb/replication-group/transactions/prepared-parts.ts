@@ -1,7 +1,8 @@
 /**
- * The transactions that have prepared an item. Normally there is at most one. With
- * `transactionsWaitTogether` there can be several that each replace the whole item, and the newest
- * wins in whatever order they finish.
+ * The transactions that have prepared an item. A part is one transaction's action on the item.
+ * Normally there is at most one, in `extras.transaction`. With `transactionsWaitTogether` there can
+ * be more, in `extras.further`. Each then replaces the whole item, and the newest wins in whatever
+ * order they finish.
  */
 
 import type { ItemExtras } from "../../messages/records.ts";

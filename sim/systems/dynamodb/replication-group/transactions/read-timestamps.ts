@@ -1,15 +1,16 @@
 /**
  * Timestamps of read transactions. The basic ATC '23 protocol does not need them: read transactions
- * read twice, and a late transaction is rejected because of later writes. Two relaxations (§4)
- * change that. A one-round read must not miss an older transaction's write on one item and see it
- * on another. And if late transactions are accepted, a reader may already have seen a write that is
- * ordered after them. So reads get a position in the serial order, and an item that has been read
- * rejects older writes. This is the read rule of timestamp ordering (Bernstein and Goodman 1981),
- * which the paper applies only to one-round reads.
+ * read twice, and a late transaction is rejected because of later writes. Two optimizations (§4) do
+ * need them. A one-round read must not miss an older transaction's write on one item and see it on
+ * another. If late transactions are accepted, a reader may already have seen a write that is
+ * ordered after them. Reads therefore get a position in the serial order, and an item that has been
+ * read rejects older writes. This is the read rule of timestamp ordering (Bernstein and Goodman
+ * 1981), which the paper applies only to one-round reads.
  *
- * The timestamps are kept only in the leader's memory. A read whose timestamp is more than
- * `clockBound` ahead is rejected, so a new leader, whose clock may be equally far behind, can
- * compute an upper bound on all earlier reads.
+ * The timestamps are kept only in the leader's memory, in `state.readStamps`. Its `floor` applies
+ * to every item that has no timestamp of its own. A read whose timestamp is more than `clockBound`
+ * ahead is rejected, so a new leader, whose clock may be equally far behind, can compute an upper
+ * bound on all earlier reads.
  */
 
 import { after, type LocalTime, us } from "../../../../kernel/time.ts";

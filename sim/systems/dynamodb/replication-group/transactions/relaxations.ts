@@ -24,23 +24,24 @@ type WriteOutcome = Extract<Outcome, { kind: "write" }>;
 export function reorderAroundPrepared(
   write: SingleWrite,
   outcome: WriteOutcome,
-  found: CurrentItem,
+  currentItem: CurrentItem,
   prepared: PreparedPart,
   stamping: TimestampContext,
 ): Outcome | undefined {
-  const before = findTimestampBefore(outcome, found, prepared, stamping);
+  const before = findTimestampBefore(outcome, currentItem, prepared, stamping);
   if (before !== undefined) return createReorderedOutcome(outcome, before, prepared, false);
-  const later = findTimestampAfter(write, found, prepared, stamping);
+  const later = findTimestampAfter(write, currentItem, prepared, stamping);
   return later === undefined ? undefined : createReorderedOutcome(outcome, later, prepared, true);
 }
 
 /**
- * A write can go before the transaction unless the transaction has checked something that the write
- * could change.
+ * Returns a timestamp that orders the write before the prepared transaction, or undefined if that
+ * is not allowed. It is not allowed if the transaction has checked something that the write could
+ * change.
  */
 function findTimestampBefore(
   { value }: WriteOutcome,
-  found: CurrentItem,
+  currentItem: CurrentItem,
   { action, stamp }: PreparedPart,
   stamping: TimestampContext,
 ): Timestamp | undefined {
@@ -48,28 +49,30 @@ function findTimestampBefore(
     action.kind === "change-document"
       ? !isBlind(action)
       : action.condition !== undefined || action.kind === "condition-check";
-  const fits = action.kind !== "update" || typeof value !== "string";
-  const earlier = computeNextTimestamp(found, stamping);
+  // A prepared update adds to a number, so the write must not leave a string.
+  const keepsUpdateValid = action.kind !== "update" || typeof value !== "string";
+  const earlier = computeNextTimestamp(currentItem, stamping);
   const isAllowed =
-    stamping.config.singleWritesPassBefore && !dependsOnItem && fits && earlier < stamp;
+    stamping.config.singleWritesPassBefore && !dependsOnItem && keepsUpdateValid && earlier < stamp;
   return isAllowed ? earlier : undefined;
 }
 
 /**
- * A blind write can go after the transaction, because it does not depend on the transaction's
- * result. It must also follow the last write, which can be later than a transaction that was
- * accepted late.
+ * Returns a timestamp that orders the write after the prepared transaction, or undefined if that is
+ * not allowed. Only a blind write (an unconditional put or delete) qualifies, because it does not
+ * depend on the transaction's result. The timestamp also follows the item's last write, which can
+ * be later than a transaction that was accepted late.
  */
 function findTimestampAfter(
   write: SingleWrite,
-  found: CurrentItem,
+  currentItem: CurrentItem,
   { stamp }: PreparedPart,
   stamping: TimestampContext,
 ): Timestamp | undefined {
   if (!stamping.config.singleWritesPassBehind || !isBlind(write)) return undefined;
   return Math.max(
     getSingleWriteTimestampAfter(stamp),
-    computeNextTimestamp(found, stamping),
+    computeNextTimestamp(currentItem, stamping),
   ) as Timestamp;
 }
 
@@ -119,9 +122,9 @@ export const mayWaitTogether = (
 
 /**
  * True if a transaction can be accepted although the item has a later timestamp. No write after the
- * transaction's timestamp may have depended on the item's value. The paper requires this only of
- * the last write, but earlier ones matter too. A deleted item never qualifies, because the
- * partition's delete timestamp is too coarse.
+ * transaction's timestamp may have depended on the item's value; `lookedAt` is the timestamp of the
+ * last write that did. The paper requires this only of the last write, but earlier ones matter too.
+ * A deleted item never qualifies, because the partition's delete timestamp is too coarse.
  */
 export const mayAcceptOlderTransaction = (
   { value, extras }: CurrentItem,

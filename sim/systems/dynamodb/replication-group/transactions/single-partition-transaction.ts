@@ -1,8 +1,9 @@
 /**
  * Runs a write transaction in one round when all of its items are in one partition: the leader
  * checks and writes them in a single step (an optimization from ATC '23, §4, which gives no
- * details). The records are logged consecutively. Each record also carries the ones after it, so a
- * new leader that finds only some of them can log the rest before it serves requests.
+ * details). The records are logged consecutively. Each record also carries the ones after it in its
+ * `rest` field, so a new leader that finds only some of them can log the others before it serves
+ * requests.
  */
 
 import type { Rejected, Response } from "../../../../client/operation.ts";
@@ -38,7 +39,9 @@ import { getTimestampContext, getValueLsn } from "./write-timestamps.ts";
 /** The result of evaluating one action. */
 interface EvaluatedAction {
   readonly key: string;
+  /** The item before the action. */
   readonly found: CurrentItem;
+  /** The action with its transaction's ID and timestamp. */
   readonly part: PreparedPart;
   readonly outcome: Outcome;
 }
@@ -50,14 +53,15 @@ export function onSinglePartitionWrite(
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
-  const { request, key: first, actions } = write;
+  const { request, key: firstKey, actions } = write;
   if (
     findReasonNotToServe(state, at) !== undefined ||
     actions.some(({ key }) => isKeySplittingOff(state, key))
   ) {
     return rejectAsNotLeader(state, from, request, effects);
   }
-  if (!contains(state.range, first)) return effects.send(from, { kind: "out-of-range", request });
+  if (!contains(state.range, firstKey))
+    return effects.send(from, { kind: "out-of-range", request });
   // A split can separate the items of one collection, and a full GSI queue is reported per item.
   // Both cases need the two-phase protocol.
   const isAllInRange = actions.every(({ key }) => contains(state.range, key));
@@ -115,12 +119,17 @@ function evaluateAction(
   const prepared = evaluateWrite({ kind: "prepare-part", ...write }, found, stamping);
   if (prepared.kind !== "write") return { key, found, part, outcome: prepared };
   const { value, bytes, extras } = prepared;
-  const waiting = { value, bytes, lsn: found.lsn, ...(extras === undefined ? {} : { extras }) };
+  const preparedItem = {
+    value,
+    bytes,
+    lsn: found.lsn,
+    ...(extras === undefined ? {} : { extras }),
+  };
   return {
     key,
     found,
     part,
-    outcome: evaluateWrite({ kind: "commit-part", ...write }, waiting, stamping),
+    outcome: evaluateWrite({ kind: "commit-part", ...write }, preparedItem, stamping),
   };
 }
 
@@ -132,14 +141,14 @@ function enforceCollectionLimit(
   state: ReplicaState,
   evaluated: readonly EvaluatedAction[],
 ): readonly EvaluatedAction[] {
-  let grown = 0;
+  let growthSoFar = 0;
   return evaluated.map((entry) => {
     const { key, found, outcome } = entry;
     if (outcome.kind !== "write" || !hasLsis(state)) return entry;
-    if (isCollectionFull(state, key, found, outcome, grown)) {
+    if (isCollectionFull(state, key, found, outcome, growthSoFar)) {
       return { ...entry, outcome: { kind: "refused", reason: "item-collection-size-limit" } };
     }
-    grown += computeCollectionGrowth(state, key, found, outcome);
+    growthSoFar += computeCollectionGrowth(state, key, found, outcome);
     return entry;
   });
 }

@@ -5,6 +5,10 @@
  *
  * All three are idempotent (§3.5). A duplicate prepare finds its own transaction and succeeds. A
  * duplicate or late commit or cancel finds no matching prepare and changes nothing.
+ *
+ * A part is one transaction's action on one item. An item's `extras` hold its metadata: its
+ * prepared parts, its last write timestamp (`stamp`), and the log position of the write that set
+ * its value (`made`).
  */
 
 import { assertNever } from "../../../../kernel/assert.ts";
@@ -36,18 +40,18 @@ type WriteOutcome = Extract<Outcome, { kind: "write" }>;
 
 export function evaluateTransactionPart(
   write: WritePart,
-  found: CurrentItem,
-  stamping: TimestampContext,
+  currentItem: CurrentItem,
+  timestampContext: TimestampContext,
 ): Outcome {
   switch (write.kind) {
     case "prepare-part":
-      return evaluatePrepare(write.part, found, stamping);
+      return evaluatePrepare(write.part, currentItem, timestampContext);
     case "commit-part":
-      return evaluateCommit(write.part, found, stamping);
+      return evaluateCommit(write.part, currentItem, timestampContext);
     case "cancel-part":
-      if (!listPreparedParts(found.extras).some(({ id }) => id === write.id))
+      if (!listPreparedParts(currentItem.extras).some(({ id }) => id === write.id))
         return { kind: "nothing" };
-      return evaluateCancel(found, write.id, stamping);
+      return evaluateCancel(currentItem, write.id, timestampContext);
     default:
       return assertNever(write);
   }
@@ -61,21 +65,25 @@ const reject = (reason: Extract<Outcome, { kind: "refused" }>["reason"]): Outcom
 /** Listing 3. Records the transaction on the item and leaves the value unchanged. */
 function evaluatePrepare(
   part: PreparedPart,
-  found: CurrentItem,
-  stamping: TimestampContext,
+  currentItem: CurrentItem,
+  timestampContext: TimestampContext,
 ): Outcome {
   const { action, id, stamp } = part;
-  const { value, bytes, extras } = found;
-  const waiting = listPreparedParts(extras);
-  if (waiting.some((other) => other.id === id)) return { kind: "nothing" };
-  if (!mayWaitTogether([...waiting, part], stamping)) return reject("transaction-conflict");
-  const isLate = stamp <= getLastWriteTimestamp(found, stamping);
-  if (isLate && !mayComeLate(found, part, stamping)) return reject("transaction-conflict");
-  if (stamping.readStamp !== undefined && stamp <= stamping.readStamp) {
+  const { value, bytes, extras } = currentItem;
+  const preparedParts = listPreparedParts(extras);
+  if (preparedParts.some((other) => other.id === id)) return { kind: "nothing" };
+  if (!mayWaitTogether([...preparedParts, part], timestampContext))
+    return reject("transaction-conflict");
+  const isLate = stamp <= getLastWriteTimestamp(currentItem, timestampContext);
+  if (isLate && !mayComeLate(currentItem, part, timestampContext))
+    return reject("transaction-conflict");
+  if (timestampContext.readStamp !== undefined && stamp <= timestampContext.readStamp) {
     return reject("transaction-conflict");
   }
   const outcome =
-    action.kind === "change-document" ? evaluateDocumentChange(action.change, found) : undefined;
+    action.kind === "change-document"
+      ? evaluateDocumentChange(action.change, currentItem)
+      : undefined;
   if (outcome?.kind === "refused") return outcome;
   const { condition } = action;
   if (condition !== undefined && !satisfies(condition, value)) return reject("condition-failed");
@@ -83,42 +91,53 @@ function evaluatePrepare(
   if (isTooLarge || (action.kind === "update" && typeof value === "string")) {
     return reject("unsupported");
   }
-  const made = value === undefined ? {} : { made: getValueLsn(found) };
-  const newExtras = { ...withPreparedParts(extras, [...waiting, part]), ...made };
+  const made = value === undefined ? {} : { made: getValueLsn(currentItem) };
+  const newExtras = { ...withPreparedParts(extras, [...preparedParts, part]), ...made };
   return { kind: "write", value, bytes, extras: newExtras };
 }
 
 /**
- * True if a transaction older than the item's last write (or the partition's last delete) may
- * bypass rule 3, through a relaxation or an injected bug.
+ * True if a transaction older than the item's last write (or the partition's last delete) may still
+ * prepare the item, through a relaxation of the timestamp rule or an injected bug.
  */
-const mayComeLate = (found: CurrentItem, part: PreparedPart, stamping: TimestampContext): boolean =>
-  mayAcceptOlderTransaction(found, part, stamping) ||
-  stamping.config.bugs.includes(
-    found.value === undefined ? "delete-stamp-not-checked" : "stamp-not-checked",
+const mayComeLate = (
+  currentItem: CurrentItem,
+  part: PreparedPart,
+  timestampContext: TimestampContext,
+): boolean =>
+  mayAcceptOlderTransaction(currentItem, part, timestampContext) ||
+  timestampContext.config.bugs.includes(
+    currentItem.value === undefined ? "delete-stamp-not-checked" : "stamp-not-checked",
   );
 
 /** Listing 4. Items that only had a condition check also get the transaction's timestamp. */
 function evaluateCommit(
   part: PreparedPart,
-  found: CurrentItem,
-  stamping: TimestampContext,
+  currentItem: CurrentItem,
+  timestampContext: TimestampContext,
 ): Outcome {
-  const { extras } = found;
-  const { bugs } = stamping.config;
+  const { extras } = currentItem;
+  const { bugs } = timestampContext.config;
   const isPrepared = listPreparedParts(extras).some(({ id }) => id === part.id);
   if (!isPrepared && !bugs.includes("commit-without-prepare")) {
     // The old value of a changed document is no longer known, so its version is not reported
     // either.
     const isLastWriter = extras?.stamp === part.stamp && part.action.kind !== "change-document";
-    return { kind: "nothing", version: isLastWriter ? getValueLsn(found) : 0 };
+    return { kind: "nothing", version: isLastWriter ? getValueLsn(currentItem) : 0 };
   }
   const others = listPreparedParts(extras).filter(({ id }) => id !== part.id);
-  return isPrepared && isOvertaken(found, part, stamping)
-    ? skipOvertakenWrite(found, others)
-    : withRemainingPrepares(withLookedAt(applyAction(part, found), part, found, stamping), others);
+  return isPrepared && isOvertaken(currentItem, part, timestampContext)
+    ? skipOvertakenWrite(currentItem, others)
+    : withRemainingPrepares(
+        withLookedAt(applyAction(part, currentItem), part, currentItem, timestampContext),
+        others,
+      );
 }
 
+/**
+ * Updates the item's `lookedAt`, the timestamp of the last write that depended on its value. It is
+ * kept only if older transactions can be accepted out of order.
+ */
 function withLookedAt(
   outcome: WriteOutcome,
   { action, stamp }: PreparedPart,
@@ -144,12 +163,12 @@ function withRemainingPrepares(outcome: WriteOutcome, others: readonly PreparedP
 }
 
 /** A later write has superseded this one, so the commit creates no version. */
-function skipOvertakenWrite(found: CurrentItem, others: readonly PreparedPart[]): Outcome {
-  return { ...keepValue(found, others), version: 0 };
+function skipOvertakenWrite(currentItem: CurrentItem, others: readonly PreparedPart[]): Outcome {
+  return { ...keepValue(currentItem, others), version: 0 };
 }
 
-function applyAction({ action, stamp }: PreparedPart, found: CurrentItem): WriteOutcome {
-  const { value, extras } = found;
+function applyAction({ action, stamp }: PreparedPart, currentItem: CurrentItem): WriteOutcome {
+  const { value, extras } = currentItem;
   switch (action.kind) {
     case "put": {
       const { attributes } = action;
@@ -169,12 +188,12 @@ function applyAction({ action, stamp }: PreparedPart, found: CurrentItem): Write
     case "delete":
       return deleteItem(stamp);
     case "condition-check":
-      return applyConditionCheck(found, stamp);
+      return applyConditionCheck(currentItem, stamp);
     case "change-document": {
-      const outcome = evaluateDocumentChange(action.change, found);
+      const outcome = evaluateDocumentChange(action.change, currentItem);
       // The change was validated during the prepare, so only a condition check has nothing to
       // write.
-      if (outcome.kind !== "write") return applyConditionCheck(found, stamp);
+      if (outcome.kind !== "write") return applyConditionCheck(currentItem, stamp);
       if (outcome.value === undefined) return deleteItem(stamp);
       return { ...outcome, extras: withTimestamp(undefined, stamp) };
     }
@@ -183,10 +202,10 @@ function applyAction({ action, stamp }: PreparedPart, found: CurrentItem): Write
   }
 }
 
-function applyConditionCheck(found: CurrentItem, stamp: Timestamp): WriteOutcome {
-  const { value, bytes, extras } = found;
+function applyConditionCheck(currentItem: CurrentItem, stamp: Timestamp): WriteOutcome {
+  const { value, bytes, extras } = currentItem;
   if (value === undefined) return deleteItem(stamp);
-  const newExtras = { ...withTimestamp(extras, stamp), made: getValueLsn(found) };
+  const newExtras = { ...withTimestamp(extras, stamp), made: getValueLsn(currentItem) };
   return { kind: "write", value, bytes, extras: newExtras };
 }
 
@@ -201,24 +220,25 @@ const deleteItem = (deleteStamp: Timestamp): WriteOutcome => ({
 
 /** Restores the item to its state before the prepare. A placeholder is removed. */
 function evaluateCancel(
-  found: CurrentItem,
+  currentItem: CurrentItem,
   id: TransactionId,
   { config: { bugs } }: TimestampContext,
 ): Outcome {
-  const isKept = found.value === undefined && bugs.includes("placeholder-outlives-cancel");
-  if (isKept) return { kind: "nothing" };
+  const keepsPlaceholder =
+    currentItem.value === undefined && bugs.includes("placeholder-outlives-cancel");
+  if (keepsPlaceholder) return { kind: "nothing" };
   return keepValue(
-    found,
-    listPreparedParts(found.extras).filter((part) => part.id !== id),
+    currentItem,
+    listPreparedParts(currentItem.extras).filter((part) => part.id !== id),
   );
 }
 
 /** Keeps the item's value and changes only its list of prepared transactions. */
-function keepValue(found: CurrentItem, others: readonly PreparedPart[]): WriteOutcome {
-  const { value, bytes, extras } = found;
+function keepValue(currentItem: CurrentItem, others: readonly PreparedPart[]): WriteOutcome {
+  const { value, bytes, extras } = currentItem;
   if (value === undefined && others.length === 0) {
     return { kind: "write", value, bytes: 0, extras: undefined };
   }
-  const made = value === undefined ? {} : { made: getValueLsn(found) };
+  const made = value === undefined ? {} : { made: getValueLsn(currentItem) };
   return { kind: "write", value, bytes, extras: { ...withPreparedParts(extras, others), ...made } };
 }

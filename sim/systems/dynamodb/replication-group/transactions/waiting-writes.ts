@@ -16,13 +16,15 @@ export function queueBlockedWrite(
   state: ReplicaState,
   from: Address,
   write: SingleWrite,
-  found: CurrentItem,
+  currentItem: CurrentItem,
   effects: ReplicaEffects,
 ): void {
   effects.mark("write-waits-for-a-transaction");
   state.waitingWrites ??= new Map();
   const waiting = state.waitingWrites.get(write.key) ?? [];
-  const queued = buggy(state, "waits-with-what-it-found") ? precomputeUpdate(write, found) : write;
+  const queued = buggy(state, "waits-with-what-it-found")
+    ? precomputeUpdate(write, currentItem)
+    : write;
   waiting.push({ from, write: queued });
   state.waitingWrites.set(write.key, waiting);
 }

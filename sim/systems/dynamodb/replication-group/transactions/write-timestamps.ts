@@ -1,7 +1,7 @@
 /**
  * Timestamps that place transactions and single writes in one serial order (Idziorek et al., USENIX
- * ATC '23, §3.2, §3.3). They are only kept if the fleet supports transactions, so other fleets have
- * no overhead.
+ * ATC '23, §3.2, §3.3). They are kept only if the deployment supports transactions, so other
+ * deployments have no overhead.
  */
 
 import type { Lsn } from "../../../../parts/replicated-log.ts";
@@ -33,6 +33,7 @@ export function getTimestampContext(
 ): TimestampContext | undefined {
   const { setup, deleteStamp = 0, deletesLogged = 0 } = state;
   if (setup.transactions === undefined) return undefined;
+  // `deleteStamp` covers applied deletes, and `deletesLogged` also covers uncommitted ones.
   const highest = Math.max(deleteStamp, deletesLogged) as Timestamp;
   const context = { deleteStamp: highest, config: setup.config };
   return readsLeaveTimestamps(setup.config)
@@ -41,7 +42,8 @@ export function getTimestampContext(
 }
 
 /**
- * Returns the log position of the write that set the item's value. A prepare does not change it.
+ * Returns the log position of the write that set the item's value. A record that leaves the value
+ * unchanged, such as a prepare, preserves that position in `extras.made`.
  */
 export const getValueLsn = ({ lsn, extras }: Pick<Item, "lsn" | "extras">): Lsn =>
   extras?.made ?? lsn;
@@ -59,17 +61,18 @@ export function getLastWriteTimestamp(
 }
 
 /**
- * Returns the earliest timestamp after the item's last write and last read. A transaction that
- * already has its timestamp but has not arrived yet can then still follow. With a timestamp from
- * the leader's clock, that transaction would be canceled (ATC '23, Fig. 11, shows similar
- * cancellation rates for single writes and write transactions).
+ * Returns the timestamp for a single write: the earliest one after the item's last write and last
+ * read. This lets a transaction that already has its timestamp, but has not arrived yet, still be
+ * ordered after the write. If the write took its timestamp from the leader's clock, that
+ * transaction would be canceled (ATC '23, Fig. 11, shows similar cancellation rates for single
+ * writes and write transactions).
  */
 export function computeNextTimestamp(
-  found: TimestampedItem,
-  stamping: TimestampContext,
+  item: TimestampedItem,
+  timestampContext: TimestampContext,
 ): Timestamp {
-  const { readStamp = 0, config } = stamping;
-  const last = getLastWriteTimestamp(found, stamping);
+  const { readStamp = 0, config } = timestampContext;
+  const last = getLastWriteTimestamp(item, timestampContext);
   const ignoresReaders = config.bugs.includes("writes-slip-before-readers");
   return getSingleWriteTimestampAfter(
     ignoresReaders || last > readStamp ? last : (readStamp as Timestamp),
@@ -81,6 +84,11 @@ export function computeNextTimestamp(
  */
 export function withTimestamp(extras: ItemExtras | undefined, stamp: Timestamp): ItemExtras {
   if (extras === undefined) return { stamp };
-  const { made: _before, transaction: _waitedFor, further: _too, ...others } = extras;
+  const {
+    made: _valueLsn,
+    transaction: _preparedPart,
+    further: _otherPreparedParts,
+    ...others
+  } = extras;
   return { ...others, stamp };
 }

@@ -1,4 +1,8 @@
-/** Simulates the application code that processes a batch of stream records. */
+/**
+ * Simulates the application code that processes a batch of stream records. The code fails on any
+ * record whose partition key is `spec.poison`. `spec.partial` is set if it reports partial batch
+ * failures.
+ */
 
 import { parseItemKey } from "../../../../parts/primary-key.ts";
 import type { StreamRecord } from "../messages.ts";
@@ -22,8 +26,8 @@ export function getCompletedRecords(
   records: readonly StreamRecord[],
 ): readonly StreamRecord[] {
   if (spec.partial !== true || spec.poison === undefined) return records;
-  const failed = findFirstFailure(spec.poison, records);
-  return failed > 0 ? records.slice(0, failed) : records;
+  const failureIndex = findFirstFailure(spec.poison, records);
+  return failureIndex > 0 ? records.slice(0, failureIndex) : records;
 }
 
 /** Applies the records to the consumer's state. */

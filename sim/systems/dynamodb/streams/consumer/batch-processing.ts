@@ -1,7 +1,11 @@
 /**
- * Processes a consumer's batch: applies, checkpoints, retries, bisects or sets aside its records.
- * The shard position and the result are one disk record. If they were written separately, a crash
- * between the writes would lose or repeat a batch.
+ * Processes a consumer's batch: applies, checkpoints, retries, bisects or sets aside (skips) its
+ * records. The shard position and the result are one disk record. If they were written separately,
+ * a crash between the writes would lose or repeat a batch. `spec.mistake` injects those two bugs.
+ *
+ * A shard's reader has a checkpointed position (`done`), and is `over` once the shard is closed and
+ * fully processed. A lane is a subset of the partition keys that is processed concurrently with the
+ * other lanes.
  */
 
 import type { Duration } from "../../../../kernel/time.ts";
@@ -48,7 +52,11 @@ function scheduleWork(
   effects.setTimer(`work ${id}`, setup.config.consumerWork, setup.config.consumerWork);
 }
 
-/** The code has run on the first `size` records of the batch, or a backoff has ended. */
+/**
+ * Handles a batch timer. "work" means that the application code has run on the first `size` records
+ * of the batch, and "lane-N" that it has run for one lane. "retry" ends a backoff. "mark" is the
+ * delayed checkpoint of the "apply-first" bug.
+ */
 export function onWorkDone(state: ConsumerState, timer: string, effects: ConsumerEffects): void {
   const [timerKind, ...shard] = timer.split(" ");
   const reading = state.readings.get(shard.join(" "));
@@ -60,6 +68,7 @@ export function onWorkDone(state: ConsumerState, timer: string, effects: Consume
   const attempted = getCompletedRecords(state, reading.batch.records.slice(0, reading.batch.size));
   if (timerKind === "mark") return advanceBatch(state, reading, attempted, effects);
   if (failsOn(state, attempted)) return onFailure(state, reading, attempted, effects);
+  // A global table's replicator completes the batch only when the other Region acknowledges it.
   if (replicate(state, reading.id, attempted, effects)) {
     if (!config.bugs.includes("replication-noted-when-sent")) return;
   }
@@ -84,9 +93,9 @@ function onLaneTimer(
   const { records = [], lanes = [] } = reading.batch ?? {};
   const aside = lanes.flatMap((one) => one.aside);
   state.aside = [...state.aside, ...aside];
-  const done = records.filter(({ sequence }) => !aside.includes(sequence));
-  applyRecords(state, done);
-  noteApplied(reading, done, effects);
+  const completed = records.filter(({ sequence }) => !aside.includes(sequence));
+  applyRecords(state, completed);
+  noteApplied(reading, completed, effects);
   advanceBatch(state, reading, records, effects);
 }
 
@@ -131,10 +140,10 @@ function advanceBatch(
   const last = attempted[attempted.length - 1];
   if (batch === undefined || last === undefined) return;
   reading.done = last.sequence;
-  const rest = batch.records.slice(attempted.length);
-  if (rest.length > 0) {
+  const remaining = batch.records.slice(attempted.length);
+  if (remaining.length > 0) {
     const { consumerRetry: wait } = state.setup.config;
-    reading.batch = { ...batch, records: rest, size: rest.length, failures: 0, wait };
+    reading.batch = { ...batch, records: remaining, size: remaining.length, failures: 0, wait };
     scheduleWork(state, reading, effects);
   } else {
     reading.iterator = batch.next;

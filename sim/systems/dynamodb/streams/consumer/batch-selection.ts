@@ -9,7 +9,10 @@ import { defaultBatchSize } from "./lanes.ts";
 import type { ConsumerSpec } from "./spec.ts";
 import type { ConsumerState, ShardReader } from "./state.ts";
 
-/** Returns the records that match the consumer's event filter. */
+/**
+ * Returns the records that match the consumer's event filter, `spec.only`. The filter is an event
+ * type, or "expired" for items that TTL deleted.
+ */
 export const applyEventFilter = (
   { setup: { spec } }: ConsumerState,
   records: readonly StreamRecord[],
@@ -33,6 +36,7 @@ export function shouldWaitForMore(
 ): boolean {
   const { window, batch = defaultBatchSize, parallel = 1 } = spec;
   if (window === undefined || recordCount >= batch * parallel) return false;
+  // `gathering` is when the batching window started.
   reading.gathering ??= at;
   return between(reading.gathering, at) < window;
 }

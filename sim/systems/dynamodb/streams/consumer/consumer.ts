@@ -36,20 +36,22 @@ export const streamConsumer: Role<ConsumerState, DynamoMessage, ConsumerRecord, 
   describe,
 
   start(self, setup, { records }, at, effects) {
-    const last = records[records.length - 1];
+    const checkpoint = records[records.length - 1];
     const state: ConsumerState = {
       self,
       setup,
       readings: new Map(),
-      totals: last?.totals ?? { items: 0, sum: 0 },
-      archived: last?.archived ?? 0,
-      aside: last?.aside ?? [],
+      totals: checkpoint?.totals ?? { items: 0, sum: 0 },
+      archived: checkpoint?.archived ?? 0,
+      aside: checkpoint?.aside ?? [],
       replicating: createReplicatorState(at),
     };
-    for (const [id, done, over] of last?.shards ?? []) {
+    // `done` is a shard's checkpointed position. `over` is true if it is closed and fully
+    // processed.
+    for (const [id, done, over] of checkpoint?.shards ?? []) {
       state.readings.set(id, { ...createShardReader(id, undefined), done, over });
     }
-    if (last !== undefined) effects.mark("consumer-resumed");
+    if (checkpoint !== undefined) effects.mark("consumer-resumed");
     syncShards(state, effects);
     pollShards(state, at, effects);
     return state;
@@ -114,7 +116,8 @@ function syncShards({ setup }: ConsumerState, effects: ConsumerEffects): void {
 }
 
 /**
- * Registers new shards. A shard that has a parent is not started until the parent's ID is known.
+ * Registers new shards. A shard that has a parent is not started until the parent's ID is known,
+ * unless the injected "no-lineage" bug is on.
  */
 function onShards(state: ConsumerState, shards: readonly ShardInfo[]): void {
   for (const { id, parent, isFirst = isRootShard(id) } of shards) {

@@ -15,7 +15,10 @@ import type { ConsumerEffects, ConsumerState, Lane, ShardReader } from "./state.
 /** Default number of records per batch (Lambda developer guide). */
 export const defaultBatchSize = 100;
 
-/** Returns the lane for a record. A partition key always maps to the same lane. */
+/**
+ * Returns the lane for a record, chosen by the first 32 bits of its partition key's hash. A
+ * partition key always maps to the same lane.
+ */
 const chooseLane = ({ key }: StreamRecord, lanes: number): number =>
   Number.parseInt(keyHash(getItemCollectionKey(key)).slice(0, 8), 16) % lanes;
 
@@ -82,8 +85,9 @@ export function onLaneDone(
 }
 
 /**
- * Handles a failure as for a single batch: bisects, retries or sets the records aside, as
- * configured. Returns true if they were set aside.
+ * Handles a failure in the same way as for a single batch: bisects, retries or skips the records,
+ * as configured. Returns true if the records were skipped, in which case `lane.aside` lists their
+ * sequence numbers.
  */
 function handleLaneFailure(
   { setup }: ConsumerState,
@@ -105,7 +109,10 @@ function handleLaneFailure(
   return true;
 }
 
-/** A bisected half is retried immediately. Other retries use exponential backoff. */
+/**
+ * Returns the delay before the next retry and doubles the backoff. A bisected half, which has no
+ * failures yet, is retried immediately.
+ */
 function takeRetryDelay({ setup }: ConsumerState, lane: Lane): Duration {
   if (lane.failures === 0) return 0 as Duration;
   const { wait } = lane;

@@ -1,4 +1,9 @@
-/** A consumer polls each of its shards for records at a fixed interval. */
+/**
+ * A consumer polls each of its shards for records at a fixed interval. In a shard's reader, `done`
+ * is the checkpointed position, `over` means that the shard is closed and fully processed, and
+ * `asked` is when the outstanding request was sent. In a response, `asked` is instead the position
+ * of the iterator that the request used.
+ */
 
 import { between, type LocalTime, seconds } from "../../../../kernel/time.ts";
 import type { StreamReadRefused } from "../facts.ts";
@@ -16,17 +21,17 @@ const requestTimeout = seconds(1);
 export function pollShards(state: ConsumerState, at: LocalTime, effects: ConsumerEffects): void {
   const { streamPoll } = state.setup.config;
   effects.setTimer("poll", streamPoll, streamPoll);
-  for (const reading of state.readings.values()) {
-    if (reading.over || reading.batch !== undefined || !isReady(state, reading)) continue;
-    if (reading.asked !== undefined && between(reading.asked, at) < requestTimeout) continue;
-    reading.asked = at;
-    pollShard(state, reading, effects);
+  for (const reader of state.readings.values()) {
+    if (reader.over || reader.batch !== undefined || !isReady(state, reader)) continue;
+    if (reader.asked !== undefined && between(reader.asked, at) < requestTimeout) continue;
+    reader.asked = at;
+    pollShard(state, reader, effects);
   }
 }
 
 /**
- * A child shard is not read until its parent is finished, because the parent holds earlier changes
- * to the same items.
+ * True if the shard may be read. A child shard is not read until its parent is finished, because
+ * the parent holds earlier changes to the same items.
  */
 function isReady({ readings, setup }: ConsumerState, { parent, done }: ShardReader): boolean {
   if (parent === undefined || done !== undefined || setup.spec.mistake === "no-lineage")
@@ -34,8 +39,8 @@ function isReady({ readings, setup }: ConsumerState, { parent, done }: ShardRead
   return readings.get(parent)?.over === true;
 }
 
-function pollShard({ setup }: ConsumerState, reading: ShardReader, effects: ConsumerEffects): void {
-  const { id: shard, iterator, done, parent } = reading;
+function pollShard({ setup }: ConsumerState, reader: ShardReader, effects: ConsumerEffects): void {
+  const { id: shard, iterator, done, parent } = reader;
   const server = findShardServer(parseShardPartition(shard), setup.servers);
   if (iterator !== undefined) {
     const { batch = defaultBatchSize, parallel = 1 } = setup.spec;
@@ -53,12 +58,12 @@ function pollShard({ setup }: ConsumerState, reading: ShardReader, effects: Cons
 }
 
 export function onIterator(state: ConsumerState, { shard, iterator }: IteratorResponse): void {
-  const reading = state.readings.get(shard);
+  const reader = state.readings.get(shard);
   // A late or duplicate response must not move the consumer, or it would repeat or skip records.
-  if (reading === undefined || reading.iterator !== undefined) return;
-  if (iterator !== undefined && iterator.after < (reading.done ?? 0)) return;
-  reading.asked = undefined;
-  reading.iterator = iterator;
+  if (reader === undefined || reader.iterator !== undefined) return;
+  if (iterator !== undefined && iterator.after < (reader.done ?? 0)) return;
+  reader.asked = undefined;
+  reader.iterator = iterator;
 }
 
 export function onRecords(
@@ -67,22 +72,24 @@ export function onRecords(
   at: LocalTime,
   effects: ConsumerEffects,
 ): void {
-  const reading = state.readings.get(shard);
+  const reader = state.readings.get(shard);
   // Ignore a response to an earlier request.
-  if (reading?.iterator?.after !== asked || reading.batch !== undefined || reading.over) return;
-  reading.asked = undefined;
+  if (reader?.iterator?.after !== asked || reader.batch !== undefined || reader.over) return;
+  reader.asked = undefined;
   const records = applyEventFilter(state, received);
-  // The records will be read again, along with any that have arrived by then.
+  // During the batching window, discard a partial batch. Its records will be read again, along with
+  // any that have arrived by then.
   if (
     next !== undefined &&
     records.length > 0 &&
-    shouldWaitForMore(state, reading, received.length, at)
+    shouldWaitForMore(state, reader, received.length, at)
   )
     return;
-  delete reading.gathering;
-  if (records.length > 0) return beginBatch(state, reading, { records, next }, effects);
-  if (next === undefined) finishShard(state, reading, effects);
-  else reading.iterator = next;
+  // End the batching window.
+  delete reader.gathering;
+  if (records.length > 0) return beginBatch(state, reader, { records, next }, effects);
+  if (next === undefined) finishShard(state, reader, effects);
+  else reader.iterator = next;
 }
 
 /**
@@ -94,15 +101,16 @@ export function onReadRejected(
   { shard, reason, asked }: StreamReadRejected,
   effects: ConsumerEffects,
 ): void {
-  const reading = state.readings.get(shard);
-  if (reading === undefined) return;
-  // A late "trimmed" response would discard the progress made since.
-  if (asked !== undefined && asked !== reading.iterator?.after) return;
-  reading.asked = undefined;
+  const reader = state.readings.get(shard);
+  if (reader === undefined) return;
+  // Ignore a rejection of an earlier iterator. Otherwise a late "trimmed" response would discard
+  // the progress made since.
+  if (asked !== undefined && asked !== reader.iterator?.after) return;
+  reader.asked = undefined;
   const fact: StreamReadRefused = { kind: "stream-read-refused" };
   effects.note(fact);
   if (reason === "limit-exceeded") return;
-  reading.iterator = undefined;
+  reader.iterator = undefined;
   // The next records have been trimmed, so restart from the trim horizon.
-  if (reason === "trimmed") reading.done = undefined;
+  if (reason === "trimmed") reader.done = undefined;
 }

@@ -61,6 +61,7 @@ export interface Lane {
   /** The number of records per attempt. */
   size: number;
   failures: number;
+  /** The backoff before the next retry. */
   wait: Duration;
   /** Sequence numbers of the records that were set aside. */
   aside: readonly Lsn[];
@@ -75,6 +76,7 @@ export interface Totals {
 /** The consumer's checkpoint, which is always written in full. */
 export interface ConsumerRecord {
   readonly kind: "consumer-progress";
+  /** For each started shard: its ID, its checkpointed position, and whether it is finished. */
   readonly shards: readonly (readonly [id: string, done: Lsn, over: boolean])[];
   readonly totals: Totals;
   readonly archived: number;
@@ -85,11 +87,14 @@ export interface ConsumerRecord {
 export interface ConsumerState {
   readonly self: Address;
   readonly setup: ConsumerSetup;
+  /** The consumer's progress in each shard, by shard ID. */
   readings: Map<string, ShardReader>;
   totals: Totals;
   /** The number of records forwarded or stored. */
   archived: number;
+  /** Sequence numbers of the records that were set aside (skipped) after their retries ran out. */
   aside: readonly Lsn[];
+  /** The state used when this consumer is a global table's replicator. */
   replicating: ReplicatorState;
 }
 

@@ -57,7 +57,7 @@ export interface RunOutput {
   /** One per case. */
   readonly fingerprints: readonly CaseFingerprint[];
   /**
-   * The distinct coverage points of all cases, sorted (see `properties/reaching`). Empty unless
+   * The distinct coverage points of all cases, sorted (see `properties/coverage`). Empty unless
    * `coverage` is set.
    */
   readonly reached: readonly string[];

@@ -25,9 +25,9 @@ export const readMachineInfo = (): MachineInfo => ({
 
 export function formatResultsJson(
   machine: MachineInfo,
-  figures: readonly BenchmarkResult[],
+  results: readonly BenchmarkResult[],
 ): string {
-  const all = figures.map((result) => ({
+  const all = results.map((result) => ({
     name: result.name,
     value: result.value,
     unit: result.unit,
@@ -53,12 +53,12 @@ export function parseResultsJson(json: string): BenchmarkResult[] {
 
 export function formatResultsTable(
   machine: MachineInfo,
-  figures: readonly BenchmarkResult[],
+  results: readonly BenchmarkResult[],
   paint: Paint,
   width: number,
 ): string {
   const head = ["figure", "value", "unit", "ratio", "to", "at reference", "goal", ""];
-  const rows = figures.map((result) => [
+  const rows = results.map((result) => [
     { text: result.name },
     { text: plainText(result.value) },
     { text: result.unit },
@@ -68,9 +68,10 @@ export function formatResultsTable(
     { text: result.goal === undefined ? "" : formatGoal(result.goal) },
     reachedCell(result, paint),
   ]);
-  const notes = figures.flatMap(({ name, notes = [] }) =>
+  const notes = results.flatMap(({ name, notes = [] }) =>
     notes.map((note): [string, string] => [name, note]),
   );
+  // A "hold" is one pop and one push on a binary heap. Holds per second measure a machine's speed.
   return [
     `${machine.cpu}, ${machine.cores} cores, node ${machine.node}, load ${machine.load.toFixed(1)}\n`,
     `"At reference" is the value scaled to a machine that runs ${plainText(referenceHolds)} bare-heap holds per CPU second.\n`,
@@ -88,6 +89,7 @@ function formatGoal({ of, atLeast, atMost }: Goal): string {
 function reachedCell(result: BenchmarkResult, paint: Paint) {
   const reached = isReached(result);
   if (reached === undefined) return { text: "" };
+  // `verdict.holds` is the color of a check that passed.
   if (reached) return { text: "reached", paint: paint.verdict.holds };
   const { atReference = Number.NaN } = result;
   return isReached({ ...result, value: atReference })

@@ -1,6 +1,6 @@
 /**
- * Options for `everySeedPasses`, which runs your program with many seeds, each with its own faults,
- * and reports the first failure in detail.
+ * Runs a program with many seeds, each with its own faults. On the first failure, it shrinks the
+ * faults and reports the failure in detail.
  */
 
 import { describeFault } from "../../sim/faults/describe-fault.ts";

@@ -172,8 +172,8 @@ function createProcessPool(): ProcessPool {
       return next - 1;
     },
     giveBack(process) {
-      const position = free.findIndex((each) => each > process);
-      free.splice(position === -1 ? free.length : position, 0, process);
+      const insertAt = free.findIndex((each) => each > process);
+      free.splice(insertAt === -1 ? free.length : insertAt, 0, process);
     },
   };
 }

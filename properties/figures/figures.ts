@@ -70,14 +70,14 @@ export const alike = (
   statement,
   source,
   judge(metrics, earlierCases) {
-    const metric = [...earlierCases.values(), metrics].flatMap(
+    const caseMetrics = [...earlierCases.values(), metrics].flatMap(
       (measures) => measures[measure] ?? [],
     );
-    if (metric.length < 2) return reportMissingMetric(measure);
-    const values = metric.map(({ value }) => value);
+    if (caseMetrics.length < 2) return reportMissingMetric(measure);
+    const values = caseMetrics.map(({ value }) => value);
     const [min, max] = [Math.min(...values), Math.max(...values)];
-    const { unit } = metric[0]!;
-    const description = `ranged from ${formatNumber(min)} to ${formatNumber(max)} ${unit} across ${counted(metric.length, "case")}`;
+    const { unit } = caseMetrics[0]!;
+    const description = `ranged from ${formatNumber(min)} to ${formatNumber(max)} ${unit} across ${counted(caseMetrics.length, "case")}`;
     return checkBounds(
       max / min,
       { atMost },

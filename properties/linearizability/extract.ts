@@ -38,9 +38,9 @@ export function extractPrefix<Call>(
 ): Subhistory<Call> {
   const { invoked, returned } = part;
   const end = required.reduce((latest, index) => Math.max(latest, returned[index]!), -Infinity);
-  const isRequired = new Set(required);
+  const requiredIndices = new Set(required);
   const indices = [...invoked.keys()].filter((index) => invoked[index]! <= end);
-  return extract(part, indices, (index) => isRequired.has(index));
+  return extract(part, indices, (index) => requiredIndices.has(index));
 }
 
 /** Lists the indexes of the finished calls, in order of return. */

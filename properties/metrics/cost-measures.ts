@@ -97,14 +97,14 @@ export function provisionedBill(history: History): Record<string, Measure> {
   if (seconds.size === 0) return {};
   const all = [...seconds.values()];
   const sum = (of: "read" | "write"): number => all.reduce((total, each) => total + each[of], 0);
-  const upperBound = (of: "read" | "write"): number =>
-    all.reduce((upperBound, each) => Math.max(upperBound, each[of]), 0);
+  const getPeak = (of: "read" | "write"): number =>
+    all.reduce((max, each) => Math.max(max, each[of]), 0);
   // The keys are in time order, because the operations are.
   const activeSeconds = [...seconds.keys()];
   const durationSeconds = activeSeconds.at(-1)! - activeSeconds[0]! + 1;
   const provisionedPrice = priceUnitSeconds(
-    upperBound("read") * durationSeconds,
-    upperBound("write") * durationSeconds,
+    getPeak("read") * durationSeconds,
+    getPeak("write") * durationSeconds,
   );
   const usedPrice = priceUnitSeconds(sum("read"), sum("write"));
   const onDemand = computeBill({

@@ -7,17 +7,14 @@ import type { Operation } from "../../sim/client/history.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import type { Condition } from "../../sim/parts/condition.ts";
 
-/**
- * The column indexes of a row. NaN encodes undefined. `who`, `what` and `how` hold the numbers of
- * the interned client, item and request fields. `required` is the value in the condition, and
- * `place` is the operation's index in the history.
- */
+/** The column indexes of a row. NaN encodes undefined. */
 export const column = {
   request: 0,
   invoked: 1,
   completed: 2,
   argument: 3,
   result: 4,
+  /** The value that the condition compares with. */
   required: 5,
   retryOf: 6,
   attempt: 7,
@@ -26,11 +23,15 @@ export const column = {
   units: 10,
   indexUnits: 11,
   bytes: 12,
+  /** The ID of the interned `ClientFields`. */
   who: 13,
+  /** The ID of the interned `ItemFields`. */
   what: 14,
+  /** The ID of the interned `RequestFields`, or NaN if the operation does not fit in a row. */
   how: 15,
   localIndexUnits: 16,
   otherRegionUnits: 17,
+  /** The operation's index in the history. */
   place: 18,
   batch: 19,
 } as const;
@@ -87,9 +88,9 @@ export class RowFormat {
       : (new StoredOperation(this, rows, row) as Operation);
   }
 
-  whoAt = (number: number): ClientFields => this.who.at(number);
-  whatAt = (number: number): ItemFields => this.what.at(number);
-  howAt = (number: number): RequestFields => this.how.at(number);
+  whoAt = (id: number): ClientFields => this.who.at(id);
+  whatAt = (id: number): ItemFields => this.what.at(id);
+  howAt = (id: number): RequestFields => this.how.at(id);
 
   private fill(operation: Operation): void {
     const { row } = this;
@@ -121,8 +122,8 @@ export class RowFormat {
       `${kind} ${consistency} ${phase} ${outcome} ${error} ${requires} ${limit}`,
       () => {
         const known = { kind, consistency, phase, outcome, error, requires };
-        const how = promised === undefined ? known : { ...known, promised };
-        return throttle === undefined ? how : { ...how, throttle };
+        const fields = promised === undefined ? known : { ...known, promised };
+        return throttle === undefined ? fields : { ...fields, throttle };
       },
     );
   }
@@ -144,7 +145,7 @@ function fitsInRow(operation: Operation): boolean {
   );
 }
 
-/** Interns values by name and assigns each a number. */
+/** Interns values by name and assigns each a numeric ID. */
 class InternTable<T> {
   private readonly numbers = new Map<string, number>();
   private readonly things: T[] = [];

@@ -109,8 +109,7 @@ function selectNearest(
       messages
         .filter((message) => isFocused(message) === wanted)
         .map(distance)
-        .sort((omitted, right) => omitted - right)[maxDrawnMessages - 1] ??
-      Number.POSITIVE_INFINITY,
+        .sort((left, right) => left - right)[maxDrawnMessages - 1] ?? Number.POSITIVE_INFINITY,
   );
   return messages.filter(
     (message) => distance(message) <= (isFocused(message) ? focusedLimit! : otherLimit!),
@@ -151,7 +150,6 @@ function listDrawnRoles(
   for (const { role } of marks) all.add(role);
   const order = (role: string): number => (shown.has(role) ? 0 : role.startsWith("client") ? 2 : 1);
   return [...all].sort(
-    (omitted, right) =>
-      order(omitted) - order(right) || (omitted < right ? -1 : omitted > right ? 1 : 0),
+    (left, right) => order(left) - order(right) || (left < right ? -1 : left > right ? 1 : 0),
   );
 }

@@ -67,7 +67,7 @@ export class ReferenceServer {
       waitPoint === "AFTER_COMMIT"
     ) {
       const problem = findViolation(event.record.records, ({ request }) =>
-        request === undefined ? undefined : this.show(request, state),
+        request === undefined ? undefined : this.makeCommitVisible(request, state),
       );
       if (problem !== undefined) return `committed incorrectly: ${problem}`;
     }
@@ -138,7 +138,7 @@ export class ReferenceServer {
     if (response.kind === "failed") return undefined;
     if (response.kind === "rejected")
       return request && this.checkRejection(request, response, state);
-    if (request === undefined) return this.show(response.request, state);
+    if (request === undefined) return this.makeCommitVisible(response.request, state);
     if (!state.isWhole) return "the server has not yet recovered its data";
     if (!this.isPrimary && !("consistency" in request && request.consistency === "eventual"))
       return "the server is a standby";
@@ -172,6 +172,8 @@ export class ReferenceServer {
           this.committed.has(request.request) && !this.invisible.has(request.request);
         if (isVisible) return undefined;
         const problem = this.commit(request, this.invisible.get(request.request));
+        // A request without a single target item, such as a commit, has an empty key and returns no
+        // value to compare.
         return (
           problem ??
           (request.key === "" ? undefined : this.compareRead(itemName(request), response))
@@ -223,12 +225,12 @@ export class ReferenceServer {
   }
 
   /** Makes the commit of a request or a scheduled job visible, if it has one that is not visible yet. */
-  private show(id: number, { setup: { jobs } }: State): string | undefined {
+  private makeCommitVisible(id: number, { setup: { jobs } }: State): string | undefined {
     const record = this.invisible.get(id);
     const request = this.requests.get(id)?.request;
     if (record === undefined) return undefined;
     if (request !== undefined) return this.commit(request, record);
-    // A job's request ID is negative, and its remainder identifies the job.
+    // A job's request ID is -(jobsRun * jobs.length + jobIndex), so the modulo gives the job's index.
     const job = jobs[-id % jobs.length];
     if (job === undefined) return "the request was executed twice";
     const problem = checkJobCommit(this.rows, job, record);

@@ -70,12 +70,12 @@ function observesState(call: StoredCall, dialect: Dialect): boolean {
   return listReadValues(call).some((value) => value !== null || dialect.nilIsAValue);
 }
 
-function listReadValues({ f, outcome, asked: options, answer }: StoredCall): readonly Datum[] {
+function listReadValues({ f, outcome, asked: argument, answer }: StoredCall): readonly Datum[] {
   if (outcome !== "ok") return [];
   // With several registers, a read is invoked with [KEY nil] and returns [KEY VALUE].
   if (f === "read")
     return [
-      isList(options) && options.length === 2 && isList(answer) ? (answer[1] ?? null) : answer,
+      isList(argument) && argument.length === 2 && isList(answer) ? (answer[1] ?? null) : answer,
     ];
   if (f !== "txn" || !isList(answer)) return [];
   return answer

@@ -9,19 +9,20 @@ import { createSampleStatus, findMessageGroup } from "./sample-statuses.ts";
  */
 export function createOutageStatuses(end: number): readonly StatusInterval[] {
   const [a, b, c] = ["storage-a", "storage-b", "storage-c"];
-  const { begins, noticed, over, ends } = outage;
+  // The leader is replaced when its lease expires, long before its zone comes back.
+  const { begins: failedAt, noticed: detectedAt, over: replacedAt, ends: zoneBackAt } = outage;
   return [
-    createSampleStatus(a, 0, begins, "leader", 1),
-    createSampleStatus(a, begins, ends, "down", 0),
-    createSampleStatus(a, ends, ends + 900_000, "recovering", 2),
-    createSampleStatus(a, ends + 900_000, end, "follower", 2),
-    createSampleStatus(b, 0, noticed - 60_000, "follower", 1),
-    createSampleStatus(b, noticed - 60_000, noticed - 4_000, "asking", 1),
-    createSampleStatus(b, noticed - 4_000, noticed, "candidate", 2),
-    createSampleStatus(b, noticed, over, "waiting", 2),
-    createSampleStatus(b, over, end, "leader", 2),
-    createSampleStatus(c, 0, noticed, "follower", 1),
-    createSampleStatus(c, noticed, end, "follower", 2),
+    createSampleStatus(a, 0, failedAt, "leader", 1),
+    createSampleStatus(a, failedAt, zoneBackAt, "down", 0),
+    createSampleStatus(a, zoneBackAt, zoneBackAt + 900_000, "recovering", 2),
+    createSampleStatus(a, zoneBackAt + 900_000, end, "follower", 2),
+    createSampleStatus(b, 0, detectedAt - 60_000, "follower", 1),
+    createSampleStatus(b, detectedAt - 60_000, detectedAt - 4_000, "asking", 1),
+    createSampleStatus(b, detectedAt - 4_000, detectedAt, "candidate", 2),
+    createSampleStatus(b, detectedAt, replacedAt, "waiting", 2),
+    createSampleStatus(b, replacedAt, end, "leader", 2),
+    createSampleStatus(c, 0, detectedAt, "follower", 1),
+    createSampleStatus(c, detectedAt, end, "follower", 2),
   ];
 }
 

@@ -31,9 +31,9 @@ export function computeAvailability(
   const tally = createTally();
   const healedAt = Math.max(0, ...faults.map(({ until }) => until));
   const lastPartition = cuts.findLast(({ majority }) => majority !== undefined);
-  for (const requested of requests) {
-    const { invoked, process } = requested.first;
-    const served = isServed(requested, deadline);
+  for (const request of requests) {
+    const { invoked, process } = request.first;
+    const served = isServed(request, deadline);
     const zone = zoneOf.get(process) ?? "";
     tally.add("availability", served);
     if (faults.length === 0) continue;
@@ -51,7 +51,7 @@ export function computeAvailability(
     const side = partition && findPartitionSide(partition, zone);
     if (side === undefined) continue;
     tally.add(metricNames[side], served);
-    tally.add(`${isWrite(requested.first) ? "write" : "read"}${metricSuffixes[side]}`, served);
+    tally.add(`${isWrite(request.first) ? "write" : "read"}${metricSuffixes[side]}`, served);
   }
   return tally.shares();
 }

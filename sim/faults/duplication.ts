@@ -22,6 +22,8 @@ export interface Duplication {
 export const duplicationShape: FaultShape<Duplication> = {
   kind: "duplication",
   does: "Each message is delivered twice with this probability. The duplicate has its own delay.",
+  // Other test tools inject this fault too: Jepsen duplicates 20% of messages, and VOPR
+  // (TigerBeetle's simulator) duplicates between 0% and 50%.
   source: "Jepsen 20 %; VOPR replays 0 to 50 %",
   fields: {
     share: fractionField("the fraction of messages that are duplicated", {

@@ -46,11 +46,11 @@ export function parseFaultSpec<Spec extends { readonly kind: string }>(
 }
 
 function rejectUnknownFields(
-  input: readonly string[],
+  fieldNames: readonly string[],
   known: readonly string[],
   where: string,
 ): void {
-  for (const name of input) {
+  for (const name of fieldNames) {
     if (name === "kind" || known.includes(name)) continue;
     throw new RangeError(`${where}: there is no field "${name}"; ${suggestNearest(name, known)}.`);
   }

@@ -40,6 +40,7 @@ export class Delivery {
     at: 0 as LocalTime,
     record: undefined as unknown,
   };
+  /** The event for a completed read of a page from disk. */
   private readonly page = { kind: "fetched" as const, at: 0 as LocalTime, ticket: 0 };
 
   constructor(run: Run, network: Network, dispatcher: EventDispatcher, starter: Starter) {
@@ -119,7 +120,7 @@ export class Delivery {
 
   onFlushed(slot: number, instance: RoleInstance): void {
     const { pending, now, recorder } = this.run;
-    if (this.isVoidOrHeld(slot, instance)) return;
+    if (this.discardOrHold(slot, instance)) return;
     const record = instance.log.flush(instance.machine.disk.lying);
     const label = recorder.labels.of(recordKind(record));
     this.run.begin(traceCodes.persisted, instance.index, noIndex, label, pending.cause[slot]!);
@@ -131,7 +132,7 @@ export class Delivery {
 
   onFetched(slot: number, instance: RoleInstance): void {
     const { pending, now, recorder } = this.run;
-    if (this.isVoidOrHeld(slot, instance)) return;
+    if (this.discardOrHold(slot, instance)) return;
     const label = recorder.labels.of("page");
     this.run.begin(traceCodes.fetched, instance.index, noIndex, label, pending.cause[slot]!);
     this.page.at = instance.machine.clock.read(now);
@@ -143,7 +144,7 @@ export class Delivery {
   /** Starts a role that another role has created. */
   onHosted(slot: number, instance: RoleInstance): void {
     const { pending } = this.run;
-    if (this.isVoidOrHeld(slot, instance)) return;
+    if (this.discardOrHold(slot, instance)) return;
     const cause = pending.cause[slot]!;
     pending.release(slot);
     this.starter.instance(instance, cause);
@@ -153,8 +154,8 @@ export class Delivery {
     const { run } = this;
     const { pending, now } = run;
     if (!link.to.started) {
-      // Start the role first. `atTheDoor` makes observers of the start count this message as still
-      // in flight.
+      // Start the role first. The message has left the event queue but is not delivered yet, so
+      // `atTheDoor` adds it to the network's count of messages in flight while the role starts.
       this.network.atTheDoor = 1;
       this.starter.instance(link.to, pending.cause[slot]!);
       this.network.atTheDoor = 0;
@@ -168,7 +169,7 @@ export class Delivery {
     run.begin(kind, link.to.index, link.from.index, label, pending.cause[slot]!);
     this.network.delivered++;
     if (run.observers.messages.length > 0) {
-      this.tell(link, message, pending.value[slot]!, isDuplicate ? "copy" : "delivered");
+      this.notifyObservers(link, message, pending.value[slot]!, isDuplicate ? "copy" : "delivered");
     }
     pending.release(slot);
     this.arrival.at = link.to.machine.clock.read(now);
@@ -177,8 +178,12 @@ export class Delivery {
     this.dispatcher.handle(link.to, this.arrival);
   }
 
-  /** Notifies observers of a delivery. */
-  private tell(link: Link, message: AnyMessage, sentAt: number, fate: "copy" | "delivered"): void {
+  private notifyObservers(
+    link: Link,
+    message: AnyMessage,
+    sentAt: number,
+    fate: "copy" | "delivered",
+  ): void {
     const { observers, now, current } = this.run;
     const [from, to] = [link.from.address, link.to.address];
     observers.message({ sentAt: sentAt as SimTime, now, from, to, message, fate, event: current });
@@ -196,7 +201,7 @@ export class Delivery {
    * Discards the event if its role has restarted or stopped, or holds it if the machine is paused.
    * Returns true in either case.
    */
-  private isVoidOrHeld(slot: number, instance: RoleInstance): boolean {
+  private discardOrHold(slot: number, instance: RoleInstance): boolean {
     const { pending } = this.run;
     if (pending.epoch[slot] !== instance.epoch) {
       pending.release(slot);

@@ -71,10 +71,10 @@ export class PendingEvents {
 
   private grow(): void {
     const length = this.kind.length * 2;
-    const { kind, flags, who: targetIndex, epoch, cause, value, stalled } = this;
+    const { kind, flags, who: targetIndices, epoch, cause, value, stalled } = this;
     (this.kind = new Uint8Array(length)).set(kind);
     (this.flags = new Uint8Array(length)).set(flags);
-    (this.who = new Int32Array(length)).set(targetIndex);
+    (this.who = new Int32Array(length)).set(targetIndices);
     (this.epoch = new Int32Array(length)).set(epoch);
     (this.cause = new Uint32Array(length)).set(cause);
     (this.value = new Float64Array(length)).set(value);

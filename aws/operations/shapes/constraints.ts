@@ -1,9 +1,13 @@
-/** A parsed request or one of its structures. */
+/**
+ * Validates a request against the constraints of its shape, such as required members, lengths and
+ * patterns, and reports violations in DynamoDB's wording.
+ */
 
 import { invalid } from "../api-error.ts";
 import { formatLikeJava, lowerFirst } from "./java-text.ts";
 import type { AnyShape, Limits, Members } from "./shape.ts";
 
+/** A parsed request or one of its structures. */
 type Json = Readonly<Record<string, unknown>>;
 
 const maxViolations = 10;

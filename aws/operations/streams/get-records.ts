@@ -23,7 +23,7 @@ export const getRecords: Handler<"GetRecords"> = async (request, context) => {
   if (response?.kind !== "stream-records") {
     throw new ApiError("InternalServerError", "Internal server error");
   }
-  const { records, came: receivedAt, next } = response;
+  const { records, came: arrivalTimes, next } = response;
   return {
     Records: records.map((record, index) => ({
       eventID: keyHash(`${iterator.shard}/${record.sequence}`),
@@ -31,7 +31,7 @@ export const getRecords: Handler<"GetRecords"> = async (request, context) => {
       eventVersion: "1.1",
       eventSource: "aws:dynamodb",
       awsRegion: context.account.region,
-      dynamodb: describeChange(source, record, receivedAt[index]!),
+      dynamodb: describeChange(source, record, arrivalTimes[index]!),
       // `byService` means that DynamoDB itself made the change, such as a TTL delete.
       ...(record.byService === true
         ? { userIdentity: { PrincipalId: "dynamodb.amazonaws.com", Type: "Service" } }

@@ -91,9 +91,9 @@ function applyIndexUpdate(table: Table, update: Update, { now, delays }: UpdateT
 
 /** Merges attribute definitions. New ones replace existing ones with the same name. */
 function mergeDefinitions(table: Table, added: Table["definitions"]): Table["definitions"] {
-  const existing = new Set(added.map(({ AttributeName }) => AttributeName));
+  const addedNames = new Set(added.map(({ AttributeName }) => AttributeName));
   return [
-    ...table.definitions.filter(({ AttributeName }) => !existing.has(AttributeName)),
+    ...table.definitions.filter(({ AttributeName }) => !addedNames.has(AttributeName)),
     ...added,
   ];
 }

@@ -1,6 +1,6 @@
 /**
- * The `CreateTable` request, from which the types of the control plane's table metadata are
- * derived.
+ * The types of the control plane's metadata for tables, indexes, billing and streams. Many are
+ * derived from the `CreateTable` request.
  */
 
 import type { Decreases } from "../../../sim/systems/dynamodb/control-plane/decreases.ts";

@@ -136,12 +136,12 @@ function readDelays(
 function validateMachineCount(
   { name }: Scenario,
   group: ExplorableGroup,
-  requested: string | undefined,
+  machinesFlag: string | undefined,
 ): void {
-  if (requested === undefined || Number(requested) === countMachines(group)) return;
+  if (machinesFlag === undefined || Number(machinesFlag) === countMachines(group)) return;
   const size = countOf(countMachines(group), "machine");
   throw new UsageError(
-    `invalid --machines "${requested}": the system in ${name} always has ${size}; omit --machines`,
+    `invalid --machines "${machinesFlag}": the system in ${name} always has ${size}; omit --machines`,
   );
 }
 

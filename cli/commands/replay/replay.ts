@@ -65,9 +65,9 @@ interface InputFile {
 }
 
 function readInputFile(io: Io, path: string): InputFile {
-  const input = resolve(io.directory, path);
-  const isFolder = existsSync(input) && statSync(input).isDirectory();
-  const file = isFolder ? join(input, "config.json") : input;
+  const absolutePath = resolve(io.directory, path);
+  const isFolder = existsSync(absolutePath) && statSync(absolutePath).isDirectory();
+  const file = isFolder ? join(absolutePath, "config.json") : absolutePath;
   try {
     return { file, text: readText(file) };
   } catch (error) {

@@ -35,8 +35,8 @@ export function renderClaimsTable(
   const rows = claims.flatMap((claim, index) => {
     const isSameClaim = claims[index - 1]?.id === claim.id;
     const scenarioRow = createRow(claim, paint, Math.floor(remainingWidth / 2) - 2);
-    const texts = [{ text: claim.id, paint: paint.bold }, { text: claim.statement }];
-    return isSameClaim ? [scenarioRow] : [texts, scenarioRow];
+    const claimRow = [{ text: claim.id, paint: paint.bold }, { text: claim.statement }];
+    return isSameClaim ? [scenarioRow] : [claimRow, scenarioRow];
   });
   return renderColumns([head, ...rows], widths);
 }
@@ -82,12 +82,12 @@ const formatControlRuns = ({ counterRuns }: ClaimResult): readonly string[] =>
 function formatControlRun({ case: name, property, verdict, seeds }: ControlRun): string {
   const count = seeds.holds + seeds.broken + seeds.unknown;
   const seedNote = count === 1 ? "" : ` on ${countText(seeds.broken)} of ${countText(count)} seeds`;
-  const texts = {
+  const textByVerdict = {
     broken: `failed${seedNote}, as expected`,
     holds: count === 1 ? "did not fail" : `did not fail on any of ${countText(count)} seeds`,
     unknown: "could not be checked",
   };
-  return `${name}: ${property} ${texts[verdict]}`;
+  return `${name}: ${property} ${textByVerdict[verdict]}`;
 }
 
 /** Splits words that are wider than the column, after a hyphen if possible. */

@@ -68,11 +68,11 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
 }
 
 function runWithProgress(io: Io, request: RunRequest): SeedRunResult {
-  const { asked: metricLines, flags } = request;
+  const { asked: runOptions, flags } = request;
   const progress = createProgress(io, !flags.quiet);
   try {
     return runSeed(request, {
-      seed: metricLines.seed,
+      seed: runOptions.seed,
       record: flags.report || flags.checkDeterminism === true,
       scratch: scratchFile(),
       onProgress: progress.show,

@@ -114,7 +114,7 @@ function renderMetricTable(measures: CaseResult["measures"], width: number): str
   const emptyCells = [{ text: "" }, { text: "" }];
   const rows = cells
     .slice(0, half)
-    .map((hiddenCount, index) => [...hiddenCount, ...(cells[half + index] ?? emptyCells)]);
+    .map((leftCells, index) => [...leftCells, ...(cells[half + index] ?? emptyCells)]);
   return table(rows, width);
 }
 

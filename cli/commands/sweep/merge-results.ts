@@ -21,16 +21,16 @@ export interface NamedResults extends SweepResults {
  *
  * @throws UsageError if the shards belong to different sweeps or disagree about a run
  */
-export function mergeResults(parts: readonly NamedResults[]): SweepResults {
-  const [first] = parts;
+export function mergeResults(shards: readonly NamedResults[]): SweepResults {
+  const [first] = shards;
   if (first === undefined) throw new UsageError("nothing to merge: expected a results.jsonl");
   const known = new Map<string, { readonly line: SeedLine; readonly from: string }>();
-  for (const { name, head, lines } of parts) {
+  for (const { name, head, lines } of shards) {
     requireSameVersion(first, { name, head });
-    const other = findPlanDifference(first.head, head);
-    if (other !== undefined) {
+    const differingField = findPlanDifference(first.head, head);
+    if (differingField !== undefined) {
       throw new UsageError(
-        `${name} and ${first.name} belong to different sweeps: they differ in ${other === "manner" ? "options" : other}`,
+        `${name} and ${first.name} belong to different sweeps: they differ in ${differingField === "manner" ? "options" : differingField}`,
       );
     }
     for (const line of lines) {
@@ -59,10 +59,13 @@ function requireSameVersion(
   );
 }
 
-/** Returns the first field in which two plans differ, ignoring the shard. */
+/**
+ * Returns the first field in which two plans differ, ignoring the shard. The `manner` field holds
+ * the options that all runs share.
+ */
 function findPlanDifference(one: ResultsHeader, other: ResultsHeader): string | undefined {
-  const parts: readonly (keyof SweepPlan)[] = ["scenarios", "seeds", "manner", "coverage"];
-  return parts.find((part) => JSON.stringify(one[part]) !== JSON.stringify(other[part]));
+  const fields: readonly (keyof SweepPlan)[] = ["scenarios", "seeds", "manner", "coverage"];
+  return fields.find((field) => JSON.stringify(one[field]) !== JSON.stringify(other[field]));
 }
 
 interface SourcedLine {
@@ -71,7 +74,8 @@ interface SourcedLine {
 }
 
 function requireSameResult(one: SourcedLine, other: SourcedLine): void {
-  // The features that a run reached first depend on its shard, so they are not compared.
+  // `reached` lists the coverage features that no earlier run in the same shard reached. It depends
+  // on how the sweep was sharded, so it is not compared.
   const [first, second] = [one, other].map(({ line }) => ({ ...line, reached: undefined }));
   if (JSON.stringify(first) === JSON.stringify(second)) return;
   throw new UsageError(

@@ -11,9 +11,13 @@ import {
 import { checkResult, findRequired, satisfiesLevel } from "../tracking/read-rules.ts";
 
 /**
- * "Newer" refers to write timestamps, which need not follow real time. A lost disk excuses a missed
- * write only if the write began before the loss and its remaining copies no longer overlap the
- * read.
+ * Checks that a read returns the latest acknowledged or previously read value whose quorum overlaps
+ * its own, or a newer value. Values are ordered by write timestamp, which need not follow real
+ * time.
+ *
+ * A replica that loses its disk also loses its copies of earlier writes. A read may miss such a
+ * write only if the write began before the disk was lost and too few copies remain to overlap the
+ * read's quorum.
  */
 export const cassandraReadsSeeAcknowledged: Invariant = {
   kind: "invariant",

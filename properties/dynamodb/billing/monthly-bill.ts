@@ -55,16 +55,16 @@ export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | unde
     };
   });
   const provisionedAmount = provisionedCost(capacity, prices);
-  const otherCosts = listStorageAndStreamLines(usage, months, prices);
-  const lines = [...throughputLines, ...otherCosts];
+  const otherLines = listStorageAndStreamLines(usage, months, prices);
+  const lines = [...throughputLines, ...otherLines];
   const month = {
     onDemand: sumCost(lines, "onDemand"),
-    provisioned: provisionedAmount + sumCost(otherCosts, "provisioned"),
+    provisioned: provisionedAmount + sumCost(otherLines, "provisioned"),
   };
   const usedCapacityCost = provisionedCost(used, prices);
   return {
     lines,
-    committed: applyCommitments(usage, month, sumCost(otherCosts, "onDemand"), prices),
+    committed: applyCommitments(usage, month, sumCost(otherLines, "onDemand"), prices),
     unused: Math.max(0, provisionedAmount - sumCost(throughputLines, "provisioned")),
     month,
     run: { onDemand: month.onDemand * months, provisioned: month.provisioned * months },

@@ -3,9 +3,9 @@ import type { Invariant } from "../../property.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
 /**
- * Checks that every index entry in flight still has its table write marked as pending. Other checks
- * rarely see this bug, because a write that is marked as propagated too early is lost only if its
- * leader also fails before the GSI responds.
+ * Checks that a leader keeps a table write pending while any of its GSI entries is in flight. Other
+ * checks rarely detect a write that is marked as propagated too early, because the GSI loses the
+ * entry only if the leader also fails before the GSI responds.
  */
 export const indexWritesStayPending: Invariant = {
   kind: "invariant",
@@ -20,16 +20,14 @@ export const indexWritesStayPending: Invariant = {
     countingWatcher((step, count) => {
       const { address, state } = step.by(replica)!.who;
       if (state.propagating === undefined) return undefined;
-      // `sendings` holds the index writes in flight, and `asked` maps each request to its slot
-      // there. `feeds` has one queue per index, whose `open` field holds the pending log positions.
-      // An entry's `source` is the position of its table write.
-      const { asked, sendings, feeds } = state.propagating;
-      for (const slot of asked.values()) {
-        const entry = sendings.taken.get(slot);
+      const { asked: slotByRequest, sendings: inFlight, feeds: indexQueues } = state.propagating;
+      for (const slot of slotByRequest.values()) {
+        const entry = inFlight.taken.get(slot);
         if (entry === undefined || entry.scanned) continue;
         count();
-        const { open, name } = feeds[entry.feed]!;
-        if (!open.has(entry.source))
+        const { open: pendingPositions, name } = indexQueues[entry.feed]!;
+        // `entry.source` is the log position of the table write that produced the entry.
+        if (!pendingPositions.has(entry.source))
           return `${address} marked position ${entry.source} as propagated while ${name} had not confirmed one of its entries`;
       }
       return undefined;

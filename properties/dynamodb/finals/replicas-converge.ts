@@ -74,13 +74,13 @@ function compareCommitPositions(left: ReplicaView, right: ReplicaView): string |
 }
 
 function compareItems(left: ReplicaView, right: ReplicaView): string | undefined {
-  const leftData = listSortedEntries(left.state.items);
-  const rightData = listSortedEntries(right.state.items);
-  if (leftData.length !== rightData.length) {
-    return `${left.address} holds ${counted(leftData.length, "item")}, but ${right.address} holds ${rightData.length}`;
+  const leftItems = listSortedEntries(left.state.items);
+  const rightItems = listSortedEntries(right.state.items);
+  if (leftItems.length !== rightItems.length) {
+    return `${left.address} holds ${counted(leftItems.length, "item")}, but ${right.address} holds ${rightItems.length}`;
   }
-  for (const [index, [key, item]] of leftData.entries()) {
-    const [otherKey, other] = rightData[index]!;
+  for (const [index, [key, item]] of leftItems.entries()) {
+    const [otherKey, other] = rightItems[index]!;
     if (key !== otherKey || !isSame(item, other)) {
       return `${left.address} has ${key}=${item.value}, but ${right.address} has ${otherKey}=${other.value}`;
     }
@@ -91,17 +91,17 @@ function compareItems(left: ReplicaView, right: ReplicaView): string | undefined
 /** Compares the positions that both logs still contain. */
 function compareLogs({ state: left, address }: ReplicaView, right: ReplicaView) {
   for (let lsn: number = left.committed; lsn > 0; lsn -= 1) {
-    const leftData = recordAt(left.log, lsn);
-    const rightData = recordAt(right.state.log, lsn);
-    if (leftData === undefined || rightData === undefined) return undefined;
+    const leftRecord = recordAt(left.log, lsn);
+    const rightRecord = recordAt(right.state.log, lsn);
+    if (leftRecord === undefined || rightRecord === undefined) return undefined;
     if (
-      leftData.request === rightData.request &&
-      leftData.key === rightData.key &&
-      leftData.value === rightData.value
+      leftRecord.request === rightRecord.request &&
+      leftRecord.key === rightRecord.key &&
+      leftRecord.value === rightRecord.value
     ) {
       continue;
     }
-    return `at log position ${lsn}, ${address} has r${leftData.request} ${leftData.key}, but ${right.address} has r${rightData.request} ${rightData.key}`;
+    return `at log position ${lsn}, ${address} has r${leftRecord.request} ${leftRecord.key}, but ${right.address} has r${rightRecord.request} ${rightRecord.key}`;
   }
   return undefined;
 }

@@ -110,14 +110,14 @@ function applyEvent(
       : 1;
   const tokens = price * (admission.kind === "answered" ? admission.units - estimate : estimate);
   const isBurst = admission.kind === "admitted" && !mayAdmit(allocated, tokens);
-  const violation = isBurst && !mayAdmit(nodeBucket, tokens);
+  const exceedsNodeLimit = isBurst && !mayAdmit(nodeBucket, tokens);
   const nodeUnitsLeft = nodeBucket.level.toFixed(1);
   nodeBucket.level -= tokens;
   // Charge the partition's bucket only if it certainly paid. Near the limit, the checker cannot
   // tell which bucket paid, so its level is kept as an upper bound.
   if (admission.kind === "answered" ? !isBurst : mustAdmit(allocated, tokens))
     allocated.level -= tokens;
-  return violation
+  return exceedsNodeLimit
     ? `let ${partition} exceed its ${direction} allocation of ${allocated.rate} units per second with only ${nodeUnitsLeft} units left on the node`
     : undefined;
 }

@@ -53,8 +53,8 @@ function observe(index: ListIndex): ObservedVersions {
 /** True if `prefix` is a prefix of `list` or equal to it. */
 function isPrefix(prefix: readonly unknown[], list: readonly unknown[]): boolean {
   if (prefix === list) return true;
-  for (let position = 0; position < prefix.length; position += 1) {
-    if (prefix[position] !== list[position]) return false;
+  for (let index = 0; index < prefix.length; index += 1) {
+    if (prefix[index] !== list[index]) return false;
   }
   return true;
 }

@@ -74,13 +74,17 @@ const nearlyAllMiss = within(
 );
 
 /**
- * With refresh on miss and a hit rate of 99.75%, warm caches cause a lookup for 0.0025 of requests.
- * Cold caches cause one for each router's first request, which is up to 1 / 0.0025 = 400 times as
- * many. The first miss fills a cache, so the storm lasts until every router has had a request. Load
- * balancers use round robin, so in 60 ms each zone sends 20 requests to its 30 routers.
+ * If routers look up a route only on a cache miss, a hit rate of 99.75% means one lookup per 400
+ * requests (0.0025 per request). With cold caches, each router's first request is a miss, so the
+ * load rises up to 400 times, until every router has handled a request.
  *
- * The warm rate is measured over 3,000 requests, with 7.5 lookups expected. One seed in 2,000 has
- * none, and no seed has more than 24 (0.008 per request).
+ * The cold cases send 1,000 requests per second for 60 ms, which is about 60 requests, or 20 per
+ * zone. Each zone's load balancer spreads them over 30 routers by round robin, so nearly every
+ * request is the first on its router.
+ *
+ * The warm cases send about 3,000 requests in 3 s, so 3,000 / 400 = 7.5 misses are expected. About
+ * one seed in 2,000 has none, and no seed has more than 24 (24 / 3,000 = 0.008, the limit in
+ * `rareLookups`).
  */
 export default scenario({
   name: "metadata-load-is-constant",
@@ -140,9 +144,9 @@ export default scenario({
       ],
     },
     {
-      // Three servers with four cores at 60 ms per lookup handle 200 lookups per second, 80 times
-      // the warm rate of 2.5. The storm sends 900 per second and retries after 5 ms without a
-      // response.
+      // The service handles 3 servers * 4 cores / 60 ms = 200 lookups per second, which is 80 times
+      // the warm load of 1,000 / 400 = 2.5 per second. Cold routers send 900 lookups per second and
+      // retry after 5 ms without a response.
       name: "cold, refreshed on a miss, service sized for eighty times the warm load",
       workload: createWorkload(true),
       system: manyRouters({ routeRefresh: "on-miss", coldRouters: true, metadataService: ms(60) }),

@@ -20,11 +20,11 @@ interface TenantOptions {
   readonly keys: number;
   /** The request rate of all tenants together. */
   readonly perSecond: number;
-  /** Called once for each tenant. */
+  /** Picks random read and write consistency levels. It is called once for each tenant. */
   drawLevels(): Pick<Load, "reads" | "writeConsistency">;
   /**
-   * Called once for each tenant that runs interactive transactions. If undefined, no tenant runs
-   * them.
+   * Picks random isolation settings. It is called once for each tenant that runs interactive
+   * transactions. If it is undefined, no tenant runs them.
    */
   readonly drawIsolation:
     | (() => Pick<TransactionChoice, "isolation" | "locks" | "goesOnAfter">)
@@ -55,7 +55,7 @@ export function drawSharedItemTenants(
   // Transfers are the only transactions whose actions have conditions.
   const transfers = oneIn(random, 5) && {
     accounts: drawInteger(random, 2, 4),
-    opening: 3,
+    opening: 3, // The initial balance of each account.
     amount: 1,
   };
   // Sometimes end the workload early, so that faults hit an idle database where no new write

@@ -42,7 +42,7 @@ export function resolveClientSettings(
 
 const formatUnknownSetting = (name: string, table: Settings): string =>
   `unknown setting "client.${name}": expected one of ${Object.keys(table)
-    .map((definition) => `client.${definition}`)
+    .map((settingName) => `client.${settingName}`)
     .join(", ")}`;
 
 /** Lists every client setting with its value in this run, for display. */

@@ -291,14 +291,14 @@ function checkIsolation({ run, options }: Runner, isolation: string): Conformanc
     ...(table === undefined ? {} : { table }),
   });
   const expect = [holds(transactionsSerializable)];
-  const checkResult = Array.from({ length: seeds }, (_, index) => {
+  const checkResults = Array.from({ length: seeds }, (_, index) => {
     const { result } = run({ workload, seed: index + 1, randomFaults: 3, expect });
     return result.properties.find(({ name }) => name === transactionsSerializable.name)!;
   });
   const reported =
-    checkResult.find(({ verdict }) => verdict === "broken") ??
-    checkResult.find(({ verdict }) => verdict === "holds") ??
-    checkResult[0]!;
+    checkResults.find(({ verdict }) => verdict === "broken") ??
+    checkResults.find(({ verdict }) => verdict === "holds") ??
+    checkResults[0]!;
   const { verdict, reason } = reported;
   return { name: `isolates ${isolation} transactions under random faults`, verdict, reason };
 }

@@ -142,12 +142,12 @@ const durabilityChecker: Environment<{ asked: boolean; told: boolean }> = {
 
 test("the search covers both loss and survival of an unflushed write in a crash", (t) => {
   const bounds = { ...none, crashes: 1 };
-  const acksEarly = search(
+  const earlyAckResult = search(
     spaceOf(createPersistingRole(true), durabilityChecker, { bounds }, ["one"]),
     noLimit,
   );
-  t.is(acksEarly.counterExample?.wrong, "what was kept is gone");
-  t.is(acksEarly.counterExample?.choices.length, 3);
+  t.is(earlyAckResult.counterExample?.wrong, "what was kept is gone");
+  t.is(earlyAckResult.counterExample?.choices.length, 3);
   const careful = search(
     spaceOf(createPersistingRole(false), durabilityChecker, { bounds }, ["one"]),
     noLimit,

@@ -84,8 +84,8 @@ export function committedMembership(
 
 /** On the leader, adds and removes progress entries to match the current peers. */
 export function syncProgress(state: MemberState<Entry>, at: LocalTime): void {
-  for (const existing of state.progress.keys()) {
-    if (!state.peers.includes(existing)) state.progress.delete(existing);
+  for (const peer of state.progress.keys()) {
+    if (!state.peers.includes(peer)) state.progress.delete(peer);
   }
   for (const peer of state.peers) {
     if (state.progress.has(peer)) continue;

@@ -67,22 +67,25 @@ export function fleet(options: FleetOptions): System {
     transactions = false,
     changingTables = false,
     packing,
-    tables: requested,
+    tables: requestedTables,
     ...settings
   } = options;
   const transactionOptions = resolveTransactionOptions(transactions);
   // Roles keep the configuration in their state. Tagging it as a setup means that adding a setting
   // does not change the state hash.
   const config = asSetup(configure(settings));
-  const expandedTables = applyDefaultPeaks(withIndexTables(expandGlobalTables(requested)), config);
+  const expandedTables = applyDefaultPeaks(
+    withIndexTables(expandGlobalTables(requestedTables)),
+    config,
+  );
   const tables = [...expandedTables, ...createLedgerTables(expandedTables, transactionOptions)];
   validateAutoScaling(tables, config);
   validateStrongGlobalTables(tables, transactionOptions !== undefined);
   checkQuotas(tables, config);
   evaluateTableChanges(changes, indexTablesByName(tables), config);
   const warnings = [
-    ...listIndexModeWarnings(requested),
-    ...listIndexQuotaWarnings(requested),
+    ...listIndexModeWarnings(requestedTables),
+    ...listIndexQuotaWarnings(requestedTables),
     ...listStreamReaderWarnings(tables, consumers),
   ];
   return {

@@ -20,14 +20,14 @@ export function deployRegions(
   options: DeploymentOptions,
 ): Deployment {
   const deployments = regions.map(({ name, zones }, regionIndex) => {
-    const regional =
+    const regionOptions =
       name === undefined
         ? options
         : { ...selectRegionOptions(name, zones, options), place: regionIndex };
-    const region = deployRegion(zones, regional);
+    const region = deployRegion(zones, regionOptions);
     return {
-      machines: [...region.machines, ...replicatorMachines(zones, regional)],
-      placements: [...region.placements, ...replicatorPlacements(regions, zones, regional)],
+      machines: [...region.machines, ...replicatorMachines(zones, regionOptions)],
+      placements: [...region.placements, ...replicatorPlacements(regions, zones, regionOptions)],
       entry: region.entry,
     };
   });
@@ -48,7 +48,7 @@ function selectRegionOptions(
 ): DeploymentOptions {
   const names = new Set(zones.map(({ name }) => name));
   const tables = options.tables.filter(({ name }) => isTableInRegion(region, name));
-  const regional = new Set(tables.map(({ name }) => name));
+  const tableNames = new Set(tables.map(({ name }) => name));
   return {
     ...options,
     region,
@@ -56,7 +56,7 @@ function selectRegionOptions(
     updates: options.updates.filter(({ node }) =>
       zones.some(({ name }) => node.startsWith(`storage-${name}-`)),
     ),
-    changes: options.changes.filter(({ table }) => regional.has(table)),
+    changes: options.changes.filter(({ table }) => tableNames.has(table)),
     consumers: options.consumers.filter(({ zone }) => names.has(zone)),
   };
 }

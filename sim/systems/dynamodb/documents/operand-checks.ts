@@ -114,9 +114,9 @@ export function checkOperandCount(
   reader: ExpressionReader,
   name: string,
   operandList: readonly unknown[],
-  expected: number,
+  expectedCount: number,
 ): boolean {
-  if (operandList.length === expected) return true;
+  if (operandList.length === expectedCount) return true;
   reader.note(
     "operand",
     `Incorrect number of operands for operator or function; operator or function: ${name}, number of operands: ${operandList.length}`,

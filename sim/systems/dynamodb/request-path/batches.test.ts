@@ -44,9 +44,9 @@ function collectClientResponses(
 }
 
 test("each request in a batch goes to the leader of its own partition", (t) => {
-  const batchRequest = sent(router().tell("client", writes), "forward");
-  t.is(batchRequest.length, 25);
-  const nodes = new Set(batchRequest.map(({ to }) => to));
+  const forwards = sent(router().tell("client", writes), "forward");
+  t.is(forwards.length, 25);
+  const nodes = new Set(forwards.map(({ to }) => to));
   t.deepEqual(nodes, new Set(["storage-a", "storage-b"] as Address[]));
 });
 

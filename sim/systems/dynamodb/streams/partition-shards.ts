@@ -86,17 +86,18 @@ function appendToOpenShard(
 }
 
 /**
- * True if the open shard has been accepting records for `life` or longer. Its age resets when the
- * server restarts.
+ * True if the open shard has been accepting records for `lifetime` or longer. Its age resets when
+ * the server restarts.
  */
 export function isShardDueForRollover(
   { shards }: PartitionShards,
   at: LocalTime,
   lifetime: Duration,
 ): boolean {
-  const { packed, came } = shards[shards.length - 1]!;
-  const first = packed?.[0]?.began ?? came[0];
-  return first !== undefined && between(first, at) >= lifetime;
+  // The oldest records may have been compacted into groups (`packed`), which precede the others.
+  const { packed, came: arrivalTimes } = shards[shards.length - 1]!;
+  const firstArrival = packed?.[0]?.began ?? arrivalTimes[0];
+  return firstArrival !== undefined && between(firstArrival, at) >= lifetime;
 }
 
 /**
@@ -132,12 +133,13 @@ function restartStream(partitionShards: PartitionShards, since: Lsn): void {
 /** Discards the records that arrived before `horizon`. */
 export function trimShards(partitionShards: PartitionShards, horizon: LocalTime): void {
   for (const shard of partitionShards.shards) {
+    // A packed group is discarded only when its last record arrived before the horizon.
     while (shard.packed?.[0] !== undefined && shard.packed[0].ended < horizon) {
       shard.trimmed = shard.packed.shift()!.to;
     }
     if (shard.packed !== undefined && shard.packed.length > 0) continue;
-    const first = shard.came.findIndex((came) => came >= horizon);
-    const trimCount = first === -1 ? shard.came.length : first;
+    const firstKept = shard.came.findIndex((arrivedAt) => arrivedAt >= horizon);
+    const trimCount = firstKept === -1 ? shard.came.length : firstKept;
     if (trimCount === 0) continue;
     shard.trimmed = shard.records[trimCount - 1]!.sequence;
     shard.records = shard.records.slice(trimCount);

@@ -66,8 +66,8 @@ for (const scenario of [leaderCrash, anyWeather, wipedReplica, rollingDeployment
 
 test("leader-crash produces the same run in another process [long]", (t) => {
   const code = `
-    import { runScenario } from "./scenarios/run.ts";
-    import scenario from "./scenarios/leader-crash.ts";
+    import { runScenario } from "./scenarios/engine/run.ts";
+    import scenario from "./scenarios/catalog/failover/leader-crash.ts";
     const options = { seed: 5, changes: {}, mode: "fast", record: false, hashStates: true };
     console.log(JSON.stringify(runScenario(scenario, options).fingerprints));
   `;

@@ -3,6 +3,7 @@ import { closeSync, openSync, readSync, unlinkSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
+import { isMainThread } from "node:worker_threads";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import { describeSystemError, UsageError } from "../usage-error.ts";
 
@@ -54,9 +55,12 @@ export function scratchFile(): ScratchFile {
 /**
  * Makes V8 collect garbage earlier. By default, V8 lets the heap grow to a multiple of the live
  * data, which also fragments it. With the default, a run that is long enough to need a scratch file
- * would use twice the memory and be only slightly faster.
+ * would use twice the memory and be only slightly faster. The flag applies to the whole process, so
+ * a worker thread, such as a test's, must not set it.
  */
-const optimizeForMemory = (): void => setFlagsFromString("--optimize-for-size");
+function optimizeForMemory(): void {
+  if (isMainThread) setFlagsFromString("--optimize-for-size");
+}
 
 function openUnlinkedFile(): number {
   optimizeForMemory();

@@ -16,6 +16,7 @@ import { output, root } from "./paths.js";
 const batches = Object.entries({
   scenarios: /^scenarios\/([^/]+$|catalog\/)/,
   cli: /^cli\//,
+  systems: /^scenarios\/systems\//,
   runner: /^scenarios\//,
   sim: /^sim\//,
   // The AWS tests replace global timers and clocks.

@@ -27,7 +27,8 @@ test.serial("every command in the README works as documented [long]", async (t) 
   const lines = readme.split("\n").filter((line) => line.startsWith("npx quorate "));
   t.true(lines.length >= 7);
   for (const line of lines) {
-    const io = memoryIo({ directory, scenarios });
+    // With a frozen clock, `fuzz --time` would never run out of time.
+    const io = memoryIo({ directory, scenarios, now: () => new Date() });
     const code = await main(line.split(" ").slice(2), io);
     t.is(code, 0, `${line}\n${io.written.err}`);
     t.true(io.written.out.length > 0, line);

@@ -1,4 +1,8 @@
-/** The interval at which an unacknowledged command is resent. */
+/**
+ * Tables that the API creates, updates and deletes while the simulation runs. Each command is resent
+ * until the control plane acknowledges it. A reused table name refers to a new table inside the
+ * Region, so that its items are not confused with those of the old table.
+ */
 
 import type { Observer } from "../../sim/kernel/observer.ts";
 import type { Address } from "../../sim/kernel/role.ts";

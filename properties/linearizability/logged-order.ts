@@ -1,4 +1,8 @@
-/** A write as recorded in the system's log. */
+/**
+ * Builds a linearization from the order in which a system's log has an item's writes. A search can exhaust its
+ * budget on counters with many concurrent or unanswered writes. The log is only a hint: the order is verified
+ * against the client history, so a wrong log cannot make a history pass.
+ */
 
 import type { Operation } from "../../sim/client/history.ts";
 import type { Value } from "../../sim/parts/condition.ts";

@@ -1,4 +1,7 @@
-/** A JSON object. */
+/**
+ * Parses a request's JSON against its schema. As in AWS, a value of the wrong type causes a
+ * SerializationException. Unknown members and nulls are omitted.
+ */
 
 import { ApiError } from "../api-error.ts";
 import { deferItem, deferValue } from "./deferred-value.ts";

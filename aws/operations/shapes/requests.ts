@@ -1,4 +1,7 @@
-/** The characters that table and index names may contain. */
+/**
+ * The request schema of every operation. AWS reports several violated constraints in the order of
+ * the members here.
+ */
 
 import {
   choice,

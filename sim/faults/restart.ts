@@ -19,9 +19,9 @@ export interface Restart {
 export const restartShape: FaultShape<Restart> = {
   kind: "restart",
   does:
-    "The machine's processes stop and restart from its disk, as in a deployment or " +
-    "after a panic. The restart is immediate if `until` equals `from`, which is the default of `restart()`. " +
-    "The system gets no advance notice, so it must arrange any leadership handover itself.",
+    "The machine's processes stop and restart from its disk, as in a deployment. " +
+    "A process that supports an orderly shutdown first gets a signal, like SIGTERM, and time to hand over. " +
+    "The machine starts as soon as it has stopped if `until` equals `from`, which is the default of `restart()`.",
   source: "FoundationDB Reboot; rolling deployments of USENIX ATC '22, §6.4",
   fields: { machine: machineField("the machine that restarts"), ...intervalFields },
   clash: ({ from, until }) =>
@@ -43,8 +43,8 @@ export const restartFault = (spec: Restart): Fault => ({
   ...toSimTimes(spec),
   machines: [spec.machine],
   zones: [],
-  begin: (world) => world.crash(spec.machine),
-  end: (world) => world.restart(spec.machine),
+  begin: (world) => world.shutDown(spec.machine),
+  end: (world) => world.startUp(spec.machine),
 });
 
 export const describeRestart = (spec: Restart): string =>

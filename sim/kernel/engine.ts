@@ -6,6 +6,7 @@ import type { EventDispatcher } from "./event-dispatcher.ts";
 import type { Fault } from "./fault.ts";
 import type { FaultDriver } from "./fault-driver.ts";
 import type { Machine } from "./hardware/machine.ts";
+import type { MachineFaults } from "./hardware/machine-faults.ts";
 import type { Network } from "./hardware/network.ts";
 import { eventKinds } from "./pending-events.ts";
 import type { RoleRegistry } from "./role-registry.ts";
@@ -23,6 +24,7 @@ export interface EngineParts {
   readonly dispatcher: EventDispatcher;
   readonly delivery: Delivery;
   readonly faults: FaultDriver;
+  readonly machineFaults: MachineFaults;
   readonly maxEvents: number;
 }
 
@@ -140,7 +142,7 @@ export class Engine {
     }
   }
 
-  /** Handles a machine start, or the start or end of a fault. */
+  /** Handles the start or stop of a machine, or the start or end of a fault. */
   private handleRare(slot: number, target: number): void {
     const { run, machines, faults, dispatcher, starter } = this.parts;
     const kind = run.pending.kind[slot]!;
@@ -151,6 +153,12 @@ export class Engine {
       // `downs` and `pauses` count the active faults that keep the machine down or paused.
       const canStart = machine.downs === 0 && machine.pauses === 0;
       if (canStart && !machine.running) starter.machine(machine, cause);
+      return;
+    }
+    if (kind === eventKinds.stop) {
+      dispatcher.rest(`the shutdown of ${machines[target]!.name}`);
+      run.current = cause;
+      this.parts.machineFaults.finishShutdown(machines[target]!);
       return;
     }
     dispatcher.rest(faults.describe(target));

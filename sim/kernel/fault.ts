@@ -1,7 +1,7 @@
 /**
  * The fault injection interface. A fault has a start time and an end time. While active, it can
- * filter messages or act on machines, disks and clocks. Faults target zones, machines and links,
- * never "the leader", so that every system can be tested with the same faults.
+ * filter messages or act on machines, disks and clocks. Faults target zones, machines and links.
+ * The runner replaces a role such as "leader" with a machine name before the run starts.
  */
 
 import type { RandomStream } from "./random/random.ts";
@@ -32,6 +32,10 @@ export interface FaultActions {
   crash(machine: string): void;
   /** Restarts a crashed machine, which recovers from its disk. */
   restart(machine: string): void;
+  /** Stops a machine after its roles have had their `shutdownTime`. */
+  shutDown(machine: string): void;
+  /** Ends a `shutDown`. A machine that is still shutting down starts as soon as it has stopped. */
+  startUp(machine: string): void;
   pause(machine: string): void;
   resume(machine: string): void;
   /** Erases the disk contents of every role on the machine. */

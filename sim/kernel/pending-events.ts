@@ -13,6 +13,8 @@ export const eventKinds = {
   faultEnds: 8,
   /** The first start of a hosted role. */
   hosted: 9,
+  /** The end of a machine's orderly shutdown. */
+  stop: 10,
 } as const;
 
 /** Message flags. */
@@ -28,7 +30,7 @@ export class PendingEvents {
   /** A value of `eventKinds`. */
   kind = new Uint8Array(64);
   flags = new Uint8Array(64);
-  /** The index of the link (for messages), role instance, machine (for starts) or fault. */
+  /** The index of the link (for messages), role instance, machine (for starts and stops) or fault. */
   who = new Int32Array(64);
   /**
    * The instance's epoch when the event was scheduled. A crash, restart or unhost changes the epoch

@@ -32,6 +32,9 @@ export type Event<Message, DiskRecord> = { readonly at: LocalTime } & (
   | { readonly kind: "fetched"; readonly ticket: number }
 );
 
+/** The name of the timer event that asks a role to shut down, like SIGTERM. */
+export const shutdownSignal = "shutdown";
+
 /**
  * An action that a role requests. Effects are plain data, which tests can compare and the kernel
  * interprets.
@@ -166,6 +169,11 @@ export interface Role<State, Message extends AnyMessage, DiskRecord, Setup> {
   ): void;
   /** Returns the processor time needed to handle this message. Defaults to zero. */
   serviceTime?(message: Message, setup: Setup): Duration;
+  /**
+   * Returns the time that an orderly shutdown takes. When its machine is restarted, the role gets
+   * the timer event `shutdownSignal` and runs for this long. By default, it stops without notice.
+   */
+  shutdownTime?(setup: Setup): Duration;
   /**
    * Formats a message or record for traces, using the paper's terms. By default, its fields are
    * listed in order.

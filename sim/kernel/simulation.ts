@@ -112,6 +112,7 @@ function assemble(options: SimulationOptions, run: Run, registry: RoleRegistry):
     starter,
     delivery: new Delivery(run, network, dispatcher, starter),
     faults,
+    machineFaults,
     maxEvents: options.maxEvents ?? Number.POSITIVE_INFINITY,
   });
   return createFacade(engine, run, world, registry, { checker, network });

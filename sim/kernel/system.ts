@@ -63,6 +63,8 @@ export interface SettingInForce {
   readonly source: string;
   /** The reason that the setting has no effect in this run. Omitted if it takes effect. */
   readonly unused?: string;
+  /** The real system's own names for the setting, which `with` accepts too. Omitted if none. */
+  readonly native?: readonly string[];
 }
 
 export interface System {

@@ -1,6 +1,6 @@
 import test from "ava";
 import { clockwork, crashed, diary, machine, paused } from "../clockwork.test-helper.ts";
-import type { FaultActions } from "../fault.ts";
+import type { Fault, FaultActions } from "../fault.ts";
 import { constant } from "../random/distribution.ts";
 import {
   createFilterFault,
@@ -104,4 +104,50 @@ test("a crash before the first start delays it", (t) => {
   simulation.runUntil(at(ms(40)));
   t.deepEqual(readEventLogs(simulation, role), [["31 timer t"]]);
   t.is(simulation.world.playing(role)[0]?.starts, 1);
+});
+
+/** Runs a role that takes 20 ms to shut down, and returns its signals and machine changes. */
+function traceShutdown(faults: readonly Fault[]): readonly string[] {
+  const lines: string[] = [];
+  const role = {
+    ...listener({
+      handle: (_, event) => {
+        if (event.kind === "timer") lines.push(`${event.at / 1_000} ${event.timer}`);
+      },
+    }),
+    shutdownTime: () => ms(20),
+  };
+  const observers = [
+    {
+      onMachine: (_: string, change: string, now: number) => lines.push(`${now / 1_000} ${change}`),
+    },
+  ];
+  simulate({ b: role }, { faults, observers }).runUntil(at(ms(200)));
+  return lines;
+}
+
+const restarted = (from: number, until: number): Fault =>
+  fault(
+    from,
+    until,
+    (world) => world.shutDown("on-b"),
+    (world) => world.startUp("on-b"),
+  );
+
+test("a role gets a signal and its shutdown time before its machine stops", (t) => {
+  t.deepEqual(traceShutdown([restarted(10, 50)]), ["10 shutdown", "30 crash", "50 restart"]);
+});
+
+test("a machine starts as soon as it has stopped if the restart is already over", (t) => {
+  t.deepEqual(traceShutdown([restarted(10, 10)]), ["10 shutdown", "30 crash", "30 restart"]);
+});
+
+test("overlapping restarts send one signal and last until the later one ends", (t) => {
+  const lines = traceShutdown([restarted(10, 25), restarted(15, 60)]);
+  t.deepEqual(lines, ["10 shutdown", "30 crash", "60 restart"]);
+});
+
+test("a crash cuts a shutdown short", (t) => {
+  const lines = traceShutdown([restarted(10, 50), crashed(15, 20)]);
+  t.deepEqual(lines, ["10 shutdown", "15 crash", "50 restart"]);
 });

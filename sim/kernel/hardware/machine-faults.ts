@@ -2,7 +2,7 @@ import { assert } from "../assert.ts";
 import type { FaultActions } from "../fault.ts";
 import type { MachineChange } from "../observer.ts";
 import { eventKinds } from "../pending-events.ts";
-import type { AnyMessage } from "../role.ts";
+import { type AnyMessage, shutdownSignal } from "../role.ts";
 import type { Run } from "../run.ts";
 import type { Duration, SimTime } from "../time.ts";
 import { noIndex, traceCodes } from "../trace/trace.ts";
@@ -25,6 +25,8 @@ export class MachineFaults implements FaultActions {
   private readonly network: Network;
   private readonly machines: ReadonlyMap<string, Machine>;
   private readonly start: (machine: Machine) => void;
+  /** For each machine that is shutting down, its stop event and the number of active faults. */
+  private readonly shutdowns = new Map<Machine, { readonly slot: number; faults: number }>();
 
   /** `start` starts all roles of a machine. */
   constructor(
@@ -54,6 +56,12 @@ export class MachineFaults implements FaultActions {
   crash(name: string): void {
     const machine = this.named(name);
     if (machine.downs++ > 0) return;
+    const shutdown = this.shutdowns.get(machine);
+    if (shutdown !== undefined) {
+      this.shutdowns.delete(machine);
+      this.run.pending.queue.cancel(shutdown.slot);
+      machine.downs += shutdown.faults;
+    }
     machine.crashes++;
     for (const instance of machine.instances) instance.epoch++;
     this.tell(machine, "crash");
@@ -76,6 +84,45 @@ export class MachineFaults implements FaultActions {
     for (const instance of machine.instances) instance.epoch++;
     this.tell(machine, "restart");
     if (machine.pauses === 0) this.start(machine);
+  }
+
+  shutDown(name: string): void {
+    const machine = this.named(name);
+    const underWay = this.shutdowns.get(machine);
+    if (underWay !== undefined) {
+      underWay.faults++;
+      return;
+    }
+    const { pending, now, current } = this.run;
+    let longest = 0;
+    for (const instance of machine.instances) {
+      const time = instance.started ? (instance.role.shutdownTime?.(instance.setup) ?? 0) : 0;
+      if (time === 0) continue;
+      longest = Math.max(longest, time);
+      const signal = pending.add(now, eventKinds.timer, instance.index, current);
+      pending.value[signal] = machine.clock.count(now);
+      pending.what[signal] = shutdownSignal;
+      instance.timers.set(shutdownSignal, signal);
+    }
+    if (longest === 0) return this.crash(name);
+    const index = [...this.machines.keys()].indexOf(name);
+    const slot = pending.add(now + longest, eventKinds.stop, index, current);
+    this.shutdowns.set(machine, { slot, faults: 1 });
+  }
+
+  startUp(name: string): void {
+    const shutdown = this.shutdowns.get(this.named(name));
+    if (shutdown === undefined) this.restart(name);
+    else shutdown.faults--;
+  }
+
+  /** Stops a machine whose shutdown time is over, and restarts it if no fault keeps it down. */
+  finishShutdown(machine: Machine): void {
+    const { faults } = this.shutdowns.get(machine)!;
+    this.shutdowns.delete(machine);
+    this.crash(machine.name);
+    machine.downs += faults;
+    this.restart(machine.name);
   }
 
   pause(name: string): void {

@@ -71,7 +71,7 @@ function rejectUnknownSettings(scenario: Scenario, changes: Changes): void {
   const known = new Set(
     samples
       .flatMap((each) => listEffectiveSettings(each, {}))
-      .flatMap(({ settings }) => settings.map(getName)),
+      .flatMap(({ settings }) => settings.flatMap(listNames)),
   );
   // The `bug` setting is listed only while a bug is enabled, so it must be added here.
   known.add("bug");
@@ -104,4 +104,4 @@ export function listEffectiveSettings(
   }));
 }
 
-const getName = ({ name }: DisplayedSetting): string => name;
+const listNames = ({ name, native = [] }: DisplayedSetting): readonly string[] => [name, ...native];

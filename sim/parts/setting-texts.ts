@@ -4,7 +4,12 @@
  */
 
 import { didYouMean } from "./nearest.ts";
-import { type DisplayedSetting, listDisplayedSettings, type Settings } from "./setting.ts";
+import {
+  type DisplayedSetting,
+  listDisplayedSettings,
+  listNativeNames,
+  type Settings,
+} from "./setting.ts";
 
 /**
  * The injectable bugs by name, each with a description (`mistake`) and the check that must detect
@@ -36,12 +41,16 @@ export const settingTexts = <Config extends { readonly bugs: readonly string[] }
   changed(config, texts) {
     const changes: Record<string, unknown> = {};
     for (const [name, text] of Object.entries(texts)) {
-      if (name !== "bug") changes[name] = parseSetting(table, name, text);
-      else
-        changes.bugs = [
-          ...config.bugs,
-          ...text.split(",").map((bug) => requireKnownBug(bug, bugTable)),
-        ];
+      if (name === "bug") {
+        const added = text.split(",").map((bug) => requireKnownBug(bug, bugTable));
+        changes.bugs = [...config.bugs, ...added];
+        continue;
+      }
+      const key = findSettingKey(table, name);
+      if (Object.hasOwn(changes, key)) {
+        throw new RangeError(`setting ${key} is given twice, under different names`);
+      }
+      changes[key] = parseSetting(table[key]!, name, text, key !== name);
     }
     return changes as Partial<Config>;
   },
@@ -56,11 +65,24 @@ const describeBug = (bug: string, bugTable: InjectedBugTable): DisplayedSetting 
   source: `should be detected by ${bugTable[bug]?.caughtBy}`,
 });
 
-function parseSetting(table: Settings, name: string, text: string): unknown {
-  const setting = Object.hasOwn(table, name) ? table[name] : undefined;
-  if (setting === undefined)
-    throw createUnknownNameError("setting", name, [...Object.keys(table), "bug"]);
-  const result = setting.parse(text);
+/** Returns the table's key for a setting's name or for one of its native names. */
+function findSettingKey(table: Settings, name: string): string {
+  if (Object.hasOwn(table, name)) return name;
+  const keys = Object.keys(table);
+  const key = keys.find((each) => listNativeNames(table[each]!).includes(name));
+  if (key !== undefined) return key;
+  const nativeNames = Object.values(table).flatMap(listNativeNames);
+  throw createUnknownNameError("setting", name, [...keys, ...nativeNames, "bug"]);
+}
+
+function parseSetting(
+  setting: Settings[string],
+  name: string,
+  text: string,
+  isNativeName: boolean,
+): unknown {
+  const unit = isNativeName && /^\d+(\.\d+)?$/.test(text) ? (setting.bareUnit ?? "") : "";
+  const result = setting.parse(text + unit);
   if ("value" in result) return result.value;
   throw new RangeError(`invalid value "${text}" for setting ${name}: expected ${result.expected}`);
 }

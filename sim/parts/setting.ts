@@ -18,6 +18,10 @@ interface SettingDefinition<T> {
   readonly source: string;
   /** A warning about when not to change the setting. */
   readonly caution?: string;
+  /** The real system's own names for the setting, which are accepted too. */
+  readonly native?: string | readonly string[];
+  /** The unit of a plain number under a native name, for a duration. */
+  readonly bareUnit?: "s" | "ms";
 }
 
 export type Setting<T> = SettingDefinition<T> & {
@@ -27,7 +31,7 @@ export type Setting<T> = SettingDefinition<T> & {
    * Returns the parsed value, or a phrase that describes the expected input, such as "a duration
    * such as 2s".
    */
-  readonly parse: (text: string) => { readonly value: T } | { readonly expected: string };
+  readonly parse: (input: string) => { readonly value: T } | { readonly expected: string };
 };
 
 // biome-ignore lint/suspicious/noExplicitAny: a table mixes settings of all types.
@@ -66,8 +70,8 @@ export const duration = ({
   ...definition,
   unit: "time",
   format: formatDuration,
-  parse(text) {
-    const value = parseDuration(text);
+  parse(input) {
+    const value = parseDuration(input);
     if (value === undefined) return { expected: "a duration such as 2s, 150ms or 20us" };
     if (min !== undefined && value < min && !(orNever && value === 0)) {
       return { expected: `at least ${formatDuration(min)}${orNever ? ", or 0s" : ""}` };
@@ -85,9 +89,9 @@ export const count = ({
   ...definition,
   unit: "count",
   format: String,
-  parse(text) {
-    if (!/^\d{1,15}$/.test(text)) return { expected: "a whole number such as 64" };
-    const value = Number(text);
+  parse(input) {
+    if (!/^\d{1,15}$/.test(input)) return { expected: "a whole number such as 64" };
+    const value = Number(input);
     if (value < min) return { expected: `at least ${min}` };
     return max !== undefined && value > max ? { expected: `at most ${max}` } : { value };
   },
@@ -98,9 +102,9 @@ export const share = (definition: SettingDefinition<number>): Setting<number> =>
   ...definition,
   unit: "share",
   format: (value) => String(Number(value.toPrecision(4))),
-  parse(text) {
-    const value = Number(text);
-    return /^[\d.]+$/.test(text) && value >= 0 && value <= 1
+  parse(input) {
+    const value = Number(input);
+    return /^[\d.]+$/.test(input) && value >= 0 && value <= 1
       ? { value }
       : { expected: "a fraction between 0 and 1, such as 0.25" };
   },
@@ -110,9 +114,9 @@ export const onOff = (definition: SettingDefinition<boolean>): Setting<boolean> 
   ...definition,
   unit: "on or off",
   format: (value) => (value ? "on" : "off"),
-  parse(text) {
-    if (text === "on" || text === "true") return { value: true };
-    if (text === "off" || text === "false") return { value: false };
+  parse(input) {
+    if (input === "on" || input === "true") return { value: true };
+    if (input === "off" || input === "false") return { value: false };
     return { expected: "on or off" };
   },
 });
@@ -124,14 +128,36 @@ export const choice = <Word extends string>(
   ...definition,
   unit: "choice",
   format: (value) => value,
-  parse(text) {
-    const value = definition.words.find((word) => word === text);
+  parse(input) {
+    const value = definition.words.find((word) => word === input);
     if (value !== undefined) return { value };
     return {
-      expected: `one of ${definition.words.join(", ")}${nearestSuffix(text, definition.words)}`,
+      expected: `one of ${definition.words.join(", ")}${nearestSuffix(input, definition.words)}`,
     };
   },
 });
+
+/** Defines a setting whose value is free-form text, such as the list "a:3,b:2". */
+export const text = ({
+  expected,
+  isValid,
+  ...definition
+}: SettingDefinition<string> & {
+  /** Describes valid input, such as "a list such as a:3,b:2". */
+  readonly expected: string;
+  readonly isValid: (value: string) => boolean;
+}): Setting<string> => ({
+  ...definition,
+  unit: "text",
+  format: (value) => value,
+  parse: (value) => (value === definition.default || isValid(value) ? { value } : { expected }),
+});
+
+/** Lists the real system's own names for a setting. */
+export const listNativeNames = ({
+  native = [],
+}: Pick<Setting<never>, "native">): readonly string[] =>
+  typeof native === "string" ? [native] : native;
 
 /** A setting and its effective value in a run, for reports. */
 export interface DisplayedSetting {
@@ -143,6 +169,8 @@ export interface DisplayedSetting {
   readonly source: string;
   /** The reason that the setting has no effect in this run. Omitted if it takes effect. */
   readonly unused?: string;
+  /** The real system's own names for the setting. Omitted if there are none. */
+  readonly native?: readonly string[];
 }
 
 /** Returns every setting in the table with its effective value, in table order. */
@@ -158,6 +186,7 @@ export const listDisplayedSettings = (
     isDefault: values[name] === setting.default,
     meaning: setting.meaning,
     source: setting.source,
+    ...(setting.native === undefined ? {} : { native: listNativeNames(setting) }),
   }));
 
 /** Returns the default value of every setting in the table. */

@@ -20,6 +20,8 @@ export interface ListedSystem {
   readonly allLevels?: readonly string[];
   /** Levels that are system-wide settings and cannot be chosen per request. */
   readonly settings?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** Other names for the system, each with the settings that it selects. */
+  readonly aliases?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** The published PACELC class and its source. Omitted if none is known. */
   readonly classified?: string;
   /**
@@ -59,6 +61,11 @@ const databases = [
   {
     name: "relational",
     levels: ["local", "on"],
+    aliases: {
+      postgres: { engine: "postgresql" },
+      postgresql: { engine: "postgresql" },
+      mysql: { engine: "mysql" },
+    },
     load: (indexes) => import("./relational.ts").then(({ relational }) => relational({ indexes })),
   },
 ] as const satisfies readonly ListedSystem[];
@@ -69,3 +76,23 @@ export const listedSystems: readonly ListedSystem[] = databases;
 export type DatabaseName = (typeof databases)[number]["name"];
 
 export const databaseNames: readonly DatabaseName[] = databases.map(({ name }) => name);
+
+/** Every name that `findListedSystem` accepts. */
+export const systemNames: readonly string[] = listedSystems.flatMap(({ name, aliases = {} }) => [
+  name,
+  ...Object.keys(aliases),
+]);
+
+/** Finds a system by its name or an alias. For an alias, `load` applies the alias's settings. */
+export function findListedSystem(name: string): ListedSystem | undefined {
+  for (const listed of listedSystems) {
+    if (listed.name === name) return listed;
+    if (!Object.hasOwn(listed.aliases ?? {}, name)) continue;
+    const settings = listed.aliases![name]!;
+    return {
+      ...listed,
+      load: async (indexes) => (await listed.load(indexes)).with(settings) as SystemUnderTest,
+    };
+  }
+  return undefined;
+}

@@ -4,9 +4,10 @@
  */
 
 import type { Address } from "../../kernel/role.ts";
-import type { Deployment, Plan, System, Zone } from "../../kernel/system.ts";
+import type { Deployment, Plan, SettingInForce, System, Zone } from "../../kernel/system.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { asSetup, type MachineSpec, type Placement, place } from "../../kernel/topology.ts";
+import { suggestNearest } from "../../parts/nearest.ts";
 import { type Config, configure } from "./config.ts";
 import { controlPlane } from "./control-plane/control-plane.ts";
 import { storageDisk } from "./hardware.ts";
@@ -35,11 +36,26 @@ export function dynamodb(options: DynamoOptions = {}): System {
   const config = asSetup(configure(changes));
   return {
     name: "dynamodb",
-    settings: listSinglePartitionSettings(config),
+    settings: [describeFirstLeader(firstLeader), ...listSinglePartitionSettings(config)],
     deploy: (plan) => deploy(plan, config, { firstLeader, drains: drains ?? [], zones }),
-    with: (texts) => dynamodb({ ...options, ...parseDynamoDbSettings(config, texts) }),
+    // The first leader is part of the layout, not of the configuration that replicas share.
+    with: ({ firstLeader: zone, ...texts }) =>
+      dynamodb({
+        ...options,
+        ...parseDynamoDbSettings(config, texts),
+        ...(zone === undefined || zone === "first" ? {} : { firstLeader: zone }),
+      }),
   };
 }
+
+const describeFirstLeader = (zone: string | undefined): SettingInForce => ({
+  name: "firstLeader",
+  value: zone ?? "first",
+  unit: "text",
+  isDefault: zone === undefined,
+  meaning: "The zone of the initial leader. The default is the first zone.",
+  source: "chosen by the scenario",
+});
 
 const address = (kind: string, zone: string): Address => `${kind}-${zone}` as Address;
 
@@ -57,6 +73,12 @@ function deploy(
 ): Deployment {
   const withStorage = zones.filter(({ machines }) => machines > 0).map(({ name }) => name);
   const sites = createReplicaSites(chosen ?? withStorage);
+  const siteNames = sites.map(({ name }) => name);
+  if (firstLeader !== undefined && !siteNames.includes(firstLeader)) {
+    throw new RangeError(
+      `firstLeader is "${firstLeader}", which has no replica; ${suggestNearest(firstLeader, siteNames)}`,
+    );
+  }
   const members = sites.map(({ name }) => address("storage", name));
   const initialLeader = address("storage", firstLeader ?? sites[0]?.name ?? "");
   const machines = zones.flatMap((zone) => listZoneMachines(zone, sites));

@@ -9,6 +9,9 @@ export interface FaultInterval {
   readonly until: Duration;
 }
 
+/** The `until` of a fault that lasts as long as the workload. The runner fills in that time. */
+export const endOfWorkload = Number.MAX_SAFE_INTEGER as Duration;
+
 /** The fields that almost every kind of fault has. */
 export const intervalFields = {
   from: instantField("the start time"),

@@ -1,5 +1,6 @@
 import test from "ava";
 import { everyKind } from "./every-kind.test-helper.ts";
+import { endOfWorkload } from "./fault-interval.ts";
 import { readSchedule } from "./read-schedule.ts";
 
 const spell = { from: 10, until: 20 };
@@ -44,8 +45,8 @@ const refusals: readonly (readonly [data: unknown, sentence: string])[] = [
     'Fault 1 (crash): "from" is 1.5; expected a whole number of microseconds, 0 or more.',
   ],
   [
-    [{ kind: "crash", machine: "a", from: "10s", until: 20 }],
-    'Fault 1 (crash): "from" is "10s"; expected a whole number of microseconds, 0 or more.',
+    [{ kind: "crash", machine: "a", from: "10 sec", until: 20 }],
+    'Fault 1 (crash): "from" is "10 sec"; expected a time with a unit, such as 10s, 500ms or 2min.',
   ],
   [
     [{ kind: "crash", machine: "a", from: 20, until: 20 }],
@@ -100,5 +101,64 @@ const refusals: readonly (readonly [data: unknown, sentence: string])[] = [
 for (const [data, sentence] of refusals) {
   test(`rejected: ${sentence}`, (t) => {
     t.throws(() => readSchedule(data), { instanceOf: RangeError, message: sentence });
+  });
+}
+
+const timelineEntries = [
+  [
+    { kind: "crash", machine: "a", from: "10s", until: "1.5min" },
+    [{ kind: "crash", machine: "a", from: 10e6, until: 90e6 }],
+  ],
+  [
+    { at: "10s", kill: "leader", for: "5s" },
+    [{ kind: "crash", machine: "leader", from: 10e6, until: 15e6 }],
+  ],
+  [{ at: "1s", restart: "x" }, [{ kind: "restart", machine: "x", from: 1e6, until: 1e6 }]],
+  [
+    { at: 0, pause: ["x", "y"], until: "2s" },
+    ["x", "y"].map((machine) => ({ kind: "pause", machine, from: 0, until: 2e6 })),
+  ],
+  [
+    { at: "1s", partition: ["a", ["b", "c"]] },
+    [{ kind: "cut", groups: [["a"], ["b", "c"]], from: 1e6, until: endOfWorkload }],
+  ],
+  [
+    { at: "1s", isolate: "a", for: "1s" },
+    [{ kind: "cut", groups: [["a"], ["other-zones"]], from: 1e6, until: 2e6 }],
+  ],
+  [
+    { at: "1s", "packet-loss": "5%", between: ["a", "b"], for: "1s" },
+    [{ kind: "packet-loss", share: 0.05, between: [["a"], ["b"]], from: 1e6, until: 2e6 }],
+  ],
+  [{ at: "1s", clog: "all", for: "1s" }, [{ kind: "clog", from: 1e6, until: 2e6 }]],
+  [
+    { at: "1s", "clock-jump": "x", by: "-50ms" },
+    [{ kind: "clock-jump", machine: "x", by: -50_000, from: 1e6 }],
+  ],
+] as const;
+
+for (const [entry, faults] of timelineEntries) {
+  test(`reads ${JSON.stringify(entry)}`, (t) => {
+    t.deepEqual(readSchedule([entry]) as unknown, faults);
+  });
+}
+
+const timelineErrors = [
+  [{ at: 10, crash: "x" }, /"at" is 10; expected a time with a unit/],
+  [{ crash: "x" }, /"at" is missing/],
+  [{ at: "-1s", crash: "x" }, /"at" is "-1s"/],
+  [{ at: "1s", crsh: "x" }, /there is no fault "crsh"; the nearest is "crash"/],
+  [{ at: "1s", crash: "x", pause: "y" }, /both "crash" and "pause"/],
+  [{ at: "1s", crash: "x", fro: "1s" }, /no field "fro"; the nearest is "for"/],
+  [{ at: "1s", crash: "x", for: "1s", until: "3s" }, /both "for" and "until"/],
+  [{ at: "5s", crash: "x", until: "3s" }, /end after it starts at 5s/],
+  [{ at: "1s", "clock-jump": "x", by: "1s", for: "1s" }, /no field "for"/],
+  [{ at: "1s", "slow-link": 50 }, /"slow-link" is 50; expected a time with a unit/],
+  [{ at: "1s" }, /names no fault/],
+] as const;
+
+for (const [entry, message] of timelineErrors) {
+  test(`rejects the timeline entry ${JSON.stringify(entry)}`, (t) => {
+    t.throws(() => readSchedule([entry]), { instanceOf: RangeError, message });
   });
 }

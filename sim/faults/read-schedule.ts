@@ -1,11 +1,19 @@
 import { suggestNearest } from "../parts/nearest.ts";
+import type { Field } from "./field.ts";
 import type { FaultSpec } from "./schedule.ts";
 import { type FaultShape, parseFaultSpec } from "./shape.ts";
 import { type FaultKindName, faultKindNames, faultShapes } from "./shapes.ts";
+import {
+  expandTimelineEntry,
+  isTimelineEntry,
+  isTimeUnit,
+  parseTime,
+  type RawFault,
+} from "./timeline-entry.ts";
 
 /**
  * Parses a fault schedule from plain data, such as parsed JSON. The output of `JSON.stringify`
- * round-trips.
+ * round-trips. Faults may also be written as timeline entries, and times with a unit.
  *
  * @throws RangeError that names the invalid fault and field, what was expected, and the closest
  * match for an unknown kind or field
@@ -14,16 +22,44 @@ export function readSchedule(data: unknown): FaultSpec[] {
   if (!Array.isArray(data)) {
     throw new RangeError(`The fault schedule is ${formatValue(data)}; expected a list of faults.`);
   }
-  return data.map((fault: unknown, index) => readFault(fault, `Fault ${index + 1}`));
+  return data.flatMap((fault: unknown, index) => readFaults(fault, `Fault ${index + 1}`));
 }
 
-function readFault(data: unknown, where: string): FaultSpec {
+/**
+ * Parses one entry of a schedule. A timeline entry with several targets gives one fault for each.
+ *
+ * @throws RangeError that starts with `where`
+ */
+export function readFaults(data: unknown, where: string): FaultSpec[] {
   if (typeof data !== "object" || data === null || Array.isArray(data)) {
     throw new RangeError(`${where} is ${formatValue(data)}; expected an object with a "kind".`);
   }
-  const kind = parseFaultKind("kind" in data ? data.kind : undefined, where);
-  // The shape matches this kind, but the union type of all shapes cannot express that.
-  return parseFaultSpec(faultShapes[kind] as FaultShape<FaultSpec>, data, `${where} (${kind})`);
+  const entry = data as RawFault;
+  return (isTimelineEntry(entry) ? expandTimelineEntry(entry, where) : [entry]).map((fault) => {
+    const kind = parseFaultKind(fault.kind, where);
+    // The shape matches this kind, but the union type of all shapes cannot express that.
+    const shape = faultShapes[kind] as FaultShape<FaultSpec>;
+    const location = `${where} (${kind})`;
+    return parseFaultSpec(shape, convertUnits(fault, shape.fields, location), location);
+  });
+}
+
+/** Converts times such as "10s" to microseconds, and percentages to fractions. */
+function convertUnits(
+  fault: RawFault,
+  fields: Readonly<Record<string, Field<unknown>>>,
+  where: string,
+): RawFault {
+  const converted = { ...fault };
+  for (const [name, { unit }] of Object.entries(fields)) {
+    const value = fault[name];
+    if (typeof value !== "string") continue;
+    if (isTimeUnit(unit)) converted[name] = parseTime(value, name, where);
+    if (unit === "share" && /^\d+(\.\d+)?\s*%$/.test(value)) {
+      converted[name] = Number.parseFloat(value) / 100;
+    }
+  }
+  return converted;
 }
 
 /**

@@ -28,7 +28,7 @@ test("an unknown machine is rejected with the closest match", (t) => {
 
 test("a zone is not accepted as a machine, nor a machine as a zone", (t) => {
   t.throws(() => validateFaultTargets([crash({ machine: "a", ...spell })], known), {
-    message: /unknown machine "a"; expected storage-a, /,
+    message: /refers to the zone "a"; expected a machine/,
   });
   t.throws(() => validateFaultTargets([zoneOutage({ zone: "storage-a", ...spell })], known), {
     message: /unknown zone "storage-a"; expected a, b or c/,

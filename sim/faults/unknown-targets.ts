@@ -8,6 +8,8 @@ import { faultShapes } from "./shapes.ts";
 export interface Targets {
   readonly machines: readonly string[];
   readonly zones: readonly string[];
+  /** Names that stand for a list of places, and so are valid only in a list. Defaults to none. */
+  readonly groups?: readonly string[];
 }
 
 /**
@@ -23,8 +25,9 @@ export function validateFaultTargets(schedule: readonly FaultSpec[], known: Targ
       const where = `Fault ${index + 1} (${kind}): "${name}"`;
       // A spec has exactly the fields of its shape.
       const value = (spec as unknown as Readonly<Record<string, unknown>>)[name];
+      const groups = Array.isArray(value) ? (known.groups ?? []) : [];
       for (const target of flattenStrings(value))
-        requireKnownTarget(target, field.names, known, where);
+        requireKnownTarget(target, field.names, { ...known, groups }, where);
     }
   }
 }
@@ -32,15 +35,50 @@ export function validateFaultTargets(schedule: readonly FaultSpec[], known: Targ
 function requireKnownTarget(
   target: string,
   targetType: "machine" | "zone" | "place",
-  { machines, zones }: Targets,
+  { machines, zones, groups = [] }: Targets,
   where: string,
 ): void {
-  const known = { machine: machines, zone: zones, place: [...zones, ...machines] }[targetType];
+  const known = { machine: machines, zone: zones, place: [...zones, ...machines, ...groups] }[
+    targetType
+  ];
   if (known.includes(target)) return;
   const kind = targetType === "place" ? "machine or zone" : targetType;
+  if (targetType === "machine" && zones.includes(target)) {
+    throw new RangeError(
+      `${where} refers to the zone "${target}"; expected a machine, or the fault "zone-outage".`,
+    );
+  }
   const hint = known.length === 0 ? "none exists" : suggestNearest(target, known);
   throw new RangeError(`${where} refers to the unknown ${kind} "${target}"; ${hint}.`);
 }
+
+/**
+ * Returns the fault with each machine or zone name replaced. In a list, a name may be replaced with
+ * several names or none.
+ */
+export function renameFaultTargets(
+  spec: FaultSpec,
+  rename: (name: string, type: "machine" | "zone" | "place") => string | readonly string[],
+): FaultSpec {
+  const renamed: Record<string, unknown> = { ...spec };
+  for (const [name, { names }] of Object.entries<Field<unknown>>(faultShapes[spec.kind].fields)) {
+    if (names === undefined || renamed[name] === undefined) continue;
+    const replace = (value: unknown): unknown =>
+      Array.isArray(value)
+        ? value.flatMap((each) => (Array.isArray(each) ? [replace(each)] : replace(each)))
+        : rename(String(value), names);
+    renamed[name] = replace(renamed[name]);
+  }
+  return renamed as unknown as FaultSpec;
+}
+
+/** Lists the machine and zone names in a fault. */
+export const listFaultTargets = (spec: FaultSpec): readonly string[] =>
+  Object.entries<Field<unknown>>(faultShapes[spec.kind].fields).flatMap(([name, { names }]) =>
+    names === undefined
+      ? []
+      : flattenStrings((spec as unknown as Readonly<Record<string, unknown>>)[name]),
+  );
 
 /** Flattens nested lists to their strings. */
 function flattenStrings(value: unknown): readonly string[] {

@@ -12,7 +12,6 @@ import {
   withDefaultTable,
 } from "../../../sim/client/workload/workload.ts";
 import { createFault, type FaultSpec } from "../../../sim/faults/schedule.ts";
-import { validateFaultTargets } from "../../../sim/faults/unknown-targets.ts";
 import type { Fault } from "../../../sim/kernel/fault.ts";
 import type { Deployment, System } from "../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
@@ -32,8 +31,10 @@ import {
   createClientMachines,
   placeClients,
 } from "./client-placement.ts";
+import { resolveFaultTargets } from "./fault-roles.ts";
 import type { Phases } from "./phases.ts";
 import { drawRandomFaults } from "./random-faults.ts";
+import { toSimulationOptions } from "./simulation-options.ts";
 import { validateWorkloadSupport } from "./workload-support.ts";
 
 /** @throws RangeError if an expectation has no check, or has a check of an unknown kind */
@@ -140,26 +141,38 @@ export function assemble(
     ...serverDeployment,
     machines: [...serverDeployment.machines, ...createClientMachines(clientGroups)],
   };
+  const placements = [
+    ...serverDeployment.placements,
+    ...placeClients(clientGroups, serverDeployment, phases, getSystemDriver(system)),
+  ];
+  const network = buildNetworkSpec(topology);
+  const { draws } = scenario;
   const planned = scenarioCase.faults ?? scenario.faults;
   // If the user has modified the case, the random faults are drawn with knowledge of the planned
   // ones. A scenario that combines planned and random faults itself gets every fault that is drawn.
-  const context = scenarioCase.modified === undefined ? { timing } : { timing, planned };
+  const resolve = (faults: readonly FaultSpec[]) =>
+    resolveFaultTargets(faults, {
+      system,
+      zones: zones.map(({ name }) => name),
+      loadEnds: duration,
+      seed: changes.seed,
+      simulation: toSimulationOptions({ deployment, network, placements, faults: [], draws }),
+    });
+  const context =
+    scenarioCase.modified === undefined || !wantsRandomFaults
+      ? { timing }
+      : { timing, planned: resolve(planned) };
   const drawn = drawRandomFaults(scenario, serverDeployment, duration, changes.seed, context);
-  const schedule = [...planned, ...drawn];
-  const zoneNames = zones.map(({ name }) => name);
   validateExpectations(scenarioCase.expect);
-  validateFaultTargets(schedule, { machines: listMachineNames(deployment), zones: zoneNames });
+  const schedule = resolve([...(context.planned ?? planned), ...drawn]);
   return {
     system,
     clientSettings: settings,
     clientGroups,
     deployment,
-    placements: [
-      ...serverDeployment.placements,
-      ...placeClients(clientGroups, serverDeployment, phases, getSystemDriver(system)),
-    ],
-    network: buildNetworkSpec(topology),
-    draws: scenario.draws,
+    placements,
+    network,
+    draws,
     schedule,
     ...(wantsRandomFaults && { randomFaults: drawn.length + (scenario.guidedFaults ?? 0) }),
     faults: schedule.map(createFault),
@@ -181,9 +194,6 @@ function rejectReplacementWithTenants(
     `${name} has tenants with their own workloads, which cannot be replaced: use a scenario such as request-log-replay`,
   );
 }
-
-const listMachineNames = ({ machines }: Deployment): readonly string[] =>
-  machines.map(({ name }) => name);
 
 /** A recorded workload lasts until its last request, after time scaling, plus one second. */
 function computeRecordedLength(

@@ -1,7 +1,11 @@
 /** Extracts the simulation options from an assembled case. */
 
 import type { SimulationOptions } from "../../../sim/kernel/simulation-options.ts";
-import type { Assembled } from "./assemble.ts";
+import type { Deployment } from "../../../sim/kernel/system.ts";
+
+type AssembledParts = Pick<SimulationOptions, "network" | "placements" | "faults" | "draws"> & {
+  readonly deployment: Deployment;
+};
 
 export const toSimulationOptions = ({
   deployment,
@@ -9,7 +13,7 @@ export const toSimulationOptions = ({
   placements,
   faults,
   draws,
-}: Assembled): Pick<
+}: AssembledParts): Pick<
   SimulationOptions,
   "machines" | "network" | "placements" | "faults" | "hostable" | "draws"
 > => ({

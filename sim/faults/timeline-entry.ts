@@ -1,0 +1,117 @@
+/** The short form of a fault, such as `{ "at": "10s", "crash": "leader", "for": "5s" }`. */
+
+import { parseDuration } from "../parts/duration-text.ts";
+import { suggestNearest } from "../parts/nearest.ts";
+import { endOfWorkload } from "./fault-interval.ts";
+import type { Field } from "./field.ts";
+import { type FaultKindName, faultKindNames, faultShapes } from "./shapes.ts";
+
+export type RawFault = Readonly<Record<string, unknown>>;
+
+const kindAliases: Readonly<Record<string, FaultKindName>> = {
+  kill: "crash",
+  outage: "zone-outage",
+  partition: "cut",
+  isolate: "cut",
+};
+
+/** The keys that name the fault of a timeline entry. */
+export const timelineActions: readonly string[] = [...faultKindNames, ...Object.keys(kindAliases)];
+
+const timeKeys = ["at", "for", "until"];
+
+export const isTimelineEntry = (entry: RawFault): boolean =>
+  !("kind" in entry) && ("at" in entry || timelineActions.some((action) => action in entry));
+
+/**
+ * Converts an entry to the long form. The value of its action goes to the fault's first field. For
+ * a fault on one machine or zone, a list of targets gives one fault for each.
+ *
+ * @throws RangeError that starts with `where`
+ */
+export function expandTimelineEntry(entry: RawFault, where: string): readonly RawFault[] {
+  const action = findAction(entry, where);
+  const kind = kindAliases[action] ?? (action as FaultKindName);
+  const location = `${where} (${action})`;
+  const fields: Readonly<Record<string, Field<unknown>>> = faultShapes[kind].fields;
+  const [main = "", ...rest] = Object.keys(fields).filter((name) => !/^(from|until)$/.test(name));
+  const known = [...("until" in fields ? timeKeys : ["at"]), ...rest];
+  const fault: Record<string, unknown> = { kind, ...readInterval(entry, kind, location) };
+  for (const [name, value] of Object.entries(entry)) {
+    if (name === action) continue;
+    if (!known.includes(name)) {
+      throw new RangeError(
+        `${location}: there is no field "${name}"; ${suggestNearest(name, known)}.`,
+      );
+    }
+    if (rest.includes(name)) fault[name] = normalize(value, fields[name]!, name, location);
+  }
+  const value = entry[action];
+  if (action === "isolate") return [{ ...fault, groups: [toList(value), ["other-zones"]] }];
+  const field = fields[main]!;
+  if (field.whenAbsent.kind !== "refused" && (value === "all" || value === true)) return [fault];
+  const isListOfTargets = field.unit === "name" && Array.isArray(value) && value.length > 0;
+  return (isListOfTargets ? value : [value]).map((target) => ({
+    ...fault,
+    [main]: normalize(target, field, action, location),
+  }));
+}
+
+function findAction(entry: RawFault, where: string): string {
+  const [action, another] = Object.keys(entry).filter((key) => timelineActions.includes(key));
+  if (another !== undefined) {
+    throw new RangeError(
+      `${where} has both "${action}" and "${another}"; expected one fault per entry.`,
+    );
+  }
+  if (action !== undefined) return action;
+  const unknown = Object.keys(entry).find((key) => !timeKeys.includes(key));
+  throw new RangeError(
+    unknown === undefined
+      ? `${where} names no fault; expected one of ${timelineActions.join(", ")}.`
+      : `${where}: there is no fault "${unknown}"; ${suggestNearest(unknown, timelineActions)}.`,
+  );
+}
+
+/** Without `for` or `until`, a restart is immediate and any other fault lasts to the end. */
+function readInterval(entry: RawFault, kind: FaultKindName, where: string): RawFault {
+  const from = parseTime(entry.at, "at", where);
+  if (kind === "clock-jump") return { from };
+  if (entry.for !== undefined && entry.until !== undefined) {
+    throw new RangeError(`${where} has both "for" and "until"; expected only one of them.`);
+  }
+  if (entry.for === undefined && entry.until === undefined) {
+    return { from, until: kind === "restart" ? from : endOfWorkload };
+  }
+  const name = entry.for === undefined ? "until" : "for";
+  const until = parseTime(entry[name], name, where) + (name === "for" ? from : 0);
+  if (until > from || (until === from && kind === "restart")) return { from, until };
+  throw new RangeError(
+    `${where}: "${name}" is ${JSON.stringify(entry[name])}; expected the fault to end after it starts at ${entry.at}.`,
+  );
+}
+
+/** Accepts a single place for a list of places, and requires a unit for times. */
+function normalize(value: unknown, { unit }: Field<unknown>, name: string, where: string): unknown {
+  if (isTimeUnit(unit)) return parseTime(value, name, where);
+  if (unit === "places") return toList(value);
+  return unit.endsWith("groups of places") && Array.isArray(value) ? value.map(toList) : value;
+}
+
+const toList = (value: unknown): unknown => (typeof value === "string" ? [value] : value);
+
+export const isTimeUnit = (unit: string): boolean => unit === "µs" || unit === "µs since the start";
+
+/** Parses a time such as "10s" or "-50ms". A plain number other than 0 would be ambiguous. */
+export function parseTime(value: unknown, name: string, where: string): number {
+  if (value === 0) return 0;
+  const text = typeof value === "string" ? value.trim() : "";
+  const length = parseDuration(text.replace(/^[-+]/, ""));
+  const isNegative = text.startsWith("-");
+  if (length !== undefined && !(isNegative && timeKeys.includes(name))) {
+    return isNegative ? -length : length;
+  }
+  throw new RangeError(
+    `${where}: "${name}" is ${JSON.stringify(value) ?? "missing"}; expected a time with a unit, such as 10s, 500ms or 2min.`,
+  );
+}

@@ -12,26 +12,14 @@ import { prepare } from "../engine/runner/prepare.ts";
 import { tool, version } from "../engine/runner/version.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
-import { type ConsistencyLevel, withConsistencyLevel } from "./consistency-level.ts";
+import { withConsistencyLevel } from "./consistency-level.ts";
+import type { Contender } from "./contenders.ts";
 import { translateFaults } from "./fault-translation.ts";
 import { createRunMonitor, withRunMonitor } from "./run-monitor.ts";
 import { buildSharedWorld, findCaseForSystem, type SharedWorld } from "./shared-world.ts";
 import { summarizeSystemRun } from "./system-summary.ts";
 
-/** A system that takes part in a comparison. */
-export interface Contender {
-  /** The display name, such as "cassandra:ONE". */
-  readonly name: string;
-  /**
-   * The system with default settings. If the scenario has a case for this system, that case's
-   * settings are used instead.
-   */
-  readonly system: SystemUnderTest;
-  /** Consistency level of all requests. Defaults to the scenario's. */
-  readonly level?: ConsistencyLevel;
-  /** Setting overrides as strings, for systems whose consistency is set by configuration. */
-  readonly changes?: Readonly<Record<string, string>>;
-}
+export type { Contender };
 
 export interface CompareOptions {
   readonly seed: number;

@@ -6,7 +6,7 @@
 
 import { type FaultTargets, findFaultTargets } from "../../properties/generators/fault-targets.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
-import { faultShapes } from "../../sim/faults/shapes.ts";
+import { renameFaultTargets } from "../../sim/faults/unknown-targets.ts";
 import type { Deployment } from "../../sim/kernel/system.ts";
 
 export interface TranslatedFaults {
@@ -31,27 +31,15 @@ export function translateFaults(
       isApplicable = false;
       return name;
     };
-    // A fault field that has `names` set holds machine or zone names, which must be translated.
-    const renamed = Object.entries(faultShapes[spec.kind].fields).flatMap(([name, { names }]) => {
-      const value = (spec as unknown as Readonly<Record<string, unknown>>)[name];
-      return names === undefined || value === undefined
-        ? []
-        : [[name, mapNames(value, translateName)]];
-    });
-    return isApplicable ? [{ ...spec, ...Object.fromEntries(renamed) } as FaultSpec] : [];
+    const renamed = renameFaultTargets(spec, translateName);
+    return isApplicable ? [renamed] : [];
   });
   return { faults, lacks: [...lacks] };
 }
 
-/** Renames every string in a nested list. */
-const mapNames = (value: unknown, translateName: (name: string) => string): unknown =>
-  Array.isArray(value)
-    ? value.map((each) => mapNames(each, translateName))
-    : translateName(String(value));
-
 /**
  * Returns a function that maps a machine name in `from` to its counterpart in `to`, or to undefined
- * if there is none. Zone names and client machines are unchanged.
+ * if there is none. Zones, roles and client machines are unchanged.
  */
 function createMachineMapper(
   from: Deployment,

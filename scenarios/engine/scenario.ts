@@ -58,6 +58,11 @@ export interface Case {
   readonly duration?: Duration;
   /** Overrides individual client settings of the scenario. */
   readonly client?: Partial<ClientSettings>;
+  /** The case's heading in `quorate compare`, and the consistency levels of its requests there. */
+  readonly column?: {
+    readonly name: string;
+    readonly level?: { readonly reads?: string; readonly writes?: string };
+  };
   /** Maps the name of each invariant that is expected to fail in this case to the reason. */
   readonly breaksInvariants?: Readonly<Record<string, string>>;
   /** The workload was replaced, so some checks may have no requests to examine. */

@@ -1,6 +1,8 @@
 import { explainNotComparable } from "../../../scenarios/comparison/comparable.ts";
 import type { Contender } from "../../../scenarios/comparison/compare.ts";
+import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { databaseNames } from "../../../scenarios/systems/databases.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
@@ -14,7 +16,6 @@ import {
 } from "../../options/workload/load-flags.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
 import { UsageError } from "../../usage-error.ts";
-import { loadContenders } from "./contenders.ts";
 
 /** The flags of `quorate compare`, as parsed by Commander. */
 export interface CompareFlags extends LoadFlags {
@@ -62,9 +63,7 @@ export async function readComparison(
       `${name} ${reason}; expected one of the ${counted(comparableScenarios.length, "scenario")} that \`quorate compare\` lists, such as network-partition`,
     );
   }
-  const contenders = await (flags.pacelc
-    ? loadContenders(scenario, flags.systems, ({ levels, allLevels = levels }) => allLevels)
-    : loadContenders(scenario, flags.systems));
+  const contenders = await readContenders(scenario, flags);
   const words = ["npx", "quorate", "compare", name];
   if (flags.pacelc) words.push("--pacelc");
   if (flags.systems !== undefined) words.push("--systems", flags.systems);
@@ -80,3 +79,21 @@ export const formatCompareReplay = (
   { words }: CompareRequest,
   ...seed: readonly string[]
 ): string => [...words, ...seed].map(shellQuote).join(" ");
+
+async function readContenders(scenario: Scenario, { systems, pacelc }: CompareFlags) {
+  const specs = systems?.split(",").map((spec) => spec.trim());
+  if (specs?.includes("")) {
+    throw new UsageError(
+      `invalid --systems "${systems}": expected comma-separated names, such as ${databaseNames.join(",")}`,
+    );
+  }
+  const contenders = await loadContenders(scenario, specs, ({ levels, allLevels = levels }) =>
+    pacelc ? allLevels : levels,
+  ).catch((error: unknown) => {
+    throw error instanceof RangeError ? new UsageError(error.message) : error;
+  });
+  const names = contenders.map(({ name }) => name);
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate === undefined) return contenders;
+  throw new UsageError(`--systems lists ${duplicate} twice: expected each system only once`);
+}

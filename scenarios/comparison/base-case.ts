@@ -1,0 +1,51 @@
+/** Selects the parts of a scenario that a comparison takes over. */
+
+import { getSettingValues, getSystemTiming } from "../../properties/system-checks.ts";
+import type { Workload } from "../../sim/client/workload/workload.ts";
+import type { System } from "../../sim/kernel/system.ts";
+import type { Duration } from "../../sim/kernel/time.ts";
+import { isSound } from "../engine/overrides/under-random-faults.ts";
+import { type Case, defaultSettle, type Scenario } from "../engine/scenario.ts";
+
+/** A scenario that the user wrote has no topic. Its topology, faults and settings are kept. */
+export const isBuiltIn = ({ topic }: Scenario): boolean => topic !== undefined;
+
+/** Returns the case that supplies the workload and the faults. */
+export const findBaseCase = ({ compared, cases }: Scenario): Case =>
+  compared ?? cases.find(isSound) ?? cases[0]!;
+
+/** Lists the base case's workload and those of its tenants. */
+export function listWorkloads(scenario: Scenario): readonly Workload[] {
+  const { workload = scenario.workload, tenants = scenario.tenants ?? [] } = findBaseCase(scenario);
+  return [...(workload === undefined ? [] : [workload]), ...tenants.map((each) => each.workload)];
+}
+
+/**
+ * Lists the cases whose systems, with their settings, take part in a comparison. A built-in
+ * scenario tunes its systems to make its own point, so it contributes only a system that defines
+ * the workload's tables.
+ */
+export function listOwnCases(scenario: Scenario): readonly Case[] {
+  const { compared, cases } = scenario;
+  if (!isBuiltIn(scenario))
+    return [...(compared === undefined ? [] : [compared]), ...cases].filter(isSound);
+  const usesTables = listWorkloads(scenario).some(({ table }) => table !== undefined);
+  return usesTables ? [findBaseCase(scenario)] : [];
+}
+
+/**
+ * Returns the zone in which the base case's leader starts. For a leaderless system, it is the zone
+ * of the first storage node.
+ */
+export function findLeaderZone(scenario: Scenario): string | undefined {
+  const { firstLeader } = getSettingValues(findBaseCase(scenario).system);
+  const zones = scenario.topology.zones.filter(({ machines }) => machines > 0);
+  return (zones.find(({ name }) => name === firstLeader) ?? zones[0])?.name;
+}
+
+/** Returns an idle time before the final reads in which each of the systems can recover. */
+export const computeSettleTime = (
+  { settle = defaultSettle }: Scenario,
+  systems: readonly System[],
+): Duration =>
+  Math.max(settle, ...systems.map((system) => getSystemTiming(system).recovery)) as Duration;

@@ -1,0 +1,170 @@
+/** Sets up one contender so that it runs exactly what its name says, under the scenario's faults. */
+
+import {
+  getSettingValues,
+  getSystemDriver,
+  type SystemUnderTest,
+} from "../../properties/system-checks.ts";
+import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
+import type { FaultSpec } from "../../sim/faults/schedule.ts";
+import type { System, Zone } from "../../sim/kernel/system.ts";
+import type { Case, Scenario } from "../engine/scenario.ts";
+import { getComparisonProfile } from "../systems/comparison-profiles.ts";
+import {
+  findBaseCase,
+  findLeaderZone,
+  isBuiltIn,
+  listOwnCases,
+  listWorkloads,
+} from "./base-case.ts";
+import type { ConsistencyLevel } from "./consistency-level.ts";
+import type { Contender } from "./contenders.ts";
+import { type TranslatedFaults, translateFaults } from "./fault-translation.ts";
+
+export interface Column {
+  /** The system with its final settings. */
+  readonly system: SystemUnderTest;
+  readonly level: ConsistencyLevel;
+  /** The client settings of the contender's case, or else those of the base case. */
+  readonly client: Case["client"];
+  /** Overrides of client settings, with the prefix "client.". */
+  readonly clientChanges: Readonly<Record<string, string>>;
+  readonly zones: readonly Zone[];
+  /** How the column departs from the scenario, as lowercase phrases. */
+  readonly notes: readonly string[];
+  /** Why the system cannot run the workload. Absent if it can. */
+  readonly obstacle?: string;
+}
+
+/** @throws RangeError with a user-facing message for an invalid setting */
+export function setUpColumn(scenario: Scenario, contender: Contender): Column {
+  const { level = {}, changes = {} } = contender;
+  const ownCase = contender.ownCase ?? findDefaultsReplacement(scenario, contender.system);
+  const workloads = listWorkloads(scenario);
+  const entries = Object.entries(changes);
+  const isClientSetting = ([name]: readonly [string, string]) => name.startsWith("client.");
+  let system: System = ownCase?.system ?? contender.system;
+  if (ownCase === undefined) system = withLeaderZone(system, scenario);
+  system = withLevelSettings(system, level, workloads.some(hasReadSteps));
+  system = applyChanges(system, Object.fromEntries(entries.filter((one) => !isClientSetting(one))));
+  const { zones } = scenario.topology;
+  const fitted = isBuiltIn(scenario)
+    ? getComparisonProfile(system).fitZones?.(zones, getSettingValues(system))
+    : undefined;
+  const obstacle = workloads.flatMap((each) => explainUnsupported(each, system, level) ?? [])[0];
+  return {
+    system: system as SystemUnderTest,
+    level,
+    client: (ownCase ?? findBaseCase(scenario)).client,
+    clientChanges: Object.fromEntries(entries.filter(isClientSetting)),
+    zones: fitted?.zones ?? zones,
+    notes: [
+      ...(fitted === undefined ? [] : [fitted.reason]),
+      ...new Set(workloads.flatMap((each) => describeReplacedLevels(each, system, level))),
+    ],
+    ...(obstacle === undefined ? {} : { obstacle }),
+  };
+}
+
+const applyChanges = (system: System, changes: Readonly<Record<string, string>>): System =>
+  Object.keys(changes).length === 0 ? system : system.with(changes);
+
+/** A program that passes a system with default settings gets the scenario's case for it. */
+const findDefaultsReplacement = (scenario: Scenario, { name, settings }: System) =>
+  settings.every(({ isDefault }) => isDefault)
+    ? listOwnCases(scenario).find(({ system }) => system.name === name)
+    : undefined;
+
+/** Starts the leader in the same zone as the base case's, so that a fault hits the same role. */
+function withLeaderZone(system: System, scenario: Scenario): System {
+  const zone = findLeaderZone(scenario);
+  const firstZone = scenario.topology.zones.find(({ machines }) => machines > 0)?.name;
+  const isFree = system.settings.some(({ name, isDefault }) => name === "firstLeader" && isDefault);
+  return isFree && zone !== undefined && zone !== firstZone
+    ? system.with({ firstLeader: zone })
+    : system;
+}
+
+/**
+ * Makes the level the system's default. Final reads also use the default read level, so it is
+ * changed only if the workload needs it.
+ */
+export function withLevelSettings(
+  system: System,
+  { reads, writes }: ConsistencyLevel,
+  hasSteps: boolean,
+): System {
+  const { writeLevelSetting, supportWriteLevel, readLevelSetting } = getComparisonProfile(system);
+  const isNamedLevel = reads !== undefined && reads !== "strong";
+  const settings = getSettingValues(system);
+  const readLevel = (reads === "eventual" ? settings.eventualReads : reads) ?? "";
+  return applyChanges(system, {
+    ...(writes && writeLevelSetting && { [writeLevelSetting]: writes }),
+    ...(writes && supportWriteLevel?.(writes, settings)),
+    ...(hasSteps && isNamedLevel && readLevelSetting && { [readLevelSetting]: readLevel }),
+  });
+}
+
+/** True if a request includes a read that the client sends as "strong", such as a transfer. */
+export function hasReadSteps(workload: Workload): boolean {
+  if (isRecorded(workload)) {
+    return (workload.arrivals.log.calls ?? []).some((call) =>
+      ["move", "adds", "change"].some((field) => field in call),
+    );
+  }
+  const { increment, conditionalIncrement, addToSet, move } = workload.mix;
+  return Boolean(increment || conditionalIncrement || addToSet || move);
+}
+
+function explainUnsupported(
+  workload: Workload,
+  system: System,
+  { reads = "strong" }: ConsistencyLevel,
+): string | undefined {
+  const { isolation, locksReads } = getSystemDriver(system);
+  const { readLevelSetting } = getComparisonProfile(system);
+  if (reads !== "strong" && readLevelSetting === undefined && hasReadSteps(workload))
+    return `the reads of a read-modify-write cannot use the level ${reads}`;
+  if (isRecorded(workload) || !workload.mix.transaction) return undefined;
+  if (isolation === undefined) return "it has no interactive transactions";
+  return workload.transactions?.locks && !locksReads ? "it has no locking reads" : undefined;
+}
+
+function describeReplacedLevels(
+  workload: Workload,
+  system: System,
+  level: ConsistencyLevel,
+): readonly string[] {
+  const { reads, writes = {}, isolation } = getSystemDriver(system);
+  const notes: string[] = [];
+  if (level.reads === undefined && typeof workload.reads === "string" && !(workload.reads in reads))
+    notes.push(`strong reads instead of ${workload.reads}`);
+  if (isRecorded(workload)) return notes;
+  const { writeConsistency, transactions, mix } = workload;
+  if (level.writes === undefined && writeConsistency && !(writeConsistency in writes))
+    notes.push(`its default write level instead of ${writeConsistency}`);
+  const requested = transactions?.isolation;
+  if (mix.transaction && isolation !== undefined && requested !== undefined) {
+    const names = Object.keys(isolation);
+    const replacement = names.length === 1 ? names[0] : "its default";
+    notes.push(
+      requested in isolation
+        ? `isolation level ${requested}`
+        : `${replacement} isolation instead of ${requested}`,
+    );
+  }
+  return notes;
+}
+
+/** Translates faults that name the base case's machines to the machines of a column. */
+export function translateColumnFaults(
+  scenario: Scenario,
+  faults: readonly FaultSpec[],
+  { system, zones }: Column,
+): TranslatedFaults {
+  const source = findBaseCase(scenario).system.deploy({
+    zones: scenario.topology.zones,
+    clients: 1,
+  });
+  return translateFaults(faults, source, system.deploy({ zones, clients: 1 }));
+}

@@ -1,0 +1,163 @@
+/** Turns names such as "cassandra:ONE" into the systems of a comparison. */
+
+import {
+  getSettingValues,
+  getSystemChecks,
+  getSystemDriver,
+  type SystemUnderTest,
+  underTest,
+} from "../../properties/system-checks.ts";
+import { isRecorded } from "../../sim/client/workload/workload.ts";
+import type { System } from "../../sim/kernel/system.ts";
+import { didYouMean } from "../../sim/parts/nearest.ts";
+import { isSound } from "../engine/overrides/under-random-faults.ts";
+import type { Case, Scenario } from "../engine/scenario.ts";
+import { getComparisonProfile } from "../systems/comparison-profiles.ts";
+import {
+  findListedSystem,
+  type ListedSystem,
+  listedSystems,
+  type QueriedIndex,
+  systemNames,
+} from "../systems/databases.ts";
+import { isBuiltIn, listOwnCases, listWorkloads } from "./base-case.ts";
+import {
+  type ConsistencyLevel,
+  listConsistencyLevels,
+  parseConsistencyLevel,
+} from "./consistency-level.ts";
+
+/** A system that takes part in a comparison. */
+export interface Contender {
+  /** The display name, such as "cassandra:ONE". */
+  readonly name: string;
+  /**
+   * The system. If it has default settings and the user's scenario has a case for it, that case's
+   * settings are used instead.
+   */
+  readonly system: SystemUnderTest;
+  /** Consistency level of all requests. Defaults to the scenario's. */
+  readonly level?: ConsistencyLevel;
+  /** Setting overrides as strings. Client settings have the prefix "client.". */
+  readonly changes?: Readonly<Record<string, string>>;
+  /** The scenario's case that this contender stands for. It supplies the client settings. */
+  readonly ownCase?: Case;
+}
+
+/**
+ * Loads the contenders for a list of `NAME` or `NAME:LEVEL`. Without a list, they are the cases of
+ * a user's scenario that has several, and otherwise all databases and the scenario's own systems.
+ *
+ * @param defaultLevels returns the levels for a system that was named without one
+ * @throws RangeError with the nearest name for an unknown system or level
+ */
+export async function loadContenders(
+  scenario: Scenario,
+  specs: readonly string[] | undefined,
+  defaultLevels: (listed: ListedSystem) => readonly string[] | undefined = ({ levels }) => levels,
+): Promise<readonly Contender[]> {
+  if (specs === undefined && comparesOwnCases(scenario)) return listCaseContenders(scenario);
+  const known = [...listCustomSystems(scenario), ...listedSystems];
+  const contenders: Contender[] = [];
+  for (const spec of specs ?? known.map(({ name }) => name)) {
+    const [name = "", level] = spec.split(/:(.*)/s);
+    const listed = findSystem(name, known);
+    const contender = await loadSystem(scenario, listed);
+    const levels = level === undefined ? defaultLevels(listed) : [level];
+    // A case from a scenario file already has the level that the user chose.
+    const keepsLevel = level === undefined && contender.ownCase?.column !== undefined;
+    if (levels === undefined || keepsLevel) contenders.push(contender);
+    else contenders.push(...levels.map((text) => atLevel(contender, listed, text)));
+  }
+  return contenders;
+}
+
+export const comparesOwnCases = (scenario: Scenario): boolean =>
+  !isBuiltIn(scenario) && scenario.compared === undefined && listOwnCases(scenario).length > 1;
+
+function findSystem(name: string, known: readonly ListedSystem[]): ListedSystem {
+  const listed = known.find((each) => each.name.toLowerCase() === name.toLowerCase());
+  if (listed !== undefined) return listed;
+  const alias = findListedSystem(name.toLowerCase());
+  if (alias !== undefined) return { ...alias, name: name.toLowerCase() };
+  const names = [...new Set([...known.map((each) => each.name), ...systemNames])];
+  throw new RangeError(`unknown system "${name}"${didYouMean(name, names)}`);
+}
+
+function listCaseContenders(scenario: Scenario): readonly Contender[] {
+  const counts = new Map<string, number>();
+  return listOwnCases(scenario).map((ownCase) => {
+    const { system, name: caseName, column } = ownCase;
+    const name = column?.name ?? [system.name, caseName ?? []].flat().join(":");
+    const count = (counts.get(name) ?? 0) + 1;
+    counts.set(name, count);
+    return fromCase(count === 1 ? name : `${name} (${count})`, ownCase);
+  });
+}
+
+const fromCase = (name: string, ownCase: Case): Contender => ({
+  name,
+  system: toSystemUnderTest(ownCase.system),
+  ownCase,
+  ...(ownCase.column?.level && { level: ownCase.column.level }),
+});
+
+const toSystemUnderTest = (system: System): SystemUnderTest =>
+  "checks" in system
+    ? (system as SystemUnderTest)
+    : underTest(system, getSystemChecks(system), getSystemDriver(system));
+
+async function loadSystem(scenario: Scenario, listed: ListedSystem): Promise<Contender> {
+  const { name } = listed;
+  const indexes = listQueriedIndexes(scenario);
+  const system = await listed.load(indexes);
+  const { productSetting = "", loadWithTable } = getComparisonProfile(system);
+  // "postgres" must not pick a case of MySQL, but "relational" picks either.
+  const product = name === system.name ? undefined : getSettingValues(system)[productSetting];
+  const ownCase = listOwnCases(scenario).find(
+    (each) =>
+      each.system.name === system.name &&
+      (product === undefined || getSettingValues(each.system)[productSetting] === product),
+  );
+  if (ownCase !== undefined) return fromCase(name, ownCase);
+  const needsTable = indexes.length > 0 || usesTransactions(scenario);
+  return { name, system: needsTable && loadWithTable ? await loadWithTable(indexes) : system };
+}
+
+const usesTransactions = (scenario: Scenario): boolean =>
+  listWorkloads(scenario).some(
+    (each) => !isRecorded(each) && (each.mix.transactWrite || each.mix.transactGet),
+  );
+
+const listQueriedIndexes = (scenario: Scenario): readonly QueriedIndex[] =>
+  listWorkloads(scenario).flatMap((workload) => {
+    const index = isRecorded(workload) ? undefined : workload.queries?.index;
+    if (index?.by === undefined) return [];
+    const { table } = workload;
+    return [{ name: index.name, key: index.by, ...(table === undefined ? {} : { table }) }];
+  });
+
+/** Returns the systems that the scenario defines and that are not built in. */
+function listCustomSystems(scenario: Scenario): readonly ListedSystem[] {
+  const custom = new Map<string, ListedSystem>();
+  for (const { system } of scenario.cases.filter(isSound)) {
+    const { name } = system;
+    if (listedSystems.some((listed) => listed.name === name) || custom.has(name)) continue;
+    custom.set(name, { name, load: async () => toSystemUnderTest(system) });
+  }
+  return [...custom.values()];
+}
+
+/** A level is either a named set of system-wide settings or a per-request consistency level. */
+function atLevel(contender: Contender, { settings = {} }: ListedSystem, text: string): Contender {
+  const { name, system } = contender;
+  const setting = Object.keys(settings).find((each) => each.toLowerCase() === text.toLowerCase());
+  if (setting !== undefined)
+    return { ...contender, name: `${name}:${setting}`, changes: settings[setting]! };
+  const driver = getSystemDriver(system);
+  const level = parseConsistencyLevel(text, driver);
+  // A string result is the name of a level that the system does not have.
+  if (typeof level !== "string") return { ...contender, name: `${name}:${text}`, level };
+  const known = [...Object.keys(settings), ...listConsistencyLevels(driver)];
+  throw new RangeError(`${name} has no consistency level "${level}"${didYouMean(level, known)}`);
+}

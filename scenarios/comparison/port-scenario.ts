@@ -1,0 +1,86 @@
+/** Moves a scenario to another database, for `quorate run --system`. */
+
+import { getSystemDriver } from "../../properties/system-checks.ts";
+import type { Workload } from "../../sim/client/workload/workload.ts";
+import type { Case, Scenario } from "../engine/scenario.ts";
+import { computeSettleTime, findBaseCase } from "./base-case.ts";
+import { type Column, setUpColumn, translateColumnFaults } from "./column.ts";
+import { explainNotComparable } from "./comparable.ts";
+import { adaptWorkload } from "./consistency-level.ts";
+import { loadContenders } from "./contenders.ts";
+
+/**
+ * Returns the scenario with a single case on the system `NAME[:LEVEL]`. The faults keep their times
+ * and hit the corresponding machines. The run checks what that system guarantees, and reports the
+ * base case's other expectations as skipped.
+ *
+ * @throws RangeError with a user-facing message if the system is unknown or cannot run the workload
+ */
+export async function portScenario(scenario: Scenario, spec: string): Promise<Scenario> {
+  const reason =
+    scenario.generate === undefined
+      ? explainNotComparable(scenario)
+      : "generates its own system for each seed";
+  if (reason !== undefined) throw new RangeError(`${scenario.name} ${reason}`);
+  const contender = (await loadContenders(scenario, [spec], () => undefined))[0]!;
+  const column = setUpColumn(scenario, contender);
+  if (column.obstacle !== undefined)
+    throw new RangeError(`${contender.name} cannot run ${scenario.name}: ${column.obstacle}`);
+  const { ownCase, name } = contender;
+  // A user's own case for this system keeps its workload, faults and expectations.
+  const isUsersCase = ownCase !== undefined && scenario.topic === undefined;
+  const base = isUsersCase ? ownCase : findBaseCase(scenario);
+  const { answer: _, compared: __, about: ___, figures: ____, ...rest } = scenario;
+  const {
+    workload = scenario.workload,
+    tenants = scenario.tenants,
+    faults = scenario.faults,
+  } = base;
+  const translated = isUsersCase
+    ? { faults, lacks: [] }
+    : translateColumnFaults(scenario, faults, column);
+  const [, level] = name.split(/:(.*)/s);
+  const portedCase: Case = {
+    system: column.system,
+    ...(level === undefined ? {} : { name: level }),
+    ...(column.client && { client: column.client }),
+    ...(isUsersCase && level === undefined
+      ? { expect: base.expect }
+      : dropExpectations(base, translated.lacks)),
+  };
+  return {
+    ...rest,
+    claims: [],
+    topology: { ...scenario.topology, zones: column.zones },
+    ...(workload && { workload: portWorkload(workload, column) }),
+    ...(tenants && {
+      tenants: tenants.map((each) => ({ ...each, workload: portWorkload(each.workload, column) })),
+    }),
+    faults: translated.faults,
+    duration: base.duration ?? scenario.duration,
+    // The final reads must wait until this system has recovered.
+    settle: computeSettleTime(scenario, [column.system]),
+    cases: [portedCase],
+  };
+}
+
+const portWorkload = (workload: Workload, { system, level }: Column): Workload =>
+  adaptWorkload(workload, level, getSystemDriver(system));
+
+/** A run always checks the system's guarantees, so no expectation has to name them. */
+function dropExpectations(
+  { expect, system }: Case,
+  missingMachines: readonly string[],
+): Pick<Case, "expect" | "modified"> {
+  const dropped = [
+    ...expect.map(({ property: { name } }) => ({
+      name,
+      reason: `the scenario expects this of its own configuration of ${system.name}`,
+    })),
+    ...missingMachines.map((machine) => ({
+      name: `faults on ${machine}`,
+      reason: "this system has no such machine",
+    })),
+  ];
+  return { expect: [], modified: { dropped } };
+}

@@ -1,0 +1,103 @@
+/** What a comparison must know about each database in order to set it up fairly. */
+
+import type { SettingValues } from "../../properties/guarantee.ts";
+import type { SystemUnderTest } from "../../properties/system-checks.ts";
+import type { Zone } from "../../sim/kernel/system.ts";
+import type { QueriedIndex } from "./databases.ts";
+
+export interface ComparisonProfile {
+  /**
+   * The setting that holds the default write level. Transactions and the later steps of a request
+   * specify no level, so a column's level reaches them through this setting.
+   */
+  readonly writeLevelSetting?: string;
+  /** Other settings that a write level needs in order to mean what its name says. */
+  supportWriteLevel?(level: string, settings: SettingValues): SettingValues;
+  /** Returns the level of a write that specifies none. Defaults to `writeLevelSetting`'s value. */
+  resolveWriteLevel?(settings: SettingValues): string;
+  /** The setting that maps a "strong" read, such as that of a read-modify-write, to a level. */
+  readonly readLevelSetting?: string;
+  /** Conditional writes are linearizable whatever their write level. */
+  readonly hasSerialConditions?: true;
+  /** The setting that distinguishes the products that the system models. */
+  readonly productSetting?: string;
+  /** The metric that counts the acknowledged writes that a server rolled back. */
+  readonly rolledBackMetric?: string;
+  /** An assumed setting that can decide a verdict, and the value that removes its effect. */
+  readonly assumption?: { readonly setting: string; readonly control: string };
+  /** Adapts the machines of a built-in scenario, which was written for another configuration. */
+  fitZones?(zones: readonly Zone[], settings: SettingValues): FittedZones | undefined;
+  /** Loads the deployment that has transactions and indexes, if the default one lacks them. */
+  loadWithTable?(indexes: readonly QueriedIndex[]): Promise<SystemUnderTest>;
+}
+
+interface FittedZones {
+  readonly zones: readonly Zone[];
+  readonly reason: string;
+}
+
+const resizeZones = (zones: readonly Zone[], resize: (machines: number) => number) =>
+  zones.map((zone) => (zone.machines === 0 ? zone : { ...zone, machines: resize(zone.machines) }));
+
+const profiles: Readonly<Record<string, ComparisonProfile>> = {
+  dynamodb: {
+    async loadWithTable(indexes) {
+      const { fleet } = await import("./dynamodb.ts");
+      // Requests that name no table go to the table with the empty name.
+      const table = {
+        name: "",
+        capacity: { mode: "on-demand" },
+        partitions: 1,
+        indexes: indexes.map(({ name, key }) => ({ name, key, partitions: 1 })),
+      } as const;
+      return fleet({ tables: [table], transactions: true });
+    },
+  },
+  dynamo: {
+    fitZones: (zones) =>
+      zones.some(({ machines }) => machines === 1)
+        ? {
+            zones: resizeZones(zones, (machines) => Math.max(2, machines)),
+            reason: "two nodes per zone, because a sloppy quorum needs spare nodes",
+          }
+        : undefined,
+  },
+  cassandra: {
+    writeLevelSetting: "writes",
+    readLevelSetting: "strongReads",
+    hasSerialConditions: true,
+    assumption: { setting: "clockError", control: "0s" },
+  },
+  mongodb: {
+    writeLevelSetting: "writes",
+    readLevelSetting: "strongReads",
+    // With arbiters, the implicit default can be w:1.
+    resolveWriteLevel: ({ writes = "", arbiters = "" }) =>
+      writes !== "implicit" ? writes : ["", "none"].includes(arbiters) ? "majority" : "w:1",
+    rolledBackMetric: "acknowledgedRolledBack",
+    fitZones(zones, { shards }) {
+      const members = zones.reduce((sum, { machines }) => sum + machines, 0);
+      const isUsual = members <= 7 && members % 2 === 1;
+      if (shards !== "0" || isUsual || zones.every(({ machines }) => machines <= 1))
+        return undefined;
+      return {
+        zones: resizeZones(zones, () => 1),
+        reason: "one member per zone, because a replica set has an odd number of voters, at most 7",
+      };
+    },
+  },
+  relational: {
+    writeLevelSetting: "synchronousCommit",
+    supportWriteLevel(level, { synchronousStandbys }): SettingValues {
+      const waitsForStandby = level !== "off" && level !== "local";
+      if (waitsForStandby) return synchronousStandbys === "0" ? { synchronousStandbys: "1" } : {};
+      return synchronousStandbys === "1" ? { synchronousStandbys: "0" } : {};
+    },
+    productSetting: "engine",
+    rolledBackMetric: "acknowledgedThrownAway",
+  },
+};
+
+/** A user's own system has an empty profile. */
+export const getComparisonProfile = ({ name }: { readonly name: string }): ComparisonProfile =>
+  Object.hasOwn(profiles, name) ? profiles[name]! : {};

@@ -7,7 +7,7 @@
  * is the final reads, which start at `auditAt`, after the workload has ended.
  */
 
-import type { Duration, LocalTime } from "../kernel/time.ts";
+import { type Duration, type LocalTime, ms } from "../kernel/time.ts";
 import { emptyBucketMap, insert } from "../parts/bucket-map.ts";
 import type { Value } from "../parts/condition.ts";
 import { onBatchResponse, startBatch } from "./batches.ts";
@@ -29,10 +29,10 @@ import {
 import { planFirstStep, planFollowUp } from "./follow-up.ts";
 import { beginTransaction, onSessionResponse } from "./interactive.ts";
 import { itemName, toItemKey } from "./item-key.ts";
-import type { Done, Rejected, Response } from "./operation.ts";
+import type { Done, Rejected, RequestId, Response } from "./operation.ts";
 import { scheduleThinkTime } from "./pacing.ts";
 import { buildRequest } from "./request-builder.ts";
-import { classifyError, computeBackoffRange, earnQuota, spendQuota } from "./retry.ts";
+import { classifyError, computeBackoffRange, earnQuota, mayRepeat, spendQuota } from "./retry.ts";
 import type { ErrorClass, ErrorName } from "./retry-policy.ts";
 import { ensureTimeoutTimer, sendOrQueue, sendQueued, updateRateLimiter } from "./send-queue.ts";
 import { rereadAccount } from "./transfer-steps.ts";
@@ -74,6 +74,8 @@ export function sendAttempt(
     ),
     logicalRequest.read,
   );
+  if (logicalRequest.attempt > 0 && state.setup.driver.retries?.identifiesRetries)
+    (request as { retryOf?: RequestId }).retryOf = firstAttemptId;
   effects.note(createInvokedFact(state, logicalRequest, request));
   sendOrQueue(state, { errand: logicalRequest, request }, at, effects);
 }
@@ -87,7 +89,7 @@ export function onAttemptTimeout(state: ClientState, at: LocalTime, effects: Cli
       break;
     }
     completeAttempt(state, attempt, { outcome: "info", error: "time-out" }, effects);
-    onError(state, attempt.errand, "time-out", at, effects);
+    onError(state, attempt.errand, { kind: "failed", reason: "time-out" }, at, effects);
   }
   sendQueued(state, at, effects);
 }
@@ -137,25 +139,35 @@ function onErrorResponse(
     state.waiting.set(`retry-${firstAttemptId}`, nextRound);
     return effects.setTimer(`retry-${firstAttemptId}`, ...wait);
   }
-  onError(state, logicalRequest, response.reason, at, effects);
+  onError(state, logicalRequest, response, at, effects);
 }
 
 function onError(
   state: ClientState,
   logicalRequest: LogicalRequest,
-  error: ErrorName,
+  error: { readonly kind: "rejected" | "failed"; readonly reason: ErrorName },
   at: LocalTime,
   effects: ClientEffects,
 ): void {
-  const errorClass = classifyError(error, state.setup.driver.retries);
+  const { driver, settings } = state.setup;
+  const errorClass = classifyError(error.reason, driver.retries);
+  // The final reads belong to the checker, so they do not depend on what a driver would retry.
+  if (logicalRequest.phase === "audit" && driver.retries?.defaults && errorClass !== "final") {
+    const timer = `retry-${logicalRequest.first}`;
+    state.waiting.set(timer, { ...logicalRequest, attempt: logicalRequest.attempt + 1 });
+    return effects.setTimer(timer, finalReadBackoff, finalReadBackoff);
+  }
   if (errorClass === "final") {
     const reread = rereadAccount(logicalRequest.call);
     if (reread === undefined) return finishRequest(state, logicalRequest, at, effects);
     return sendAttempt(state, createFollowUp(logicalRequest, reread), at, effects);
   }
   updateRateLimiter(state, errorClass === "throttling", at);
-  retryOrGiveUp(state, logicalRequest, errorClass, at, effects);
+  const isRepeatable = error.kind === "rejected" || mayRepeat(logicalRequest.call, settings);
+  retryOrGiveUp(state, logicalRequest, errorClass, isRepeatable, at, effects);
 }
+
+const finalReadBackoff = ms(25);
 
 function onDone(
   state: ClientState,
@@ -200,6 +212,7 @@ function retryOrGiveUp(
   state: ClientState,
   logicalRequest: LogicalRequest,
   kind: ErrorClass,
+  isRepeatable: boolean,
   at: LocalTime,
   effects: ClientEffects,
 ): void {
@@ -207,7 +220,7 @@ function retryOrGiveUp(
   const next = logicalRequest.attempt + 1;
   const retriesAllowed = logicalRequest.phase === "audit" || (workload.retries && at < auditAt);
   const shouldRetry = settings.retries && retriesAllowed && next < settings.attempts;
-  const paid = shouldRetry ? spendQuota(state, kind) : undefined;
+  const paid = shouldRetry && isRepeatable ? spendQuota(state, kind) : undefined;
   if (paid === undefined) {
     const reread = rereadAccount(logicalRequest.call);
     return reread === undefined

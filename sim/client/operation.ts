@@ -36,6 +36,8 @@ interface ItemAddress {
 
 interface BaseRequest extends ItemAddress {
   readonly request: RequestId;
+  /** In a retry, the first attempt's ID, if the `RetryPolicy` has `identifiesRetries`. */
+  readonly retryOf?: RequestId;
 }
 
 /** `transaction` is the ID of the `Begin` request of the enclosing transaction, if there is one. */

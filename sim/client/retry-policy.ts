@@ -15,6 +15,10 @@ export interface RetryPolicy {
    * again.
    */
   readonly settings?: Partial<ClientSettings>;
+  /** The defaults of the system's own driver. If omitted, clients have the AWS SDKs' defaults. */
+  readonly defaults?: DriverDefaults;
+  /** A retry carries the ID of its first attempt, so that the system can recognize it. */
+  readonly identifiesRetries?: true;
   /** The system supports batches, whose responses may leave some requests unprocessed. */
   readonly batches?: true;
   /**
@@ -25,6 +29,20 @@ export interface RetryPolicy {
   /** If omitted, the `client.sdk` setting does not exist. */
   readonly sdks?: Sdks;
 }
+
+type SourcedDefaults<Name extends keyof ClientSettings> = {
+  readonly [Each in Name]: {
+    readonly default: NonNullable<ClientSettings[Each]>;
+    readonly source: string;
+  };
+};
+
+/**
+ * A driver's default values, each with its source. Unless listed, there is no retry quota, no
+ * jitter and no connection limit.
+ */
+export type DriverDefaults = SourcedDefaults<"timeout" | "attempts" | "retryBase" | "retryUnknown"> &
+  Partial<SourcedDefaults<keyof ClientSettings>>;
 
 /** Published SDKs with different retry behavior. */
 export interface Sdks {

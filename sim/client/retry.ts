@@ -4,6 +4,7 @@
  */
 
 import type { Duration } from "../kernel/time.ts";
+import { type Call, isPageCall } from "./call.ts";
 import { type ErrorClass, type ErrorName, plainRetries, type RetryPolicy } from "./retry-policy.ts";
 import type { ClientSettings } from "./settings.ts";
 
@@ -19,6 +20,20 @@ export const classifyError = (
   error: ErrorName,
   { retried }: RetryPolicy = plainRetries,
 ): ErrorClass | "final" => retried[error] ?? "final";
+
+/** Whether the driver may send a request again when its last attempt may have taken effect. */
+export function mayRepeat(call: Call, { retryUnknown = "all" }: ClientSettings): boolean {
+  if (retryUnknown === "all" || retryUnknown === "none") return retryUnknown === "all";
+  if (call.kind === "get" || call.kind === "transact-get" || isPageCall(call)) return true;
+  if (retryUnknown === "reads") return false;
+  if (call.kind === "transact-write") return call.actions.every(isPlainOverwrite);
+  // A read-modify-write computes its value anew for each attempt.
+  const adds = call.kind === "put" && call.adds !== undefined;
+  return isPlainOverwrite(call) && call.requires === undefined && !adds;
+}
+
+const isPlainOverwrite = (write: { readonly kind: string; readonly condition: unknown }): boolean =>
+  (write.kind === "put" || write.kind === "delete") && write.condition === undefined;
 
 /** Returns the range from which the delay before retry number `retry` (zero-based) is drawn. */
 export function computeBackoffRange(

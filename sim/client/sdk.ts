@@ -3,6 +3,7 @@
  */
 
 import { choice, defaults, type Settings } from "../parts/setting.ts";
+import { defineDriverSettings } from "./driver-settings.ts";
 import { plainRetries, type RetryPolicy } from "./retry-policy.ts";
 import {
   batchSettings,
@@ -16,7 +17,7 @@ import {
 export function getClientSettingDefinitions(policy: RetryPolicy = plainRetries): Settings {
   const { sdks, batches, cancelled } = policy;
   const settings = {
-    ...clientSettings,
+    ...(policy.defaults === undefined ? clientSettings : defineDriverSettings(policy.defaults)),
     ...(batches && batchSettings),
     ...(cancelled && transactionSettings),
   };

@@ -110,7 +110,20 @@ export const transactionSettings = {
   }),
 } as const;
 
+/** Settings for drivers that distinguish an unknown outcome from a definite failure. */
+export const unknownOutcomeSettings = {
+  retryUnknown: choice({
+    default: "all",
+    words: ["none", "reads", "idempotent", "all"],
+    meaning:
+      "Which requests are retried after an attempt with an unknown outcome, such as a timeout: none, reads, also unconditional puts and deletes (idempotent), or all.",
+    source: "set by each driver",
+  }),
+} as const;
+
 export type ClientSettings = Values<typeof clientSettings> & {
+  /** Absent if the driver retries every request alike, as the AWS SDKs do. */
+  readonly retryUnknown?: Values<typeof unknownOutcomeSettings>["retryUnknown"];
   /** Absent if the system has no batches. */
   readonly batchAttempts?: number;
   /** Absent if the system never cancels a transaction because of a conflict. */

@@ -3,8 +3,9 @@
  * clock and routes each request to a live node.
  */
 
+import type { Request, RequestId } from "../../client/operation.ts";
 import type { Address, Effects, Role } from "../../kernel/role.ts";
-import { ms } from "../../kernel/time.ts";
+import { type LocalTime, ms } from "../../kernel/time.ts";
 import {
   createDuplicateFilter,
   type DuplicateFilter,
@@ -28,6 +29,9 @@ interface DriverState {
   readonly heard: Set<Address>;
   /** Each client's timestamp clock, created on its first write. */
   readonly clocks: Map<Address, TimestampClock>;
+  /** Recent timestamps by the ID of the first attempt. A full `stamps` replaces `olderStamps`. */
+  stamps: Map<RequestId, number>;
+  olderStamps: Map<RequestId, number>;
   /** Recent request IDs, used to ignore network duplicates. */
   readonly received: DuplicateFilter;
   /** The round-robin counter for choosing a node. */
@@ -50,6 +54,8 @@ export const clientDriver: Role<DriverState, CassandraMessage, never, DriverSetu
       alive: setup.nodes,
       heard: new Set(),
       clocks: new Map(),
+      stamps: new Map(),
+      olderStamps: new Map(),
       received: createDuplicateFilter(),
       turn: 0,
     };
@@ -66,6 +72,7 @@ export const clientDriver: Role<DriverState, CassandraMessage, never, DriverSetu
     if (message.kind === "pong") return void state.heard.add(from);
     if (!("request" in message && "key" in message)) return;
     const { alive, setup } = state;
+    const isStamped = setup.config.timestamps === "client" && message.kind !== "get";
     const isFiltering = !setup.config.bugs.includes("no-duplicate-filter");
     if (isFiltering && isDuplicate(state.received, message.request, event.at))
       return effects.mark("copy-ignored");
@@ -75,14 +82,32 @@ export const clientDriver: Role<DriverState, CassandraMessage, never, DriverSetu
     }
     state.turn += 1;
     const to = alive[state.turn % alive.length]!;
-    const isStamped = setup.config.timestamps === "client" && message.kind !== "get";
-    const stamp = isStamped
-      ? nextTimestamp(getClientClock(state, from, effects), event.at)
-      : undefined;
+    const stamp = isStamped ? assignTimestamp(state, from, message, event.at, effects) : undefined;
     const bytes = "bytes" in message ? message.bytes : 0;
     effects.send(to, { kind: "ask", client: from, request: message, stamp }, bytes);
   },
 };
+
+/** A retry keeps the timestamp of the first attempt, so it cannot overwrite a later write. */
+function assignTimestamp(
+  state: DriverState,
+  client: Address,
+  { request, retryOf = request }: Pick<Request, "request" | "retryOf">,
+  at: LocalTime,
+  effects: Effects<CassandraMessage, never>,
+): number {
+  const { stamps, olderStamps } = state;
+  const stamp =
+    stamps.get(retryOf) ??
+    olderStamps.get(retryOf) ??
+    nextTimestamp(getClientClock(state, client, effects), at);
+  stamps.set(retryOf, stamp);
+  if (stamps.size >= maxStamps) [state.olderStamps, state.stamps] = [stamps, new Map()];
+  return stamp;
+}
+
+/** Bounds the driver's memory. It exceeds the writes that a zone sends before one is retried. */
+const maxStamps = 1 << 17;
 
 function getClientClock(
   { clocks, setup }: DriverState,

@@ -1,5 +1,7 @@
 import type { ConsistencyGuarantee, Driver } from "../../client/driver.ts";
+import type { RetryPolicy } from "../../client/retry-policy.ts";
 import type { SettingInForce } from "../../kernel/system.ts";
+import { seconds } from "../../kernel/time.ts";
 import { readLevels, writeLevels } from "./levels.ts";
 
 const markAsWeaker = (levels: readonly string[]): Readonly<Record<string, ConsistencyGuarantee>> =>
@@ -26,14 +28,34 @@ export function cassandraDriver(settings: readonly SettingInForce[]): Driver {
       ...reads,
     },
     writes: markAsWeaker(writeLevels),
-    retries: {
-      retried: {
-        "time-out": "transient",
-        unavailable: "transient",
-        "no-host-available": "transient",
-        "read-timeout": "transient",
-        "write-timeout": "transient",
-      },
-    },
+    retries: createRetryPolicy(getSetting("defaultIdempotence") === "on"),
   };
 }
+
+const policySource = "Java driver 4, DefaultRetryPolicy";
+
+/**
+ * The Java driver's default policy retries once, on the next node. The model has no connections, so
+ * a request without any response stands for one whose connection was closed.
+ */
+const createRetryPolicy = (isIdempotent: boolean): RetryPolicy => ({
+  retried: {
+    "time-out": "transient",
+    unavailable: "transient",
+    "no-host-available": "transient",
+    "read-timeout": "transient",
+    // The driver rethrows a write timeout even for an idempotent statement. Otherwise this entry
+    // matters only to an application that retries by itself (`client.retryUnknown`).
+    ...(!isIdempotent && { "write-timeout": "transient" }),
+  },
+  identifiesRetries: true,
+  defaults: {
+    timeout: { default: seconds(2), source: "Java driver 4, basic.request.timeout" },
+    attempts: { default: 2, source: `${policySource}: at most one retry` },
+    retryBase: { default: seconds(0), source: `${policySource}: no backoff` },
+    retryUnknown: {
+      default: isIdempotent ? "idempotent" : "none",
+      source: "Java driver 4, idempotence: only statements marked idempotent (defaultIdempotence)",
+    },
+  },
+});

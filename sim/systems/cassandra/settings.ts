@@ -77,6 +77,12 @@ export const settings = {
     meaning: "Which clock assigns write timestamps, and so decides which of two writes wins.",
     source: "the drivers' default since protocol version 3",
   }),
+  defaultIdempotence: onOff({
+    default: false,
+    meaning:
+      "Whether reads and plain writes are marked idempotent, so that the driver retries them when the coordinator does not respond. Counter updates and conditional writes never are.",
+    source: "Java driver 4, basic.request.default-idempotence",
+  }),
   clockError: duration({
     default: ms(10),
     meaning: "Maximum error, in either direction, of a clock that assigns write timestamps.",

@@ -1,6 +1,9 @@
 import type { ConsistencyGuarantee, Driver } from "../../client/driver.ts";
 import type { SettingInForce } from "../../kernel/system.ts";
+import { ms, seconds } from "../../kernel/time.ts";
 import { type Engine, isolationLevels } from "./isolation.ts";
+
+const poolSource = "assumption: a connection pool tries again while no primary accepts connections";
 
 /**
  * Describes the database to clients: its isolation levels, and its commit levels as write
@@ -40,6 +43,18 @@ export function relationalDriver(settings: readonly SettingInForce[]): Driver {
         "time-out": "transient",
         "no-primary": "transient",
         "primary-demoted": "transient",
+      },
+      defaults: {
+        timeout: {
+          default: seconds(5),
+          source: "assumption: set by the application; libpq and JDBC wait indefinitely by default",
+        },
+        attempts: { default: 3, source: poolSource },
+        retryBase: { default: ms(50), source: poolSource },
+        retryUnknown: {
+          default: "none",
+          source: "libpq and JDBC report a lost connection and never resend a statement",
+        },
       },
     },
   };

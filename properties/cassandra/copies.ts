@@ -1,7 +1,8 @@
 /** Compares the rows that Cassandra replicas hold. */
 
+import { getReplicationFactor } from "../../sim/systems/cassandra/replication-factors.ts";
 import type { Row } from "../../sim/systems/cassandra/rows.ts";
-import type { NodeState } from "../../sim/systems/cassandra/state.ts";
+import type { NodeSetup, NodeState } from "../../sim/systems/cassandra/state.ts";
 
 /**
  * Maps each key to one description per replica, with "nothing" for a replica that lacks the row.
@@ -53,8 +54,17 @@ export function countDivergent(views: readonly { readonly state: Readonly<NodeSt
 export function countExpectedReplicas(
   views: readonly { readonly state: Readonly<NodeState> }[],
 ): number {
-  const { config, cluster } = views[0]?.state.setup ?? {};
-  return (config?.copies ?? 0) * (cluster?.dataCentres.length ?? 0);
+  const setup = views[0]?.state.setup;
+  return setup === undefined ? 0 : listReplicaCounts(setup).reduce((sum, each) => sum + each, 0);
+}
+
+/** The replicas per key in each data center: its replication factor, or its nodes if fewer. */
+export function listReplicaCounts(setup: NodeSetup): readonly number[] {
+  const { dataCentres, members, places } = setup.cluster;
+  return dataCentres.map((name) => {
+    const nodes = members.filter((member) => places[member]!.dataCentre === name);
+    return Math.min(getReplicationFactor(setup, name), nodes.length);
+  });
 }
 
 /**

@@ -8,6 +8,8 @@
  * clock has shown.
  */
 
+import type { RequestId } from "../../sim/client/operation.ts";
+import type { SimTime } from "../../sim/kernel/time.ts";
 import type { Config } from "../../sim/systems/cassandra/settings.ts";
 import { explainDiskBacklog } from "../disk-backlog.ts";
 import type { RunConditions } from "../guarantee.ts";
@@ -17,6 +19,7 @@ import {
   findDeletedKeys,
   isLossExplainedBy,
 } from "../reordered-writes.ts";
+import { listReplicaCounts } from "./copies.ts";
 import { findPlainKeys, isConditionalWrite } from "./histories/serial-operations.ts";
 import { computeQuorum, countOverlap } from "./rules/quorums.ts";
 import { computeRecoveryTime, computeReplayTime } from "./timing.ts";
@@ -46,7 +49,10 @@ export function explainUnsafePaxos(run: RunConditions): string | undefined {
   if (serialQuorums.size === 0) return undefined;
   if (serialQuorums.size > 1)
     return "LOCAL_SERIAL quorums do not overlap with quorums of other data centers";
-  if (losses.count > 0) return "a replica lost its Paxos state with its disk and was not replaced";
+  if (losses.paxosLoss === "disk")
+    return "a replica lost its Paxos state with its disk and was not replaced";
+  if (losses.paxosLoss === "unsynced")
+    return "a replica lost power before its periodic commit log had synced its Paxos state";
   if (maxClock + boundTimestampError(run) > getConfig(run).gcGrace)
     return "Paxos state expires after gc_grace_seconds";
   return explainRingChange(run);
@@ -65,12 +71,12 @@ export function explainPlainWrites({ history }: RunConditions): string | undefin
 /** Whether a read at this consistency, from any data center, contacts a surviving copy of every acknowledged write. */
 function overlapsAllWrites({ world }: RunConditions, consistency: string | undefined): boolean {
   const tracker = getTracker(world);
-  const { config, cluster } = tracker.setup;
-  const level = toPlainLevel(resolveLevel(consistency, config));
-  return cluster.dataCentres.every((_, local, { length }) => {
-    const quorum = computeQuorum(level, config.copies, length, local);
+  const { setup, factors } = tracker;
+  const level = toPlainLevel(resolveLevel(consistency, setup.config));
+  return factors.every((_, local) => {
+    const quorum = computeQuorum(level, factors, local);
     return listAcknowledged(tracker).every(
-      (write) => countOverlap(quorum, write.quorum, config.copies) > tracker.countLostCopies(write),
+      (write) => countOverlap(quorum, write.quorum, factors) > tracker.countLostCopies(write),
     );
   });
 }
@@ -86,7 +92,7 @@ export function explainWeakFinalReads(run: RunConditions): string | undefined {
   if (reason !== undefined || overlapsAllWrites(run, "strong")) return reason;
   const writes = listAcknowledged(tracker);
   if (writes.some((write) => Math.max(1, write.quorum.total) <= tracker.countLostCopies(write))) {
-    return "every disk that acknowledged a write may have been lost";
+    return "every replica that acknowledged a write may have lost its disk or its unsynced commit log";
   }
   const mayLoseHints = tracker.ring.changedAt > 0 || tracker.maxClock > getConfig(run).gcGrace;
   if (mayLoseHints && writes.some(({ quorum }) => quorum.total === 0)) {
@@ -130,12 +136,20 @@ export function explainTimestampOrder(run: RunConditions): string | undefined {
   const deleted = findDeletedKeys(run.history);
   const isRestamped = run.marks.has("paxos-finished-for-another");
   const isPaxosSafe = explainUnsafePaxos(run) === undefined;
+  const keepsTimestamp = getConfig(run).timestamps === "client";
+  const invokedAt = new Map<RequestId | undefined, SimTime>(
+    run.history.operations.map(({ request, invoked }) => [request, invoked]),
+  );
   // Drop the token, because Cassandra has no idempotency tokens and each attempt at a batch is a
   // separate write.
   const isExplained = isLossExplainedBy(run.history, ({ token: _token, ...write }) => {
     const isDeletedCounter = write.kind === "update" && deleted.has(write.key);
     if (isDeletedCounter && write.outcome === "ok") return { ...write, outcome: "info" };
-    if (!isConditionalWrite(write)) return delayCompletion(write, error);
+    if (!isConditionalWrite(write)) {
+      // A retry has the client timestamp of its first attempt.
+      const first = keepsTimestamp ? invokedAt.get(write.retryOf) : undefined;
+      return delayCompletion({ ...write, invoked: first ?? write.invoked }, error);
+    }
     if (isPaxosSafe && !plainWriteKeys.has(write.key)) return write;
     return isRestamped && write.outcome === "ok"
       ? { ...write, outcome: "info" }
@@ -217,10 +231,17 @@ const explainLocalCommit = ({ world, marks }: RunConditions): string | undefined
     : undefined;
 
 export function explainUnavailability(run: RunConditions): string | undefined {
-  const { config, cluster } = getTracker(run.world).setup;
-  const { length } = cluster.dataCentres;
-  const { total } = computeQuorum(toPlainLevel(config.strongReads), config.copies, length, 0);
-  return total > config.copies * length
+  const { setup, factors } = getTracker(run.world);
+  const { config } = setup;
+  const replicas = listReplicaCounts(setup);
+  const isUnsatisfiable = factors.some((_, local) => {
+    const { total, byDataCenter } = computeQuorum(toPlainLevel(config.strongReads), factors, local);
+    return (
+      total > replicas.reduce((sum, each) => sum + each, 0) ||
+      byDataCenter.some((count, index) => count > replicas[index]!)
+    );
+  });
+  return isUnsatisfiable
     ? `there are too few replicas for reads at ${config.strongReads}`
     : explainDiskBacklog(run);
 }

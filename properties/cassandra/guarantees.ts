@@ -46,7 +46,7 @@ function hasOnlyPlainIncrements({ history: { operations } }: RunConditions): boo
 }
 
 const serialScope =
-  "Conditional writes and SERIAL reads (LOCAL_SERIAL within one data center) of keys without plain writes or TTL, within gc_grace_seconds. All faults except disk loss; ring changes must be known within the ring delay.";
+  "Conditional writes and SERIAL reads (LOCAL_SERIAL within one data center) of keys without plain writes or TTL, within gc_grace_seconds. All faults except disk loss and, with commitlog_sync periodic, a power loss before Paxos state is synced; ring changes must be known within the ring delay.";
 
 const explainNotSerial = (run: RunConditions): string | undefined =>
   explainPlainWrites(run) ?? explainTtl(run) ?? explainUnsafePaxos(run);
@@ -69,7 +69,7 @@ export const cassandraGuarantees: readonly Guarantee[] = [
     kind: "durability",
     property: cassandraKeepsAcknowledged,
     scope:
-      "Applies to every level except ANY, under all faults. Each disk lost after a write began may cost the write one copy, and a ring change without streaming may cost all copies.",
+      "Applies to every level except ANY, under all faults. Each disk lost after a write began may cost the write one copy. With commitlog_sync periodic, so may each power loss of a replica that has not synced the key. A ring change without streaming may cost all copies.",
   },
   {
     kind: "durability",

@@ -1,7 +1,4 @@
-/**
- * The request and response messages that all systems share. Every system handles them, and
- * workloads, histories and checkers use only these.
- */
+/** The requests and responses that all systems, workloads, histories and checkers share. */
 
 import type { Condition, Value } from "../parts/condition.ts";
 import type { FailReason, RejectReason, Throttle } from "./error-reasons.ts";

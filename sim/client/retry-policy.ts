@@ -41,7 +41,9 @@ type SourcedDefaults<Name extends keyof ClientSettings> = {
  * A driver's default values, each with its source. Unless listed, there is no retry quota, no
  * jitter and no connection limit.
  */
-export type DriverDefaults = SourcedDefaults<"timeout" | "attempts" | "retryBase" | "retryUnknown"> &
+export type DriverDefaults = SourcedDefaults<
+  "timeout" | "attempts" | "retryBase" | "retryUnknown"
+> &
   Partial<SourcedDefaults<keyof ClientSettings>>;
 
 /** Published SDKs with different retry behavior. */

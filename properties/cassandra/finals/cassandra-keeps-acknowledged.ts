@@ -10,7 +10,7 @@ export const cassandraKeepsAcknowledged: FinalProperty = {
   isOfAnyLoad: true,
   name: "cassandra-keeps-acknowledged",
   statement:
-    "An acknowledged write, or a newer one, is on as many current replicas as its level requires, minus those that lost their disks.",
+    "An acknowledged write, or a newer one, is on as many current replicas as its level requires, minus those that lost their disks or their unsynced commit log.",
   source: "Cassandra's manual, consistency levels",
   judge: checkCopyCounts,
 };

@@ -5,7 +5,7 @@ import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
 import { emptyRow } from "../../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { FinalProperty, Finding } from "../../property.ts";
-import { describeRow } from "../copies.ts";
+import { describeRow, listReplicaCounts } from "../copies.ts";
 import { dropPurgeable } from "../rules/last-write-wins.ts";
 
 /**
@@ -33,9 +33,10 @@ export const cassandraReplicasConverge: FinalProperty = {
 
     const { state } = views[0]!;
     const purgeBefore = Math.max(...views.map(({ clock }) => clock)) - state.setup.config.gcGrace;
+    const replicaCounts = listReplicaCounts(state.setup);
     for (const key of keys) {
       const replicas = getReplicas(state, key);
-      const misplaced = checkPlacement(replicas, state);
+      const misplaced = checkPlacement(replicas, replicaCounts, state);
       if (misplaced !== undefined)
         return broken(`${key} is placed on ${replicas.join(", ")}: ${misplaced}`);
       const rows = replicas.map(
@@ -60,19 +61,21 @@ export const cassandraReplicasConverge: FinalProperty = {
 
 function checkPlacement(
   replicas: readonly Address[],
-  { ring, setup: { cluster, config } }: NodeState,
+  replicaCounts: readonly number[],
+  { ring, setup: { cluster } }: NodeState,
 ): string | undefined {
-  for (const dataCenter of cluster.dataCentres) {
+  for (const [index, dataCenter] of cluster.dataCentres.entries()) {
+    const expected = replicaCounts[index]!;
     const listRacks = (nodes: readonly string[]): readonly string[] =>
       nodes
         .map((name) => cluster.places[name as Address]!)
         .filter((place) => place.dataCentre === dataCenter)
         .map(({ rack }) => rack);
     const racks = listRacks(replicas);
-    if (racks.length !== config.copies)
-      return `expected ${counted(config.copies, "replica")} per data center`;
+    if (racks.length !== expected)
+      return `expected ${counted(expected, "replica")} in data center ${dataCenter}`;
     const used = new Set(racks).size;
-    if (used < config.copies && used < new Set(listRacks(ring.split(" "))).size)
+    if (used < expected && used < new Set(listRacks(ring.split(" "))).size)
       return "two replicas share a rack while another rack has none";
   }
   return undefined;

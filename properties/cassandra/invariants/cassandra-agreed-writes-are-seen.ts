@@ -5,6 +5,7 @@ import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { KeyedRow } from "../../../sim/systems/cassandra/rows.ts";
 import type { NodeState, PaxosCall } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant, Step, Watcher, World } from "../../property.ts";
+import { listReplicaCounts } from "../copies.ts";
 import { findLatestProposal } from "../rules/ballots.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import {
@@ -75,6 +76,7 @@ class AgreementWatcher implements Watcher {
   private readonly reads = new RecentMap<RequestId, PaxosCall>(1 << 12);
   private readonly ownProposals = new WeakMap<PaxosCall, Round>();
   private unsafeChanges = 0;
+  private replicaCounts: readonly number[] | undefined;
 
   constructor(world: World) {
     this.world = world;
@@ -91,6 +93,13 @@ class AgreementWatcher implements Watcher {
     if (tracker.hasLostData || tracker.ring.unsafeChanges !== this.unsafeChanges) {
       this.unsafeChanges = tracker.ring.unsafeChanges;
       for (const known of this.keys.values()) known.excused = known.highest;
+    }
+    if (event === undefined) {
+      const { losses } = tracker;
+      for (const key of [...losses.listUnsyncedKeys(), ...losses.listUnsyncedPaxosKeys()]) {
+        const known = this.keys.get(key);
+        if (known !== undefined) known.excused = known.highest;
+      }
     }
     if (this.keys.size === 0 && state.paxos.size === 0) return undefined;
     if (event?.kind === "persisted" && event.record.kind === "accepted") {
@@ -120,7 +129,7 @@ class AgreementWatcher implements Watcher {
   }
 
   private begin(
-    { paxos, ring, nextRing, setup: { config, cluster } }: NodeState,
+    { self, paxos, ring, nextRing, setup: { cluster } }: NodeState,
     call: number,
   ): string | undefined {
     const begun = paxos.get(call);
@@ -135,7 +144,9 @@ class AgreementWatcher implements Watcher {
     };
     this.keys.set(key, known);
     known.highest = Math.max(known.highest, ballot);
-    const voters = config.copies * (serial === "SERIAL" ? cluster.dataCentres.length : 1);
+    const local = cluster.dataCentres.indexOf(cluster.places[self]!.dataCentre);
+    const counts = (this.replicaCounts ??= listReplicaCounts(this.tracker.setup));
+    const voters = serial === "SERIAL" ? counts.reduce((sum, each) => sum + each) : counts[local]!;
     // A restarted coordinator may use a ballot again; the acceptors of its first use remain.
     const name = `${ballot} ${key}`;
     const acceptors = this.rounds.get(name)?.acceptors ?? new Set<Address>();

@@ -68,6 +68,10 @@ export const cassandraBatchesAreAtomic: Invariant = {
         } = tracker.observe(step);
         if (event === undefined) {
           if (tracker.hasLostData || !logs.has(address)) logs.set(address, new Map());
+          for (const record of tracker.losses.unsynced) {
+            if (record.kind === "logged")
+              logs.get(address)!.delete(`${record.from} ${record.call}`);
+          }
           return checkRemovals(state);
         }
         if (event.kind === "message") {

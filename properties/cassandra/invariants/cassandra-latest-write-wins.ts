@@ -57,6 +57,7 @@ export const cassandraLatestWriteWins: Invariant = {
         let error: string | undefined;
         if (event === undefined) {
           if (tracker.hasLostData || !previous.has(address)) previous.set(address, new Map());
+          for (const key of tracker.losses.listUnsyncedKeys()) previous.get(address)!.delete(key);
           for (const key of previous.get(address)!.keys())
             error ??= checkRow(state, key, emptyRow, true);
         } else if (event.kind === "persisted") {

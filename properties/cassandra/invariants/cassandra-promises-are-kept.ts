@@ -21,7 +21,7 @@ export const cassandraPromisesAreKept: Invariant = {
   kind: "invariant",
   name: "cassandra-promises-are-kept",
   statement:
-    "A replica flushes a Paxos promise before sending it, then accepts no earlier ballot, and remembers its promises and accepted proposals across restarts.",
+    "A replica logs a Paxos promise before sending it, then accepts no earlier ballot, and remembers its synced promises and accepted proposals across restarts.",
   source: "Lamport 2001, §2.2; Cassandra's Paxos.md",
   watches: [node],
   onOccasion: true,
@@ -45,7 +45,10 @@ export const cassandraPromisesAreKept: Invariant = {
           flushed.set(address, new Map());
         if (event !== undefined && state.acceptors.size === 0) return undefined;
         const ballots = flushed.get(address)!;
-        if (event === undefined) return findForgotten(state, ballots, ballots.keys());
+        if (event === undefined) {
+          for (const key of tracker.losses.listUnsyncedPaxosKeys()) ballots.delete(key);
+          return findForgotten(state, ballots, ballots.keys());
+        }
         let error: string | undefined;
         if (event.kind === "persisted")
           error = findForgotten(state, ballots, recordBallots(ballots, event.record));

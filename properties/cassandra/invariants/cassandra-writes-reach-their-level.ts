@@ -12,7 +12,7 @@ export const cassandraWritesReachTheirLevel: Invariant = {
   kind: "invariant",
   name: "cassandra-writes-reach-their-level",
   statement:
-    "When a write is acknowledged, as many replicas as its consistency level requires have flushed it or a newer write.",
+    "When a write is acknowledged, as many replicas as its consistency level requires have it or a newer write in their commit logs.",
   source: "Cassandra's manual, consistency levels",
   watches: [node],
   // `onOccasion` omits this invariant from runs that give it nothing to check, such as a workload

@@ -6,20 +6,26 @@ export interface ReplicaCounts {
   readonly level: WriteLevel;
   /** The replication factor of each data center. */
   readonly copies: number;
+  /** Replaces `copies` with a factor for each data center. */
+  readonly factors?: Readonly<Record<string, number>> | undefined;
   /** For every data center, the number of its nodes that have the write. */
   readonly seen: ReadonlyMap<string, number>;
   /** The coordinator's data center. */
   readonly local: string;
 }
 
+const sum = (counts: readonly number[]): number => counts.reduce((all, each) => all + each, 0);
+
 /**
  * Whether the replica counts satisfy the consistency level, as defined by the table in Cassandra's
  * manual.
  */
-export function hasEnoughReplicas({ level, copies, seen, local }: ReplicaCounts): boolean {
-  const all = [...seen.values()].reduce((sum, count) => sum + count, 0);
+export function hasEnoughReplicas({ level, copies, factors, seen, local }: ReplicaCounts): boolean {
+  const getFactor = (dataCenter: string): number => factors?.[dataCenter] ?? copies;
+  const total = sum([...seen.keys()].map(getFactor));
+  const all = sum([...seen.values()]);
   const localCount = seen.get(local) ?? 0;
-  const isMajority = (count: number, total: number): boolean => 2 * count > total;
+  const isMajority = (count: number, of: number): boolean => 2 * count > of;
   switch (level) {
     // A hint is sufficient, so no replica needs a copy.
     case "ANY":
@@ -31,15 +37,15 @@ export function hasEnoughReplicas({ level, copies, seen, local }: ReplicaCounts)
     case "THREE":
       return all >= 3;
     case "ALL":
-      return all >= copies * seen.size;
+      return all >= total;
     case "QUORUM":
-      return isMajority(all, copies * seen.size);
+      return isMajority(all, total);
     case "LOCAL_ONE":
       return localCount >= 1;
     case "LOCAL_QUORUM":
-      return isMajority(localCount, copies);
+      return isMajority(localCount, getFactor(local));
     case "EACH_QUORUM":
-      return [...seen.values()].every((count) => isMajority(count, copies));
+      return [...seen].every(([name, count]) => isMajority(count, getFactor(name)));
   }
 }
 
@@ -66,17 +72,16 @@ export interface Quorum {
 }
 
 /**
- * Computes the quorum for a level. `copies` is the replication factor of each data center, and
+ * Computes the quorum for a level. `factors` has the replication factor of each data center, and
  * `local` is the index of the coordinator's data center.
  */
 export function computeQuorum(
   level: WriteLevel,
-  copies: number,
-  dataCenters: number,
+  factors: readonly number[],
   local: number,
 ): Quorum {
   const majority = (count: number): number => Math.floor(count / 2) + 1;
-  const all = copies * dataCenters;
+  const all = sum(factors);
   const total = {
     ANY: 0,
     ONE: 1,
@@ -85,22 +90,25 @@ export function computeQuorum(
     QUORUM: majority(all),
     ALL: all,
     LOCAL_ONE: 1,
-    LOCAL_QUORUM: majority(copies),
-    EACH_QUORUM: majority(copies) * dataCenters,
+    LOCAL_QUORUM: majority(factors[local]!),
+    EACH_QUORUM: sum(factors.map(majority)),
   }[level];
-  const byDataCenter = Array.from({ length: dataCenters }, (_, index) => {
-    if (level === "EACH_QUORUM") return majority(copies);
+  const byDataCenter = factors.map((factor, index) => {
+    if (level === "EACH_QUORUM") return majority(factor);
     return level.startsWith("LOCAL") && index === local ? total : 0;
   });
   return { total, byDataCenter };
 }
 
 /** A lower bound on the number of replicas that two quorums share. */
-export function countOverlap(one: Quorum, other: Quorum, copies: number): number {
+export function countOverlap(one: Quorum, other: Quorum, factors: readonly number[]): number {
   const { length } = one.byDataCenter;
-  let overlap = one.total + other.total - copies * length;
+  let overlap = one.total + other.total - sum(factors);
   for (let index = 0; index < length; index += 1) {
-    overlap = Math.max(overlap, one.byDataCenter[index]! + other.byDataCenter[index]! - copies);
+    overlap = Math.max(
+      overlap,
+      one.byDataCenter[index]! + other.byDataCenter[index]! - factors[index]!,
+    );
   }
   return overlap;
 }

@@ -11,6 +11,7 @@ import type {
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { Proposal } from "../../../sim/systems/cassandra/paxos/proposal.ts";
 import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
+import { listReplicationFactors } from "../../../sim/systems/cassandra/replication-factors.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import type {
   NodeSetup,
@@ -18,11 +19,11 @@ import type {
   PaxosCall,
   ReadCall,
 } from "../../../sim/systems/cassandra/state.ts";
-import { DiskLosses } from "../../disk-losses.ts";
 import { listDurableRecords } from "../../durable-records.ts";
 import type { Move, Step, World } from "../../property.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { computeQuorum, countOverlap, type Quorum } from "../rules/quorums.ts";
+import { DataLosses } from "./data-losses.ts";
 import {
   type Confirmation,
   isWrittenBy,
@@ -74,13 +75,15 @@ export function getTracker(world: World): ClusterTracker {
 }
 
 export class ClusterTracker {
-  readonly losses = new DiskLosses();
+  readonly losses = new DataLosses();
   readonly ring = new RingTracker();
   readonly keys = new Map<string, KeyLog>();
   /** The kinds of quorum that Paxos rounds have used: "all", or a data center. */
   readonly serialQuorums = new Set<string>();
   /** The cluster's setup. It is set during the first step. */
   setup!: NodeSetup;
+  /** The replication factor of each data center, also set during the first step. */
+  factors!: readonly number[];
   /** The latest time that any node's clock has shown. */
   maxClock = 0;
   /** Whether a write or a Paxos round has relied on an outdated ring. */
@@ -115,8 +118,10 @@ export class ClusterTracker {
     this.created = this.completed = none;
     const { event, who } = move;
     this.setup ??= who.state.setup;
+    this.factors ??= listReplicationFactors(this.setup);
     this.maxClock = Math.max(this.maxClock, event?.at ?? who.clock);
-    this.hasLostData = this.losses.observe(move);
+    this.losses.observe(move);
+    this.hasLostData = this.losses.hasLostDisk;
     this.ring.observe(move, this.hasLostData, this.world.now);
     if (event === undefined) this.pending.set(who.address, new Map());
     if (event?.kind !== "message")
@@ -137,9 +142,9 @@ export class ClusterTracker {
   }
 
   /** An upper bound on the copies of a write that may have been destroyed since it began. */
-  countLostCopies({ diskLosses, unsafeChanges }: LossCounts): number {
+  countLostCopies({ key, diskLosses, unsafeChanges }: Confirmation): number {
     if (unsafeChanges !== this.ring.unsafeChanges) return Number.POSITIVE_INFINITY;
-    return this.losses.countMachinesSince(diskLosses);
+    return this.losses.countMachinesSince(diskLosses, key);
   }
 
   /** Whether a read that completes now must have contacted a replica that still has the confirmed write. */
@@ -149,7 +154,7 @@ export class ClusterTracker {
     if (read.isSerial && state.ring !== read.ring) return false;
     const hasPendingVoter =
       read.isSerial && (read.nextRing !== read.ring || state.nextRing !== read.ring);
-    const overlap = countOverlap(read.quorum, confirmation.quorum, state.setup.config.copies);
+    const overlap = countOverlap(read.quorum, confirmation.quorum, this.factors);
     return overlap - (hasPendingVoter ? 1 : 0) > this.countLostCopies(confirmation);
   }
 
@@ -162,6 +167,7 @@ export class ClusterTracker {
     const { request, quorum, diskLosses, unsafeChanges } = tracked;
     const by = request.kind === "get" || request.kind === "query" ? "read" : "acknowledged";
     this.getLog(key).confirm({
+      key,
       quorum,
       diskLosses,
       unsafeChanges,
@@ -237,12 +243,12 @@ export class ClusterTracker {
     for (const mutation of mutations) this.getLog(mutation.key).mutations.push(mutation);
   }
 
-  private getQuorum(level: WriteLevel, { self, setup: { cluster, config } }: NodeState): Quorum {
+  private getQuorum(level: WriteLevel, { self, setup: { cluster } }: NodeState): Quorum {
     const local = cluster.dataCentres.indexOf(cluster.places[self]!.dataCentre);
     const name = local === 0 ? level : `${level} ${local}`;
     let quorum = this.quorums.get(name);
     if (quorum === undefined) {
-      quorum = computeQuorum(level, config.copies, cluster.dataCentres.length, local);
+      quorum = computeQuorum(level, this.factors, local);
       this.quorums.set(name, quorum);
     }
     return quorum;

@@ -16,7 +16,7 @@ export interface Mutation {
   readonly removedAt: number;
 }
 
-/** How many disk losses and unsafe ring changes had happened when a request began. */
+/** How many data losses and unsafe ring changes had happened when a request began. */
 export interface LossCounts {
   readonly diskLosses: number;
   readonly unsafeChanges: number;
@@ -27,6 +27,7 @@ export interface LossCounts {
  * Responses are merged only if no disk loss or unsafe ring change happened between them.
  */
 export interface Confirmation extends LossCounts {
+  readonly key: string;
   readonly quorum: Quorum;
   /** Whether the confirmation came from an acknowledged write or from a read. */
   readonly by: "acknowledged" | "read";

@@ -67,6 +67,7 @@ export function satisfiesLevel(
   return hasEnoughReplicas({
     level,
     copies: config.copies,
+    factors: cluster.factors,
     seen,
     local: cluster.places[self]!.dataCentre,
   });

@@ -12,7 +12,7 @@ export const relationalLeaderLockIsHonored: Invariant = {
   kind: "invariant",
   name: "relational-leader-lock-is-honored",
   statement:
-    "A server that has renewed the leader lock renews it for no other server until it expires, even after a restart. A primary relies only on renewals by a majority.",
+    "A server that has renewed the leader lock renews it for no other server until it expires or its holder releases it, even after a restart. A primary relies only on renewals by a majority.",
   source: "Patroni, how it works; Gray and Cheriton 1989 (leases)",
   watches: [server],
   onOccasion: true,
@@ -24,10 +24,20 @@ export const relationalLeaderLockIsHonored: Invariant = {
      * granted.
      */
     const renewals = new Map<number, Map<Address, number>>();
+    /** The primaries that have given up their lock, each with its timeline. */
+    const released = new Set<string>();
     return countingWatcher((step, count) => {
       const { who, event, effects } = step.by(server)!;
       const { address, state, clock } = who;
       const { servers, config } = state.setup;
+      if (effects.some((each) => each.kind === "send" && each.message.kind === "release")) {
+        if (state.leading !== undefined) return `${address} released its lock as the primary`;
+        released.add(`${address} ${state.timeline}`);
+      }
+      if (event?.kind === "message" && event.message.kind === "release") {
+        const isOfHolder = granted.get(address)?.holder === event.from;
+        if (isOfHolder && released.has(`${event.from} ${state.timeline}`)) granted.delete(address);
+      }
       const previous = granted.get(address);
       if (previous !== undefined) {
         previous.at = Math.min(previous.at, clock);

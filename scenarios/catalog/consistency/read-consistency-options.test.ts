@@ -12,6 +12,7 @@ type FieldOf<Kind> = Kind extends unknown ? keyof Kind : never;
 const says: Readonly<Record<FieldOf<Request>, "what" | "which copies">> = {
   kind: "what",
   request: "what",
+  retryOf: "what",
   table: "what",
   key: "what",
   sort: "what",

@@ -34,7 +34,12 @@ export const drawCassandraRun: FuzzGenerator = (random) => {
     system: cassandra(config),
     topology: { zones, ...drawNetwork(random), ...(hasTies && { withinZone: constant(ms(0.25)) }) },
     tenants,
-    client: { timeout: ms(pick(random, [150, 400])), retryBase: ms(10), retryQuota: 100_000 },
+    client: {
+      timeout: ms(pick(random, [150, 400])),
+      retryBase: ms(10),
+      attempts: 4,
+      ...(oneIn(random, 2) && { retryUnknown: "all" }),
+    },
     duration,
     settle: (settle + ms(200)) as Duration,
     finalReads: ms(600),

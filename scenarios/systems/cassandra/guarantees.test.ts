@@ -139,7 +139,7 @@ test("a custom invariant can read the acknowledged writes", (t) => {
 test("both overlap rules agree within one data center", (t) => {
   for (const read of readLevels) {
     for (const write of writeLevels) {
-      const overlap = countOverlap(computeQuorum(read, 3, 1, 0), computeQuorum(write, 3, 1, 0), 3);
+      const overlap = countOverlap(computeQuorum(read, [3], 0), computeQuorum(write, [3], 0), [3]);
       t.is(overlap > 0, doLevelsOverlap(read, write, 3), `${read}, ${write}`);
     }
   }

@@ -33,7 +33,12 @@ export const drawDynamoRun: FuzzGenerator = (random) => {
     system,
     topology: { zones, ...drawNetwork(random) },
     workload: drawWorkload(random, duration),
-    client: { timeout: ms(pick(random, [100, 300])), retryBase: ms(10), retryQuota: 100_000 },
+    client: {
+      timeout: ms(pick(random, [100, 300])),
+      retryBase: ms(10),
+      attempts: 4,
+      ...(oneIn(random, 2) && { retryUnknown: "all" }),
+    },
     duration,
     settle: settle as Duration,
     finalReads: ms(800),

@@ -22,6 +22,7 @@ export const drawContentionRun: FuzzGenerator = (random) => {
       engine,
       synchronousStandbys: 0,
       lockLasts: ms(600),
+      shutdownTakes: ms(30),
       renewEvery: ms(200),
       checkEvery: ms(250),
       deadlockTimeout: ms(5),

@@ -61,7 +61,11 @@ const drawFailoverRun: FuzzGenerator = (random) => {
       }),
       drawIsolation: oneIn(random, 3) ? undefined : drawIsolation,
     }),
-    client: { timeout: ms(pick(random, [200, 400])), attempts: drawInteger(random, 2, 3) },
+    client: {
+      timeout: ms(pick(random, [200, 400])),
+      attempts: drawInteger(random, 2, 3),
+      retryUnknown: pick(random, ["none", "all"] as const),
+    },
     faults: oneIn(random, 3) ? drawElectionChurn(random, zones, lockMs + 50, lengthMs) : [],
     duration: ms(lengthMs),
     finalReads: ms(600),
@@ -75,6 +79,8 @@ function drawReplication(random: RandomStream, lockMs: number): Options {
   return {
     lockLasts: ms(lockMs),
     renewEvery: ms(Math.round(lockMs / pick(random, [3, 4]))),
+    retryTimeout: ms(pick(random, [50, 10_000])),
+    shutdownTakes: ms(pick(random, [2, 30])),
     checkEvery: ms(pick(random, [100, 250])),
     groupCommit: !oneIn(random, 4),
     standbyReads: oneIn(random, 2),

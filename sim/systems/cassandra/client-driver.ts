@@ -70,6 +70,10 @@ export const clientDriver: Role<DriverState, CassandraMessage, never, DriverSetu
     if (event.kind !== "message") return;
     const { from, message } = event;
     if (message.kind === "pong") return void state.heard.add(from);
+    if (message.kind === "closing") {
+      state.alive = state.alive.filter((node) => node !== from);
+      return void state.heard.delete(from);
+    }
     if (!("request" in message && "key" in message)) return;
     const { alive, setup } = state;
     const isStamped = setup.config.timestamps === "client" && message.kind !== "get";

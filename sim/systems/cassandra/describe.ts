@@ -81,6 +81,9 @@ export function describe(message: CassandraMessage | CassandraRecord): string {
     case "written":
     case "ping":
     case "pong":
+    case "closing":
+    case "synced":
+    case "truncated":
       return message.kind;
     default:
       return describeOperation(message);

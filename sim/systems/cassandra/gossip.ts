@@ -27,6 +27,17 @@ const maxIntervals = 1_000;
  */
 const longPause = seconds(5);
 
+/** A node that shuts down sends this heartbeat, so that no earlier one can mark it up again. */
+const finalHeartbeat = Number.MAX_SAFE_INTEGER;
+
+export function announceShutdown(state: NodeState, effects: CassandraEffects): void {
+  state.heartbeats = finalHeartbeat;
+  const heartbeats = listHeartbeats(state).slice(0, 1);
+  for (const node of state.setup.cluster.members) {
+    if (node !== state.self) effects.send(node, { kind: "gossip-back", heartbeats }, 20);
+  }
+}
+
 export function gossip(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   state.heartbeats += 1;
   const others = state.setup.cluster.members.filter((node) => node !== state.self);
@@ -101,7 +112,8 @@ function applyHeartbeat(
   if (isUpdate && status !== getRingStatus(state, node))
     effects.persist({ kind: "status", node, status });
   if (peer === undefined) {
-    const detectorState = { intervals: 1, total: firstInterval, downSince: undefined };
+    const downSince = count === finalHeartbeat ? at : undefined;
+    const detectorState = { intervals: 1, total: firstInterval, downSince };
     state.peers.set(node, { started, count, status, heardAt: at, ...detectorState });
     return;
   }
@@ -112,6 +124,11 @@ function applyHeartbeat(
   peer.count = count;
   peer.status = status;
   peer.heardAt = at;
+  if (count === finalHeartbeat) {
+    if (peer.downSince === undefined) effects.mark("node-down");
+    peer.downSince ??= at;
+    return;
+  }
   if (peer.downSince === undefined) return;
   // Other nodes may be able to reach the peer when this one cannot, so confirm with a direct ping.
   if (from === node) return noteAlive(state, node, effects);
@@ -130,6 +147,7 @@ function noteInterval(peer: Peer, interval: number): void {
 export function noteAlive(state: NodeState, node: Address, effects: CassandraEffects): void {
   const peer = state.peers.get(node);
   if (peer?.downSince === undefined || hasCassandraBug(state, "dead-for-good")) return;
+  if (peer.count === finalHeartbeat) return;
   peer.downSince = undefined;
   effects.mark("node-up");
 }

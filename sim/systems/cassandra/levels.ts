@@ -39,15 +39,18 @@ export interface RequiredResponses {
  */
 export interface Replication {
   readonly copies: number;
+  /** Replaces `copies` with a factor for each data center. */
+  readonly factors?: Readonly<Record<string, number>> | undefined;
   readonly dataCentres: readonly string[];
   readonly local: string;
 }
 
 export function computeRequiredResponses(
   level: WriteLevel,
-  { copies, dataCentres, local }: Replication,
+  { copies, factors, dataCentres, local }: Replication,
 ): RequiredResponses[] {
-  const totalReplicas = copies * dataCentres.length;
+  let totalReplicas = 0;
+  for (const name of dataCentres) totalReplicas += factors?.[name] ?? copies;
   switch (level) {
     case "ANY":
     case "ONE":
@@ -63,9 +66,12 @@ export function computeRequiredResponses(
     case "LOCAL_ONE":
       return [{ dataCentre: local, count: 1 }];
     case "LOCAL_QUORUM":
-      return [{ dataCentre: local, count: majority(copies) }];
+      return [{ dataCentre: local, count: majority(factors?.[local] ?? copies) }];
     case "EACH_QUORUM":
-      return dataCentres.map((dataCentre) => ({ dataCentre, count: majority(copies) }));
+      return dataCentres.map((dataCentre) => ({
+        dataCentre,
+        count: majority(factors?.[dataCentre] ?? copies),
+      }));
   }
 }
 

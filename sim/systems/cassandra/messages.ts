@@ -214,9 +214,9 @@ export interface Leaves {
   readonly rows: readonly KeyedRow[];
 }
 
-/** A liveness probe, sent by drivers and to nodes that are marked down. */
+/** A liveness probe. A node that shuts down sends "closing" to the drivers. */
 export interface Ping {
-  readonly kind: "ping" | "pong";
+  readonly kind: "ping" | "pong" | "closing";
 }
 
 export type NodeMessage =
@@ -309,6 +309,8 @@ export type CassandraRecord =
       readonly writes: readonly KeyedRow[];
       readonly at: LocalTime;
     }
+  /** The commit log before this record was synced, or its unsynced part was lost in a crash. */
+  | { readonly kind: "synced" | "truncated" }
   | { readonly kind: "unlogged"; readonly batch: string }
   | { readonly kind: "status"; readonly node: Address; readonly status: RingStatus }
   /** Compaction purged the tombstones of these rows that are older than `before`. */

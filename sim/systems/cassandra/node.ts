@@ -4,7 +4,7 @@
  */
 
 import type { Done, Failed } from "../../client/operation.ts";
-import type { Address, Role } from "../../kernel/role.ts";
+import { type Address, type Role, shutdownSignal } from "../../kernel/role.ts";
 import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
 import { createDuplicateFilter } from "../../parts/duplicate-filter.ts";
 import {
@@ -16,8 +16,11 @@ import {
   replayBatches,
   watchBatches,
 } from "./batches.ts";
+import { onSyncTimer, recoverRecords, scheduleSync } from "./commit-log.ts";
 import { onCount, onCounted, onCountTimeOut } from "./counters.ts";
 import { describe } from "./describe.ts";
+import { onPersisted, onWriteAck } from "./disk-responses.ts";
+import { beginDrain, computeShutdownTime, finishDrain } from "./drain.ts";
 import { isDuplicateMessage } from "./duplicates.ts";
 import { gossip, noteAlive, onGossip } from "./gossip.ts";
 import { deliverHints, onHint, onHinted } from "./hints.ts";
@@ -30,16 +33,9 @@ import type {
   CassandraMessage,
   CassandraRecord,
   NodeMessage,
-  WriteAck,
 } from "./messages.ts";
-import { accept, createAcceptResponse, createPrepareResponse, prepare } from "./paxos/acceptor.ts";
-import {
-  onAccept,
-  onPaxosFound,
-  onPaxosTimer,
-  onPaxosWritten,
-  onPromise,
-} from "./paxos/proposer.ts";
+import { accept, prepare } from "./paxos/acceptor.ts";
+import { onAccept, onPaxosFound, onPaxosTimer, onPromise } from "./paxos/proposer.ts";
 import { onFound, onRead, onReadTimeOut, onSlowReads } from "./read-path.ts";
 import {
   onLeaves,
@@ -51,12 +47,11 @@ import {
 } from "./repair.ts";
 import { onClientRequest } from "./requests.ts";
 import { getRingStatus, noteStatus } from "./ring-status.ts";
-import { computeRowBytes } from "./rows.ts";
 import type { NodeSetup, NodeState } from "./state.ts";
 import { applyRecord, compact } from "./storage.ts";
 import { onRows } from "./streaming.ts";
 import { createTimestampClock } from "./timestamps.ts";
-import { onHintKept, onWrite, onWriteTimeOut, onWritten } from "./write-path.ts";
+import { onWrite, onWriteTimeOut } from "./write-path.ts";
 
 /** Counters and batches issue internal writes, so a node also receives client-style responses. */
 type HandledMessage = NodeMessage | Done | Failed;
@@ -113,7 +108,12 @@ const messageHandlers: {
   tree: onTree,
   synchronise: onSynchronize,
   leaves: onLeaves,
-  ping: (_state, from, _message, _at, effects) => effects.send(from, { kind: "pong" }),
+  ping(state, from, _message, _at, effects) {
+    if (!(from in state.setup.cluster.places)) state.drivers.add(from);
+    if (state.phase === "serving") effects.send(from, { kind: "pong" });
+  },
+  // Only drivers receive this message.
+  closing() {},
   pong: (state, from, _message, _at, effects) => noteAlive(state, from, effects),
 };
 
@@ -141,6 +141,9 @@ const timerHandlers: Readonly<
     startRepair(state, at, effects);
     scheduleRepair(state, effects);
   },
+  sync: onSyncTimer,
+  [shutdownSignal]: beginDrain,
+  drained: finishDrain,
   join: joinRing,
   leave: leaveRing,
   compact(state, at, effects) {
@@ -155,6 +158,7 @@ const scheduleTimer = (timer: string, wait: Duration, effects: CassandraEffects)
 export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup> = {
   name: "node",
   describe,
+  shutdownTime: computeShutdownTime,
 
   start(self, setup, { records, restarted }, at, effects) {
     const { config } = setup;
@@ -170,6 +174,10 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       started,
       counterId: restarted ? (`${self}@${at}` as Address) : self,
       heartbeats: 0,
+      phase: "serving",
+      drivers: new Set(),
+      hasUnsynced: false,
+      awaitingSync: [],
       rows: new Map(),
       hints: new Map(),
       peers: new Map(),
@@ -200,11 +208,12 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       pausedAt: undefined,
     };
     noteStatus(state, self, getRingStatus(state, self));
-    for (const record of records) applyRecord(state, record);
+    for (const record of recoverRecords(records, config, effects)) applyRecord(state, record);
     effects.persist({ kind: "started", at: started });
     effects.setTimer("gossip", 1 as Duration, config.gossipEvery);
     scheduleTimer("hints", config.hintsEvery, effects);
     scheduleTimer("compact", config.compactEvery, effects);
+    scheduleSync(config, true, effects);
     scheduleRepair(state, effects);
     scheduleRingChange(state, at, effects);
     watchBatches(state, at, effects);
@@ -213,6 +222,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
 
   handle(state, event, effects) {
     const { at } = event;
+    if (state.phase === "drained" && event.kind !== "persisted") return;
     if (event.kind === "message") {
       const { from, message } = event;
       if (isDuplicateMessage(state, from, message, at)) return effects.mark("copy-ignored");
@@ -240,51 +250,6 @@ function computeStartTime(records: readonly CassandraRecord[], at: LocalTime): n
   return started;
 }
 
-/**
- * Applies a durable record to memory and notifies any node that is waiting for it (`record.tell`).
- * A "kept" record is a stored hint, and a "logged" record is a batch log entry.
- */
-function onPersisted(
-  state: NodeState,
-  record: CassandraRecord,
-  at: LocalTime,
-  effects: CassandraEffects,
-): void {
-  applyRecord(state, record);
-  if (record.kind === "kept" && record.call !== undefined) {
-    return onHintKept(state, record.call, effects);
-  }
-  if (record.kind === "rows" && record.stream !== undefined) {
-    const { from, stream } = record;
-    // A node that requested the rows waits for its own flush. A node that pushed them waits for the
-    // receiver's acknowledgment.
-    if (stream.isTaken) return onStreamed(state, from, stream.number, effects);
-    return effects.send(from, { kind: "streamed", stream: stream.number });
-  }
-  if (record.kind === "logged") {
-    watchBatches(state, at, effects);
-    return effects.send(record.from, { kind: "batch-logged", call: record.call });
-  }
-  if (record.kind === "promised") {
-    const promise = createPrepareResponse(state, record, at);
-    const { to } = record.tell;
-    if (to === state.self) return onPromise(state, to, promise, at, effects);
-    // A promise without a row counts as 32 bytes on the network.
-    return effects.send(to, promise, promise.row === undefined ? 32 : computeRowBytes(promise.row));
-  }
-  if (record.kind === "accepted") {
-    const { to } = record.tell;
-    if (to === state.self) return onAccept(state, to, createAcceptResponse(record), at, effects);
-    return effects.send(to, createAcceptResponse(record));
-  }
-  if (record.kind !== "row" || record.tell === undefined) return;
-  const { key, row, tell } = record;
-  const { to, call } = tell;
-  if (call === undefined) return effects.send(to, { kind: "hinted", key, row });
-  if (to !== state.self) return effects.send(to, { kind: "written", call });
-  onWriteAck(state, to, { kind: "written", call }, at, effects);
-}
-
 function onInternalResponse(
   state: NodeState,
   _from: Address,
@@ -293,15 +258,4 @@ function onInternalResponse(
   effects: CassandraEffects,
 ): void {
   if (!onPartWritten(state, response, at, effects)) onCounted(state, response, effects);
-}
-
-function onWriteAck(
-  state: NodeState,
-  from: Address,
-  written: WriteAck,
-  at: LocalTime,
-  effects: CassandraEffects,
-): void {
-  if (state.paxos.has(written.call)) onPaxosWritten(state, from, written.call, at, effects);
-  else onWritten(state, from, written, at, effects);
 }

@@ -14,7 +14,8 @@ import {
   rangeEnd,
 } from "../../parts/ring-layout.ts";
 import { computeRequiredResponses, type RequiredResponses, type WriteLevel } from "./levels.ts";
-import { type Cluster, hasCassandraBug, type NodeState } from "./state.ts";
+import { getReplicationFactor, listReplicationFactors } from "./replication-factors.ts";
+import { type Cluster, hasCassandraBug, type NodeSetup, type NodeState } from "./state.ts";
 
 /** A node's view of the ring. */
 export type Ring = Pick<NodeState, "setup" | "ring">;
@@ -63,7 +64,7 @@ export function getReplicasAt(ring: Ring, position: number): readonly Address[] 
   const cached = replicas.get(end);
   if (cached !== undefined) return cached;
   const clockwiseNodes = listRangeOwners(layout, position).map((owner) => members[owner]!);
-  const selected = selectReplicas(clockwiseNodes, ring.setup.cluster, ring.setup.config.copies);
+  const selected = selectReplicas(clockwiseNodes, ring.setup);
   replicas.set(end, selected);
   return selected;
 }
@@ -133,25 +134,25 @@ export const findRangeEnd = (ring: Ring, position: number): number =>
  * Selects replicas in ring order. A rack gets a second replica only if there are fewer racks than
  * replicas.
  */
-function selectReplicas(
-  clockwiseNodes: readonly Address[],
-  { places }: Cluster,
-  copies: number,
-): readonly Address[] {
+function selectReplicas(clockwiseNodes: readonly Address[], setup: NodeSetup): readonly Address[] {
+  const { places } = setup.cluster;
   const racks = new Map<string, Set<string>>();
   for (const node of clockwiseNodes) {
     const { dataCentre, rack } = places[node]!;
     racks.set(dataCentre, (racks.get(dataCentre) ?? new Set()).add(rack));
   }
   const allowedRackRepeats = new Map(
-    [...racks].map(([name, { size }]) => [name, Math.max(0, copies - size)]),
+    [...racks].map(([name, { size }]) => [
+      name,
+      Math.max(0, getReplicationFactor(setup, name) - size),
+    ]),
   );
   const usedRacksByDataCenter = new Map<string, Set<string>>();
   const counts = new Map<string, number>();
   return clockwiseNodes.filter((node) => {
     const { dataCentre, rack } = places[node]!;
     const count = counts.get(dataCentre) ?? 0;
-    if (count >= copies) return false;
+    if (count >= getReplicationFactor(setup, dataCentre)) return false;
     const usedRacks = usedRacksByDataCenter.get(dataCentre) ?? new Set();
     const repeatsLeft = allowedRackRepeats.get(dataCentre)!;
     if (usedRacks.has(rack) && repeatsLeft === 0) return false;
@@ -170,11 +171,15 @@ export function getRequiredResponses(state: NodeState, level: WriteLevel): Requi
   const { cluster, config } = state.setup;
   const local = getDataCenter(state, state.self);
   if (level === "EACH_QUORUM" && hasCassandraBug(state, "each-quorum-is-any")) {
-    const count = cluster.dataCentres.length * majority(config.copies);
+    const count = listReplicationFactors(state.setup).reduce(
+      (sum, each) => sum + majority(each),
+      0,
+    );
     return [{ dataCentre: undefined, count }];
   }
   return computeRequiredResponses(level, {
     copies: config.copies,
+    factors: cluster.factors,
     dataCentres: cluster.dataCentres,
     local,
   });

@@ -4,8 +4,17 @@
  */
 
 import { ms, seconds } from "../../kernel/time.ts";
-import { choice, count, defaults, duration, onOff, type Values } from "../../parts/setting.ts";
+import {
+  choice,
+  count,
+  defaults,
+  duration,
+  onOff,
+  text,
+  type Values,
+} from "../../parts/setting.ts";
 import type { Bug } from "./bugs.ts";
+import { commitLogSettings } from "./commit-log-settings.ts";
 import {
   type ReadLevel,
   readLevels,
@@ -20,10 +29,19 @@ const hours = (value: number) => minutes(60 * value);
 
 export const settings = {
   copies: count({
+    native: "replication_factor",
     default: 3,
     least: 1,
     meaning: "Replication factor: the number of nodes in each data center that store a key.",
     source: "NetworkTopologyStrategy; 3 is typical",
+  }),
+  replication: text({
+    default: "copies",
+    expected: "a replication factor for each data center, such as dc1:3,dc2:2",
+    isValid: (value) => /^[\w-]+:[1-9]\d?(,[\w-]+:[1-9]\d?)*$/.test(value),
+    meaning:
+      "Replication factor of each data center, such as dc1:3,dc2:2. A list makes each zone a data center. By default, every factor is the value of copies. A factor may exceed the number of nodes.",
+    source: "NetworkTopologyStrategy; chosen by the scenario",
   }),
   writes: choice<WriteLevel>({
     default: "QUORUM",
@@ -44,6 +62,7 @@ export const settings = {
     source: "the drivers' default",
   }),
   serialWrites: choice<SerialLevel>({
+    native: "serial_consistency",
     default: "SERIAL",
     words: serialLevels,
     meaning:
@@ -51,6 +70,7 @@ export const settings = {
     source: "the drivers' default",
   }),
   paxosVariant: choice<"v1" | "v2">({
+    native: "paxos_variant",
     default: "v1",
     words: ["v1", "v2"],
     meaning:
@@ -58,6 +78,8 @@ export const settings = {
     source: "cassandra.yaml; v2 since 4.1",
   }),
   casContentionTimeout: duration({
+    native: ["cas_contention_timeout", "cas_contention_timeout_in_ms"],
+    bareUnit: "ms",
     default: seconds(1),
     least: ms(1),
     meaning:
@@ -78,6 +100,7 @@ export const settings = {
     source: "the drivers' default since protocol version 3",
   }),
   defaultIdempotence: onOff({
+    native: ["default-idempotence", "basic.request.default-idempotence"],
     default: false,
     meaning:
       "Whether reads and plain writes are marked idempotent, so that the driver retries them when the coordinator does not respond. Counter updates and conditional writes never are.",
@@ -96,13 +119,16 @@ export const settings = {
     source: "chosen by the scenario",
   }),
   tokens: count({
+    native: "num_tokens",
     default: 16,
     least: 1,
     most: 1_536,
     meaning: "num_tokens: the number of randomly placed virtual nodes per node.",
     source: "cassandra.yaml",
   }),
+  ...commitLogSettings,
   readRepair: choice<"BLOCKING" | "NONE">({
+    native: "read_repair",
     default: "BLOCKING",
     words: ["BLOCKING", "NONE"],
     meaning: "Whether a read that finds inconsistent replicas repairs them before it returns.",
@@ -114,6 +140,8 @@ export const settings = {
     source: "table option speculative_retry, 99p",
   }),
   writeTimeout: duration({
+    native: ["write_request_timeout", "write_request_timeout_in_ms"],
+    bareUnit: "ms",
     default: seconds(2),
     least: ms(1),
     meaning:
@@ -121,12 +149,16 @@ export const settings = {
     source: "cassandra.yaml",
   }),
   counterWriteTimeout: duration({
+    native: ["counter_write_request_timeout", "counter_write_request_timeout_in_ms"],
+    bareUnit: "ms",
     default: seconds(5),
     least: ms(1),
     meaning: "counter_write_request_timeout: how long a coordinator waits for a counter write.",
     source: "cassandra.yaml of 4.0 to 5.0",
   }),
   readTimeout: duration({
+    native: ["read_request_timeout", "read_request_timeout_in_ms"],
+    bareUnit: "ms",
     default: seconds(5),
     least: ms(1),
     meaning:
@@ -134,6 +166,8 @@ export const settings = {
     source: "cassandra.yaml",
   }),
   rangeTimeout: duration({
+    native: ["range_request_timeout", "range_request_timeout_in_ms"],
+    bareUnit: "ms",
     default: seconds(10),
     least: ms(1),
     meaning:
@@ -141,18 +175,22 @@ export const settings = {
     source: "cassandra.yaml",
   }),
   hints: onOff({
+    native: "hinted_handoff_enabled",
     default: true,
     meaning:
       "hinted_handoff_enabled: whether a coordinator stores hints for nodes that miss writes.",
     source: "cassandra.yaml",
   }),
   hintWindow: duration({
+    native: ["max_hint_window", "max_hint_window_in_ms"],
+    bareUnit: "ms",
     default: hours(3),
     meaning:
       "max_hint_window: how long a node can be down before hints are no longer stored for it.",
     source: "cassandra.yaml",
   }),
   hintWindowPersistent: onOff({
+    native: "hint_window_persistent_enabled",
     default: true,
     meaning:
       "Whether the hint window is measured from the oldest stored hint instead of from the start of the latest outage.",
@@ -171,6 +209,7 @@ export const settings = {
     source: "Gossiper: every second",
   }),
   phiConvictThreshold: count({
+    native: "phi_convict_threshold",
     default: 8,
     least: 1,
     meaning:
@@ -178,12 +217,16 @@ export const settings = {
     source: "cassandra.yaml",
   }),
   timeToLive: duration({
+    native: "default_time_to_live",
+    bareUnit: "s",
     default: seconds(0),
     meaning:
       "default_time_to_live: how long after a write the item expires; 0s disables expiration.",
     source: "table option, 0",
   }),
   gcGrace: duration({
+    native: "gc_grace_seconds",
+    bareUnit: "s",
     default: hours(240),
     meaning: "gc_grace_seconds: how long tombstones are kept.",
     source: "table option, 864,000 s",
@@ -207,6 +250,7 @@ export const settings = {
     source: "chosen by the scenario",
   }),
   bootstrap: onOff({
+    native: "auto_bootstrap",
     default: true,
     meaning: "auto_bootstrap: whether a new node streams its data before it serves requests.",
     source: "cassandra.yaml",
@@ -228,12 +272,15 @@ export const settings = {
     source: "nodetool decommission streams the data; nodetool assassinate does not",
   }),
   ringDelay: duration({
+    native: "ring_delay_ms",
+    bareUnit: "ms",
     default: seconds(30),
     least: ms(1),
     meaning: "How long a joining or leaving node waits for gossip to spread the change.",
     source: "StorageService.RING_DELAY: 30 s",
   }),
   tombstoneFailureThreshold: count({
+    native: "tombstone_failure_threshold",
     default: 100_000,
     least: 1,
     meaning:
@@ -254,5 +301,11 @@ export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] }
 export const configure = (changes: Partial<Config> = {}): Config => ({
   ...defaults(settings),
   bugs: [],
-  ...changes,
+  ...withImpliedLayout(changes),
 });
+
+/** Per-data-center replication factors make each zone a data center, unless `zonesAre` is given. */
+export const withImpliedLayout = (changes: Partial<Config>): Partial<Config> =>
+  (changes.replication ?? "copies") === "copies"
+    ? changes
+    : { zonesAre: "data-centres", ...changes };

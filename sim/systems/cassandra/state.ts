@@ -10,6 +10,7 @@ import type { DuplicateFilter } from "../../parts/duplicate-filter.ts";
 import type { NodeHash } from "../../parts/merkle-tree.ts";
 import type { Bug } from "./bugs.ts";
 import type { ReadLevel, RequiredResponses, SerialLevel, WriteLevel } from "./levels.ts";
+import type { CassandraRecord } from "./messages.ts";
 import type { Ballot, Proposal, ReportedPaxosState } from "./paxos/proposal.ts";
 import type { KeyedRow, Row, Share } from "./rows.ts";
 import type { Config } from "./settings.ts";
@@ -25,6 +26,8 @@ export interface NodeLocation {
 export interface Cluster {
   readonly places: Readonly<Record<Address, NodeLocation>>;
   readonly dataCentres: readonly string[];
+  /** The replication factor of each data center. If omitted, it is `copies` everywhere. */
+  readonly factors?: Readonly<Record<string, number>> | undefined;
   readonly members: readonly Address[];
   /** The members that start outside the ring. */
   readonly joining: readonly Address[];
@@ -226,6 +229,14 @@ export interface NodeState {
    */
   readonly counterId: Address;
   heartbeats: number;
+  /** A draining node is still a replica. A drained node only finishes its disk writes. */
+  phase: "serving" | "draining" | "drained";
+  /** The drivers that have connected to this node. */
+  readonly drivers: Set<Address>;
+  /** True if the commit log has records that are not synced. */
+  hasUnsynced: boolean;
+  /** In group mode, the records whose responses wait for the next sync. */
+  readonly awaitingSync: CassandraRecord[];
   readonly rows: Map<string, Row>;
   /**
    * The timestamps of index tombstones, by column and value and then by key. Created when an

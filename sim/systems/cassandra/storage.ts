@@ -32,7 +32,9 @@ export function storeRow(
   const existing = state.rows.get(key);
   const isAlreadyStored =
     ballot === undefined && existing !== undefined && mergeRows(existing, row) === existing;
-  if (isAlreadyStored && !hasCassandraBug(state, "last-come-wins")) return true;
+  // In group mode, the stored row may still be waiting for its sync.
+  const isSynced = state.awaitingSync.length === 0;
+  if (isAlreadyStored && isSynced && !hasCassandraBug(state, "last-come-wins")) return true;
   const record = { kind: "row", key, row, tell: ackTarget } as const;
   effects.persist(
     ballot === undefined ? record : { ...record, ballot },

@@ -9,7 +9,8 @@ import { settingTexts } from "../../parts/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import { clientDriver } from "./client-driver.ts";
 import { node } from "./node.ts";
-import { type Config, configure, settings } from "./settings.ts";
+import { getReplicationFactor, parseReplication } from "./replication-factors.ts";
+import { type Config, configure, settings, withImpliedLayout } from "./settings.ts";
 import type { Cluster, NodeLocation } from "./state.ts";
 
 const { shown, changed } = settingTexts<Config>(settings, bugs);
@@ -17,13 +18,16 @@ const { shown, changed } = settingTexts<Config>(settings, bugs);
 /** Assumption: the latency of a flushed append on a disk with power-loss protection. */
 const flush = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
+/** Assumption: the latency of an append to the page cache, which is all that periodic mode awaits. */
+const bufferedAppend = lognormal({ median: ms(0.02), p99: ms(0.1) });
+
 export function cassandra(changes: Partial<Config> = {}): System {
   const config = configure(changes);
   return {
     name: "cassandra",
     settings: shown(config),
     deploy: (plan) => deploy(plan, config),
-    with: (texts) => cassandra({ ...config, ...changed(config, texts) }),
+    with: (texts) => cassandra({ ...config, ...withImpliedLayout(changed(config, texts)) }),
   };
 }
 
@@ -32,7 +36,7 @@ function deploy({ zones }: Plan, config: Config): Deployment {
     Array.from({ length: machines }, (_, index) => ({
       zone,
       name: `storage-${zone}-${index + 1}` as Address,
-      flush,
+      flush: config.commitlogSync === "periodic" ? bufferedAppend : flush,
     })),
   );
   const places = Object.fromEntries(
@@ -43,15 +47,20 @@ function deploy({ zones }: Plan, config: Config): Deployment {
     storage.map(({ name }) => name).filter((name) => places[name]!.dataCentre === dataCentre);
   const members = storage.map(({ name }) => name);
   const joining = members.slice(Math.max(0, members.length - config.joining));
+  const factors = parseReplication(config, dataCentres);
+  const cluster: Cluster = { places, dataCentres, factors, members, joining };
   for (const dataCentre of dataCentres) {
-    const { length } = listNodes(dataCentre).filter((name) => !joining.includes(name));
-    if (length < config.copies) {
+    const nodes = listNodes(dataCentre);
+    const { length } = nodes.filter((name) => !joining.includes(name));
+    const factor = getReplicationFactor({ cluster, config }, dataCentre);
+    // Streaming is modeled only for a node that replaces a replica.
+    if (length < factor && length < nodes.length) {
       throw new RangeError(
-        `expected at least ${config.copies} storage machines (the replication factor) on the ring in each data center, got ${length}`,
+        `expected at least ${factor} storage machines (the replication factor) on the ring in a data center that nodes join, got ${length}`,
       );
     }
   }
-  const cluster: Cluster = { places, dataCentres, members, joining };
+  if (members.length === 0) throw new RangeError("expected at least 1 storage machine, got 0");
   const drivers = zones.map(({ name: zone }) => ({ zone, name: `driver-${zone}` as Address }));
   return {
     machines: [...storage, ...drivers],

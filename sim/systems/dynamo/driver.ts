@@ -19,7 +19,8 @@ export const dynamoDriver: Driver = {
       retryBase: { default: ms(0), source: "assumption: another node can serve the retry at once" },
       retryUnknown: {
         default: "idempotent",
-        source: "assumption: a repeated put only adds a version with the same value (SOSP '07, §4.4)",
+        source:
+          "assumption: a repeated put only adds a version with the same value (SOSP '07, §4.4)",
       },
     },
   },

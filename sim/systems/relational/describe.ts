@@ -22,6 +22,8 @@ export function describe(message: RelationalMessage | DiskRecord): string {
       return `misfit: at ${message.last}`;
     case "renew":
       return `renew the lock, timeline ${message.timeline}`;
+    case "release":
+      return `release timeline ${message.timeline}`;
     case "renewed":
       return `${message.sentAt === undefined ? "refused" : "renewed"}, timeline ${message.timeline}`;
     case "request-vote":

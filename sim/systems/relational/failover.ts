@@ -10,13 +10,13 @@
  */
 
 import type { Address } from "../../kernel/role.ts";
-import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
+import type { Duration, LocalTime } from "../../kernel/time.ts";
 import { majority } from "../../parts/quorum.ts";
 import type { Lsn } from "../../parts/replicated-log.ts";
 import { createConfirmationLookup } from "./commits.ts";
 import { createDatabase } from "./database.ts";
 import { applyWal, flushWal, rebuildRows } from "./disk.ts";
-import { holdLockFor, recordLockGrant, renewLock } from "./leader-lock.ts";
+import { holdLockFor, recordLockGrant, renewLock, retryInterval } from "./leader-lock.ts";
 import { addRecord, getWalEnd, type WalPosition } from "./log.ts";
 import type { Renew, Renewed, RequestVote, ServerEffects, Vote } from "./messages.ts";
 import { createStandbyStates, requestLog } from "./replication.ts";
@@ -27,13 +27,11 @@ export function onFailoverLoop(state: ServerState, at: LocalTime, effects: Serve
   if (state.leading === undefined) startTrialIfLockFree(state, at, effects);
   else renewLock(state, at, effects);
   const { renewEvery } = state.setup.config;
-  // A primary that is not serving yet retries sooner, because a response may have been lost.
-  const interval =
-    state.leading?.isOpen === false ? Math.min(renewEvery, retryInterval) : renewEvery;
+  // Retry sooner during a handover, because a response may have been lost.
+  const isUrgent = state.leading?.isOpen === false || state.lock.isReleased;
+  const interval = isUrgent ? Math.min(renewEvery, retryInterval) : renewEvery;
   effects.setTimer("loop", interval as Duration, Math.round(interval * 1.1) as Duration);
 }
-
-const retryInterval = seconds(1);
 
 export function onRenew(
   state: ServerState,
@@ -104,7 +102,7 @@ export function startTrialIfLockFree(
   // A server that restarts while holding the lock need not wait for it to expire, unless another
   // has been promoted since.
   const isStillHolder = lock.holder === self && getWalEnd(wal).timeline === state.timeline;
-  if (isWitness || !isWhole || (at < lock.until && !isStillHolder)) return;
+  if (isWitness || !isWhole || state.isStopping || (at < lock.until && !isStillHolder)) return;
   if (exceedsMaxLag(state, wal.bytes)) return effects.mark("lags-too-far-behind");
   const serverIndex = setup.servers.findIndex(({ address }) => address === self);
   if (setup.servers[serverIndex]!.isNeverPromoted) return;

@@ -110,6 +110,14 @@ export interface Renewed {
   readonly sentAt: LocalTime | undefined;
 }
 
+/** A primary that has shut down cleanly gives up its leader lock. */
+export interface Release {
+  readonly kind: "release";
+  readonly timeline: number;
+  /** The final size of its log. */
+  readonly bytes: number;
+}
+
 export interface RequestVote {
   readonly kind: "request-vote";
   readonly timeline: number;
@@ -136,6 +144,7 @@ export type ServerMessage =
   | LogMismatch
   | Renew
   | Renewed
+  | Release
   | RequestVote
   | Vote;
 export type RelationalMessage = ServerMessage | HealthCheckResponse | SqlRequest | Response;

@@ -9,7 +9,7 @@
  */
 
 import type { Response } from "../../client/operation.ts";
-import type { Address, Role } from "../../kernel/role.ts";
+import { type Address, type Role, shutdownSignal } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime, us } from "../../kernel/time.ts";
 import { admitOnce, emptyWindow } from "../../parts/replay-window.ts";
 import { emptyLog, type Lsn } from "../../parts/replicated-log.ts";
@@ -29,6 +29,7 @@ import {
 } from "./failover.ts";
 import { onCancel, onLockWaitTimer } from "./interrupted-waits.ts";
 import { isJobTimer, onJobResponse, onJobTimer, scheduleJobs } from "./jobs.ts";
+import { retryRenewal } from "./leader-lock.ts";
 import { getWalEnd } from "./log.ts";
 import type {
   DiskRecord,
@@ -50,6 +51,7 @@ import {
 import { beginScan, onScanTimer } from "./scans.ts";
 import { awaitStandbys, onSemiSyncTimer, updateSemiSync } from "./semi-sync.ts";
 import { acknowledgeConfirmedCommits, onIdleTimer, onStatement } from "./sessions.ts";
+import { beginShutdown, computeShutdownTime, onRelease, releaseLock } from "./shutdown.ts";
 import { isFenced, isServing, type ServerSetup, type ServerState } from "./state.ts";
 import { onVacuumTimer } from "./vacuum.ts";
 
@@ -88,6 +90,7 @@ const messageHandlers: {
     onRenewed(state, from, message, effects);
     startServingIfReady(state, at, effects);
   },
+  release: onRelease,
   "request-vote": onRequestVote,
   vote: onVote,
 };
@@ -96,6 +99,9 @@ const timerHandlers: Readonly<
   Record<string, (state: ServerState, at: LocalTime, effects: ServerEffects) => void>
 > = {
   loop: onFailoverLoop,
+  "renew-again": retryRenewal,
+  [shutdownSignal]: beginShutdown,
+  release: releaseLock,
   resend: onResend,
   waits: onLockWaitTimer,
   idle: onIdleTimer,
@@ -119,6 +125,7 @@ const timerHandlers: Readonly<
 export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetup> = {
   name: "server",
   describe,
+  shutdownTime: computeShutdownTime,
 
   start(self, setup, { records, restarted }, at, effects) {
     const state = createServerState(self, setup, at);

@@ -1,7 +1,15 @@
 /** Settings for the relational database, each with its meaning, unit, default and source. */
 
 import { minutes, ms, seconds } from "../../kernel/time.ts";
-import { choice, count, defaults, duration, onOff, type Values } from "../../parts/setting.ts";
+import {
+  choice,
+  count,
+  defaults,
+  duration,
+  onOff,
+  text,
+  type Values,
+} from "../../parts/setting.ts";
 import type { Bug } from "./bugs.ts";
 import { engines } from "./isolation.ts";
 
@@ -20,6 +28,7 @@ export const settings = {
     source: "PostgreSQL 17 and MySQL 8.4 (InnoDB)",
   }),
   synchronousCommit: choice<CommitLevel>({
+    native: "synchronous_commit",
     default: "on",
     words: commitLevels,
     meaning:
@@ -27,24 +36,28 @@ export const settings = {
     source: "PostgreSQL manual, synchronous_commit",
   }),
   synchronousStandbys: count({
+    native: ["synchronous_node_count", "rpl_semi_sync_source_wait_for_replica_count"],
     default: 1,
     meaning:
       "Number of standbys that must confirm a commit (ANY n). 0 means asynchronous replication, which is the default in PostgreSQL and MySQL.",
     source: "PostgreSQL manual, synchronous_standby_names; 1 as in managed multi-zone databases",
   }),
   synchronousMode: onOff({
+    native: "synchronous_mode",
     default: true,
     meaning:
       "synchronous_mode: whether to promote only a standby that is guaranteed to have all synchronously replicated commits.",
     source: "Patroni, replication modes; off by default in Patroni",
   }),
   maximumLagOnFailover: count({
+    native: "maximum_lag_on_failover",
     default: 1_048_576,
     meaning:
       "maximum_lag_on_failover: maximum bytes of log by which a standby may lag and still be promoted, measured against the primary's last lock renewal.",
     source: "Patroni, dynamic configuration",
   }),
   waitPoint: choice<WaitPoint>({
+    native: "rpl_semi_sync_source_wait_point",
     default: "AFTER_SYNC",
     words: waitPoints,
     meaning:
@@ -52,6 +65,8 @@ export const settings = {
     source: "MySQL manual, semisynchronous replication",
   }),
   semiSyncTimeout: duration({
+    native: "rpl_semi_sync_source_timeout",
+    bareUnit: "ms",
     default: seconds(10),
     least: ms(1),
     meaning:
@@ -59,6 +74,8 @@ export const settings = {
     source: "MySQL manual, semisynchronous replication; PostgreSQL waits indefinitely",
   }),
   applyDelay: duration({
+    native: "recovery_min_apply_delay",
+    bareUnit: "ms",
     default: ms(0),
     meaning:
       "recovery_min_apply_delay, SOURCE_DELAY: how long a standby waits after flushing a commit before making it visible to readers.",
@@ -71,12 +88,15 @@ export const settings = {
     source: "assumption: small tables are read instantly",
   }),
   maxStandbyDelay: duration({
+    native: "max_standby_streaming_delay",
+    bareUnit: "ms",
     default: seconds(30),
     meaning:
       "max_standby_streaming_delay: how long a PostgreSQL standby delays commits that remove row versions needed by a scan, before it cancels the scan.",
     source: "PostgreSQL manual, hot standby, handling query conflicts",
   }),
   standbyFeedback: onOff({
+    native: "hot_standby_feedback",
     default: false,
     meaning:
       "hot_standby_feedback: whether standbys report which row versions their scans need, so that the primary keeps them.",
@@ -97,6 +117,8 @@ export const settings = {
     source: "Patroni, how it works",
   }),
   lockLasts: duration({
+    native: "ttl",
+    bareUnit: "s",
     default: seconds(30),
     least: ms(100),
     meaning:
@@ -104,11 +126,36 @@ export const settings = {
     source: "Patroni, dynamic configuration",
   }),
   renewEvery: duration({
+    native: "loop_wait",
+    bareUnit: "s",
     default: seconds(10),
     least: ms(10),
     meaning:
       "loop_wait: how often the primary renews its leader lock and standbys check whether it is free.",
     source: "Patroni, dynamic configuration",
+  }),
+  retryTimeout: duration({
+    native: "retry_timeout",
+    bareUnit: "s",
+    default: seconds(10),
+    least: ms(10),
+    meaning:
+      "retry_timeout: how long a primary retries a renewal of its leader lock before it demotes itself.",
+    source: "Patroni, dynamic configuration",
+  }),
+  shutdownTakes: duration({
+    default: ms(500),
+    least: ms(1),
+    meaning:
+      "Duration of a clean shutdown, in which a primary sends the rest of its log to the standbys before it releases the leader lock.",
+    source: "assumption: a fast shutdown with a small checkpoint",
+  }),
+  firstLeader: text({
+    default: "first",
+    expected: "the name of a zone",
+    isValid: (value) => /^[\w-]+$/.test(value),
+    meaning: "The zone of the first primary. By default, it is the first zone that can have one.",
+    source: "chosen by the scenario",
   }),
   groupCommit: onOff({
     default: true,
@@ -116,17 +163,22 @@ export const settings = {
     source: "PostgreSQL manual, WAL configuration; off is for comparison only",
   }),
   deadlockTimeout: duration({
+    native: "deadlock_timeout",
+    bareUnit: "ms",
     default: seconds(1),
     meaning:
       "deadlock_timeout: how long a PostgreSQL transaction waits for a lock before it checks for a deadlock. MySQL checks immediately.",
     source: "PostgreSQL manual, lock management",
   }),
   deadlockDetection: onOff({
+    native: "innodb_deadlock_detect",
     default: true,
     meaning: "innodb_deadlock_detect: whether deadlock detection is enabled.",
     source: "MySQL manual, deadlock detection",
   }),
   lockTimeout: duration({
+    native: "innodb_lock_wait_timeout",
+    bareUnit: "s",
     default: seconds(50),
     least: ms(1),
     meaning:
@@ -134,6 +186,7 @@ export const settings = {
     source: "MySQL manual; PostgreSQL has no limit by default, and its clients time out first",
   }),
   rollbackOnTimeout: onOff({
+    native: "innodb_rollback_on_timeout",
     default: false,
     meaning:
       "innodb_rollback_on_timeout: whether a lock timeout in MySQL rolls back the whole transaction instead of only the statement.",
@@ -147,6 +200,7 @@ export const settings = {
     source: "PostgreSQL manual, routine vacuuming: 2^31 minus the last 3 million",
   }),
   freezeAfter: count({
+    native: "autovacuum_freeze_max_age",
     default: 200_000_000,
     least: 1,
     meaning:
@@ -160,6 +214,8 @@ export const settings = {
     source: "assumption: hours for a large database",
   }),
   idleTimeout: duration({
+    native: "idle_in_transaction_session_timeout",
+    bareUnit: "ms",
     default: seconds(10),
     least: ms(10),
     meaning:

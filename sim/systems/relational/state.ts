@@ -71,8 +71,10 @@ export interface PrimaryState {
    */
   isOpen: boolean;
   readonly begins: number;
-  /** When the leader lock expires, on this server's clock. */
+  /** When this server stops relying on its leader lock, on its own clock. */
   lockedUntil: LocalTime;
+  /** The send time of the latest renewal, until a majority has granted it. */
+  unconfirmedSince?: LocalTime | undefined;
   /** For each server, the send time of the latest lock renewal that it granted. */
   readonly granted: Map<Address, LocalTime>;
   readonly standbys: Map<Address, Standby>;
@@ -100,6 +102,8 @@ export interface LeaderLock {
   readonly until: LocalTime;
   /** The size of the holder's log at its last renewal. */
   readonly bytes: number;
+  /** The holder gave up the lock in a clean shutdown. */
+  readonly isReleased?: true;
 }
 
 export interface ServerState {
@@ -124,6 +128,8 @@ export interface ServerState {
    */
   source: { readonly address: Address; readonly fits: number; readonly end: number } | undefined;
   lock: LeaderLock;
+  /** True during a clean shutdown. */
+  isStopping?: true;
   /** How many changes of the lock holder are being written to disk. */
   unstoredLocks?: number;
   /** Set only while this server is the primary. */
@@ -159,8 +165,8 @@ export const listOtherServers = ({ setup, self }: ServerState): readonly ServerS
  * A primary that has lost its lock must not even serve reads, because another primary may be
  * accepting writes.
  */
-export const isServing = ({ leading, setup }: ServerState, at: LocalTime): boolean =>
-  leading?.isOpen === true && (!isFenced(setup) || at < leading.lockedUntil);
+export const isServing = ({ leading, setup, isStopping }: ServerState, at: LocalTime): boolean =>
+  leading?.isOpen === true && !isStopping && (!isFenced(setup) || at < leading.lockedUntil);
 
 export const isFenced = ({ config }: ServerSetup): boolean =>
   config.fencing && !config.bugs.includes("serves-without-its-lock");

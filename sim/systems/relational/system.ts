@@ -8,6 +8,7 @@ import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";
 import { place } from "../../kernel/topology.ts";
+import { didYouMean } from "../../parts/nearest.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import type { IndexSpec } from "./indexes.ts";
@@ -17,7 +18,7 @@ import { type Config, configure, settings } from "./settings.ts";
 import type { Job } from "./state.ts";
 
 export interface Layout {
-  /** The zone of the first primary. Defaults to the first zone. */
+  /** An older name for the setting `firstLeader`. */
   readonly firstPrimary?: string;
   /** Zones whose server takes part in the leader lock but has no data. */
   readonly witnesses?: readonly string[];
@@ -38,14 +39,14 @@ const flushLatency = lognormal({ median: ms(0.1), p99: ms(0.8) });
 /** Throws a RangeError if the layout has no valid primary. */
 export function relational(options: Options = {}): System {
   const {
-    firstPrimary: _first,
+    firstPrimary = settings.firstLeader.default,
     witnesses: _witnesses,
     neverPromoted: _never,
     indexes: _indexes,
     jobs: _jobs,
     ...changes
   } = options;
-  const config = configure(changes);
+  const config = configure({ firstLeader: firstPrimary, ...changes });
   return {
     name: "relational",
     settings: shown(config),
@@ -69,7 +70,16 @@ function deploy({ zones }: Plan, config: Config, layout: Layout): Deployment {
     isNeverPromoted: neverPromoted.includes(zone),
   }));
   const dataServers = servers.filter(({ isWitness }) => !isWitness).map(({ address }) => address);
-  const requestedPrimary = storage.find(({ zone }) => zone === firstPrimary)?.name;
+  const { firstLeader } = config;
+  const requestedPrimary = storage.find(({ zone }) => zone === firstLeader)?.name;
+  // The released option `firstPrimary` may name a zone that a changed topology lacks.
+  const mustExist = firstLeader !== settings.firstLeader.default && firstLeader !== firstPrimary;
+  if (requestedPrimary === undefined && mustExist) {
+    const names = storage.map(({ zone }) => zone);
+    throw new RangeError(
+      `invalid value "${firstLeader}" for setting firstLeader${didYouMean(firstLeader, names)}`,
+    );
+  }
   const promotable = servers
     .filter(({ isWitness, isNeverPromoted }) => !isWitness && !isNeverPromoted)
     .map(({ address }) => address);

@@ -56,7 +56,9 @@ export const createReproduction = ({
     duration: seconds(5),
     settle: seconds(4),
     seeds: { first: 1, count: 20 },
-    cases: [{ system: cassandra({ ...fastTimers, ...config }), expect: [] }],
+    cases: [
+      { system: cassandra({ ...fastTimers, commitlogSync: "batch", ...config }), expect: [] },
+    ],
   });
 
 export const storageNodes = ["storage-a-1", "storage-b-1", "storage-c-1"];

@@ -53,6 +53,22 @@ export function drawCluster(
     casBackOff: ms(pick(random, [15, 50])),
     gossipEvery: ms(pick(random, [25, 40])),
     phiConvictThreshold: pick(random, [2, 2, 2, 8]),
+    defaultIdempotence: oneIn(random, 2),
+    commitlogSync: pick(random, [
+      "batch",
+      "batch",
+      "batch",
+      "periodic",
+      "periodic",
+      "group",
+    ] as const),
+    commitlogSyncPeriod: ms(pick(random, [30, 300, 10_000])),
+    commitlogSyncGroupWindow: ms(10),
+    shutdownAnnounce: ms(20),
+    // The second data center's factor may differ from the first one's and exceed its nodes.
+    ...(isMultiDc &&
+      joining === 0 &&
+      oneIn(random, 2) && { replication: `a:${copies},b:${drawInteger(random, 1, copies + 1)}` }),
     ...drawMaintenance(random, duration),
     ...(joining > 0 && drawRingChanges(random, joining, duration)),
   });

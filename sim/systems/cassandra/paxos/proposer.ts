@@ -11,7 +11,6 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
-import { majority } from "../../../parts/quorum.ts";
 import type { Accept, CassandraEffects, PrepareResponse, ReadResponse } from "../messages.ts";
 import { computeRowBytes, emptyRow, mergeRows, type Row, withTimestamp } from "../rows.ts";
 import { hasCassandraBug, type NodeState, type PaxosCall } from "../state.ts";
@@ -31,6 +30,7 @@ import { createPaxosCall, type PaxosParameters } from "./paxos-call.ts";
 import type { Proposal } from "./proposal.ts";
 import {
   beginStage,
+  countRequiredVotes,
   findLatestProposal,
   hasMultiplePendingReplicas,
   hasWriteInProgress,
@@ -64,7 +64,7 @@ function beginRound(
   paxos.voters = listVoters(state, paxos);
   paxos.asked = listLiveVoters(state, paxos);
   paxos.needed =
-    majority(paxos.voters.length) - (hasCassandraBug(state, "agreed-by-too-few") ? 1 : 0);
+    countRequiredVotes(state, paxos) - (hasCassandraBug(state, "agreed-by-too-few") ? 1 : 0);
   if (paxos.asked.length < paxos.needed || hasMultiplePendingReplicas(state, paxos.key))
     return false;
   paxos.call = ++state.calls;

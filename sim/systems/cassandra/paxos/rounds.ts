@@ -5,7 +5,13 @@
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { satisfies } from "../../../parts/condition.ts";
-import { getDataCenter, getReplicas, listPendingReplicas } from "../placement.ts";
+import { majority } from "../../../parts/quorum.ts";
+import {
+  getDataCenter,
+  getReplicas,
+  getRequiredResponses,
+  listPendingReplicas,
+} from "../placement.ts";
 import { itemValue } from "../rows.ts";
 import { isDown, type NodeState, type PaxosCall } from "../state.ts";
 import { noBallot } from "./ballots.ts";
@@ -26,6 +32,15 @@ export function listVoters(state: NodeState, { key, serial }: PaxosCall): readon
   if (serial === "SERIAL") return all;
   const localDataCenter = getDataCenter(state, state.self);
   return all.filter((node) => getDataCenter(state, node) === localDataCenter);
+}
+
+/**
+ * A round needs a majority of its voters. It also reads at a quorum of the replication factor, which
+ * is larger if a data center has fewer nodes than its factor.
+ */
+export function countRequiredVotes(state: NodeState, { voters, serial }: PaxosCall): number {
+  const [read] = getRequiredResponses(state, serial === "SERIAL" ? "QUORUM" : "LOCAL_QUORUM");
+  return Math.max(majority(voters.length), read!.count);
 }
 
 export const listLiveVoters = (state: NodeState, { voters }: PaxosCall): readonly Address[] =>

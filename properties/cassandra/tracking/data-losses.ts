@@ -1,0 +1,72 @@
+/**
+ * Tracks the restarts that lost data. A lost disk may cost a copy of any key. A power loss with a
+ * periodic commit log costs copies only of the keys that the node wrote since its last sync.
+ */
+
+import type { Address } from "../../../sim/kernel/role.ts";
+import type { CassandraMessage, CassandraRecord } from "../../../sim/systems/cassandra/messages.ts";
+import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
+import { DiskLosses } from "../../disk-losses.ts";
+import type { Move } from "../../property.ts";
+
+interface DataLoss {
+  readonly address: Address;
+  /** The keys whose rows were not synced. Undefined if the disk was lost. */
+  readonly keys: ReadonlySet<string> | undefined;
+}
+
+export class DataLosses {
+  /** How a replica first lost Paxos state, if one has. */
+  paxosLoss: "disk" | "unsynced" | undefined;
+  /** Whether this step is a restart that lost flushed records. */
+  hasLostDisk = false;
+  /** If this step is a restart, the records that a periodic commit log had not synced. */
+  unsynced: readonly CassandraRecord[] = none;
+  private readonly disks = new DiskLosses();
+  private readonly losses: DataLoss[] = [];
+
+  get count(): number {
+    return this.losses.length;
+  }
+
+  /** Call with every step. */
+  observe(move: Move<NodeState, CassandraMessage, CassandraRecord>): void {
+    const { event, who } = move;
+    this.hasLostDisk = this.disks.observe(move);
+    this.unsynced = none;
+    if (event !== undefined) return;
+    const { address, disk, state } = who;
+    if (state.setup.config.commitlogSync === "periodic") {
+      const lastSync = disk.findLastIndex(({ kind }) => kind === "synced" || kind === "truncated");
+      this.unsynced = disk.slice(lastSync + 1);
+    }
+    if (this.hasLostDisk) this.paxosLoss ??= "disk";
+    else if (this.listUnsyncedPaxosKeys().length > 0) this.paxosLoss ??= "unsynced";
+    const keys = new Set(this.listUnsyncedKeys());
+    if (this.hasLostDisk) this.losses.push({ address, keys: undefined });
+    else if (keys.size > 0) this.losses.push({ address, keys });
+  }
+
+  listUnsyncedKeys(): readonly string[] {
+    return this.unsynced.flatMap((record) => (record.kind === "row" ? [record.key] : []));
+  }
+
+  listUnsyncedPaxosKeys(): readonly string[] {
+    return this.unsynced.flatMap((record) =>
+      record.kind === "promised" ||
+      record.kind === "accepted" ||
+      (record.kind === "row" && record.ballot !== undefined)
+        ? [record.key]
+        : [],
+    );
+  }
+
+  /** The number of machines that may have lost this key since `count` had the given value. */
+  countMachinesSince(count: number, key: string): number {
+    if (count === this.losses.length) return 0;
+    const losses = this.losses.slice(count).filter(({ keys }) => keys?.has(key) ?? true);
+    return new Set(losses.map(({ address }) => address)).size;
+  }
+}
+
+const none: readonly never[] = [];

@@ -1,0 +1,40 @@
+/** The settings of the commit log and of a graceful shutdown. */
+
+import { ms, seconds } from "../../kernel/time.ts";
+import { choice, duration } from "../../parts/setting.ts";
+
+export const commitLogSettings = {
+  commitlogSync: choice({
+    native: "commitlog_sync",
+    default: "periodic",
+    words: ["periodic", "batch", "group"],
+    meaning:
+      "commitlog_sync: whether a replica acknowledges a write before the next sync of its commit log (periodic), syncs at once (batch), or waits for the next group sync (group). With periodic, a power loss discards unsynced writes.",
+    source: "cassandra.yaml",
+  }),
+  commitlogSyncPeriod: duration({
+    native: ["commitlog_sync_period", "commitlog_sync_period_in_ms"],
+    bareUnit: "ms",
+    default: seconds(10),
+    least: ms(1),
+    meaning: "commitlog_sync_period: how often the commit log is synced in periodic mode.",
+    source: "cassandra.yaml",
+  }),
+  commitlogSyncGroupWindow: duration({
+    native: ["commitlog_sync_group_window", "commitlog_sync_group_window_in_ms"],
+    bareUnit: "ms",
+    default: seconds(1),
+    least: ms(1),
+    meaning: "commitlog_sync_group_window: how often the commit log is synced in group mode.",
+    source: "cassandra.yaml, the commented example",
+  }),
+  shutdownAnnounce: duration({
+    native: "shutdown_announce_in_ms",
+    bareUnit: "ms",
+    default: seconds(2),
+    least: ms(1),
+    meaning:
+      "How long a draining node keeps serving as a replica after it has announced its shutdown.",
+    source: "Gossiper.stop, cassandra.shutdown_announce_in_ms",
+  }),
+} as const;

@@ -1,0 +1,32 @@
+/**
+ * A graceful shutdown, as with `nodetool drain` or SIGTERM. The node closes its client connections
+ * and announces the shutdown through gossip. It remains a replica while the announcement spreads,
+ * and then stops serving and syncs its commit log.
+ */
+
+import { type Duration, ms } from "../../kernel/time.ts";
+import { announceShutdown } from "./gossip.ts";
+import type { CassandraEffects } from "./messages.ts";
+import type { NodeSetup, NodeState } from "./state.ts";
+
+/** Assumption: the time that the final flush may take. */
+const flushAllowance = ms(100);
+
+export const computeShutdownTime = ({ config }: Pick<NodeSetup, "config">): Duration =>
+  (config.shutdownAnnounce + flushAllowance) as Duration;
+
+export function beginDrain(state: NodeState, _at: unknown, effects: CassandraEffects): void {
+  if (state.phase !== "serving") return;
+  state.phase = "draining";
+  effects.mark("draining");
+  for (const driver of state.drivers) effects.send(driver, { kind: "closing" });
+  announceShutdown(state, effects);
+  effects.cancelTimer("gossip");
+  const { shutdownAnnounce } = state.setup.config;
+  effects.setTimer("drained", shutdownAnnounce, shutdownAnnounce);
+}
+
+export function finishDrain(state: NodeState, _at: unknown, effects: CassandraEffects): void {
+  state.phase = "drained";
+  effects.persist({ kind: "synced" });
+}

@@ -30,12 +30,13 @@ const nodeOutage = (until: number, machine = "storage-c-1") =>
 
 /**
  * Hints are kept for 10 s of an outage and tombstones for 40 s, instead of three hours and ten
- * days.
+ * days. The commit log is synced often enough that the node keeps the first rows when it crashes.
  */
 const createSystem = (changes: Partial<Config> = {}) =>
   cassandra({
     hintWindow: seconds(10),
     gcGrace: seconds(40),
+    commitlogSyncPeriod: seconds(1),
     gossipEvery: ms(200),
     hintsEvery: seconds(1),
     ...changes,

@@ -35,9 +35,12 @@ const nodes = ["a", "b", "c"].flatMap((zone) =>
   [1, 2, 3].map((machine) => `storage-${zone}-${machine}`),
 );
 
-/** Gossip is frequent, so that failures are detected within seconds in this short run. */
+/**
+ * Gossip is frequent, so that failures are detected within seconds in this short run. The commit log
+ * is synced before each response, because Paxos does not tolerate the loss of a promise.
+ */
 const system = (changes: Partial<Config> = {}) =>
-  cassandra({ gossipEvery: ms(200), clockError: ms(50), ...changes });
+  cassandra({ gossipEvery: ms(200), clockError: ms(50), commitlogSync: "batch", ...changes });
 
 /** Each zone is a data center with its own replicas and runs Paxos independently. */
 const localSerialSystem = judgedAsLinearizable(
@@ -55,7 +58,7 @@ export default scenario({
   question:
     "Do SERIAL reads in Cassandra always see lightweight transactions during crashes, network failures and node joins?",
   answer: ({ figure }) => [
-    `Yes. SERIAL reads were consistent with all ${figure("acknowledged", "SERIAL")} acknowledged writes, but LOCAL_SERIAL reads in three data centers were not.`,
+    `Yes, with commitlog_sync batch. SERIAL reads were consistent with all ${figure("acknowledged", "SERIAL")} acknowledged writes, but LOCAL_SERIAL reads in three data centers were not.`,
     "Any two majorities of all replicas overlap, but majorities in different data centers do not.",
   ],
   source: "Cassandra manual, lightweight transactions; Paxos.md; CASSANDRA-12126",

@@ -34,7 +34,12 @@ test("the counter bounds detect a read that misses an acknowledged decrement", (
     ),
   ]);
   const faults = [crash({ machine: "storage-b-1", ...between(100, 1_200) })];
-  const config = { hints: false, gossipEvery: ms(40), phiConvictThreshold: 2 };
+  const config = {
+    hints: false,
+    gossipEvery: ms(40),
+    phiConvictThreshold: 2,
+    commitlogSync: "batch",
+  } as const;
   const name = "cassandra-counters-are-bounded";
   const correct = runExplicit({ system: cassandra(config), workload, faults });
   t.like(findCheck(correct, name), { verdict: "holds" });

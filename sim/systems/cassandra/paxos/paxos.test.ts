@@ -120,8 +120,8 @@ for (const paxosVariant of variants) {
     t.like(nodes.get("x2", "SERIAL"), done("ahead"));
   });
 
-  test(`in ${paxosVariant}, a promise survives a restart`, (t) => {
-    const nodes = ready({ paxosVariant });
+  test(`in ${paxosVariant}, a synced promise survives a restart`, (t) => {
+    const nodes = ready({ paxosVariant, commitlogSync: "batch" });
     nodes.held.add("propose x2").add("propose x3");
     const first = nodes.askOnly("x1", putIf("b", "a"));
     nodes.held.clear();

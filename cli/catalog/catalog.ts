@@ -7,6 +7,7 @@ import { databaseNames } from "../../scenarios/systems/databases.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { findNearestName } from "../../sim/parts/nearest.ts";
 import type { Io } from "../io.ts";
+import { splitSystemSuffix } from "../options/system-flag.ts";
 import { UsageError } from "../usage-error.ts";
 import { loadUserScenario } from "./user-scenario/load.ts";
 import { isFile } from "./user-scenario/path.ts";
@@ -35,6 +36,8 @@ export async function findScenario(
   io: Pick<Io, "scenarios"> & { readonly directory?: string | undefined },
   name: string,
 ): Promise<Scenario> {
+  const { base, system } = splitSystemSuffix(name);
+  if (system !== undefined) return { ...(await port(await findScenario(io, base), system)), name };
   if (name.startsWith(fuzzPrefix)) {
     const { findFuzzScenario } = await import("../commands/fuzz/fuzz-target.ts");
     return findFuzzScenario(io.directory, name.slice(fuzzPrefix.length));
@@ -65,6 +68,15 @@ export async function findScenario(
       ? `expected one of the ${counted(allNames.length, "scenario")} that \`quorate list\` shows`
       : `did you mean ${nearestName}? \`quorate list\` shows all ${allNames.length}`;
   throw new UsageError(`unknown scenario "${name}": ${hint}`);
+}
+
+async function port(scenario: Scenario, system: string): Promise<Scenario> {
+  const { portScenario } = await import("../../scenarios/comparison/port-scenario.ts");
+  try {
+    return await portScenario(scenario, system);
+  } catch (error) {
+    throw error instanceof RangeError ? new UsageError(error.message) : error;
+  }
 }
 
 /** The files that may export a scenario, by name and in order of name. */

@@ -1,4 +1,5 @@
 import type { SeedRange } from "../options/seed.ts";
+import { splitSystemSuffix } from "../options/system-flag.ts";
 import { formatWorkloadArgs } from "../options/workload/load-flags.ts";
 import type { RunFile } from "./run-file.ts";
 
@@ -30,11 +31,16 @@ type ReplayOptions = Omit<RunParameters, "scenario" | "seed" | "mode" | "workloa
 export const replayCommand = ({ scenario, seed, ...options }: RunParameters): string =>
   [
     "npx quorate run",
-    shellQuote(scenario),
+    ...scenarioArgs(scenario).map(shellQuote),
     "--seed",
     String(seed),
     ...listQuotedOptions(options),
   ].join(" ");
+
+function scenarioArgs(name: string): readonly string[] {
+  const { base, system } = splitSystemSuffix(name);
+  return system === undefined ? [base] : [base, "--system", system];
+}
 
 /** Returns the options that follow the seed in a replay command. */
 export const formatRunOptions = (options: RunOptions): string =>

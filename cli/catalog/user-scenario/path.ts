@@ -1,17 +1,20 @@
 import { basename, extname } from "node:path";
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
+import { splitSystemSuffix } from "../../options/system-flag.ts";
 
 /** True if the name is a file path. The names of built-in scenarios never contain a dot. */
-export const isFile = (name: string): boolean => /\.[cm]?[jt]s$/.test(name);
+export const isFile = (name: string): boolean => /\.[cm]?[jt]s$/.test(splitSystemSuffix(name).base);
 
 /** Extracts the file path from the name of a user's scenario or fuzz target. */
 export const filePath = (name: string): string =>
-  name.startsWith(fuzzPrefix) ? name.slice(fuzzPrefix.length) : name;
+  name.startsWith(fuzzPrefix) ? name.slice(fuzzPrefix.length) : splitSystemSuffix(name).base;
 
 /**
  * Converts a scenario's name for use in a file or folder name: "../lab/mine.mjs" becomes "mine".
  */
 export function toFileNamePart(name: string): string {
+  const { base, system } = splitSystemSuffix(name);
+  if (system !== undefined) return `${toFileNamePart(base)}-${system.replaceAll(/\W+/g, "-")}`;
   if (name.startsWith(fuzzPrefix)) return `fuzz-${toFileNamePart(filePath(name))}`;
   return isFile(name) ? basename(name, extname(name)) : name;
 }

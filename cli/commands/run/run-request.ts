@@ -9,6 +9,7 @@ import { applyScenarioOptions, parseLength } from "../../options/scenario-option
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { type ChosenSeed, chooseSeed, parseSeedRange, type SeedRange } from "../../options/seed.ts";
 import { checkChanges, parseChanges } from "../../options/settings.ts";
+import type { SystemFlag } from "../../options/system-flag.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { chooseWorkload, type WorkloadInput } from "../../options/workload-input.ts";
 import { type RunParameters, replayCommand } from "../../run-store/replay-command.ts";
@@ -16,7 +17,7 @@ import { UsageError } from "../../usage-error.ts";
 import { readPrices } from "./price-file.ts";
 
 /** The flags of `quorate run`, as parsed by Commander. */
-export interface RunFlags extends FaultFlags, LoadFlags, SdkFlag {
+export interface RunFlags extends FaultFlags, LoadFlags, SdkFlag, SystemFlag {
   readonly claims?: readonly string[];
   readonly seed?: string;
   readonly seeds?: string;

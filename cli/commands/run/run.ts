@@ -5,6 +5,7 @@ import type { ExitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
 import { collect } from "../../options/settings.ts";
+import { systemOption, withSystemSuffix } from "../../options/system-flag.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { UsageError } from "../../usage-error.ts";
 import { runCampaign } from "./campaign.ts";
@@ -44,6 +45,7 @@ export const runCommand: CommandFactory = (io, done) =>
         "change a setting, such as leaderLease=4s; may be repeated",
         collect,
       )
+      .addOption(systemOption().conflicts("claims"))
       .addOption(sdkOption())
       .option("--json", "print only one JSON document on standard output")
       .option(
@@ -160,7 +162,7 @@ export const runCommand: CommandFactory = (io, done) =>
 
 async function runNamed(io: Io, name: string | undefined, flags: RunFlags): Promise<ExitCode> {
   if (name === undefined) throw new UsageError(`run requires a scenario or --claims: ${usage}`);
-  const request = readRequest(io, await findScenario(io, name), flags);
+  const request = readRequest(io, await findScenario(io, withSystemSuffix(name, flags)), flags);
   const { seeds } = request;
   return seeds === undefined ? runOnce(io, request) : runCampaign(io, request, seeds);
 }

@@ -9,6 +9,7 @@ import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { checkChanges, collect } from "../../options/settings.ts";
+import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
@@ -27,7 +28,7 @@ import {
 } from "./scenario-file.ts";
 import { defaultShrinkBudget, formatShrunkScenario, shrinkFailure } from "./shrink-failure.ts";
 
-interface Flags extends SharedFlags {
+interface Flags extends SharedFlags, SystemFlag {
   readonly seed?: string;
   readonly case?: string;
   readonly property?: string;
@@ -48,6 +49,7 @@ export const shrinkCommand: CommandFactory = (io, done) =>
       .argument("<scenario>", "a name from `quorate list`, fuzz:<system>, or a scenario file")
       .option("--seed <n>", "the seed that fails: decimal, 0x… or a commit hash")
       .option("--bug <name>", "inject a bug; the same as --set bug=<name>")
+      .addOption(systemOption())
       .addOption(sdkOption())
       .option("--set <name=value>", "change a setting; may be repeated", collect)
       .option("--faults <which>", "random, random:3 or a file, as in the run that failed")
@@ -83,7 +85,9 @@ export const shrinkCommand: CommandFactory = (io, done) =>
         },
       ),
     )
-    .action(async (name: string, flags: Flags) => done(await shrinkNamed(io, name, flags)));
+    .action(async (name: string, flags: Flags) =>
+      done(await shrinkNamed(io, withSystemSuffix(name, flags), flags)),
+    );
 
 async function shrinkNamed(io: Io, name: string, flags: Flags): Promise<ExitCode> {
   const scenario = await findScenario(io, name);

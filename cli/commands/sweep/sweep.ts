@@ -1,6 +1,8 @@
 import { findScenario, loadAllScenarios } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
+import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
+import { UsageError } from "../../usage-error.ts";
 import { runSweep } from "./run-sweep.ts";
 import { withAdvancedSearchFlags, withSearchFlags } from "./search-flags.ts";
 import { sweepExitCode } from "./summary.ts";
@@ -19,6 +21,7 @@ export const sweepCommand: CommandFactory = (io, done) => {
     .option("--seeds <a..b>", "run every seed from a to b; default 1..100")
     .option("--for <length>", "shorten the workload to this simulated time")
     .option("--main-only", "skip control runs, which are expected to fail")
+    .addOption(systemOption())
     .option("--guided", "mutate the faults of runs that reached new coverage")
     .option(
       "--faults <which>",
@@ -32,10 +35,15 @@ export const sweepCommand: CommandFactory = (io, done) => {
         get: ["…", "verdict: holds — no check failed in any of 4 runs."],
       }),
     )
-    .action(async (names: readonly string[], flags: SweepFlags) => {
+    .action(async (names: readonly string[], flags: SweepFlags & SystemFlag) => {
+      if (names.includes("all") && flags.system !== undefined) {
+        throw new UsageError("--system does not apply to all scenarios: name the ones to run");
+      }
       const scenarios = names.includes("all")
         ? await loadAllScenarios(io)
-        : await Promise.all([...new Set(names)].map((name) => findScenario(io, name)));
+        : await Promise.all(
+            [...new Set(names)].map((name) => findScenario(io, withSystemSuffix(name, flags))),
+          );
       const summary = await runSweep(io, readSweep(io, scenarios, flags));
       done(sweepExitCode(summary));
     });

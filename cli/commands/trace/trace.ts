@@ -10,13 +10,14 @@ import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { type SdkFlag, sdkOption } from "../../options/sdk-flag.ts";
 import { collect } from "../../options/settings.ts";
+import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
 import { type LoadFlags, withLoadFlags } from "../../options/workload/load-flags.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
 import { type RunRequest, readRequest } from "../run/run-request.ts";
 
-interface Flags extends LoadFlags, SdkFlag {
+interface Flags extends LoadFlags, SdkFlag, SystemFlag {
   readonly seed?: string;
   readonly set?: readonly string[];
   readonly workload?: string;
@@ -48,6 +49,7 @@ export const traceCommand: CommandFactory = (io, done) =>
     .optionsGroup("Advanced options:")
     .option("--case <name>", "the case to trace; default the first")
     .option("--set <name=value>", "change a setting; may be repeated", collect)
+    .addOption(systemOption())
     .addOption(sdkOption())
     .option("--workload <file>", "replay a recorded request log, or preset:<name>")
     .option("--scale <x>", "replay the log x times as fast; default 1")
@@ -69,7 +71,7 @@ export const traceCommand: CommandFactory = (io, done) =>
     )
     .action(async (name: string, flags: Flags) => {
       // Interpret the flags in the same way as `quorate run`.
-      const asked = readRequest(io, await findScenario(io, name), {
+      const asked = readRequest(io, await findScenario(io, withSystemSuffix(name, flags)), {
         ...flags,
         ...{ report: false, color: false },
       });

@@ -101,6 +101,13 @@ export { renderComparison } from "../reports/comparison/page.ts";
 export { renderReport } from "../reports/page.ts";
 export { type CompareOptions, type Contender, compare } from "../scenarios/comparison/compare.ts";
 
+// Scenarios in YAML or JSON
+
+export {
+  type ParseScenarioOptions,
+  parseScenario,
+} from "../scenarios/inputs/scenario-file/scenario-file.ts";
+
 // Generators for fast-check
 
 export type { ScheduleOptions } from "../properties/generators/fault-schedule.ts";

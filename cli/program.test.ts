@@ -50,7 +50,7 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
   ["run zzz", 'unknown scenario "zzz": expected one of the 7 scenarios that `quorate list` shows'],
   [
     "run ../../scenarios/healthy-day",
-    'unsupported scenario file "../../scenarios/healthy-day": expected a name that ends in .mjs, .js or .ts',
+    'unsupported scenario file "../../scenarios/healthy-day": expected a name that ends in .yaml, .json, .mjs, .js or .ts',
   ],
   ["run all-well --seed", "--seed requires a value: expected --seed <n>"],
   [

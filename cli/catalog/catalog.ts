@@ -10,7 +10,7 @@ import type { Io } from "../io.ts";
 import { splitSystemSuffix } from "../options/system-flag.ts";
 import { UsageError } from "../usage-error.ts";
 import { loadUserScenario } from "./user-scenario/load.ts";
-import { isFile } from "./user-scenario/path.ts";
+import { isDataFile, isFile } from "./user-scenario/path.ts";
 
 /**
  * Loads every scenario of the catalog, in order of name.
@@ -33,7 +33,7 @@ export async function loadAllScenarios(io: Pick<Io, "scenarios">): Promise<reado
  * @throws UsageError with the nearest name if the scenario does not exist
  */
 export async function findScenario(
-  io: Pick<Io, "scenarios"> & { readonly directory?: string | undefined },
+  io: Pick<Io, "scenarios"> & { readonly directory?: string | undefined; readonly err?: Io["err"] },
   name: string,
 ): Promise<Scenario> {
   const { base, system } = splitSystemSuffix(name);
@@ -41,6 +41,10 @@ export async function findScenario(
   if (name.startsWith(fuzzPrefix)) {
     const { findFuzzScenario } = await import("../commands/fuzz/fuzz-target.ts");
     return findFuzzScenario(io.directory, name.slice(fuzzPrefix.length));
+  }
+  if (isDataFile(name) && io.directory !== undefined) {
+    const { loadDataFile } = await import("./user-scenario/load-data-file.ts");
+    return loadDataFile(io.directory, name, io.err);
   }
   if (isFile(name) && io.directory !== undefined) return loadUserScenario(io.directory, name);
   const currentName = resolveScenarioAlias(name);
@@ -51,7 +55,7 @@ export async function findScenario(
   if (scenario !== undefined) return currentName === name ? scenario : { ...scenario, name };
   if (/[/\\]/.test(name)) {
     throw new UsageError(
-      `unsupported scenario file "${name}": expected a name that ends in .mjs, .js or .ts`,
+      `unsupported scenario file "${name}": expected a name that ends in .yaml, .json, .mjs, .js or .ts`,
     );
   }
   if (databaseNames.some((database) => database === name)) {

@@ -83,7 +83,7 @@ function pickLastConflict(
 export const isAnsweredRead = ({ kind, outcome }: Operation): boolean =>
   kind === "get" && outcome === "ok";
 
-const asStrong = (operation: Operation): Operation => {
+export const asStrong = (operation: Operation): Operation => {
   const { promised: _, consistency: __, ...rest } = operation;
   return { ...rest, consistency: operation.kind === "get" ? "strong" : undefined };
 };

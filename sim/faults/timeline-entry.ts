@@ -8,7 +8,7 @@ import { type FaultKindName, faultKindNames, faultShapes } from "./shapes.ts";
 
 export type RawFault = Readonly<Record<string, unknown>>;
 
-const kindAliases: Readonly<Record<string, FaultKindName>> = {
+export const kindAliases: Readonly<Record<string, FaultKindName>> = {
   kill: "crash",
   outage: "zone-outage",
   partition: "cut",
@@ -34,7 +34,7 @@ export function expandTimelineEntry(entry: RawFault, where: string): readonly Ra
   const kind = kindAliases[action] ?? (action as FaultKindName);
   const location = `${where} (${action})`;
   const fields: Readonly<Record<string, Field<unknown>>> = faultShapes[kind].fields;
-  const [main = "", ...rest] = Object.keys(fields).filter((name) => !/^(from|until)$/.test(name));
+  const [main = "", ...rest] = listEntryFields(kind);
   const known = [...("until" in fields ? timeKeys : ["at"]), ...rest];
   const fault: Record<string, unknown> = { kind, ...readInterval(entry, kind, location) };
   for (const [name, value] of Object.entries(entry)) {
@@ -55,6 +55,13 @@ export function expandTimelineEntry(entry: RawFault, where: string): readonly Ra
     ...fault,
     [main]: normalize(target, field, action, location),
   }));
+}
+
+/** Lists a fault's fields without its times. The first one takes the value of the entry's action. */
+export function listEntryFields(kind: FaultKindName): readonly string[] {
+  const names = Object.keys(faultShapes[kind].fields).filter((name) => !/^(from|until)$/.test(name));
+  // An entry cannot have the key "bridge" twice, so the field of that name comes first.
+  return names.includes(kind) ? [kind, ...names.filter((name) => name !== kind)] : names;
 }
 
 function findAction(entry: RawFault, where: string): string {

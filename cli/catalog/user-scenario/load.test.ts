@@ -116,6 +116,6 @@ test("the error for a missing file names the file", async (t) => {
 
 test("a path with an unsupported extension is rejected", async (t) => {
   const { code, err } = await createTestCli(t).type("run", "./mine.mj");
-  const expected = "expected a name that ends in .mjs, .js or .ts";
+  const expected = "expected a name that ends in .yaml, .json, .mjs, .js or .ts";
   t.deepEqual([code, err], [254, `quorate: unsupported scenario file "./mine.mj": ${expected}\n`]);
 });

@@ -3,7 +3,12 @@ import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
 import { splitSystemSuffix } from "../../options/system-flag.ts";
 
 /** True if the name is a file path. The names of built-in scenarios never contain a dot. */
-export const isFile = (name: string): boolean => /\.[cm]?[jt]s$/.test(splitSystemSuffix(name).base);
+export const isFile = (name: string): boolean =>
+  /\.[cm]?[jt]s$/.test(splitSystemSuffix(name).base) || isDataFile(name);
+
+/** True if the name is the path of a scenario in YAML or JSON. */
+export const isDataFile = (name: string): boolean =>
+  /\.(ya?ml|json)$/i.test(splitSystemSuffix(name).base);
 
 /** Extracts the file path from the name of a user's scenario or fuzz target. */
 export const filePath = (name: string): string =>

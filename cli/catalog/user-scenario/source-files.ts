@@ -1,11 +1,13 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { isDataFile } from "./path.ts";
 
 /**
  * Returns the absolute paths of a user's file and of every file that it imports, transitively, by a
  * relative path.
  */
 export function listSourceFiles(file: string): readonly string[] {
+  if (isDataFile(file)) return [file];
   const found = new Set([file]);
   for (const each of found) {
     const text = readFileSync(each, "utf8");

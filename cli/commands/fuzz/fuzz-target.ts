@@ -12,7 +12,7 @@ import {
   loadUserScenario,
   validateUserScenario,
 } from "../../catalog/user-scenario/load.ts";
-import { isFile } from "../../catalog/user-scenario/path.ts";
+import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /**
@@ -24,6 +24,11 @@ export async function findFuzzScenario(
   directory: string | undefined,
   target: string,
 ): Promise<Scenario> {
+  if (isDataFile(target)) {
+    throw new UsageError(
+      `fuzz generates its own scenarios, so it does not accept ${target}: use \`quorate sweep ${target} --faults random\``,
+    );
+  }
   if (isFile(target) && directory !== undefined) {
     const custom = await loadTarget(directory, target);
     return validateUserScenario(directory, target, () =>

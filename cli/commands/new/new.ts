@@ -6,12 +6,13 @@ import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";
+import { jsonTemplate, yamlTemplate } from "./data-file-template.ts";
 import { protocolTemplate } from "./protocol-template.ts";
 import { scenarioTemplate } from "./scenario-template.ts";
 
 interface Template {
-  /** Returns the file's contents for the given scenario name. */
-  readonly text: (name: string) => string;
+  /** Returns the contents of the file with this absolute path. */
+  readonly text: (file: string) => string;
   /** A short description of the template, printed after the file is created. */
   readonly is: string;
   /** The allowed file extensions. */
@@ -20,29 +21,40 @@ interface Template {
   readonly isProgram?: true;
 }
 
-/** The available templates. */
-const templates: Readonly<Record<string, Template>> = {
-  scenario: {
-    text: scenarioTemplate,
-    is: "a starter scenario with a table, a workload and a fault",
-    endings: [".mjs", ".js", ".ts", ".mts"],
-  },
-  protocol: {
-    text: protocolTemplate,
-    is: "a starter protocol for a single-node store",
-    endings: [".mjs"],
-    isProgram: true,
-  },
+const toName = (file: string): string => basename(file, extname(file));
+
+const dataFileDescription = "a starter scenario with two systems, a workload and a fault";
+
+/** The available templates. The file's extension selects among those of one kind. */
+const templates: Readonly<Record<string, readonly Template[]>> = {
+  scenario: [
+    { text: yamlTemplate, is: dataFileDescription, endings: [".yaml", ".yml"] },
+    { text: jsonTemplate, is: dataFileDescription, endings: [".json"] },
+    {
+      text: (file) => scenarioTemplate(toName(file)),
+      is: "a starter scenario with a table, a workload and a fault",
+      endings: [".mjs", ".js", ".ts", ".mts"],
+    },
+  ],
+  protocol: [
+    {
+      text: (file) => protocolTemplate(toName(file)),
+      is: "a starter protocol for a single-node store",
+      endings: [".mjs"],
+      isProgram: true,
+    },
+  ],
 };
 
 /** `quorate new`: creates a scenario or protocol file from a template. */
 export const newCommand: CommandFactory = (io, done) =>
   createCommand(io, "new", "create a starter file for your own scenario or protocol")
     .argument("<what>", Object.keys(templates).join(" or "))
-    .argument("<file>", "the file to create, such as store.mjs; it must not exist yet")
+    .argument("<file>", "the file to create, such as mine.yaml or store.mjs; it must not exist yet")
     .addHelpText(
       "after",
       formatExamples(
+        { type: "npx quorate new scenario mine.yaml", get: ["wrote mine.yaml: …", "…"] },
         { type: "npx quorate new scenario mine.mjs", get: ["wrote mine.mjs: …", "…"] },
         { type: "npx quorate new protocol store.mjs", get: ["wrote store.mjs: …", "…"] },
         {
@@ -52,18 +64,19 @@ export const newCommand: CommandFactory = (io, done) =>
       ),
     )
     .action((kind: string, file: string) => {
-      const template = Object.hasOwn(templates, kind) ? templates[kind] : undefined;
-      if (template === undefined) {
+      const formats = Object.hasOwn(templates, kind) ? templates[kind] : undefined;
+      if (formats === undefined) {
         throw new UsageError(
           `unknown template "${kind}"${didYouMean(kind, Object.keys(templates))}`,
         );
       }
-      if (!template.endings.includes(extname(file))) {
+      const template = formats.find(({ endings }) => endings.includes(extname(file)));
+      if (template === undefined) {
         throw new UsageError(
-          `unsupported file name "${file}": expected a name that ends in ${oneOf(template.endings)}`,
+          `unsupported file name "${file}": expected a name that ends in ${oneOf(formats.flatMap(({ endings }) => endings))}`,
         );
       }
-      createFile(io, file, template.text(basename(file, extname(file))));
+      createFile(io, file, template.text(resolve(io.directory, file)));
       const path = /^[./]/.test(file) ? file : `./${file}`;
       io.out.write(
         [

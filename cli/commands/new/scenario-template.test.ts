@@ -55,6 +55,6 @@ test("a file name that Node cannot load is rejected", async (t) => {
   t.is(code, 254);
   t.is(
     err,
-    'quorate: unsupported file name "mine.txt": expected a name that ends in .mjs, .js, .ts or .mts\n',
+    'quorate: unsupported file name "mine.txt": expected a name that ends in .yaml, .yml, .json, .mjs, .js, .ts or .mts\n',
   );
 });

@@ -1,7 +1,7 @@
 import { join, resolve } from "node:path";
 import { linearizableInTheLog } from "../../../properties/histories/linearizable-in-the-log.ts";
 import { findScenario } from "../../catalog/catalog.ts";
-import { isFile } from "../../catalog/user-scenario/path.ts";
+import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
@@ -103,7 +103,8 @@ async function shrinkNamed(io: Io, name: string, flags: Flags): Promise<ExitCode
     scenarios: io.scenarios.href,
     directory: io.directory,
   });
-  if (seedResult.crash !== undefined && isFile(name)) throw new UsageError(seedResult.crash);
+  const hasUserCode = isFile(name) && !isDataFile(name);
+  if (seedResult.crash !== undefined && hasUserCode) throw new UsageError(seedResult.crash);
   if (seedResult.crash !== undefined)
     throw new OwnCrash(seedResult.crash, formatUnitReplay(unit, options));
   const failures = selectFailures(seedResult, flags);

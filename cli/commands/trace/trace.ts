@@ -35,7 +35,7 @@ type Selection = Parameters<typeof traceScenario>[1];
 export const traceCommand: CommandFactory = (io, done) =>
   withLoadFlags(
     createCommand(io, "trace", "show the events of a run in order")
-      .argument("<scenario>", "a scenario name from `quorate list`")
+      .argument("<scenario>", "a scenario name from `quorate list`, or a scenario file")
       .optionsGroup("Options:")
       .option(
         "--seed <n>",

@@ -21,6 +21,8 @@ const isExpectedToHold = ({ expected }: Expectation): boolean => expected === "h
  * True if the case has no expectations or expects some check to pass. A coverage mark check (kind
  * "sometimes") does not count, because it only guards against a run in which nothing happened.
  */
-const hasPassingCheck = ({ expect }: Case): boolean =>
+const hasPassingCheck = ({ expect, column }: Case): boolean =>
+  // A system that a scenario file lists is no control run, even if only a violation is expected.
+  column !== undefined ||
   expect.length === 0 ||
   expect.some((each) => isExpectedToHold(each) && each.property.kind !== "sometimes");

@@ -16,6 +16,7 @@ for (const [name, file] of scenarioFiles) {
     const said = scenario.answer?.({
       figure: (_, caseName) => measured(caseName),
       counted: (_, noun, caseName) => `${measured(caseName)} ${noun}s`,
+      value: () => 1,
     });
     t.true(asked > 0, "a measured figure");
     // Numbers from the question or a case name are allowed.

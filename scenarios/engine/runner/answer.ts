@@ -22,6 +22,8 @@ export interface Figures {
   figure(name: string, caseName?: string): string;
   /** Examples: "1 write", "24 writes", "no writes". */
   counted(name: string, noun: string, caseName?: string): string;
+  /** The number in the metric's own unit, or undefined if the run lacks the metric. */
+  value(name: string, caseName?: string): number | undefined;
 }
 
 /** A plain sentence that answers the question, and a second sentence that explains why. */
@@ -37,10 +39,10 @@ export function buildAnswer(
 ): ScenarioAnswer | undefined {
   if (answer === undefined) return undefined;
   let isMissing = false;
+  const findCase = (caseName: string | undefined) =>
+    caseName === undefined ? cases[0] : cases.find((each) => isNamed(each, caseName));
   const findMetric = (name: string, caseName: string | undefined): Measure => {
-    const caseResult =
-      caseName === undefined ? cases[0] : cases.find((each) => isNamed(each, caseName));
-    const measure = caseResult?.measures[name];
+    const measure = findCase(caseName)?.measures[name];
     isMissing ||= measure === undefined;
     return measure ?? { value: 0, unit: "count" };
   };
@@ -52,6 +54,7 @@ export function buildAnswer(
       const { value } = findMetric(name, caseName);
       return value === 0 ? `no ${noun}s` : countOf(value, noun);
     },
+    value: (name, caseName) => findCase(caseName)?.measures[name]?.value,
   });
   return isMissing ? undefined : result;
 }

@@ -1,0 +1,140 @@
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import test, { type ExecutionContext } from "ava";
+import { createTestCli } from "../../commands.test-helper.ts";
+
+function withFile(t: ExecutionContext, name: string, content: string | Uint8Array) {
+  const cli = createTestCli(t);
+  writeFileSync(join(cli.directory, name), content);
+  return cli;
+}
+
+const small = "question: Größe?\nsystems: [dynamo]\nduration: 1s\n";
+
+test("a file reads the same in UTF-16 and with CRLF", async (t) => {
+  const run = async (content: string | Uint8Array) => {
+    const { out } = await withFile(t, "mine.yml", content).type(
+      "run",
+      "mine.yml",
+      "--seed",
+      "1",
+      "--no-report",
+      "--json",
+    );
+    const { fingerprint, question } = JSON.parse(out);
+    return [fingerprint, question];
+  };
+  const utf16 = Buffer.from(`\uFEFF${small.replaceAll("\n", "\r\n")}`, "utf16le");
+  const plain = await run(small);
+  t.is(plain[1], "Größe?");
+  t.deepEqual(await run(utf16), plain);
+});
+
+for (const [name, content, error] of [
+  ["a.yaml", "systems:\n  - mongo\n", 'a.yaml:2:5: unknown system "mongo": did you mean mongodb?'],
+  [
+    "a.json",
+    '{\n  "systems": ["dynamo"],\n  "seed": 1\n}',
+    'a.json:3:3: unknown key "seed": did you mean seeds?',
+  ],
+  ["a.json", "[]", "a.json is a list, not a scenario: pass a list of faults as --faults a.json"],
+  [
+    "a.json",
+    '{"tool": "quorate"}',
+    "a.json is output of Quorate, not a scenario file: `quorate replay a.json`",
+  ],
+  ["a.yaml", "# padding\n".repeat(100_000), "a.yaml:1:1: the file is too large"],
+  ["a.yaml", 'systems: ["\\e[2J"]', 'a.yaml:1:11: unknown system "'],
+] as const) {
+  test(`exit code 254: ${error}`, async (t) => {
+    const { code, err } = await withFile(t, name, content).type("run", name);
+    t.is(code, 254);
+    t.true(err.startsWith(`quorate: ${error}`), err);
+    t.false(err.includes("\u001b"));
+  });
+}
+
+test("a missing file and fuzz get clear errors", async (t) => {
+  const { type } = withFile(t, "mine.yaml", small);
+  t.is(
+    (await type("run", "no.yaml")).err,
+    "quorate: cannot read no.yaml: no such file or directory\n",
+  );
+  t.regex((await type("fuzz", "mine.yaml")).err, /quorate sweep mine.yaml --faults random/);
+});
+
+test("a key that some systems do not follow is printed as a note", async (t) => {
+  const text = "systems: [dynamo, mysql]\ntopology: {zones: {a: 2, b: 1, c: 1}}\nduration: 1s";
+  const { code, err } = await withFile(t, "a.yaml", text).type("run", "a.yaml", "--no-report");
+  t.is(code, 0);
+  t.true(err.startsWith("quorate: note: a.yaml:2:23: a has 2 nodes, but mysql uses 1\n"), err);
+});
+
+test("new points editors at a schema that exists", async (t) => {
+  const { type, directory } = createTestCli(t);
+  await type("new", "scenario", "a.json");
+  t.true(existsSync(new URL(JSON.parse(readFileSync(join(directory, "a.json"), "utf8")).$schema)));
+  mkdirSync(join(directory, "node_modules"));
+  mkdirSync(join(directory, "lab"));
+  symlinkSync(
+    fileURLToPath(new URL("../../../", import.meta.url)),
+    join(directory, "node_modules/quorate"),
+    "junction",
+  );
+  await type("new", "scenario", "lab/b.yaml");
+  t.is(
+    readFileSync(join(directory, "lab/b.yaml"), "utf8").split("\n")[0],
+    "# yaml-language-server: $schema=../node_modules/quorate/docs/scenario.schema.json",
+  );
+});
+
+test("the files that new writes pass as they are, and are the same scenario [long]", async (t) => {
+  const { type } = createTestCli(t);
+  const results = [];
+  for (const name of ["mine.yaml", "mine.json"]) {
+    await type("new", "scenario", name);
+    const { code, out } = await type("run", name, "--seed", "1", "--no-report", "--json");
+    t.is(code, 0);
+    results.push(JSON.parse(out).fingerprint);
+  }
+  t.is(results[0], results[1]);
+});
+
+const losesWrites = `systems: [mongodb:w:1+local, cassandra:QUORUM]
+settings: {electionTimeoutMillis: 2000, heartbeatIntervalMillis: 500}
+workload: {rate: 20/s}
+faults: [{at: 1s, isolate: leader-zone, for: 5s}]
+duration: 7s
+seeds: 2
+expect: {holds: acknowledged-writes-survive}
+`;
+
+test("run, replay, trace, compare, sweep and shrink accept a file [long]", async (t) => {
+  const { type, directory } = withFile(t, "mine.yaml", losesWrites);
+  t.is((await type("run", "mine.yaml", "--seed", "1", "--out", "stored")).code, 1);
+  t.regex((await type("replay", "stored", "--quiet")).out, /^identical/);
+  t.is((await type("trace", "mine.yaml", "--seed", "1", "--until", "10ms")).err, "");
+
+  const compared = await type("compare", "mine.yaml", "--seed", "1", "--no-report", "--json");
+  t.deepEqual(
+    JSON.parse(compared.out).systems.map(({ name }: { name: string }) => name),
+    ["mongodb:w:1+local", "cassandra:QUORUM"],
+  );
+
+  const sweep = await type("sweep", "mine.yaml", "--jobs", "2", "--no-shrink", "--out", "swept");
+  t.is(sweep.code, 1, sweep.err);
+  t.regex(sweep.out, /acknowledged-writes-survive/);
+
+  const shrink = await type("shrink", "mine.yaml", "--seed", "1", "--out", "small");
+  const [shrunk] = readdirSync(join(directory, "small")).filter((name) => name.endsWith(".json"));
+  t.truthy(shrunk, shrink.err);
+  t.regex((await type("replay", join("small", shrunk!), "--quiet")).out, /^reproduced/);
+});

@@ -1,0 +1,17 @@
+# yaml-language-server: $schema=../scenario.schema.json
+question: How much sooner do writes resume with shorter failure detection?
+systems:
+  - mongodb
+  - system: mongodb
+    label: tuned
+    settings: { electionTimeoutMillis: 3000, heartbeatIntervalMillis: 1000 }
+    expect: { maxOutage: 6s }
+  - postgres
+  - system: postgres
+    label: tuned
+    settings: { ttl: 20, loop_wait: 2, retry_timeout: 5 }
+workload: { rate: 20/s }
+faults:
+  - { at: 10s, crash: primary }
+expect:
+  holds: [acknowledged-writes-survive]

@@ -1,0 +1,21 @@
+# yaml-language-server: $schema=../scenario.schema.json
+question: Can the smaller data center keep serving while the larger one is down?
+systems:
+  - system: cassandra:LOCAL_QUORUM
+    expect:
+      violated: [no-stale-reads]
+      metrics: { requestsServed: { min: 99% } }
+  - system: cassandra:QUORUM
+    expect:
+      metrics: { longestOutage: { min: 2min } }
+topology:
+  dataCenters:
+    east: { nodes: 3, replicationFactor: 3 }
+    west: { nodes: 2, replicationFactor: 2 }
+  roundTrip: 60ms
+workload: { rate: 20/s }
+faults:
+  - { at: 30s, outage: east, for: 2min }
+duration: 3min
+expect:
+  holds: [acknowledged-writes-survive]

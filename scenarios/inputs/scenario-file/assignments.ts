@@ -1,0 +1,115 @@
+/** Decides which of the file's settings go to which system. */
+
+import {
+  describeClientSettings,
+  resolveClientSettings,
+} from "../../engine/runner/client-settings.ts";
+import { type Entry, suggest } from "./entry.ts";
+import type { LayoutSetting } from "./layout.ts";
+import type { FileSystem } from "./systems.ts";
+
+/** A value for one setting of one system. Client settings have the prefix "client.". */
+export interface Assignment {
+  readonly entry: Entry;
+  /** The name as written, which may be the database's own. */
+  readonly name: string;
+  /** Quorate's name for the setting. */
+  readonly setting: string;
+  readonly value: string;
+  readonly isImplied?: true | undefined;
+}
+
+interface SettingSections {
+  readonly settings?: Entry | undefined;
+  readonly client?: Entry | undefined;
+}
+
+export const clientPrefix = "client.";
+
+/** Returns the assignments of each system. A system's own section replaces the shared one's values. */
+export function assignSettings(
+  systems: readonly FileSystem[],
+  shared: SettingSections,
+  layout: readonly LayoutSetting[],
+): readonly (readonly Assignment[])[] {
+  for (const { entry, systems: names, isImplied } of layout) {
+    if (isImplied || systems.some(({ listed }) => names.includes(listed.name))) continue;
+    entry.fail(
+      `${entry.key} applies only to ${names.join(", ")}, which systems does not list`,
+      "key",
+    );
+  }
+  rejectUnknownNames(shared, systems);
+  return systems.map((system) => {
+    rejectUnknownNames(system, [system]);
+    const assigned = new Map<string, Assignment>();
+    const fromTopology = layout.filter(({ systems: names }) => names.includes(system.listed.name));
+    for (const each of fromTopology) assigned.set(each.name, { ...each, setting: each.name });
+    for (const each of [...readSections(shared, system), ...readSections(system, system)]) {
+      const earlier = fromTopology.find(
+        ({ name, isImplied }) => name === each.setting && !isImplied,
+      );
+      if (earlier !== undefined)
+        each.entry.fail(`${each.name} is already set by ${earlier.entry.key} in topology`, "key");
+      if (each.setting in (system.listed.aliases?.[system.name] ?? {}))
+        each.entry.fail(`${each.name} is already set by the name ${system.name}`, "key");
+      assigned.set(each.setting, each);
+    }
+    return [...assigned.values()];
+  });
+}
+
+function listEntries({ settings, client }: SettingSections) {
+  const what = "a mapping from setting names to values";
+  return [
+    ...(settings?.entries(what) ?? []).map((entry) => ({ entry, name: entry.key })),
+    ...(client?.entries(what) ?? []).map((entry) => ({ entry, name: clientPrefix + entry.key })),
+  ];
+}
+
+/** Maps every name that the system accepts to Quorate's name for the setting. */
+function listSettingNames({ system }: FileSystem): ReadonlyMap<string, string> {
+  const client = describeClientSettings(system, resolveClientSettings(system, {}, {}));
+  const names = [...system.settings, ...client].flatMap(({ name, native = [] }) => {
+    const prefix = name.startsWith(clientPrefix) ? clientPrefix : "";
+    const others = native.map((each) => (each.startsWith(prefix) ? each : prefix + each));
+    return [name, ...others].map((each) => [each, name] as const);
+  });
+  return new Map([...names, ["bug", "bug"]]);
+}
+
+function rejectUnknownNames(sections: SettingSections, systems: readonly FileSystem[]): void {
+  const known = [...new Set(systems.flatMap((system) => [...listSettingNames(system).keys()]))];
+  for (const { entry, name } of listEntries(sections)) {
+    if (known.includes(name)) continue;
+    const owners = [...new Set(systems.map((system) => system.name))].join(", ");
+    const isClient = name !== entry.key;
+    const other = isClient ? entry.key : clientPrefix + name;
+    const valid = isClient
+      ? known.filter((each) => each.startsWith(clientPrefix)).map(removeClientPrefix)
+      : known;
+    const hint = known.includes(other)
+      ? `: it belongs under ${isClient ? "settings" : "client"}`
+      : suggest(entry.key, valid);
+    entry.fail(
+      `unknown ${isClient ? "client " : ""}setting "${entry.key}" for ${owners}${hint}`,
+      "key",
+    );
+  }
+}
+
+export const removeClientPrefix = (name: string): string => name.slice(clientPrefix.length);
+
+function readSections(sections: SettingSections, system: FileSystem): readonly Assignment[] {
+  const names = listSettingNames(system);
+  const found: Assignment[] = [];
+  for (const { entry, name } of listEntries(sections)) {
+    const value = entry.text("a single value");
+    const setting = names.get(name);
+    if (setting === undefined) continue;
+    const same = found.find((each) => each.setting === setting);
+    if (same !== undefined) entry.fail(`${name} and ${same.name} are the same setting`, "key");
+    found.push({ entry, name, setting, value });
+  }
+  return found;
+}

@@ -1,0 +1,104 @@
+/** Parses YAML or JSON, and finds the line and column of any value in it. */
+
+import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument, visit } from "yaml";
+import { InputError } from "../parsing.ts";
+import { limits } from "./limits.ts";
+
+/** The keys and list indexes that lead from the top of the file to a value. */
+export type Path = readonly (string | number)[];
+
+export interface ParsedDocument {
+  readonly data: unknown;
+  /** Returns "FILE:LINE:COLUMN" for the value at this path, or for its key. */
+  locate(path: Path, part: "key" | "value"): string;
+}
+
+/** @throws InputError for a syntax error or an exceeded limit */
+export function parseScenarioDocument(content: string, file: string): ParsedDocument {
+  if (content.length > limits.characters) {
+    throw new InputError(
+      `${file}:1:1: the file is too large for a scenario: expected at most ${limits.characters / 1_024} KB`,
+    );
+  }
+  const lineCounter = new LineCounter();
+  const text = content.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n");
+  const document = parseDocument(text, {
+    lineCounter,
+    merge: true,
+    prettyErrors: false,
+    schema: "core",
+    stringKeys: true,
+  });
+  const formatOffset = (offset: number): string => {
+    const { line, col } = lineCounter.linePos(offset);
+    return `${file}:${Math.max(line, 1)}:${Math.max(col, 1)}`;
+  };
+  const [problem] = [...document.errors, ...document.warnings];
+  if (problem !== undefined) {
+    const language = /\.json$/i.test(file) ? "JSON" : "YAML";
+    const cause = syntaxHints[problem.code] ?? problem.message;
+    throw new InputError(`${formatOffset(problem.pos[0])}: invalid ${language}: ${cause}`);
+  }
+
+  const findOffset = (path: Path, part: "key" | "value"): number => {
+    let node: unknown = document.contents;
+    let offset = getOffset(node) ?? 0;
+    for (const [index, step] of path.entries()) {
+      if (isAlias(node)) node = node.resolve(document);
+      if (isMap(node)) {
+        const pair = node.items.find(({ key }) => isScalar(key) && key.value === step);
+        if (pair === undefined) break;
+        node = pair.value;
+        // A nested block starts on the next line, so its key is the better place to point at.
+        const useKey = (part === "key" && index === path.length - 1) || !isScalar(node);
+        offset = getOffset(useKey ? pair.key : node) ?? offset;
+      } else if (isSeq(node)) {
+        node = node.items[Number(step)];
+        offset = getOffset(node) ?? offset;
+      } else break;
+    }
+    return offset;
+  };
+
+  let firstAlias: number | undefined;
+  visit(document, {
+    Alias(_, alias) {
+      firstAlias ??= getOffset(alias);
+      if (alias.resolve(document) !== undefined) return;
+      throw new InputError(
+        `${formatOffset(getOffset(alias) ?? 0)}: invalid YAML: the alias *${alias.source} has no anchor before it`,
+      );
+    },
+  });
+  try {
+    const data: unknown = document.toJS({ maxAliasCount: 100 });
+    checkSize(data, 0, { values: 0 });
+    return { data, locate: (path, part) => formatOffset(findOffset(path, part)) };
+  } catch (error) {
+    const { message } = error as Error;
+    const cause = /alias count/i.test(message) ? tooManyValues : message;
+    throw new InputError(`${formatOffset(firstAlias ?? 0)}: ${cause}`);
+  }
+}
+
+const getOffset = (node: unknown): number | undefined =>
+  isNode(node) ? node.range?.[0] : undefined;
+
+const syntaxHints: Readonly<Record<string, string>> = {
+  DUPLICATE_KEY: "this key appears twice: expected each key only once",
+  MULTIPLE_DOCS: "a second document starts here: expected one scenario in each file",
+  NON_STRING_KEY: "expected a name as the key",
+  TAB_AS_INDENT: "this line is indented with a tab: expected spaces",
+};
+
+const tooManyValues = `the file is too large with its aliases expanded: expected at most ${limits.values} values and 100 uses of an anchor`;
+
+/** Also stops an alias that contains itself. */
+function checkSize(value: unknown, depth: number, seen: { values: number }): void {
+  seen.values += 1;
+  if (seen.values > limits.values) throw new RangeError(tooManyValues);
+  if (depth > limits.depth)
+    throw new RangeError(`values are nested too deeply: expected at most ${limits.depth} levels`);
+  if (typeof value !== "object" || value === null) return;
+  for (const child of Object.values(value)) checkSize(child, depth + 1, seen);
+}

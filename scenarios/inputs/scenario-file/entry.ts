@@ -1,0 +1,175 @@
+import type { Duration } from "../../../sim/kernel/time.ts";
+import { parseDuration } from "../../../sim/parts/duration-text.ts";
+import { findNearestName } from "../../../sim/parts/nearest.ts";
+import { InputError, isObject } from "../parsing.ts";
+import type { ParsedDocument, Path } from "./document.ts";
+
+/** A value of a scenario file together with its position. Its readers throw `InputError`. */
+export class Entry {
+  readonly value: unknown;
+  private readonly document: ParsedDocument;
+  private readonly path: Path;
+
+  constructor(document: ParsedDocument, value: unknown = document.data, path: Path = []) {
+    this.document = document;
+    this.value = value;
+    this.path = path;
+  }
+
+  /** The nearest key above the value. */
+  get key(): string {
+    return this.path.findLast((step) => typeof step === "string") ?? "scenario";
+  }
+
+  /** Prefixes a message with "FILE:LINE:COLUMN". */
+  describe(message: string, part: "key" | "value" = "value"): string {
+    return `${this.document.locate(this.path, part)}: ${message}`;
+  }
+
+  fail(message: string, part: "key" | "value" = "value"): never {
+    throw new InputError(this.describe(message, part));
+  }
+
+  expected(what: string): never {
+    if (this.value === null) return this.fail(`${this.key} is empty: expected ${what}`, "key");
+    const text = JSON.stringify(this.value);
+    const shown = text.length > 60 ? `${text.slice(0, 60)}…` : text;
+    return this.fail(`invalid ${this.key} ${shown}: expected ${what}`);
+  }
+
+  /** The entries of a mapping whose keys the user chooses. */
+  entries(what: string): readonly Entry[] {
+    return isObject(this.value) ? this.children() : this.expected(what);
+  }
+
+  /** The entries of a mapping that may have only the keys that the schema lists. */
+  fields<Key extends string>(schema: {
+    readonly properties: Readonly<Record<Key, unknown>>;
+  }): Partial<Record<Key, Entry>> {
+    const keys = Object.keys(schema.properties);
+    const entries = this.entries(`a mapping with keys such as ${keys.slice(0, 3).join(", ")}`);
+    for (const entry of entries) {
+      if (!keys.includes(entry.key))
+        entry.fail(`unknown key "${entry.key}"${suggest(entry.key, keys)}`, "key");
+    }
+    const fields = Object.fromEntries(entries.map((entry) => [entry.key, entry]));
+    return fields as Partial<Record<Key, Entry>>;
+  }
+
+  items(what: string, max: number): readonly Entry[] {
+    if (!Array.isArray(this.value)) return this.expected(what);
+    if (this.value.length > max)
+      this.fail(`${this.key} has ${this.value.length} entries: expected at most ${max}`);
+    return this.children();
+  }
+
+  /** A single string stands for a list of one. */
+  oneOrMore(what: string, max: number): readonly Entry[] {
+    const items = typeof this.value === "string" ? [this] : this.items(what, max);
+    return items.length > 0 ? items : this.expected(what);
+  }
+
+  string(what = "text"): string {
+    return typeof this.value === "string" && this.value !== "" ? this.value : this.expected(what);
+  }
+
+  /** A string, number or boolean as the text that the command line would take. */
+  text(what: string): string {
+    const isScalar = ["string", "number", "boolean"].includes(typeof this.value);
+    return isScalar ? String(this.value) : this.expected(what);
+  }
+
+  boolean(): boolean {
+    return typeof this.value === "boolean" ? this.value : this.expected("true or false");
+  }
+
+  number({ minimum, maximum, type }: NumberSchema): number {
+    const { value } = this;
+    const isInRange = typeof value === "number" && value >= minimum && value <= maximum;
+    if (isInRange && (type === "number" || Number.isInteger(value))) return value;
+    const noun = type === "number" ? "a number" : "a whole number";
+    return this.expected(`${noun} from ${minimum} to ${maximum}`);
+  }
+
+  duration(): Duration {
+    const parsed = typeof this.value === "string" ? parseDuration(this.value) : undefined;
+    return parsed ?? this.expected("a duration with a unit, such as 500ms, 30s or 2min");
+  }
+
+  /**
+   * Runs code that rejects this value with a user-facing error, and adds the position. If the
+   * message quotes a key or value below this one, the position is that one's.
+   */
+  attempt<Result>(work: () => Result, reword = (message: string) => message): Result {
+    try {
+      return work();
+    } catch (error) {
+      if (!(error instanceof RangeError || error instanceof InputError)) throw error;
+      return this.failAtQuoted(reword(error.message));
+    }
+  }
+
+  failAtQuoted(message: string): never {
+    // A suggested name is not the cause.
+    const [cause = ""] = message.split(/; (?:the nearest|expected)|: (?:did you mean|expected)/);
+    const below = this.descendants();
+    const withoutLists = cause.replace(/\[.*\]/, "");
+    for (const [, word] of [...withoutLists.matchAll(/"([^"]+)"/g)].reverse()) {
+      below.find(({ value }) => value === word)?.fail(message);
+      below.find(({ path }) => path.at(-1) === word)?.fail(message, "key");
+    }
+    return this.fail(message);
+  }
+
+  private children(): readonly Entry[] {
+    const { value, document, path } = this;
+    if (typeof value !== "object" || value === null) return [];
+    const pairs = Array.isArray(value) ? [...value.entries()] : Object.entries(value);
+    return pairs.map(([step, child]) => new Entry(document, child ?? null, [...path, step]));
+  }
+
+  private descendants(): readonly Entry[] {
+    return this.children().flatMap((child) => [child, ...child.descendants()]);
+  }
+}
+
+interface NumberSchema {
+  readonly type: "integer" | "number";
+  readonly minimum: number;
+  readonly maximum: number;
+}
+
+/** Words that other tools use, and the key that has their meaning here. */
+const synonyms: Readonly<Record<string, string>> = {
+  database: "systems",
+  databases: "systems",
+  datacenters: "dataCenters",
+  dcs: "dataCenters",
+  regions: "dataCenters",
+  racks: "zones",
+  machines: "nodes",
+  members: "nodes",
+  rf: "replicationFactor",
+  latency: "roundTrip",
+  rtt: "roundTrip",
+  distance: "roundTrip",
+  length: "duration",
+  name: "label",
+  level: "consistency",
+  readconcern: "consistency",
+  writeconcern: "consistency",
+  timeline: "faults",
+  expectations: "expect",
+  breaks: "violated",
+};
+
+const maxListed = 16;
+
+/** The end of an error about an unknown name. It lists valid names if none is close. */
+export function suggest(name: string, valid: readonly string[]): string {
+  const synonym = valid.find((each) => each === synonyms[name.toLowerCase()]);
+  const nearest = synonym ?? findNearestName(name, valid);
+  if (nearest !== undefined) return `: did you mean ${nearest}?`;
+  const more = valid.length > maxListed ? ` and ${valid.length - maxListed} more` : "";
+  return `: expected one of ${valid.slice(0, maxListed).join(", ")}${more}`;
+}

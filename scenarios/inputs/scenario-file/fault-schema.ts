@@ -1,0 +1,85 @@
+/** The JSON Schema of one fault, generated from the definitions that the fault reader uses. */
+
+import type { Field } from "../../../sim/faults/field.ts";
+import { type FaultKindName, faultKindNames, faultShapes } from "../../../sim/faults/shapes.ts";
+import { kindAliases, listEntryFields, timelineActions } from "../../../sim/faults/timeline-entry.ts";
+import { durationPattern, mapping, reference } from "./schema-parts.ts";
+
+const timeText = (sign: string) => ({
+  type: "string",
+  pattern: `^\\s*${sign}${durationPattern}\\s*$`,
+});
+
+export const faultDefinitions = {
+  time: { anyOf: [timeText("\\+?"), { const: 0 }] },
+  signedTime: { anyOf: [timeText("[-+]?"), { const: 0 }] },
+  target: {
+    type: "string",
+    minLength: 1,
+    examples: ["leader", "follower", "leader-zone", "other-zones", "storage-a-1"],
+  },
+  targets: {
+    anyOf: [reference("target"), { type: "array", items: reference("target"), minItems: 1 }],
+  },
+};
+
+const groups = { type: "array", items: reference("targets"), minItems: 2 };
+
+const schemaByUnit: Readonly<Record<string, object>> = {
+  µs: reference("signedTime"),
+  "µs per second": { type: "integer", exclusiveMinimum: -1_000_000, not: { const: 0 } },
+  share: {
+    anyOf: [
+      { type: "number", minimum: 0.000_001, maximum: 1 },
+      { type: "string", pattern: "^\\d+(\\.\\d+)?\\s*%$" },
+    ],
+  },
+  factor: { type: "number", exclusiveMinimum: 1 },
+  "true or false": { type: "boolean" },
+  name: reference("target"),
+  places: reference("targets"),
+  "groups of places": groups,
+  "two groups of places": { ...groups, maxItems: 2 },
+};
+
+const described = (description: string, ...anyOf: readonly object[]) => ({ description, anyOf });
+
+function describeAction(action: string) {
+  const kind = kindAliases[action] ?? (action as FaultKindName);
+  const { does } = faultShapes[kind];
+  const fields: Readonly<Record<string, Field<unknown>>> = faultShapes[kind].fields;
+  const [first, ...rest] = listEntryFields(kind).map((name) => [name, fields[name]!] as const);
+  const { unit, whenAbsent } = first![1];
+  const takesList = unit === "name" || action === "isolate";
+  const main = described(
+    action === "isolate" ? "Partitions these machines or zones from all others." : does,
+    takesList ? reference("targets") : schemaByUnit[unit]!,
+    ...(whenAbsent.kind === "refused" ? [] : [{ enum: ["all", true] }]),
+  );
+  const time = (description: string) => described(description, reference("time"));
+  const required = rest.filter(([, field]) => field.whenAbsent.kind === "refused");
+  return {
+    ...mapping(`A fault of the kind ${kind}.`, {
+      at: time("When the fault starts."),
+      ...("until" in fields && {
+        for: time("How long the fault lasts. Default: to the end; a restart is immediate."),
+        until: time("When the fault ends."),
+      }),
+      ...Object.fromEntries(
+        rest.map(([name, field]) => [name, described(field.meaning, schemaByUnit[field.unit]!)]),
+      ),
+      [action]: main,
+    }),
+    required: ["at", action, ...required.map(([name]) => name)],
+    not: { required: ["for", "until"] },
+  };
+}
+
+const longForm = {
+  type: "object",
+  description: "A fault in the long form of a fault file, with kind, from and until.",
+  properties: { kind: { enum: faultKindNames } },
+  required: ["kind"],
+};
+
+export const faultSchema = { anyOf: [...timelineActions.map(describeAction), longForm] };

@@ -1,0 +1,55 @@
+/** Reads `faults`, and remembers the entry that each fault comes from. */
+
+import { endOfWorkload } from "../../../sim/faults/fault-interval.ts";
+import { readFaults } from "../../../sim/faults/read-schedule.ts";
+import { type FaultSpec, getFaultEnd } from "../../../sim/faults/schedule.ts";
+import { type Duration, seconds } from "../../../sim/kernel/time.ts";
+import { formatDuration } from "../../../sim/parts/duration-text.ts";
+import { isObject } from "../parsing.ts";
+import type { Entry } from "./entry.ts";
+import { limits } from "./limits.ts";
+
+export interface FileFault {
+  readonly spec: FaultSpec;
+  readonly entry: Entry;
+}
+
+export function readFaultTimeline(list: Entry | undefined): readonly FileFault[] {
+  const example = "{at: 10s, crash: leader, for: 5s}";
+  return (list?.items(`a list of faults, such as [${example}]`, limits.faults) ?? []).flatMap(
+    (entry) => {
+      if (!isObject(entry.value)) entry.expected(`a fault such as ${example}`);
+      const specs = entry.attempt(() => readFaults(entry.value, "Fault 1"), rewordFaultError);
+      return specs.map((spec) => ({ spec, entry }));
+    },
+  );
+}
+
+/** Removes the fault's number, which the position replaces. */
+export const rewordFaultError = (message: string): string =>
+  message
+    .replace(/^Fault \d+(?: \(([^)]+)\))?/, (_, kind) => `the ${kind ? `${kind} ` : ""}fault`)
+    .replace(/\.$/, "");
+
+const getLastMoment = ({ spec }: FileFault): Duration =>
+  getFaultEnd(spec) === endOfWorkload ? spec.from : getFaultEnd(spec);
+
+/** One minute after the last fault is enough for every system's failover at its defaults. */
+export const computeDefaultDuration = (faults: readonly FileFault[]): Duration =>
+  faults.length === 0
+    ? seconds(30)
+    : ((Math.max(...faults.map(getLastMoment)) + seconds(60)) as Duration);
+
+/** Every fault ends with the workload, so a later time would silently mean something else. */
+export function rejectLateFaults(faults: readonly FileFault[], duration: Duration): void {
+  for (const fault of faults) {
+    const isStartLate = fault.spec.from >= duration;
+    if (!isStartLate && getLastMoment(fault) <= duration) continue;
+    const [event, time] = isStartLate
+      ? ["starts", fault.spec.from]
+      : ["ends", getLastMoment(fault)];
+    fault.entry.fail(
+      `the fault ${event} at ${formatDuration(time as Duration)}, but the workload ends at ${formatDuration(duration)}: expected an earlier time or a longer duration`,
+    );
+  }
+}

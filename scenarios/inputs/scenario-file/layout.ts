@@ -1,0 +1,68 @@
+/** Translates the layout keys of `topology` into each system's settings. */
+
+import type { Entry } from "./entry.ts";
+import type { FileTopology } from "./topology.ts";
+
+export interface LayoutSetting {
+  /** The key that the setting comes from. */
+  readonly entry: Entry;
+  readonly systems: readonly string[];
+  readonly name: string;
+  readonly value: string;
+  /** The file did not ask for this value, so it need not apply and `settings` may replace it. */
+  readonly isImplied?: true;
+}
+
+export function listLayoutSettings(topology: FileTopology): readonly LayoutSetting[] {
+  const { zones, leader } = topology;
+  const members = zones.flatMap((zone) => zone.members);
+  const ranked = members.filter(({ priority, arbiter }) => priority && !arbiter?.value);
+  const arbiters = members.filter(({ arbiter }) => arbiter?.value);
+  return [
+    ...listReplicationSettings(topology),
+    ...define(leader, ["dynamodb", "mongodb", "relational"], "firstLeader", `${leader?.value}`),
+    ...define(
+      ranked[0]?.priority,
+      ["mongodb"],
+      "priorities",
+      ranked.map(({ place, priority }) => `${place}:${priority?.value}`).join(","),
+    ),
+    ...define(
+      arbiters[0]?.arbiter,
+      ["mongodb"],
+      "arbiters",
+      arbiters.map(({ place }) => place).join(","),
+    ),
+  ];
+}
+
+const define = (
+  entry: Entry | undefined,
+  systems: readonly string[],
+  name: string,
+  value: string,
+): readonly LayoutSetting[] => (entry === undefined ? [] : [{ entry, systems, name, value }]);
+
+function listReplicationSettings({
+  zones,
+  hasDataCenters,
+  replicationFactor: shared,
+}: FileTopology): readonly LayoutSetting[] {
+  const copies = define(shared, ["cassandra", "dynamo"], "copies", `${shared?.value}`);
+  if (!hasDataCenters) return copies;
+  const factors = zones
+    .filter(({ machines, replicationFactor }) => machines > 0 || replicationFactor?.value)
+    .map(({ name, machines, replicationFactor = shared }) => {
+      return `${name}:${replicationFactor?.value ?? Math.min(3, machines)}`;
+    });
+  const own = zones.find(({ replicationFactor }) => replicationFactor)?.replicationFactor;
+  const implied = { entry: zones[0]!.entry!, systems: ["cassandra"], isImplied: true } as const;
+  const replication = { name: "replication", value: factors.join(",") };
+  return [
+    ...copies,
+    { ...implied, name: "zonesAre", value: "data-centres" },
+    own === undefined
+      ? { ...implied, ...replication }
+      : { entry: own, systems: ["cassandra"], ...replication },
+  ];
+}

@@ -1,0 +1,154 @@
+/** Builds a scenario from the text of a YAML or JSON file. See docs/scenario-files.md. */
+
+import { getSystemDriver, getSystemTiming } from "../../../properties/system-checks.ts";
+import type { Duration } from "../../../sim/kernel/time.ts";
+import { adaptWorkload } from "../../comparison/consistency-level.ts";
+import { prepare } from "../../engine/runner/prepare.ts";
+import { type Case, defaultSettle, type Scenario, scenario } from "../../engine/scenario.ts";
+import { isObject } from "../parsing.ts";
+import { answerMetrics, createAnswer } from "./answer.ts";
+import { assignSettings } from "./assignments.ts";
+import { type ConfiguredSystem, configureSystem } from "./configure-system.ts";
+import { parseScenarioDocument } from "./document.ts";
+import { Entry } from "./entry.ts";
+import { type FileExpectation, readExpectations } from "./expectations.ts";
+import {
+  computeDefaultDuration,
+  type FileFault,
+  readFaultTimeline,
+  rejectLateFaults,
+  rewordFaultError,
+} from "./faults.ts";
+import { listLayoutSettings } from "./layout.ts";
+import { limits } from "./limits.ts";
+import { scenarioFileSchema, seedCountSchema, seedRangePattern } from "./schema.ts";
+import { readSystems } from "./systems.ts";
+import { readTopology } from "./topology.ts";
+import { reportUnusedKeys } from "./unused-keys.ts";
+import { type FileWorkload, readWorkload } from "./workload.ts";
+
+export interface ParseScenarioOptions {
+  /** The name of the scenario, and of the file in error messages. Default "scenario.yaml". */
+  readonly name?: string;
+  /**
+   * Receives a sentence for each key that only some of the listed systems follow. The same
+   * sentences are in the scenario's `source`.
+   */
+  readonly onNote?: (sentence: string) => void;
+}
+
+/**
+ * Parses a scenario file into a scenario with one case for each listed system. It is asynchronous
+ * because it loads only those systems.
+ *
+ * @throws InputError that starts with the file, line and column
+ */
+export async function parseScenario(
+  text: string,
+  { name = "scenario.yaml", onNote }: ParseScenarioOptions = {},
+): Promise<Scenario> {
+  const file = new Entry(parseScenarioDocument(text, name));
+  const missingSystems = "expected a line such as systems: [mongodb, cassandra:QUORUM]";
+  if (!isObject(file.value)) file.fail(`the file is not a scenario: ${missingSystems}`);
+  const fields = file.fields(scenarioFileSchema);
+  fields.$schema?.string("a path");
+  const systemList = fields.systems ?? file.fail(`the file lists no systems: ${missingSystems}`);
+  const faults = readFaultTimeline(fields.faults);
+  const load = readWorkload(fields.faults ?? file, fields, computeDefaultDuration(faults));
+  const { workload, duration } = load;
+  rejectLateFaults(faults, duration);
+  const listed = await readSystems(systemList, workload);
+  const layout = readTopology(fields.topology);
+  const { topology } = layout;
+  const context = { zones: topology.zones, topology: fields.topology, workload };
+  const systems = assignSettings(listed, fields, listLayoutSettings(layout)).map((each, index) =>
+    configureSystem(listed[index]!, each, context),
+  );
+  const expectations = readExpectations(
+    fields.expect,
+    systems.map(({ system }) => system),
+  );
+  const notes = reportUnusedKeys(systems, layout, load);
+  const cases = systems.map((each) => createCase(each, load, expectations));
+  const named = cases.map(({ system, name: caseName, column }) => ({
+    name: caseName === undefined ? system.name : `${system.name}, ${caseName}`,
+    heading: column!.name,
+  }));
+  const built = scenario({
+    name,
+    question:
+      fields.question?.string() ??
+      "How do the systems in this file handle its workload and faults?",
+    answer: createAnswer(named, duration),
+    source: [name, ...notes].join("; "),
+    figures: { "–": answerMetrics },
+    topology,
+    workload,
+    faults: faults.map(({ spec }) => spec),
+    duration,
+    // The checks of convergence and recovery run only if each system gets its recovery time.
+    settle: Math.max(
+      defaultSettle,
+      ...cases.map(({ system }) => getSystemTiming(system).recovery),
+    ) as Duration,
+    ...(fields.seeds && { seeds: readSeeds(fields.seeds) }),
+    cases,
+  });
+  for (const [index, each] of cases.entries())
+    validateCase(built, each, faults, fields.workload ?? listed[index]!.entry);
+  for (const note of notes) onNote?.(note);
+  return built;
+}
+
+function createCase(
+  { file, system, client, level }: ConfiguredSystem,
+  { workload }: FileWorkload,
+  shared: readonly FileExpectation[],
+): Case {
+  const own = readExpectations(file.expect, [system]);
+  const expectations = [
+    ...shared.filter(({ name }) => !own.some((each) => each.name === name)),
+    ...own,
+  ];
+  return {
+    ...(file.caseName !== undefined && { name: file.caseName }),
+    column: { name: file.heading, ...(level && { level }) },
+    system,
+    ...(client && { client }),
+    ...(level && { workload: adaptWorkload(workload, level, getSystemDriver(system)) }),
+    expect: expectations.map(
+      ({ forSystem, entry, name }) =>
+        forSystem(system) ??
+        entry.fail(
+          `${name} does not apply to ${file.heading}: expected it only in the expect of a system that has it`,
+        ),
+    ),
+  };
+}
+
+function readSeeds(entry: Entry): Scenario["seeds"] {
+  if (typeof entry.value === "number") return { first: 1, count: entry.number(seedCountSchema) };
+  const what = `a number of seeds up to ${limits.seeds}, or a range such as 1..100`;
+  const [, first, last] = new RegExp(seedRangePattern).exec(entry.string(what)) ?? [];
+  const count = Number(last) - Number(first) + 1;
+  return count >= 1 && count <= limits.seeds
+    ? { first: Number(first), count }
+    : entry.expected(what);
+}
+
+/** Assembles the case, which finds unknown fault targets and unsupported requests. */
+function validateCase(
+  built: Scenario,
+  scenarioCase: Case,
+  faults: readonly FileFault[],
+  fallback: Entry,
+): void {
+  try {
+    prepare({ ...built, cases: [scenarioCase] }, { seed: built.seeds.first, changes: {} });
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    const [, number] = /^Fault (\d+)/.exec(error.message) ?? [];
+    const entry = faults[Number(number) - 1]?.entry ?? fallback;
+    entry.failAtQuoted(`${scenarioCase.column!.name}: ${rewordFaultError(error.message)}`);
+  }
+}

@@ -1,0 +1,28 @@
+/** Building blocks of the scenario file's JSON Schema. */
+
+export const mapping = <const Properties extends object>(
+  description: string,
+  properties: Properties,
+) => ({ type: "object", description, properties, additionalProperties: false }) as const;
+
+export const integer = (description: string, minimum: number, maximum: number) =>
+  ({ type: "integer", description, minimum, maximum }) as const;
+
+export const text = (description: string, ...examples: readonly string[]) =>
+  ({
+    type: "string",
+    description,
+    minLength: 1,
+    ...(examples.length > 0 && { examples }),
+  }) as const;
+
+export const durationPattern = "\\d+(\\.\\d+)?\\s*(d|h|min|s|ms|us|µs)";
+
+export const duration = (description: string) =>
+  ({ type: "string", description, pattern: `^\\s*${durationPattern}\\s*$` }) as const;
+
+/** A list, or a single string that stands for a list of one. */
+export const oneOrMore = (description: string, one: object, items: object, maxItems: number) =>
+  ({ description, anyOf: [one, { type: "array", items, minItems: 1, maxItems }] }) as const;
+
+export const reference = (name: string) => ({ $ref: `#/definitions/${name}` }) as const;

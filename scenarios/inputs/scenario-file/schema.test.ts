@@ -1,0 +1,75 @@
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { Ajv } from "ajv";
+import test from "ava";
+import { parse } from "yaml";
+import { timelineActions } from "../../../sim/faults/timeline-entry.ts";
+import { InputError } from "../parsing.ts";
+import { everyFault, everyKey, inconsistentFiles, malformedFiles } from "./files.test-helper.ts";
+import { parseScenario } from "./scenario-file.ts";
+import { scenarioFileSchema } from "./schema.ts";
+
+const docs = new URL("../../../docs/", import.meta.url);
+const validate = new Ajv({ allowUnionTypes: true, strictTypes: false }).compile(scenarioFileSchema);
+
+test("docs/scenario.schema.json matches the reader's schema", (t) => {
+  const file = new URL("scenario.schema.json", docs);
+  const text = `${JSON.stringify(scenarioFileSchema, undefined, 2)}\n`;
+  if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, text);
+  t.is(readFileSync(file, "utf8"), text, "run `npm run golden`");
+});
+
+test("the schema accepts the examples, every key and every kind of fault", (t) => {
+  const examples = readdirSync(new URL("example/", docs))
+    .filter((name) => name.endsWith(".yaml") && name !== "tables.yaml")
+    .map((name) => readFileSync(new URL(`example/${name}`, docs), "utf8"));
+  t.true(examples.length >= 4);
+  for (const text of examples) t.true(text.trimEnd().split("\n").length <= 30);
+  for (const text of [...examples, everyKey, everyFault])
+    t.true(validate(parse(text)), JSON.stringify(validate.errors?.at(-1)));
+  for (const action of timelineActions) t.true(everyFault.includes(` ${action}: `), action);
+});
+
+test("the schema rejects the files whose structure the reader rejects", (t) => {
+  for (const [text] of malformedFiles) t.false(validate(parse(text)), text);
+  for (const [text] of inconsistentFiles) t.true(validate(parse(text)), text);
+});
+
+/** Yields copies of the data in which one value is replaced or removed, or one key is added. */
+function* mutate(data: unknown): Generator<unknown> {
+  yield* [null, true, -1, 1.5, 7, "", "x", "1s", [], ["x"], {}];
+  if (typeof data !== "object" || data === null) return;
+  const isList = Array.isArray(data);
+  if (!isList) yield { ...data, extra: 1 };
+  for (const [key, value] of Object.entries(data)) {
+    if (!isList) yield Object.fromEntries(Object.entries(data).filter(([each]) => each !== key));
+    for (const changed of mutate(value))
+      yield Object.assign(isList ? [...data] : { ...data }, { [key]: changed });
+  }
+}
+
+test("a changed file is valid for the schema if the reader accepts it, and no error lacks a position [long]", async (t) => {
+  const { faults, ...rest } = parse(everyFault);
+  const files = [
+    ...mutate(parse(everyKey)),
+    ...(faults as unknown[]).flatMap((fault) =>
+      [...mutate(fault)].map((changed) => ({ ...rest, faults: [changed] })),
+    ),
+  ];
+  let accepted = 0;
+  for (const data of files) {
+    const text = JSON.stringify(data);
+    const error = await parseScenario(text).then(
+      () => undefined,
+      (thrown: Error) => thrown,
+    );
+    if (error === undefined) {
+      accepted += 1;
+      t.true(validate(data), text);
+    } else
+      t.true(
+        error instanceof InputError && /^scenario.yaml:1:\d+: /.test(error.message),
+        `${error} in ${text}`,
+      );
+  }
+  t.true(accepted > 100 && files.length - accepted > 1_000);
+});

@@ -1,0 +1,222 @@
+/**
+ * The JSON Schema of a scenario file, which is published as docs/scenario.schema.json. The reader
+ * takes its keys and numeric ranges from these objects, so the two accept the same ones.
+ */
+
+import { systemNames } from "../../systems/databases.ts";
+import { requestKinds } from "../workload/request-kinds.ts";
+import { faultDefinitions, faultSchema } from "./fault-schema.ts";
+import { limits } from "./limits.ts";
+import { type BoundedMetric, boundedMetrics } from "./metrics.ts";
+import { duration, integer, mapping, oneOrMore, reference, text } from "./schema-parts.ts";
+
+export const memberSchema = mapping("A MongoDB replica set member.", {
+  priority: {
+    type: "number",
+    description: "MongoDB: the election priority. 0 means never primary. Default 1.",
+    minimum: 0,
+    maximum: 1_000,
+  },
+  arbiter: { type: "boolean", description: "MongoDB: votes, but has no data." },
+});
+
+export const nodeCountSchema = integer("The number of database nodes. Default 1.", 0, limits.nodes);
+
+export const zoneSchema = mapping("A zone or data center.", {
+  nodes: {
+    description: "The number of database nodes, or a list with one entry for each node.",
+    anyOf: [nodeCountSchema, { type: "array", items: memberSchema, maxItems: limits.nodes }],
+  },
+  clients: integer("The number of clients. Default 2.", 0, limits.clients),
+  replicationFactor: integer(
+    "Cassandra: replicas in this data center. Default 3, or the number of nodes if that is less.",
+    0,
+    limits.nodes,
+  ),
+  ...memberSchema.properties,
+});
+
+export const zoneNamePattern = "^[A-Za-z][A-Za-z0-9_-]{0,39}$";
+const zoneName = { type: "string", pattern: zoneNamePattern };
+
+const zones = (description: string) => ({
+  description,
+  anyOf: [
+    { type: "array", items: zoneName, minItems: 1, maxItems: limits.zones, uniqueItems: true },
+    {
+      type: "object",
+      propertyNames: zoneName,
+      additionalProperties: { anyOf: [nodeCountSchema, reference("zone")] },
+      minProperties: 1,
+      maxProperties: limits.zones,
+    },
+  ],
+});
+
+const roundTrip = duration("A median round-trip time.");
+
+export const topologySchema = {
+  ...mapping("Where nodes and clients are. Default: zones a, b and c with one node each.", {
+    zones: zones("Availability zones of one region. Cassandra treats them as racks."),
+    dataCenters: zones("Data centers, each with its own Cassandra replication factor."),
+    roundTrip: {
+      description:
+        "Round-trip time between any two zones, or by pair, as in {east/west: 60ms, default: 20ms}. Default 0.8ms for zones. Required for data centers.",
+      anyOf: [roundTrip, { type: "object", additionalProperties: roundTrip }],
+    },
+    replicationFactor: integer(
+      "Cassandra and Dynamo: replicas of each key. For Cassandra, in each data center.",
+      1,
+      limits.nodes,
+    ),
+    leader: text("The zone of the first leader or primary."),
+  }),
+  not: { required: ["zones", "dataCenters"] },
+};
+
+const quantity = (description: string, ...examples: readonly (string | number)[]) => ({
+  type: ["string", "number"],
+  description,
+  examples,
+});
+
+export const workloadSchema = mapping("The requests. Each key takes what its flag takes.", {
+  rate: quantity(
+    "Requests over all clients. Default 50/s.",
+    "100/s",
+    "0..500/s",
+    "10/s:5s,80/s:1min",
+  ),
+  writes: quantity("The share of requests that are writes. Default 50%.", "30%", 0.3),
+  keys: quantity("A key count or a distribution. Default 100.", 1_000, "zipf:0.99:1000"),
+  requests: {
+    description: "The kinds of request, with optional weights. Default: get and put.",
+    anyOf: [
+      text("As in --requests.", "get=7,put=3", ...requestKinds),
+      {
+        type: "object",
+        propertyNames: { enum: requestKinds },
+        additionalProperties: { type: "number", exclusiveMinimum: 0 },
+        minProperties: 1,
+      },
+    ],
+  },
+  reads: { description: "For systems without a read level.", enum: ["strong", "eventual"] },
+  itemBytes: quantity("The size of an item.", "2KB"),
+  sortKeys: quantity("Sort keys per partition key, or time or random.", 100, "time"),
+});
+
+const bound = {
+  count: { type: "integer", minimum: 0 },
+  share: quantity("A share.", "99%"),
+  time: duration("A time."),
+};
+
+export const boundsSchema = ({ unit, meaning }: BoundedMetric) => ({
+  ...mapping(meaning, { min: bound[unit], max: bound[unit] }),
+  minProperties: 1,
+});
+
+export const metricsSchema = mapping(
+  "Inclusive bounds on metrics.",
+  Object.fromEntries(
+    Object.entries(boundedMetrics).map(([name, metric]) => [name, boundsSchema(metric)]),
+  ),
+);
+
+const check = text(
+  "The name of a check.",
+  "linearizable",
+  "acknowledged-writes-survive",
+  "no-stale-reads",
+  "no-lost-updates",
+);
+
+export const maxChecks = 50;
+
+export const expectSchema = mapping(
+  "What must be true. Each system's guarantees are always checked.",
+  {
+    holds: oneOrMore("Checks that must pass.", check, check, maxChecks),
+    violated: oneOrMore("Checks that must fail.", check, check, maxChecks),
+    maxOutage: duration("The longest allowed time without an acknowledged write."),
+    metrics: metricsSchema,
+  },
+);
+
+const settings = (description: string) => ({
+  type: "object",
+  description,
+  additionalProperties: { type: ["string", "number", "boolean"] },
+});
+
+const anyCase = (name: string): string =>
+  name.replaceAll(/[a-z]/g, (letter) => `[${letter}${letter.toUpperCase()}]`);
+
+const systemName = {
+  type: "string",
+  description: "A system, with an optional consistency level, as in cassandra:LOCAL_QUORUM.",
+  pattern: `^(${systemNames.map(anyCase).join("|")})(:.+)?$`,
+  examples: systemNames,
+};
+
+export const levelsSchema = {
+  ...mapping("Separate levels for reads and writes.", {
+    reads: text("The level or read concern of reads.", "LOCAL_ONE", "majority"),
+    writes: text("The level or write concern of writes.", "LOCAL_QUORUM", "w:1"),
+  }),
+  minProperties: 1,
+};
+
+export const systemSchema = {
+  ...mapping("A system with its own level, settings or expectations.", {
+    system: systemName,
+    label: text("Distinguishes entries for the same system."),
+    consistency: {
+      description: "The consistency level of all requests.",
+      anyOf: [text("As in --systems.", "QUORUM", "majority", "w:1+local"), levelsSchema],
+    },
+    settings: settings("This system's settings, by Quorate's names or the database's own."),
+    client: settings("This system's client settings, such as timeout."),
+    expect: reference("expect"),
+  }),
+  required: ["system"],
+};
+
+export const seedCountSchema = integer("Seeds 1 to N.", 1, limits.seeds);
+export const seedRangePattern = "^(\\d{1,15})\\.\\.(\\d{1,15})$";
+
+export const scenarioFileSchema = {
+  $schema: "http://json-schema.org/draft-07/schema#",
+  title: "Quorate scenario",
+  ...mapping("Systems, a topology, a workload, faults and expectations.", {
+    systems: oneOrMore(
+      "The systems to run.",
+      systemName,
+      { anyOf: [systemName, systemSchema] },
+      limits.systems,
+    ),
+    topology: topologySchema,
+    faults: {
+      type: "array",
+      description: "The fault timeline.",
+      items: faultSchema,
+      maxItems: limits.faults,
+    },
+    workload: workloadSchema,
+    duration: duration(
+      "The length of the workload. Default: until 1min after the last fault, or 30s without faults.",
+    ),
+    settings: settings("Settings for every listed system that has them."),
+    client: settings("Client settings for every listed system that has them."),
+    expect: reference("expect"),
+    seeds: {
+      description: "The seeds that a sweep runs. Default 100.",
+      anyOf: [seedCountSchema, { type: "string", pattern: seedRangePattern, examples: ["1..100"] }],
+    },
+    question: text("The question that the run answers. It is the heading of the report."),
+    $schema: text("The path of this schema, for editors."),
+  }),
+  required: ["systems"],
+  definitions: { zone: zoneSchema, expect: expectSchema, ...faultDefinitions },
+};

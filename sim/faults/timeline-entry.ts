@@ -59,7 +59,9 @@ export function expandTimelineEntry(entry: RawFault, where: string): readonly Ra
 
 /** Lists a fault's fields without its times. The first one takes the value of the entry's action. */
 export function listEntryFields(kind: FaultKindName): readonly string[] {
-  const names = Object.keys(faultShapes[kind].fields).filter((name) => !/^(from|until)$/.test(name));
+  const names = Object.keys(faultShapes[kind].fields).filter(
+    (name) => !/^(from|until)$/.test(name),
+  );
   // An entry cannot have the key "bridge" twice, so the field of that name comes first.
   return names.includes(kind) ? [kind, ...names.filter((name) => name !== kind)] : names;
 }

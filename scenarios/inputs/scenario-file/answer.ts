@@ -30,14 +30,15 @@ export const createAnswer =
 
 function describeCase({ name, heading }: AnsweredCase, figures: Figures, duration: number): string {
   const value = (metric: string) => figures.value(metric, name);
-  const served = `${heading} served ${figures.figure("requestsServed", name)} of the requests`;
+  const served = `${heading} served ${figures.figure("requestsServed", name)} of requests`;
   if (value("writeAttempts") === undefined) return `${served}.`;
   if (value("acknowledged") === 0) return `${served} and acknowledged no write.`;
   const outageEnds = (value("outageBegins") ?? 0) * 1e6 + (value("longestOutage") ?? 0) * 1e3;
   const bound = outageEnds >= duration - 1 ? "at least " : "";
-  const outage = `its longest write outage was ${bound}${figures.figure("longestOutage", name)}`;
+  const outage = `${bound}${figures.figure("longestOutage", name)}`;
   // The final reads cannot show a lost write that a later write replaced.
   const rollback = rollbackMetrics.find((metric) => (value(metric) ?? 0) > (value("lost") ?? 0));
   const loss = figures.counted(rollback ?? "lost", "acknowledged write", name);
-  return `${served}, ${outage}, and it ${rollback === undefined ? "lost" : "rolled back"} ${loss}.`;
+  const verb = rollback === undefined ? "lost" : "rolled back";
+  return `${served} and ${verb} ${loss}; its longest write outage was ${outage}.`;
 }

@@ -1,6 +1,5 @@
 /** Reads `expect`: checks by name, the maximum outage and bounds on metrics. */
 
-import { within } from "../../../properties/figures/figures.ts";
 import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import { allServed } from "../../../properties/histories/all-served.ts";
 import { onRewrittenHistory } from "../../../properties/histories/history-rewrite.ts";
@@ -10,6 +9,7 @@ import { noStaleReads } from "../../../properties/histories/no-stale-reads.ts";
 import { outageAtMost } from "../../../properties/histories/outage-at-most.ts";
 import { recoversAfterHealing } from "../../../properties/histories/recovers-after-healing.ts";
 import { transactionsSerializable } from "../../../properties/histories/transactions-serializable.ts";
+import { measureText } from "../../../properties/number-text.ts";
 import type { Figure, Property } from "../../../properties/property.ts";
 import { getSystemChecks } from "../../../properties/system-checks.ts";
 import type { System } from "../../../sim/kernel/system.ts";
@@ -100,25 +100,30 @@ function readBounds(entry: Entry): FileExpectation {
   const [atLeast, atMost] = [min, max].map((each) => each && readBound(each, metric));
   if (atLeast !== undefined && atMost !== undefined && atLeast > atMost)
     entry.fail(`the min of ${name} is above its max`);
-  const limits = [min && `at least ${min.value}`, max && `at most ${max.value}`];
-  const check = within(
-    name,
-    { ...(atLeast !== undefined && { atLeast }), ...(atMost !== undefined && { atMost }) },
-    `${metric.meaning} Expected: ${limits.filter(Boolean).join(" and ")}.`,
-    "the scenario file",
-  );
-  const { measures: sources = [name], systems } = metric;
-  const judge: Figure["judge"] = (measures, earlierCases) => {
-    const [largest] = sources
-      .flatMap((source) => measures[source] ?? [])
-      .sort((one, other) => other.value - one.value);
-    return check.judge(largest === undefined ? {} : { [name]: largest }, earlierCases);
+  const range = [min && `at least ${min.value}`, max && `at most ${max.value}`]
+    .filter(Boolean)
+    .join(" and ");
+  const { measures: sources = [name], systems, meaning } = metric;
+  const check: Figure = {
+    kind: "figure",
+    name: `${name} ${range}`,
+    statement: `${meaning} It must be ${range}.`,
+    source: "the scenario file",
+    judge(measures) {
+      const [largest] = sources
+        .flatMap((source) => measures[source] ?? [])
+        .sort((one, other) => other.value - one.value);
+      if (largest === undefined)
+        return { verdict: "unknown", checked: 0, reason: `no request gave a value for ${name}` };
+      const isMet = largest.value >= (atLeast ?? 0) && largest.value <= (atMost ?? largest.value);
+      const reason = `measured ${measureText(largest)}, expected ${range}`;
+      return { verdict: isMet ? "holds" : "broken", checked: 1, reason };
+    },
   };
   return {
     entry,
     name,
-    forSystem: (system) =>
-      systems?.includes(system.name) === false ? undefined : holds({ ...check, judge }),
+    forSystem: (system) => (systems?.includes(system.name) === false ? undefined : holds(check)),
   };
 }
 

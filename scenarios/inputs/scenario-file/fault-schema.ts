@@ -2,7 +2,11 @@
 
 import type { Field } from "../../../sim/faults/field.ts";
 import { type FaultKindName, faultKindNames, faultShapes } from "../../../sim/faults/shapes.ts";
-import { kindAliases, listEntryFields, timelineActions } from "../../../sim/faults/timeline-entry.ts";
+import {
+  kindAliases,
+  listEntryFields,
+  timelineActions,
+} from "../../../sim/faults/timeline-entry.ts";
 import { durationPattern, mapping, reference } from "./schema-parts.ts";
 
 const timeText = (sign: string) => ({

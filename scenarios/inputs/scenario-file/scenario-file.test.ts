@@ -166,7 +166,7 @@ test("without expect, the run checks guarantees and says that a cut-off outage i
   );
   t.regex(
     sentence,
-    /^dynamodb served [\d.]+ % of the requests, its longest write outage was at least .*, and it lost no acknowledged writes\.$/,
+    /^dynamodb served [\d.]+ % of requests and lost no acknowledged writes; its longest write outage was at least \d/,
   );
   t.true(cases[0]!.properties.some(({ name }) => name === "linearizable"));
 });

@@ -27,7 +27,7 @@ export const checkerData = process.env.CHECKER_DATA
 /** @type {Readonly<Record<string, () => string | undefined>>} */
 const programs = {
   ...Object.fromEntries(
-    ["aws", "bash", "mysqld", "postgres", "redis-server", "sh"].map((name) => [
+    ["aws", "bash", "mongod", "mysqld", "postgres", "redis-server", "sh"].map((name) => [
       name,
       () => findPrograms(name)[0],
     ]),

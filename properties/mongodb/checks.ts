@@ -13,6 +13,7 @@ import { mongodbResponsesMatchOplog } from "./invariants/mongodb-responses-match
 import { mongodbSessionsAreCausal } from "./invariants/mongodb-sessions-are-causal.ts";
 import { mongodbTransactionsExpire } from "./invariants/mongodb-transactions-expire.ts";
 import { mongodbVotesAreBinding } from "./invariants/mongodb-votes-are-binding.ts";
+import { mongodbWritesApplyOnce } from "./invariants/mongodb-writes-apply-once.ts";
 import { mongodbWritesReachTheirConcern } from "./invariants/mongodb-writes-reach-their-concern.ts";
 import { recordMongodb } from "./metrics.ts";
 import * as pictures from "./visualization.ts";
@@ -29,6 +30,7 @@ export const mongodbChecks: SystemChecks = {
     mongodbCommitPointIsSafe,
     mongodbDocumentsMatchOplog,
     mongodbResponsesMatchOplog,
+    mongodbWritesApplyOnce,
     mongodbSessionsAreCausal,
     mongodbMigrationsUseCommittedData,
     mongodbTransactionsExpire,

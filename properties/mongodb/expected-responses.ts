@@ -46,9 +46,7 @@ export interface PendingRequest {
 interface Exchange<Response = Done> {
   readonly arrival: PendingRequest;
   readonly response: Response;
-  /**
-   * The operation time. Only sessions and routers receive it, and only their reads can be deferred.
-   */
+  /** The operation time, which is absent if the response went directly to the client. */
   readonly at: number | undefined;
   readonly state: Readonly<MemberState>;
   readonly tree: OplogTree;
@@ -61,7 +59,6 @@ interface OpenTransaction {
 
 export class ResponseChecker {
   private readonly transactions = new Map<RequestId, OpenTransaction>();
-  private readonly executed = new Set<RequestId>();
 
   /** Returns what is wrong with a response, if anything. */
   check(exchange: Exchange<Done | Rejected>): string | undefined {
@@ -86,8 +83,6 @@ export class ResponseChecker {
           return compareValue(itemName(item), response.parts?.[index]?.value, expected);
         });
       default:
-        if (this.executed.has(request.request)) return "the request was executed twice";
-        this.executed.add(request.request);
         return checkWrite(request as Write | TransactWrite, done);
     }
   }
@@ -133,7 +128,7 @@ function checkWrite(
   const before = tree.previous(at);
   const entry = tree.entryAt(at);
   // Skip a replayed response whose entry is not the original. After a range migration, the original
-  // entry of a retried transaction is in the donor shard's oplog.
+  // entry of a retried write is in the donor shard's oplog.
   if (response.replayed && entry?.changes.every((each) => each.request === undefined))
     return undefined;
   const expected = new Map<string, ItemContent>();
@@ -153,7 +148,9 @@ function checkWrite(
     if (problem !== undefined) return problem;
   }
   const changes = entry?.changes ?? [];
-  if (changes.some(({ key, isInternal }) => isInternal && tree.read(key, before) !== undefined)) {
+  const isRepeated = ({ key, isInternal }: (typeof changes)[number]): boolean =>
+    isInternal === true && tree.read(key, before) !== undefined;
+  if (request.kind === "transact-write" && changes.some(isRepeated)) {
     return "an earlier attempt of the transaction had already committed";
   }
   return compareChanges(

@@ -26,7 +26,7 @@ import type { Timing } from "../timing.ts";
 import { groupReplicaSets } from "./copies.ts";
 import { mongodbMembersConverge } from "./finals/mongodb-members-converge.ts";
 import { trackOplogs } from "./oplog-tree.ts";
-import { getDefaultWriteConcern } from "./rules/write-concern.ts";
+import { getDefaultWriteConcern, isWriteMajority } from "./rules/write-concern.ts";
 
 export function mongodbTiming(settings: SettingValues): Timing {
   const read = (name: string): Duration => parseDuration(settings[name]!)!;
@@ -192,7 +192,6 @@ function explainNoRecovery(run: RunConditions): string | undefined {
   for (const set of groupReplicaSets(world).values()) {
     const states = set.map(({ state }) => state);
     const withData = states.filter(({ spec }) => !spec.isArbiter);
-    if (2 * withData.length <= states.length) return "the members with data are not a majority";
     const isSteppingDown = states.some(
       ({ leading, at }) =>
         leading?.handingOverSince !== undefined && at - leading.handingOverSince < seconds(10),
@@ -200,7 +199,7 @@ function explainNoRecovery(run: RunConditions): string | undefined {
     if (isSteppingDown && states.filter(({ spec }) => spec.priority > 0).length === 1)
       return "a step-down without an electable secondary blocks writes for 10 s";
     const empty = withData.filter(({ role, last }) => role === "initial-sync" && last === 0);
-    if (2 * empty.length > states.length && faults.length > 0)
+    if (isWriteMajority(empty.length, states.map(({ spec }) => spec)) && faults.length > 0)
       return "a majority of a replica set restarted with empty disks, so an operator must restore it";
     if (settings.chaining === "on" || states.some(({ leading }) => leading !== undefined)) continue;
     const newest = Math.max(...states.map(({ last }) => last));

@@ -5,6 +5,7 @@ import type { Invariant } from "../../property.ts";
 import { formatOpTime, getOpTimeTerm } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 import { ReplicationProgress } from "../replication-progress.ts";
+import { isWriteMajority } from "../rules/write-concern.ts";
 
 /**
  * Checks what every member believes to be committed, before any client depends on it. `onOccasion`
@@ -50,7 +51,7 @@ export const mongodbCommitPointIsSafe: Invariant = {
         return report("the primary of that term did not commit it");
       const where = setup.config.majorityJournaled ? "journal" : "memory";
       const holders = progress.findHolders(where, committed, state, tree);
-      if (2 * holders.length > setup.members.length) return undefined;
+      if (isWriteMajority(holders.length, setup.members)) return undefined;
       return report(
         `it is in the ${where} of only ${holders.length} of ${counted(setup.members.length, "member")}`,
       );

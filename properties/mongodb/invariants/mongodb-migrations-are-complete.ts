@@ -105,7 +105,7 @@ function compareRange(
     if (isSameContent(original?.change, copy)) return undefined;
     const { of, isInternal } = original?.change ?? copy!;
     // A transaction record belongs to the range if its transaction wrote there.
-    const belongs = isInternal
+    const belongs = isInternal && of === undefined
       ? donor.tree
           .entryAt(original?.at ?? 0)
           ?.changes.some(

@@ -15,7 +15,7 @@ export const mongodbResponsesMatchOplog: Invariant = {
   kind: "invariant",
   name: "mongodb-responses-match-oplog",
   statement:
-    "Reads, queries and scans return what their read concern allows, writes are logged once and as requested, and transactions have snapshot isolation.",
+    "Reads, queries and scans return what their read concern allows, writes are logged as requested, and transactions have snapshot isolation.",
   source: "MongoDB's manual, read concern, and transactions",
   watches: [member],
   onOccasion: true,
@@ -50,8 +50,8 @@ export const mongodbResponsesMatchOplog: Invariant = {
         if (response.kind !== "done" && response.kind !== "rejected") continue;
         const arrival = pending.get(response.request);
         const envelope = message.kind === "answer" ? message : undefined;
-        // Skip a response to an earlier copy of the request. A router may repeat a scatter-gather
-        // query before this member has responded.
+        // Skip a response to an earlier copy of the request. A driver may retry it
+        // before this member has responded.
         if (arrival === undefined || (envelope?.turn ?? arrival.turn) !== arrival.turn) continue;
         pending.delete(response.request);
         count();

@@ -35,7 +35,7 @@ export const mongodbWritesReachTheirConcern: Invariant = {
         const where = config.majorityJournaled || concern === "journaled" ? "journal" : "memory";
         const holders = progress.findHolders(where, at, state, tree);
         const counts = { journals: holders.length, isOnPrimarysDisk: holders.includes(address) };
-        if (satisfiesWriteConcern({ concern, members: members.length, ...counts })) continue;
+        if (satisfiesWriteConcern({ concern, members, ...counts })) continue;
         return `write ${formatOpTime(at)} was acknowledged as ${concern} when it was in the ${where} of ${holders.length} of ${counted(members.length, "member")}`;
       }
       return undefined;

@@ -3,7 +3,7 @@ import type { WriteConcern } from "../../../sim/systems/mongodb/concerns.ts";
 /** The members that have a write at the time it is acknowledged. */
 export interface WriteHolders {
   readonly concern: string;
-  readonly members: number;
+  readonly members: readonly { readonly isArbiter: boolean }[];
   /**
    * The number of members that have journaled the write. `isOnPrimarysDisk` says whether the
    * primary is one of them.
@@ -11,6 +11,13 @@ export interface WriteHolders {
   readonly journals: number;
   readonly isOnPrimarysDisk: boolean;
 }
+
+/**
+ * Whether this many copies are a majority of the voting members, or all data-bearing members. See
+ * "Calculating Majority for Write Concern" in MongoDB's manual.
+ */
+export const isWriteMajority = (copies: number, members: WriteHolders["members"]): boolean =>
+  2 * copies > members.length || copies >= members.filter(({ isArbiter }) => !isArbiter).length;
 
 /** Whether these members satisfy the write concern, as defined in MongoDB's manual. */
 export function satisfiesWriteConcern({
@@ -23,7 +30,7 @@ export function satisfiesWriteConcern({
   const copies = isOnPrimarysDisk ? journals : journals + 1;
   switch (concern) {
     case "majority":
-      return 2 * journals > members;
+      return isWriteMajority(journals, members);
     case "journaled":
       return isOnPrimarysDisk;
     case "w:3":

@@ -11,6 +11,7 @@ import { mongodbMajorityStays } from "../../../properties/mongodb/invariants/mon
 import { mongodbOnePrimaryATerm } from "../../../properties/mongodb/invariants/mongodb-one-primary-a-term.ts";
 import { mongodbPrimaryReachesAMajority } from "../../../properties/mongodb/invariants/mongodb-primary-reaches-a-majority.ts";
 import { mongodbPriority0NeverLeads } from "../../../properties/mongodb/invariants/mongodb-priority-0-never-leads.ts";
+import { mongodbWritesApplyOnce } from "../../../properties/mongodb/invariants/mongodb-writes-apply-once.ts";
 import { mongodbWritesReachTheirConcern } from "../../../properties/mongodb/invariants/mongodb-writes-reach-their-concern.ts";
 import type { Property } from "../../../properties/property.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
@@ -44,6 +45,7 @@ const fastElections: Options = {
   electionTimeout: seconds(1),
   heartbeatEvery: ms(200),
   heartbeatTimeout: seconds(1),
+  socketTimeout: seconds(1),
 };
 
 const createReproduction = ({
@@ -155,7 +157,9 @@ export default [
     mix: { get: 0.2, conditionalPut: 0.8 },
     keys: 1,
   }),
+  // The session records of retryable writes would also catch the duplicates.
   defineBug("no-duplicate-filter", linearizable, {
+    options: { retryWrites: false },
     mix: { get: 0.2, update: 0.8 },
     faults: [duplication({ from: seconds(1), until: seconds(4) })],
   }),
@@ -174,11 +178,17 @@ export default [
     faults: [
       packetLoss({
         share: 0.2,
-        between: [["clients-b"], ["storage-a-1"]],
+        between: [["driver-b"], ["storage-a-1"]],
         from: seconds(1),
         until: seconds(5),
       }),
     ],
+  }),
+  // The secondaries are down, so writes time out while they wait for a majority.
+  defineBug("retried-writes-run-twice", mongodbWritesApplyOnce, {
+    mix: { get: 0.2, update: 0.8 },
+    options: { socketTimeout: ms(200) },
+    faults: [crashInZone("b", 1, 1.5), crashInZone("c", 1, 1.5)],
   }),
   // A restarted router has a newer shard map than the others.
   defineBug("old-maps-are-good-enough", linearizable, {

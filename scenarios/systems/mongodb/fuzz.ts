@@ -12,6 +12,8 @@ import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
 import { drawSharedItemTenants } from "../../engine/fuzz/shared-item-tenants.ts";
 import { mongodb } from "../mongodb.ts";
 
+type Layout = Omit<Options, "priorities"> & { readonly priorities?: Record<string, number> };
+
 export const drawMongodbRun: FuzzGenerator = (random) => {
   const isSharded = oneIn(random, 4);
   const zones = ["a", "b", "c", "d", "e"].slice(
@@ -42,6 +44,8 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
       readPreference: pick(random, readPreferences),
       maxStaleness: ms(pick(random, [0, 0, 700])),
       chaining: !oneIn(random, 4),
+      retryWrites: !oneIn(random, 5),
+      retryReads: !oneIn(random, 5),
       flowControl: !oneIn(random, 4),
       oplogEntries: pick(random, [10, 40, 100_000]),
       stepDownAt: ms(hasSuccessor && oneIn(random, 2) ? drawInteger(random, 100, lengthMs) : 0),
@@ -65,7 +69,7 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
       }),
       drawIsolation: !isSharded && oneIn(random, 2) ? () => ({ isolation: "snapshot" }) : undefined,
     }),
-    client: { timeout: ms(pick(random, [200, 400])), attempts: drawInteger(random, 2, 3) },
+    client: { timeout: ms(pick(random, [200, 400, 800])), attempts: drawInteger(random, 2, 3), retryUnknown: pick(random, ["none", "all"] as const) },
     faults: oneIn(random, 2) ? drawElectionChurn(random, zones, electionMs, lengthMs) : [],
     duration: ms(lengthMs),
     finalReads: ms(600),
@@ -87,10 +91,13 @@ const drawTimeouts = (random: RandomStream, electionMs: number): Options => ({
   applyWithin: ms(pick(random, [0, 1, 20, 80])),
   transactionLifetime: ms(pick(random, [50, 300])),
   maxTime: ms(150),
-  serverSelection: ms(pick(random, [20, 150])),
+  serverSelection: ms(pick(random, [20, 150, 600])),
+  socketTimeout: ms(pick(random, [150, 250])),
+  wtimeout: ms(pick(random, [0, 0, 100])),
+  shutdownTimeout: ms(pick(random, [0, 50, electionMs])),
 });
 
-function drawReplicaSet(random: RandomStream, zones: readonly string[]): Options {
+function drawReplicaSet(random: RandomStream, zones: readonly string[]): Layout {
   const others = zones.slice(1);
   return {
     causalSessions: oneIn(random, 2),
@@ -102,7 +109,7 @@ function drawReplicaSet(random: RandomStream, zones: readonly string[]): Options
 }
 
 /** Ranges hold only a few documents, so the balancer keeps migrating them during the workload. */
-function drawCluster(random: RandomStream): Options {
+function drawCluster(random: RandomStream): Layout {
   const [shards, shardMembers] = pick(random, [
     [2, 3],
     [2, 3],

@@ -62,6 +62,10 @@ export const bugs = {
     mistake: "A transaction that is retried with the same session transaction number runs again.",
     caughtBy: "linearizable",
   },
+  "retried-writes-run-twice": {
+    mistake: "A primary executes a retryable write again although its session has a record of it.",
+    caughtBy: "mongodb-writes-apply-once",
+  },
   "old-maps-are-good-enough": {
     mistake: "A shard serves requests that were routed with a stale cluster map.",
     caughtBy: "linearizable",

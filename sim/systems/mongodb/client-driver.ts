@@ -1,29 +1,33 @@
 /**
- * The driver that the clients of one zone use. It discovers the primary and queues a request while
- * no member can serve it. Members respond directly to clients.
+ * The driver that the clients of one zone use. It discovers the primary, queues a request while no
+ * member can serve it, and retries it once after a network error or a stepdown.
  */
 
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { admitOnce, emptyWindow, type ReplayWindow } from "../../parts/replay-window.ts";
 import { describe } from "./describe.ts";
-import type {
-  HelloReply,
-  MongoMessage,
-  NotPrimary,
-  RoutedMongoRequest,
-  SessionResponse,
-} from "./messages.ts";
+import {
+  closeConnections,
+  endAttempt,
+  findAttempt,
+  type InFlightState,
+  onSocketTimer,
+  redirectAttempt,
+  type Sender,
+  trackAttempt,
+} from "./retries/in-flight.ts";
+import type { MongoMessage, RoutedMongoRequest, SessionResponse } from "./messages.ts";
 import type { OpTime } from "./optime.ts";
 import {
+  acceptRequest,
   checkAndRecordDuplicate,
   enqueueRequest,
   type QueuedRequest,
-  type RequestQueueState,
   rejectTimedOutRequests,
   retryQueuedRequests,
   rotateDuplicateFilter,
 } from "./request-queue.ts";
+import { createSessionPool } from "./retries/retryable-writes.ts";
 import {
   dropSilentServers,
   getReadPreference,
@@ -38,10 +42,8 @@ import {
 
 type DriverSetup = TopologyView["setup"];
 
-interface DriverState extends TopologyView, RequestQueueState {
+interface DriverState extends TopologyView, InFlightState {
   readonly setup: DriverSetup;
-  /** Detects network duplicates among the requests that members have sent back as "not-primary". */
-  readonly returned: ReplayWindow;
   /** The oplog position that each client's session has seen. Empty if sessions are off. */
   readonly sessions: Map<Address, OpTime>;
   /** The sequence number of the last request sent. */
@@ -54,7 +56,7 @@ export const clientDriver: Role<DriverState, MongoMessage, never, DriverSetup> =
   name: "driver",
   describe,
 
-  start(_self, setup, _disk, at, effects) {
+  start(self, setup, _disk, at, effects) {
     monitorServers(setup, effects);
     return {
       setup,
@@ -64,7 +66,9 @@ export const clientDriver: Role<DriverState, MongoMessage, never, DriverSetup> =
       waiting: [],
       recent: new Set(),
       older: new Set(),
-      returned: emptyWindow(),
+      pool: createSessionPool(self, at),
+      inFlight: new Map(),
+      isSocketTimerSet: false,
       sessions: new Map(),
       // Start at the clock value so that numbers are not reused after a restart. A driver sends
       // less than one request per microsecond.
@@ -74,21 +78,32 @@ export const clientDriver: Role<DriverState, MongoMessage, never, DriverSetup> =
 
   handle(state, event, effects) {
     const { at } = event;
+    const route = (queued: QueuedRequest): void => routeRequest(state, queued, at, effects);
+    const sender = { state, at, effects, route };
     if (event.kind === "timer") {
       if (event.timer === "give-up") return rejectTimedOutRequests(state, at, effects);
+      if (event.timer === "socket") return onSocketTimer(sender);
       dropSilentServers(state);
+      closeConnections(sender, (member) => !state.servers.has(member));
       rotateDuplicateFilter(state);
       return monitorServers(state.setup, effects);
     }
     if (event.kind !== "message") return;
     const { from, message } = event;
-    if (message.kind === "hello-reply") return onHelloReply(state, from, message, at, effects);
-    if (message.kind === "not-primary") return onNotPrimary(state, from, message, at, effects);
-    if (message.kind === "answer") return onSessionResponse(state, message, effects);
+    if (message.kind === "hello-reply") {
+      if (noteHello(state, from, message, at)) closeConnections(sender, (each) => each === from);
+      return retryQueuedRequests(state, at, effects, route);
+    }
+    if (message.kind === "not-primary") {
+      const attempt = findAttempt(state, message.request.request, from, message.turn);
+      if (attempt === undefined) return;
+      noteNoPrimary(state, from, message.term);
+      return redirectAttempt(sender, attempt);
+    }
+    if (message.kind === "answer") return onResponse(state, sender, from, message);
     if (!("request" in message && "key" in message)) return;
-    const { request } = message;
-    if (checkAndRecordDuplicate(state, request)) return;
-    routeRequest(state, { client: from, request: message, since: at }, effects);
+    if (checkAndRecordDuplicate(state, message.request)) return;
+    route(acceptRequest(state, from, message, at));
   },
 };
 
@@ -97,62 +112,38 @@ function monitorServers({ members }: DriverSetup, effects: DriverEffects): void 
   effects.setTimer("look", monitorInterval, monitorInterval);
 }
 
-function onSessionResponse(
-  { sessions }: DriverState,
-  { client, response, at }: SessionResponse,
-  effects: DriverEffects,
+function onResponse(
+  state: DriverState,
+  sender: Sender,
+  from: Address,
+  { client, response, at, turn }: SessionResponse,
 ): void {
-  if (at > (sessions.get(client) ?? 0)) sessions.set(client, at);
-  effects.send(client, response);
+  const attempt = findAttempt(state, response.request, from, turn);
+  if (attempt === undefined) return;
+  const { sessions, setup } = state;
+  if (setup.config.causalSessions && at > (sessions.get(client) ?? 0)) sessions.set(client, at);
+  endAttempt(sender, attempt, response);
 }
 
-function onHelloReply(
+function routeRequest(
   state: DriverState,
-  from: Address,
-  reply: HelloReply,
+  queued: QueuedRequest,
   at: LocalTime,
   effects: DriverEffects,
 ): void {
-  noteHello(state, from, reply, at);
-  retryQueuedRequests(state, at, effects, (queued) => routeRequest(state, queued, effects));
-}
-
-function onNotPrimary(
-  state: DriverState,
-  from: Address,
-  { turn, term, client, request }: NotPrimary,
-  at: LocalTime,
-  effects: DriverEffects,
-): void {
-  if (!admitOnce(state.returned, from, turn)) return;
-  noteNoPrimary(state, from, term);
-  routeRequest(state, { client, request, since: at }, effects);
-}
-
-function routeRequest(state: DriverState, queued: QueuedRequest, effects: DriverEffects): void {
-  const { client, request } = queued;
+  const { client, request, retryable } = queued;
   const preference = getReadPreference(request, state.setup.config);
   const to = selectMember(state, preference, effects);
   if (to === undefined) return enqueueRequest(state, queued, effects);
   state.turn += 1;
   const { turn } = state;
   const bytes = "bytes" in request ? request.bytes : 0;
-  let routedRequest: RoutedMongoRequest = { kind: "ask", turn, client, request };
-  if (preference !== "primary") routedRequest = { ...routedRequest, mayBeSecondary: true };
-  if (state.setup.config.causalSessions) routedRequest = withSession(state, routedRequest);
-  effects.send(to, routedRequest, bytes);
-}
-
-/**
- * Marks the request as part of a causal session. A plain read also gets `after`, the oplog position
- * that the member must reach before it responds.
- */
-function withSession(
-  { sessions }: DriverState,
-  routedRequest: RoutedMongoRequest,
-): RoutedMongoRequest {
-  const after = sessions.get(routedRequest.client);
-  return after === undefined || !isPlainRead(routedRequest.request)
-    ? { ...routedRequest, isInSession: true }
-    : { ...routedRequest, isInSession: true, after };
+  // A causal session's read must reflect the oplog position that the session has seen.
+  const after = isPlainRead(request) ? state.sessions.get(client) : undefined;
+  let ask: RoutedMongoRequest = { kind: "ask", turn, client, request, isInSession: true };
+  if (preference !== "primary") ask = { ...ask, mayBeSecondary: true };
+  if (after !== undefined) ask = { ...ask, after };
+  if (retryable !== undefined) ask = { ...ask, retryable };
+  effects.send(to, ask, bytes);
+  trackAttempt({ state, at, effects }, queued, [{ member: to, turn }]);
 }

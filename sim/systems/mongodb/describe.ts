@@ -88,7 +88,10 @@ function formatEntries(entries: readonly Entry[]): string {
   const [first] = entries;
   if (first === undefined) return "nothing";
   if (entries.length > 1) return `${first.term}.${first.lsn} to ${entries.at(-1)!.lsn}`;
+  // Omit the session record that accompanies a client's write.
+  const isClientWrite = first.changes[0]?.request !== undefined;
   const changes = first.changes
+    .filter(({ isInternal }) => !(isInternal && isClientWrite))
     .map(({ key, value, isInternal }) => (isInternal ? ` ${key}` : ` ${key}=${value ?? "nothing"}`))
     .join("");
   return `${first.term}.${first.lsn}${changes || " no-op"}`;

@@ -1,5 +1,6 @@
 import type { Driver } from "../../client/driver.ts";
 import type { SettingInForce } from "../../kernel/system.ts";
+import { ms, seconds } from "../../kernel/time.ts";
 
 /**
  * Describes MongoDB's read and write concerns to clients. The guarantees of a strong read, and of a
@@ -28,7 +29,25 @@ export function mongodbDriver(settings: readonly SettingInForce[]): Driver {
     // The routers of a sharded cluster do not support interactive transactions.
     ...(getSetting("shards") === "0" ? { isolation: { snapshot: "weaker" } as const } : {}),
     retries: {
+      // The driver role performs MongoDB's own retries. These settings describe the application.
+      defaults: {
+        timeout: {
+          default: seconds(60),
+          source:
+            "assumption: timeoutMS is unset by default, but a simulated client needs a limit; serverSelection plus two socket timeouts",
+        },
+        attempts: {
+          default: 1,
+          source: "the application does not retry; the driver does, see retryWrites and retryReads",
+        },
+        retryBase: { default: ms(5), source: "assumption" },
+        retryUnknown: {
+          default: "none",
+          source: "a write that the application repeats is a new write, which may be applied twice",
+        },
+      },
       retried: {
+        "network-error": "transient",
         "time-out": "transient",
         "no-primary": "transient",
         "primary-stepped-down": "transient",

@@ -31,6 +31,7 @@ export function onElectionTimer(state: MemberState, effects: MongoEffects): void
 
 export function startDryRunElection(state: MemberState, effects: MongoEffects): void {
   if (!isElectable(state) || state.role !== "secondary" || state.at < state.quietUntil) return;
+  if (state.isShuttingDown) return;
   effects.mark("dry-run");
   state.standing = { term: state.term, isDryRun: true, votes: new Set([state.self]) };
   requestVotes(state, effects);

@@ -31,7 +31,7 @@ export function tryHandOver(state: MemberState, effects: MongoEffects): void {
   const { leading, last } = state;
   if (leading?.handingOverSince === undefined) return;
   const successor = listOtherMembers(state).find(
-    ({ address, priority }) => priority > 0 && leading.positions.get(address) === last,
+    ({ address, priority }) => priority > 0 && leading.positions.get(address) === last && !state.peers.get(address)?.isShuttingDown,
   );
   if (successor !== undefined) {
     effects.mark("handed-over");
@@ -40,7 +40,20 @@ export function tryHandOver(state: MemberState, effects: MongoEffects): void {
     return effects.send(successor.address, { kind: "stand-now" });
   }
   if (state.at - leading.handingOverSince < catchUpPeriod) return;
+  // A primary that is shutting down steps down even without a successor.
+  if (state.isShuttingDown) return stepDown(state, effects);
   leading.handingOverSince = undefined;
   leading.isWritable = true;
   notifyDrivers(state, effects);
+}
+
+/**
+ * A graceful shutdown (SIGTERM). A primary first hands over. The member then spends the rest of
+ * `shutdownTimeout` in quiesce mode: it replicates and votes, but drivers no longer select it and
+ * it starts no election.
+ */
+export function onShutdownSignal(state: MemberState, effects: MongoEffects): void {
+  state.isShuttingDown = true;
+  if (state.leading === undefined) notifyDrivers(state, effects);
+  else onStepDownRequested(state, effects);
 }

@@ -39,6 +39,7 @@ function createStatus(state: MemberState): Status {
     lastAt: recordAt(log, log.last)?.at ?? (0 as LocalTime),
     committed,
     ...(hasLostData(state) && { hasLostData: true }),
+    ...(state.isShuttingDown && { isShuttingDown: true }),
   };
 }
 

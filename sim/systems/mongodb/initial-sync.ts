@@ -5,7 +5,6 @@
  */
 
 import type { Address } from "../../kernel/role.ts";
-import { majority } from "../../parts/quorum.ts";
 import { recordsBetween } from "../../parts/replicated-log.ts";
 import { getEntryOpTime } from "./entry.ts";
 import {
@@ -17,6 +16,7 @@ import {
 } from "./journal.ts";
 import type { InitialSyncData, MongoEffects } from "./messages.ts";
 import { addEntry, applyUpTo } from "./oplog.ts";
+import { getWriteMajority } from "./oplog-writer.ts";
 import { getOpTimeLsn } from "./optime.ts";
 import { hasLostData, listOtherMembers, type MemberState } from "./state.ts";
 
@@ -54,7 +54,7 @@ function chooseCopySource(state: MemberState): Address | undefined {
     if (peer.hasLostData) membersWithLostData += 1;
     if (peer.last > newest) [source, newest] = [address, peer.last];
   }
-  return membersWithLostData < majority(setup.members.length) ? source : undefined;
+  return membersWithLostData < getWriteMajority(setup) ? source : undefined;
 }
 
 /**

@@ -4,8 +4,8 @@
  * elections. The fields of the member's state are documented in `state.ts`.
  */
 
-import type { Address, Role } from "../../kernel/role.ts";
-import type { Duration, LocalTime } from "../../kernel/time.ts";
+import { type Address, type Role, shutdownSignal } from "../../kernel/role.ts";
+import { type Duration, type LocalTime, minutes } from "../../kernel/time.ts";
 import { emptyWindow } from "../../parts/replay-window.ts";
 import { emptyLog, type Lsn } from "../../parts/replicated-log.ts";
 import { describe } from "./describe.ts";
@@ -16,7 +16,7 @@ import {
   onVotePersisted,
   startDryRunElection,
 } from "./elections.ts";
-import { onStepDownRequested, tryHandOver } from "./hand-over.ts";
+import { onShutdownSignal, onStepDownRequested, tryHandOver } from "./hand-over.ts";
 import { onHeartbeat, sendHeartbeats } from "./heartbeats.ts";
 import { onCheckpointed, onCopy, onCopyRequest, requestInitialSyncCopy } from "./initial-sync.ts";
 import { flushJournal, noteCheckpointed, noteJournaled, replayDiskRecord } from "./journal.ts";
@@ -29,7 +29,7 @@ import {
   reportOplogPosition,
   scheduleSyncSourceCheck,
 } from "./oplog-fetcher.ts";
-import { advanceCommitPoint, onPosition, writePeriodicNoop } from "./oplog-writer.ts";
+import { advanceCommitPoint, onPosition, onWriteConcernTimer, writePeriodicNoop } from "./oplog-writer.ts";
 import { getOpTimeTerm, zeroOpTime } from "./optime.ts";
 import { catchUp, onMajorityTimer, startAcceptingWrites } from "./primary.ts";
 import { onClientRequest, onFlowTimer, resumeWaitingRequests } from "./requests.ts";
@@ -132,6 +132,8 @@ const timerHandlers: Readonly<Record<string, (state: MemberState, effects: Mongo
     "step-down": onStepDownRequested,
     resend: (state, effects) => onResend(state, effects),
     flow: onFlowTimer,
+    wtimeout: onWriteConcernTimer,
+    [shutdownSignal]: onShutdownSignal,
     "ask-map": requestClusterMap,
     balance: startBalancerRound,
     move: onMoveTimer,
@@ -148,6 +150,7 @@ const timerHandlers: Readonly<Record<string, (state: MemberState, effects: Mongo
 export const member: Role<MemberState, MongoMessage, MongoRecord, MemberSetup> = {
   name: "member",
   describe,
+  shutdownTime: ({ config }) => config.shutdownTimeout,
 
   start(self, setup, { records, restarted }, at, effects) {
     const state = createMemberState(self, setup, at);
@@ -191,6 +194,7 @@ function createMemberState(self: Address, setup: MemberSetup, at: LocalTime): Me
     self,
     setup,
     spec,
+    startedAt: at,
     at,
     clock: at,
     role: spec.isArbiter ? "arbiter" : "secondary",
@@ -212,7 +216,8 @@ function createMemberState(self: Address, setup: MemberSetup, at: LocalTime): Me
     },
     peers: new Map(),
     primary: undefined,
-    primaryAt: at,
+    // Starting is no evidence of a primary, and must not postpone the other members' elections.
+    primaryAt: (at - setup.config.electionTimeout - minutes(1)) as LocalTime,
     source: undefined,
     heardSourceAt: at,
     askedAgainAt: 0 as LocalTime,

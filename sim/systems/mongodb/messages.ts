@@ -11,6 +11,12 @@ import type { ClusterMessage } from "./sharding/messages.ts";
 /** A standalone request or a step of a transaction. */
 export type MongoRequest = Request | SessionRequest;
 
+/** Identifies a retryable write across its attempts (`lsid` and `txnNumber`). */
+export interface TransactionNumber {
+  readonly session: string;
+  readonly txnNumber: number;
+}
+
 /** A client's request, sent from its driver to a member. */
 export interface RoutedMongoRequest {
   readonly kind: "ask";
@@ -20,7 +26,7 @@ export interface RoutedMongoRequest {
   readonly request: MongoRequest;
   /** Set for a read that a secondary may serve. */
   readonly mayBeSecondary?: true;
-  /** Set if the response must go through the driver, which tracks the session. */
+  /** Set if the response must go through the driver, which tracks the session and retries. */
   readonly isInSession?: true;
   /** The optime that the session has seen. A read must reflect everything up to it. */
   readonly after?: OpTime;
@@ -29,8 +35,8 @@ export interface RoutedMongoRequest {
    * not matter.
    */
   readonly shardVersion?: number;
-  /** Set if the request also went to other shards, so the response must identify the request. */
-  readonly isPart?: true;
+  /** Set for a retryable write. */
+  readonly retryable?: TransactionNumber;
 }
 
 /** The member is not the primary or is not ready yet. The request had no effect. */
@@ -53,7 +59,7 @@ export interface SessionResponse {
   readonly response: Response;
   /** The optime that the response reflects. */
   readonly at: OpTime;
-  /** For a partial response: the request's `turn`. */
+  /** The `turn` of the attempt that this responds to. */
   readonly turn?: number;
 }
 
@@ -67,6 +73,8 @@ export interface Hello {
 
 export interface HelloReply {
   readonly kind: "hello-reply";
+  /** Changes when the member restarts (topologyVersion.processId). */
+  readonly processId: number;
   readonly term: number;
   readonly isPrimary: boolean;
   /** True if the member can serve reads. */
@@ -145,6 +153,8 @@ export interface Status {
   readonly isCatchingUp: boolean;
   /** Set if the member restarted with an empty disk and has not yet copied the data. */
   readonly hasLostData?: true;
+  /** Set during a graceful shutdown, when the member cannot become the primary. */
+  readonly isShuttingDown?: true;
   readonly primary: PrimarySeen;
   /** The optime of the member's newest oplog entry. */
   readonly last: OpTime;

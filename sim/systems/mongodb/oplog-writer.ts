@@ -6,6 +6,7 @@
  */
 
 import type { Address } from "../../kernel/role.ts";
+import { after, type Duration } from "../../kernel/time.ts";
 import { majority, positionReachedBy } from "../../parts/quorum.ts";
 import { type Lsn, recordAt } from "../../parts/replicated-log.ts";
 import { getImplicitWriteConcern, getRequiredCopies, type WriteConcern } from "./concerns.ts";
@@ -60,16 +61,53 @@ export const needsDisk = ({ setup }: MemberState, concern: WriteConcern): boolea
 
 /** Acknowledges a write as soon as its write concern is met. */
 export function respondWhenConcernMet(
-  { leading }: MemberState,
+  state: MemberState,
   concern: WriteConcern,
   waiter: Waiter,
   effects: MongoEffects,
 ): void {
-  if (concern === "majority") leading!.waiting.push(waiter);
-  else if (concern === "w:0" || concern === "w:1") {
+  if (concern === "w:0" || concern === "w:1") {
     effects.mark("write-acknowledged");
-    sendResponse(waiter.to, waiter.response, waiter.upTo, effects);
-  } else leading!.counting.push({ ...waiter, concern });
+    return sendResponse(waiter.to, waiter.response, waiter.upTo, effects);
+  }
+  // Error code 100. The write itself stays applied.
+  if (getRequiredCopies(concern) > countDataMembers(state.setup))
+    return failWaiter(waiter, "unsatisfiable-write-concern", effects);
+  const leading = state.leading!;
+  const { wtimeout } = state.setup.config;
+  const timed = wtimeout === 0 ? waiter : { ...waiter, deadline: after(state.at, wtimeout) };
+  if (concern === "majority") leading.waiting.push(timed);
+  else leading.counting.push({ ...timed, concern });
+  if (wtimeout === 0 || leading.isTimingWaiters) return;
+  leading.isTimingWaiters = true;
+  effects.setTimer("wtimeout", wtimeout, wtimeout);
+}
+
+const countDataMembers = ({ members }: MemberSetup): number =>
+  members.reduce((count, { isArbiter }) => (isArbiter ? count : count + 1), 0);
+
+/** Arbiters count toward the majority, but a write never needs more than all data members. */
+export const getWriteMajority = (setup: MemberSetup): number =>
+  Math.min(majority(setup.members.length), countDataMembers(setup));
+
+const failWaiter = ({ to, response, upTo }: Waiter, reason: string, effects: MongoEffects): void =>
+  sendResponse(to, { kind: "failed", request: response.request, reason }, upTo, effects);
+
+/** Fails the writes that have waited for `wtimeout` (error code 64). They stay applied. */
+export function onWriteConcernTimer({ leading, at }: MemberState, effects: MongoEffects): void {
+  if (leading === undefined) return;
+  let next = Number.POSITIVE_INFINITY;
+  const keepsWaiting = (waiter: Waiter): boolean => {
+    const { deadline = Number.POSITIVE_INFINITY } = waiter;
+    if (deadline > at) next = Math.min(next, deadline);
+    else failWaiter(waiter, "write-concern-timeout", effects);
+    return deadline > at;
+  };
+  leading.waiting = leading.waiting.filter(keepsWaiting);
+  leading.counting = leading.counting.filter(keepsWaiting);
+  leading.isTimingWaiters = Number.isFinite(next);
+  if (leading.isTimingWaiters)
+    effects.setTimer("wtimeout", (next - at) as Duration, (next - at) as Duration);
 }
 
 /** Sends a message to another node once a majority has the given optime. */
@@ -129,7 +167,7 @@ export function onPosition(
 export function advanceCommitPoint(state: MemberState, effects: MongoEffects): void {
   const { leading, setup, term, committed } = state;
   if (leading === undefined) return;
-  const needed = majority(setup.members.length);
+  const needed = getWriteMajority(setup);
   const reached = positionReachedBy(
     buggy(state, "majority-counts-one-short") ? needed - 1 : needed,
     [getReportedPosition(state), ...leading.positions.values()],

@@ -3,19 +3,28 @@
  * duplicate requests.
  */
 
+import type { FailReason, Response } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import type { MongoMessage, MongoRequest } from "./messages.ts";
+import type { MongoMessage, MongoRequest, TransactionNumber } from "./messages.ts";
+import { assignTransactionNumber, type SessionPool } from "./retries/retryable-writes.ts";
+import { isPlainRead } from "./server-selection.ts";
 import type { Config } from "./settings.ts";
 
 export interface QueuedRequest {
   readonly client: Address;
   readonly request: MongoRequest;
+  /** When server selection began for this attempt. */
   readonly since: LocalTime;
+  /** Set for a retryable write. */
+  readonly retryable?: TransactionNumber;
+  /** Set for a retry: the error of the first attempt. */
+  readonly firstError?: FailReason;
 }
 
 export interface RequestQueueState {
   readonly setup: { readonly config: Config };
+  readonly pool: SessionPool;
   /** In arrival order. */
   waiting: QueuedRequest[];
   /** Request IDs from the last two monitoring intervals, used to detect network duplicates. */
@@ -24,6 +33,37 @@ export interface RequestQueueState {
 }
 
 type SenderEffects = Effects<MongoMessage, never>;
+
+export const computePageBytes = (response: Response): number =>
+  response.kind === "done"
+    ? (response.page?.items ?? []).reduce((sum, { bytes }) => sum + bytes, 0)
+    : 0;
+
+export function acceptRequest(
+  { pool, setup }: RequestQueueState,
+  client: Address,
+  request: MongoRequest,
+  since: LocalTime,
+): QueuedRequest {
+  const retryable = assignTransactionNumber(pool, request, setup.config);
+  return retryable === undefined ? { client, request, since } : { client, request, since, retryable };
+}
+
+/** Sends the final response to the client and releases the request's session. */
+export function finishRequest(
+  { pool }: RequestQueueState,
+  { client, request, retryable, firstError }: QueuedRequest,
+  response: Response,
+  effects: SenderEffects,
+): void {
+  if (retryable !== undefined) pool.idle.push(retryable.session);
+  // A rejected retry does not prove that the first attempt of a write had no effect, so the client
+  // gets the first error.
+  if (response.kind === "rejected" && firstError !== undefined && !isPlainRead(request)) {
+    return effects.send(client, { kind: "failed", request: request.request, reason: firstError });
+  }
+  effects.send(client, response, computePageBytes(response));
+}
 
 export function checkAndRecordDuplicate(state: RequestQueueState, request: number): boolean {
   if (state.recent.has(request) || state.older.has(request)) return true;
@@ -62,9 +102,10 @@ export function rejectTimedOutRequests(
   effects: SenderEffects,
 ): void {
   const { waiting, setup } = state;
-  state.waiting = waiting.filter(({ client, request, since }) => {
-    if (at - since < setup.config.serverSelection) return true;
-    effects.send(client, { kind: "rejected", request: request.request, reason: "no-primary" });
+  state.waiting = waiting.filter((queued) => {
+    if (at - queued.since < setup.config.serverSelection) return true;
+    const { request } = queued.request;
+    finishRequest(state, queued, { kind: "rejected", request, reason: "no-primary" }, effects);
     return false;
   });
   scheduleSelectionTimeout(state, at, effects);

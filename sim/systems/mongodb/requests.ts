@@ -21,6 +21,7 @@ import {
 } from "./oplog-writer.ts";
 import { onRead, takeReadyReads } from "./reads.ts";
 import { getRecipient, sendResponse } from "./responses.ts";
+import { createRetryRecord, findEarlierAttempt } from "./retries/retryable-writes.ts";
 import { admitByShardVersion, takeRequestsWithMap } from "./sharding/ownership.ts";
 import { runReadTransaction, runWriteTransaction } from "./single-request-transactions.ts";
 import { buggy, isAwaited, type MemberState, type WaitingRequest } from "./state.ts";
@@ -132,6 +133,18 @@ function onWrite(
     (request.consistency as WriteConcern | undefined) ?? getDefaultWriteConcern(setup);
   const to = getRecipient(from, ask);
   const key = formatDocumentName(request);
+  const { retryable } = ask;
+  const earlier = retryable && findEarlierAttempt(state, retryable, request);
+  // The driver has abandoned an attempt that is too old, so it needs no response.
+  if (earlier === "too-old") return effects.mark("retry-too-old");
+  if (earlier !== undefined && !buggy(state, "retried-writes-run-twice")) {
+    effects.mark("retry-recognized");
+    const response = { kind: "done", request: request.request, ...earlier, replayed: true } as const;
+    // The retry also waits for its write concern. The no-op commits the first attempt's entry, even
+    // if that entry is from an earlier term.
+    const upTo = writeEntry(state, [], needsDisk(state, concern), effects);
+    return respondWhenConcernMet(state, concern, { upTo, to, response }, effects);
+  }
   if (isWrittenByOpenTransaction(state, key)) {
     effects.mark("waits-for-a-transaction");
     state.leading!.blocked = [...state.leading!.blocked, { from, ask, since: state.at }];
@@ -150,7 +163,11 @@ function onWrite(
     return respondWhenConcernMet(state, concern, { upTo, to, response }, effects);
   }
   const change = computeChange(request, before, request.request);
-  const upTo = writeEntry(state, [change], needsDisk(state, concern), effects);
+  const changes =
+    retryable === undefined
+      ? [change]
+      : [change, createRetryRecord(setup, retryable, request, change.value)];
+  const upTo = writeEntry(state, changes, needsDisk(state, concern), effects);
   const response = {
     kind: "done",
     request: request.request,

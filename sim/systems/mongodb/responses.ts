@@ -10,16 +10,15 @@ export interface Recipient {
    * The driver that tracks the session, or undefined if the response goes directly to the client.
    */
   readonly session: Address | undefined;
-  /** For a partial response from one shard: the router's sequence number of the request. */
-  readonly turn?: number;
+  /** The driver's sequence number of the attempt. */
+  readonly turn: number;
 }
 
 export function getRecipient(
   driver: Address,
-  { client, isInSession, isPart, turn }: RoutedMongoRequest,
+  { client, isInSession, turn }: RoutedMongoRequest,
 ): Recipient {
-  const recipient = { client, session: isInSession === true ? driver : undefined };
-  return isPart === true ? { ...recipient, turn } : recipient;
+  return { client, session: isInSession === true ? driver : undefined, turn };
 }
 
 /** Sends a response. `at` is the oplog position that it reflects, which the session records. */
@@ -31,8 +30,5 @@ export function sendResponse(
   bytes = 0,
 ): void {
   if (session === undefined) effects.send(client, response, bytes);
-  else {
-    const envelope = { kind: "answer", client, response, at } as const;
-    effects.send(session, turn === undefined ? envelope : { ...envelope, turn }, bytes);
-  }
+  else effects.send(session, { kind: "answer", client, response, at, turn }, bytes);
 }

@@ -12,6 +12,7 @@ import type { Config, ReadPreference } from "./settings.ts";
 
 /** A member's latest reply to a hello message. */
 export interface ServerDescription {
+  readonly processId: number;
   readonly term: number;
   readonly isPrimary: boolean;
   readonly isReadable: boolean;
@@ -89,14 +90,17 @@ function isFreshEnough(
   return staleness + monitorInterval <= maxStaleness;
 }
 
+/** Returns true if the member has restarted since its previous reply. */
 export function noteHello(
   state: TopologyView,
   from: Address,
   { kind: _, ...description }: HelloReply,
   at: LocalTime,
-): void {
+): boolean {
+  const previous = state.servers.get(from);
   state.servers.set(from, { ...description, toldAt: at, isHeard: true });
   updateTopology(state);
+  return previous !== undefined && previous.processId !== description.processId;
 }
 
 /** Records that a member reported in this term that it is not the primary. */

@@ -4,9 +4,10 @@
  */
 
 import { minutes, ms, seconds } from "../../kernel/time.ts";
-import { choice, count, defaults, duration, onOff, type Values } from "../../parts/setting.ts";
+import { choice, count, defaults, duration, onOff, text, type Values } from "../../parts/setting.ts";
 import type { Bug } from "./bugs.ts";
 import { type ReadConcern, readConcerns, type WriteConcern, writeConcerns } from "./concerns.ts";
+import { parseNames, parsePriorities } from "./member-layout.ts";
 
 export const readPreferences = [
   "primary",
@@ -21,10 +22,30 @@ export type ReadPreference = (typeof readPreferences)[number];
 export const settings = {
   writes: choice<WriteConcern | "implicit">({
     default: "implicit",
+    native: "writeConcern",
     words: ["implicit", ...writeConcerns],
     meaning:
       "Default write concern. implicit means majority, or w:1 if arbiters could make a majority unreachable.",
     source: "manual, default read and write concerns; before 5.0 it was w:1",
+  }),
+  wtimeout: duration({
+    default: ms(0),
+    native: ["wtimeoutMS", "wTimeoutMS"],
+    bareUnit: "ms",
+    meaning:
+      "How long a write waits for its write concern before it returns an error. The write stays applied. 0 means no limit.",
+    source: "manual, write concern",
+  }),
+  retryWrites: onOff({
+    default: true,
+    meaning:
+      "Whether a driver retries a write once after a network error or a stepdown. The primary recognizes the retry and does not apply it twice.",
+    source: "driver default; manual, retryable writes",
+  }),
+  retryReads: onOff({
+    default: true,
+    meaning: "Whether a driver retries a read once after a network error or a stepdown.",
+    source: "driver default; manual, retryable reads",
   }),
   strongReads: choice<ReadConcern>({
     default: "linearizable",
@@ -46,24 +67,54 @@ export const settings = {
   }),
   maxStaleness: duration({
     default: ms(0),
+    native: "maxStalenessSeconds",
+    bareUnit: "s",
     meaning:
       "maxStalenessSeconds: maximum replication lag of a secondary that serves reads. 0 means no limit.",
     source: "driver default; real drivers reject values between 0 and 90 s",
   }),
   causalSessions: onOff({
     default: false,
+    native: "causalConsistency",
     meaning:
       "Whether each client uses a causally consistent session, whose reads reflect everything that it has read and written.",
     source: "driver default for requests without an explicit session",
   }),
+  priorities: text({
+    default: "none",
+    expected: "zones or machines with priorities from 0 to 1000, such as a:2,storage-b-1:0.5",
+    isValid: (value) => parsePriorities(value) !== undefined,
+    meaning:
+      "Election priorities by zone or machine, such as a:2,storage-b-1:0.5. Other members have priority 1.",
+    source: "manual, replica set configuration, members[n].priority",
+  }),
+  arbiters: text({
+    default: "none",
+    expected: "zones or machines, such as c or storage-b-2,storage-c-1",
+    isValid: (value) => parseNames(value) !== undefined,
+    meaning: "The zones or machines whose members are arbiters, which vote but hold no data.",
+    source: "manual, replica set configuration, members[n].arbiterOnly",
+  }),
+  firstLeader: text({
+    default: "auto",
+    expected: "a zone or machine, such as b",
+    isValid: (value) => parseNames(value)?.length === 1,
+    meaning:
+      "The zone or machine of the first primary. auto means the first electable member.",
+    source: "chosen by the scenario",
+  }),
   heartbeatEvery: duration({
     default: seconds(2),
+    native: "heartbeatIntervalMillis",
+    bareUnit: "ms",
     least: ms(10),
     meaning: "heartbeatIntervalMillis: how often members send heartbeats to each other.",
     source: "repl_set_config.cpp",
   }),
   electionTimeout: duration({
     default: seconds(10),
+    native: "electionTimeoutMillis",
+    bareUnit: "ms",
     least: ms(50),
     meaning:
       "electionTimeoutMillis: how long a secondary waits without a primary before it starts an election (plus up to 15% jitter), and how long a primary waits without a majority before it steps down.",
@@ -71,6 +122,8 @@ export const settings = {
   }),
   heartbeatTimeout: duration({
     default: seconds(10),
+    native: "heartbeatTimeoutSecs",
+    bareUnit: "s",
     least: ms(50),
     meaning:
       "heartbeatTimeoutSecs: how long a member can go without responding before it is considered down.",
@@ -78,12 +131,16 @@ export const settings = {
   }),
   catchUpTimeout: duration({
     default: minutes(1_440),
+    native: "catchUpTimeoutMillis",
+    bareUnit: "ms",
     meaning:
       "catchUpTimeoutMillis: how long a new primary may spend fetching newer writes from other members.",
     source: "repl_set_config.cpp: -1 (no limit), modeled as one day",
   }),
   catchUpTakeover: duration({
     default: seconds(30),
+    native: "catchUpTakeoverDelayMillis",
+    bareUnit: "ms",
     meaning:
       "catchUpTakeoverDelayMillis: how long a secondary that is ahead of a new primary waits for it to catch up before taking over.",
     source: "repl_set_config.cpp",
@@ -94,25 +151,39 @@ export const settings = {
       "Time from the start of the run at which an operator tells the primary to step down. 0 means never.",
     source: "chosen by the scenario; replSetStepDown",
   }),
+  shutdownTimeout: duration({
+    default: seconds(15),
+    native: "shutdownTimeoutMillisForSignaledShutdown",
+    bareUnit: "ms",
+    meaning:
+      "How long a member keeps running after SIGTERM (a restart fault). A primary hands over first.",
+    source: "server parameter",
+  }),
   chaining: onOff({
     default: true,
+    native: "chainingAllowed",
     meaning: "chainingAllowed: whether a secondary may replicate from another one.",
     source: "repl_set_config.cpp",
   }),
   majorityJournaled: onOff({
     default: true,
+    native: "writeConcernMajorityJournalDefault",
     meaning:
       "writeConcernMajorityJournalDefault: whether a member counts toward a majority only after the write is in its on-disk journal.",
     source: "manual, replica set configuration",
   }),
   noopEvery: duration({
     default: seconds(10),
+    native: "periodicNoopIntervalSecs",
+    bareUnit: "s",
     least: ms(10),
     meaning: "periodicNoopIntervalSecs: how long a primary can be idle before it writes a no-op.",
     source: "server parameter",
   }),
   journalEvery: duration({
     default: ms(100),
+    native: "commitIntervalMs",
+    bareUnit: "ms",
     least: ms(1),
     meaning:
       "commitIntervalMs: how often the journal is flushed to disk if no write is waiting for it.",
@@ -127,18 +198,23 @@ export const settings = {
   }),
   transactionLifetime: duration({
     default: seconds(60),
+    native: "transactionLifetimeLimitSeconds",
+    bareUnit: "s",
     least: ms(1),
     meaning: "transactionLifetimeLimitSeconds: how long a transaction may stay open.",
     source: "server parameter",
   }),
   flowControl: onOff({
     default: true,
+    native: "enableFlowControl",
     meaning:
       "enableFlowControl: whether a primary slows writes while the majority commit point lags far behind.",
     source: "server parameter",
   }),
   flowControlTarget: duration({
     default: seconds(10),
+    native: "flowControlTargetLagSeconds",
+    bareUnit: "s",
     least: ms(10),
     meaning:
       "flowControlTargetLagSeconds: the target for majority lag. Writes are slowed from half of this value.",
@@ -174,6 +250,7 @@ export const settings = {
   }),
   documentsAtOnce: count({
     default: 1_000,
+    native: "migrateCloneInsertionBatchSize",
     least: 1,
     meaning:
       "migrateCloneInsertionBatchSize: number of documents copied per batch during a range migration.",
@@ -187,28 +264,44 @@ export const settings = {
   }),
   orphansStay: duration({
     default: seconds(900),
+    native: "orphanCleanupDelaySecs",
+    bareUnit: "s",
     meaning:
       "orphanCleanupDelaySecs: how long migrated documents stay on their old shard, for reads that are still in progress.",
     source: "server parameter",
   }),
   maxTime: duration({
-    default: ms(900),
+    default: seconds(15),
+    native: "maxTimeMS",
+    bareUnit: "ms",
     least: ms(1),
     meaning:
       "maxTimeMS: how long a write may wait on the primary for a flow control ticket or for a transaction to end.",
     source:
-      "assumption: shorter than the client timeout; a real server also detects that a client has disconnected",
+      "assumption: equal to socketTimeout; by default MongoDB waits until the client disconnects",
   }),
   rollbackLimit: duration({
     default: minutes(1_440),
+    native: "rollbackTimeLimitSecs",
+    bareUnit: "s",
     meaning:
       "rollbackTimeLimitSecs: the longest time span of writes that a member rolls back automatically.",
     source: "server parameter, 86,400 s; before 4.0 it was 300 MB",
   }),
   serverSelection: duration({
-    default: ms(900),
+    default: seconds(30),
+    native: "serverSelectionTimeoutMS",
+    bareUnit: "ms",
     meaning: "How long a driver waits for a suitable member before it fails a request.",
-    source: "assumption: shorter than the client timeout; serverSelectionTimeoutMS is 30 s",
+    source: "driver default for serverSelectionTimeoutMS",
+  }),
+  socketTimeout: duration({
+    default: seconds(15),
+    native: "socketTimeoutMS",
+    bareUnit: "ms",
+    meaning: "How long a driver waits for the response to one attempt. 0 means no limit.",
+    source:
+      "assumption: real drivers have no limit, but the simulated network does not retransmit a lost message; longer than a failover",
   }),
   oplogEntries: count({
     default: 100_000,

@@ -135,6 +135,8 @@ export interface Waiter {
   readonly upTo: OpTime;
   readonly to: Recipient;
   readonly response: Response;
+  /** When the wait for the write concern times out. Absent without a `wtimeout`. */
+  readonly deadline?: LocalTime;
 }
 
 export interface CountingWaiter extends Waiter {
@@ -155,9 +157,11 @@ export interface PrimaryState {
   /** The oplog position that each member has reported. */
   readonly positions: Map<Address, OpTime>;
   /** Requests waiting for a majority, in oplog order. */
-  readonly waiting: Waiter[];
+  waiting: Waiter[];
   /** Writes waiting for a number of members (w:N) or for the journal. */
   counting: CountingWaiter[];
+  /** True while the `wtimeout` timer is set. */
+  isTimingWaiters?: boolean;
   readonly flow: FlowControl;
   /** Open transactions, by the ID of their first request. */
   readonly open: Map<RequestId, OpenTransaction>;
@@ -217,6 +221,9 @@ export interface MemberState {
   readonly self: Address;
   readonly setup: MemberSetup;
   readonly spec: MemberSpec;
+  readonly startedAt: LocalTime;
+  /** Set once a graceful shutdown has begun. */
+  isShuttingDown?: true;
   /**
    * The time of the current event on a monotonic clock (`at`) and on the member's own clock
    * (`clock`).

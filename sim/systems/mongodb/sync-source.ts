@@ -13,7 +13,7 @@ import { computeEntryBytes } from "./journal.ts";
 import type { Batch, CannotTail, MongoEffects, Tail } from "./messages.ts";
 import { getTermAt, hasEntry } from "./oplog.ts";
 import { createOpTime, getOpTimeLsn, getOpTimeTerm, type OpTime } from "./optime.ts";
-import { getPrimarySighting, type MemberState, type Tailer } from "./state.ts";
+import { getPrimarySighting, isUp, type MemberState, type Tailer } from "./state.ts";
 
 /**
  * The maximum number of entries per batch. This is an assumption; MongoDB limits a batch to 16 MB.
@@ -22,7 +22,7 @@ const batchEntries = 500;
 
 /**
  * The retransmission interval, matching TCP's, and the number of unacknowledged retransmissions
- * before a tailer is dropped.
+ * after which the source only probes a tailer, once per heartbeat round.
  */
 const resendAfter = ms(200);
 const maxMisses = 5;
@@ -147,6 +147,15 @@ export function sendCommitPoint(state: MemberState, effects: MongoEffects): void
  */
 export function keepAlive(state: MemberState, effects: MongoEffects): void {
   for (const [to, tailer] of state.tailers) {
+    if (tailer.misses > maxMisses) {
+      // Like a closed connection, the rejection makes the tailer choose a source again.
+      if (!isUp(state, to)) {
+        rejectTail(state, to, "behind", effects);
+        continue;
+      }
+      tailer.next = tailer.has + 1;
+      tailer.isFresh = false;
+    }
     if (!tailer.isFresh) sendBatch(state, to, tailer, effects);
     tailer.isFresh = false;
   }
@@ -160,6 +169,7 @@ export function recordTailerPosition(
 ): void {
   const tailer = state.tailers.get(from);
   if (tailer === undefined || !hasEntry(state, has)) return;
+  if (tailer.misses > maxMisses) scheduleResend(state, effects);
   tailer.misses = 0;
   if (getOpTimeLsn(has) > tailer.has) tailer.has = getOpTimeLsn(has);
   if (tailer.next <= tailer.has) tailer.next = tailer.has + 1;
@@ -182,10 +192,7 @@ export function onResend(state: MemberState, effects: MongoEffects): void {
   for (const [to, tailer] of state.tailers) {
     if (tailer.has < tailer.checked) {
       tailer.misses += 1;
-      if (tailer.misses > maxMisses) {
-        state.tailers.delete(to);
-        continue;
-      }
+      if (tailer.misses > maxMisses) continue;
       effects.mark("entries-sent-again");
       tailer.next = tailer.has + 1;
       sendBatch(state, to, tailer, effects);

@@ -12,21 +12,22 @@ import { settingTexts } from "../../parts/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import { clientDriver } from "./client-driver.ts";
 import { member } from "./member.ts";
-import type { MemberSetup, MemberSpec } from "./member-setup.ts";
+import { checkLayoutNames, createMembers } from "./member-layout.ts";
+import type { MemberSetup } from "./member-setup.ts";
 import { type Config, configure, settings } from "./settings.ts";
 import { router } from "./sharding/router.ts";
 
-/** The replica set's member configuration, by zone. */
+/** The layout settings in structured form. Each name is a zone or a machine. */
 export interface Members {
-  /** The zone of the first primary. Defaults to the first zone. */
+  /** An alias of `firstLeader`. */
   readonly firstPrimary?: string;
-  /** Election priorities by zone. Each defaults to 1. */
-  readonly priorities?: Readonly<Record<string, number>>;
-  /** Zones whose members are arbiters. */
-  readonly arbiters?: readonly string[];
+  /** Election priorities. Each defaults to 1. */
+  readonly priorities?: Readonly<Record<string, number>> | string;
+  /** The members that are arbiters. */
+  readonly arbiters?: readonly string[] | string;
 }
 
-export type Options = Partial<Config> & Members;
+export type Options = Partial<Omit<Config, keyof Members>> & Members;
 
 const { shown, changed } = settingTexts<Config>(settings, bugs);
 
@@ -35,29 +36,40 @@ const flushLatency = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
 /** Throws a RangeError if the members cannot form a replica set. */
 export function mongodb(options: Options = {}): System {
-  const { firstPrimary, priorities, arbiters, ...changes } = options;
-  const config = configure(changes);
+  const { firstPrimary, priorities = {}, arbiters = [], ...changes } = options;
+  const config = configure({
+    ...(firstPrimary !== undefined && { firstLeader: firstPrimary }),
+    priorities:
+      typeof priorities === "string"
+        ? priorities
+        : formatList(Object.entries(priorities).map((entry) => entry.join(":"))),
+    arbiters: typeof arbiters === "string" ? arbiters : formatList(arbiters),
+    ...changes,
+  });
   return {
     name: "mongodb",
     settings: shown(config),
-    deploy: (plan) => deploy(plan, config, options),
+    deploy: (plan) => deploy(plan, config),
     with: (texts) => mongodb({ ...options, ...changed(config, texts) }),
   };
 }
 
-function deploy({ zones }: Plan, config: Config, memberOptions: Members): Deployment {
+const formatList = (items: readonly string[]): string => items.join(",") || "none";
+
+function deploy({ zones }: Plan, config: Config): Deployment {
   const storage = zones.map(({ name: zone, machines }) =>
     Array.from({ length: machines }, (_, index) =>
       createMachine(zone, `storage-${zone}-${index + 1}`),
     ),
   );
+  checkLayoutNames(storage.flat(), config);
   const entry = config.shards === 0 ? "driver" : "router";
   const entries = zones.map(({ name: zone }) => ({ zone, name: `${entry}-${zone}` as Address }));
   const drivers = entries.map(({ name }) => name);
   const layout =
     config.shards === 0
-      ? layOutReplicaSet(storage.flat(), drivers, config, memberOptions)
-      : layOutShardedCluster(storage, drivers, config, memberOptions);
+      ? layOutReplicaSet(storage.flat(), drivers, config)
+      : layOutShardedCluster(storage, drivers, config);
   return {
     machines: [...layout.machines, ...entries],
     placements: layout.placements,
@@ -86,9 +98,8 @@ function layOutReplicaSet(
   machines: readonly StorageMachine[],
   drivers: readonly Address[],
   config: Config,
-  memberOptions: Members,
 ): ClusterLayout {
-  const set = createReplicaSetSetup(machines, drivers, config, memberOptions);
+  const set = createReplicaSetSetup(machines, drivers, config);
   const setup = { members: listDataBearingMembers(set), config };
   return {
     machines,
@@ -103,25 +114,9 @@ function createReplicaSetSetup(
   machines: readonly StorageMachine[],
   drivers: readonly Address[],
   config: Config,
-  { firstPrimary, priorities = {}, arbiters = [] }: Members,
-  /**
-   * The index of the first primary among the electable members. Used only if `firstPrimary` selects
-   * none.
-   */
   primaryIndex = 0,
 ): MemberSetup {
-  const members = machines.map(({ name: address, zone }): MemberSpec => {
-    const isArbiter = arbiters.includes(zone);
-    return { address, isArbiter, priority: isArbiter ? 0 : (priorities[zone] ?? 1) };
-  });
-  const electable = members.filter(({ priority }) => priority > 0);
-  const requestedPrimary = machines.find(({ zone }) => zone === firstPrimary)?.name;
-  const first = requestedPrimary ?? electable[primaryIndex % electable.length]?.address;
-  if (first === undefined || !electable.some(({ address }) => address === first)) {
-    throw new RangeError(
-      "the replica set has no valid first primary: it must be a data-bearing member with a priority above 0",
-    );
-  }
+  const { members, first } = createMembers(machines, config, primaryIndex);
   return { members, configVersion: 1, first, drivers, config };
 }
 
@@ -139,7 +134,6 @@ function layOutShardedCluster(
   storage: readonly (readonly StorageMachine[])[],
   routers: readonly Address[],
   config: Config,
-  memberOptions: Members,
 ): ClusterLayout {
   const { shards: count, shardMembers: size } = config;
   const maxPerZone = Math.max(...storage.map(({ length }) => length));
@@ -162,7 +156,6 @@ function layOutShardedCluster(
       interleaved.slice(index * size, (index + 1) * size),
       routers,
       config,
-      memberOptions,
       index,
     ),
   }));
@@ -175,7 +168,12 @@ function layOutShardedCluster(
   };
   // These nodes are notified as soon as the config servers elect a primary.
   const subscribers = [...cluster.shards.flatMap(({ members }) => members), ...routers];
-  const configSet = createReplicaSetSetup(servers, subscribers, config, {});
+  const configSet = createReplicaSetSetup(servers, subscribers, {
+    ...config,
+    priorities: "none",
+    arbiters: "none",
+    firstLeader: "auto",
+  });
   const setup = { ...cluster, config };
   return {
     machines: [...interleaved, ...servers],

@@ -23,8 +23,8 @@ export function planTakeover(state: MemberState, effects: MongoEffects): void {
   // Higher priorities go first. Each lower rank waits one more election timeout.
   const rank = setup.members.filter(({ priority }) => priority > spec.priority).length;
   const wait = (rank + 1) * setup.config.electionTimeout;
-  // Add up to 15% jitter.
-  effects.setTimer("takeover", wait as Duration, Math.round(wait * 1.15) as Duration);
+  // The jitter is up to 15% of one election timeout, regardless of the rank.
+  effects.setTimer("takeover", wait as Duration, Math.round(wait + 0.15 * setup.config.electionTimeout) as Duration);
 }
 
 export function onTakeoverTimer(state: MemberState, effects: MongoEffects): void {

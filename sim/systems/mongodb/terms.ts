@@ -27,6 +27,8 @@ export function notePrimary(
 ): void {
   const { member, ago } = primary;
   if (member === undefined || term !== state.term || state.leading !== undefined) return;
+  // A restarted primary can hear old reports about itself.
+  if (member === state.self) return;
   state.primary = member;
   state.primaryAt = Math.max(state.primaryAt, state.at - ago) as LocalTime;
 }
@@ -43,6 +45,8 @@ export function stepDown(state: MemberState, effects: MongoEffects): void {
   state.primary = undefined;
   effects.mark("stepped-down");
   effects.cancelTimer("majority-lost");
+  // Notify drivers first, so that they do not send their retries here.
+  notifyDrivers(state, effects);
   for (const { to, response } of [...leading.waiting, ...leading.counting]) {
     const { request } = response;
     sendResponse(
@@ -56,7 +60,6 @@ export function stepDown(state: MemberState, effects: MongoEffects): void {
   for (const { from, ask } of [...leading.flow.waiting, ...leading.blocked]) {
     effects.send(from, { ...ask, kind: "not-primary", term });
   }
-  notifyDrivers(state, effects);
   scheduleElectionTimeout(state, effects);
 }
 
@@ -65,11 +68,12 @@ export function notifyDrivers(state: MemberState, effects: MongoEffects): void {
   for (const driver of state.setup.drivers) effects.send(driver, reply);
 }
 
-export function createHelloReply({ leading, role, term, applied, log }: MemberState): HelloReply {
+export function createHelloReply(state: MemberState): HelloReply {
+  const { leading, role, term, applied, log, startedAt, isShuttingDown } = state;
   const isPrimary = leading?.isWritable === true;
   const lastAt = recordAt(log, getOpTimeLsn(applied))?.at ?? (0 as LocalTime);
-  const isReadable = isPrimary || role === "secondary";
-  return { kind: "hello-reply", term, isPrimary, isReadable, lastAt };
+  const isReadable = isPrimary || (role === "secondary" && !isShuttingDown);
+  return { kind: "hello-reply", processId: startedAt, term, isPrimary, isReadable, lastAt };
 }
 
 /** A member with priority 0 votes but does not start elections. */

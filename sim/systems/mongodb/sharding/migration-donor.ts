@@ -55,10 +55,10 @@ function planMigration(state: MemberState, move: Move): OutgoingMigration {
     const version = getNewestVersion(documents, name);
     if (version?.value === undefined || !isInMigratedRange(move, name, version)) continue;
     const { of, bytes, isInternal } = version;
-    if (isInternal === true) sessionRecords.push(name);
-    else candidates.push({ name, hash: getCachedKeyHash(of?.key ?? name), bytes });
+    if (isInternal && of === undefined) sessionRecords.push(name);
+    else candidates.push({ name, hash: getCachedKeyHash(of?.key ?? name), bytes: isInternal ? 0 : bytes });
   }
-  candidates.sort((one, other) => (one.hash < other.hash ? -1 : 1));
+  candidates.sort((one, other) => (one.hash === other.hash ? other.bytes - one.bytes : one.hash < other.hash ? -1 : 1));
   let bytes = 0;
   const cutoffIndex = candidates.findIndex((each, index) => {
     bytes += each.bytes;
@@ -83,7 +83,7 @@ function planMigration(state: MemberState, move: Move): OutgoingMigration {
 function sendNext(state: MemberState, donation: OutgoingMigration, effects: MongoEffects): void {
   const { names, changed } = donation;
   const isCopied = names.length === 0;
-  const batchNames = (isCopied ? [...changed] : names).slice(0, state.setup.config.documentsAtOnce);
+  const batchNames = takeBatch(state, isCopied ? [...changed] : names);
   if (isCopied && batchNames.length === changed.size) {
     // The recipient must have acknowledged at least one part.
     const hasAcknowledgedPart = donation.part !== undefined;
@@ -105,6 +105,16 @@ function sendNext(state: MemberState, donation: OutgoingMigration, effects: Mong
   };
   donation.sentAt = state.at;
   send(state, donation, effects);
+}
+
+/** Session records do not count toward the size of a batch. */
+function takeBatch({ documents, setup }: MemberState, names: readonly string[]): readonly string[] {
+  let count = 0;
+  const end = names.findIndex((name) => {
+    if (getNewestVersion(documents, name)!.isInternal !== true) count += 1;
+    return count > setup.config.documentsAtOnce;
+  });
+  return end === -1 ? names : names.slice(0, end);
 }
 
 function readDocumentContent({ documents }: MemberState, key: string): Change {

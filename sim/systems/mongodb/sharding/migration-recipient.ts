@@ -65,7 +65,7 @@ function listDocumentsInRange({ documents }: MemberState, range: KeyRange): read
   const documentNames: string[] = [];
   for (const name of documents.keys()) {
     const version = getNewestVersion(documents, name)!;
-    if (version.value === undefined || version.isInternal === true) continue;
+    if (version.value === undefined || (version.isInternal && version.of === undefined)) continue;
     if (contains(range, getCachedKeyHash(version.of?.key ?? name))) documentNames.push(name);
   }
   return documentNames;
@@ -130,8 +130,8 @@ export function deleteOrphans(state: MemberState, effects: MongoEffects): void {
   if (names.length === 0) return;
   effects.mark("orphans-deleted");
   const changes = names.slice(0, deleteBatchSize).map((key): Change => {
-    const { of } = getNewestVersion(state.documents, key)!;
-    return { key, value: undefined, bytes: 0, ...(of === undefined ? {} : { of }) };
+    const { of, isInternal } = getNewestVersion(state.documents, key)!;
+    return { key, value: undefined, bytes: 0, ...(of && { of }), ...(isInternal && { isInternal }) };
   });
   writeEntry(state, changes, false, effects);
 }

@@ -13,16 +13,16 @@ import type { MemberState, OutgoingMigration } from "../state.ts";
 import { mapDocumentName } from "./cluster-map.ts";
 
 /**
- * True if the document migrates with the range. Session records, which are the internal documents
- * other than the map, migrate with every range, because a client may retry at the new shard. `of`
- * is the document's structured key, if it has one.
+ * True if the document migrates with the range. The records of transactions migrate with every
+ * range, because a client may retry at the new shard. `of` is the document's structured key, if it
+ * has one. For the record of a retryable write, it is the key that was written.
  */
 export function isInMigratedRange(
   range: KeyRange,
   name: string,
   { of, isInternal }: Content,
 ): boolean {
-  if (isInternal === true) return name !== mapDocumentName;
+  if (isInternal === true && of === undefined) return name !== mapDocumentName;
   return contains(range, getCachedKeyHash(of?.key ?? name));
 }
 

@@ -1,15 +1,24 @@
 /**
  * A router (mongos) sits between clients and shards and caches the cluster map. A request with a
  * shard key goes to one shard. Any other request goes to all shards and takes as long as the
- * slowest.
+ * slowest. The router also does the work of the clients' driver, including its retries.
  */
 
 import type { Address, Effects, Role } from "../../../kernel/role.ts";
-import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
+import { type LocalTime, ms } from "../../../kernel/time.ts";
 import { getCachedKeyHash } from "../../../parts/key-hash.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
-import { admitOnce, emptyWindow, type ReplayWindow } from "../../../parts/replay-window.ts";
 import { describe } from "../describe.ts";
+import {
+  closeConnections,
+  endAttempt,
+  findAttempt,
+  type InFlightState,
+  onSocketTimer,
+  redirectAttempt,
+  type Sender,
+  trackAttempt,
+} from "../retries/in-flight.ts";
 import type { ShardSpec } from "../member-setup.ts";
 import type {
   MongoMessage,
@@ -21,14 +30,16 @@ import type {
 } from "../messages.ts";
 import { getReadConcern } from "../reads.ts";
 import {
+  acceptRequest,
   checkAndRecordDuplicate,
   enqueueRequest,
+  finishRequest,
   type QueuedRequest,
-  type RequestQueueState,
   rejectTimedOutRequests,
   retryQueuedRequests,
   rotateDuplicateFilter,
 } from "../request-queue.ts";
+import { createSessionPool } from "../retries/retryable-writes.ts";
 import {
   dropSilentServers,
   getReadPreference,
@@ -48,7 +59,6 @@ import {
   listShardsWithChunks,
 } from "./cluster-map.ts";
 import {
-  computePageBytes,
   mergePages,
   type ScatterGather,
   withoutPositions,
@@ -63,11 +73,9 @@ interface RouterSetup {
 interface Shard extends TopologyView {
   /** The sequence number of the last request sent to this shard. */
   turn: number;
-  /** Detects network duplicates among the requests that this shard's members have sent back. */
-  readonly returned: ReplayWindow;
 }
 
-interface RouterState extends RequestQueueState {
+interface RouterState extends InFlightState {
   readonly setup: RouterSetup;
   readonly shards: Map<string, Shard>;
   readonly shardOfMember: Map<Address, string>;
@@ -86,7 +94,7 @@ export const router: Role<RouterState, MongoMessage, never, RouterSetup> = {
   name: "router",
   describe,
 
-  start(_self, setup, _disk, at, effects) {
+  start(self, setup, _disk, at, effects) {
     // Start at the clock value so that numbers are not reused after a restart. A router sends less
     // than one request per microsecond.
     const turn = Math.max(0, at);
@@ -99,7 +107,6 @@ export const router: Role<RouterState, MongoMessage, never, RouterSetup> = {
         primary: undefined,
         readable: [],
         turn,
-        returned: emptyWindow(),
       },
     ]);
     const state: RouterState = {
@@ -115,6 +122,9 @@ export const router: Role<RouterState, MongoMessage, never, RouterSetup> = {
       recent: new Set(),
       older: new Set(),
       gatherings: new Map(),
+      pool: createSessionPool(self, at),
+      inFlight: new Map(),
+      isSocketTimerSet: false,
     };
     monitorCluster(state, at, effects);
     return state;
@@ -122,11 +132,16 @@ export const router: Role<RouterState, MongoMessage, never, RouterSetup> = {
 
   handle(state, event, effects) {
     const { at } = event;
+    const route = (queued: QueuedRequest): void => routeRequest(state, queued, at, effects);
+    const sender = { state, at, effects, route };
     if (event.kind === "timer") {
+      if (event.timer === "socket") return onSocketTimer(sender);
       if (event.timer === "give-up") return rejectTimedOutRequests(state, at, effects);
       for (const shard of state.shards.values()) dropSilentServers(shard);
       rotateDuplicateFilter(state);
-      dropExpiredGathers(state, at);
+      closeConnections(sender, (member) => !getMemberShard(state, member).servers.has(member));
+      for (const request of state.gatherings.keys())
+        if (!state.inFlight.has(request)) state.gatherings.delete(request);
       return monitorCluster(state, at, effects);
     }
     if (event.kind !== "message") return;
@@ -134,24 +149,25 @@ export const router: Role<RouterState, MongoMessage, never, RouterSetup> = {
     switch (message.kind) {
       case "hello-reply":
         if (!state.shardOfMember.has(from)) return requestMap(state, at, effects);
-        noteHello(getMemberShard(state, from), from, message, at);
-        return routeQueuedRequests(state, at, effects);
+        if (noteHello(getMemberShard(state, from), from, message, at))
+ closeConnections(sender, (member) => member === from);
+        return retryQueuedRequests(state, at, effects, route);
       case "cluster-map":
         if (message.map.version <= (state.map?.version ?? 0)) return;
         state.map = message.map;
-        return routeQueuedRequests(state, at, effects);
+        return retryQueuedRequests(state, at, effects, route);
       case "answer":
-        return onShardResponse(state, from, message, effects);
+        return onShardResponse(state, sender, from, message);
       case "not-primary":
       case "stale-config":
-        return onReturned(state, from, message, at, effects);
+        return onReturned(state, sender, from, message);
       default:
         if (
           !("request" in message && "key" in message) ||
           checkAndRecordDuplicate(state, message.request)
         )
           return;
-        routeRequest(state, { client: from, request: message, since: at }, effects);
+        route(acceptRequest(state, from, message, at));
     }
   },
 };
@@ -176,35 +192,26 @@ function requestMap(state: RouterState, at: LocalTime, effects: RouterEffects): 
   for (const server of state.setup.configServers) effects.send(server, { kind: "ask-map" });
 }
 
-const routeQueuedRequests = (state: RouterState, at: LocalTime, effects: RouterEffects): void =>
-  retryQueuedRequests(state, at, effects, (asked) => routeRequest(state, asked, effects));
-
-function routeRequest(state: RouterState, asked: QueuedRequest, effects: RouterEffects): void {
+function routeRequest(state: RouterState, asked: QueuedRequest, at: LocalTime, effects: RouterEffects): void {
   const { map, setup, shards } = state;
   if (map === undefined || isMapStale(state)) {
     if (asked.since - state.askedAt >= minMapRequestInterval)
       requestMap(state, asked.since, effects);
     return enqueueRequest(state, asked, effects);
   }
-  const { client, request } = asked;
+  const { client, request, retryable } = asked;
   const names = findTargetShards(map, request);
   if (names === undefined) {
-    return effects.send(client, {
-      kind: "rejected",
-      request: request.request,
-      reason: "unsupported",
-    });
+    const rejection = { kind: "rejected", request: request.request, reason: "unsupported" } as const;
+    return finishRequest(state, asked, rejection, effects);
   }
   const preference = getReadPreference(request, setup.config);
   const members = names.map((name) => selectMember(shards.get(name)!, preference, effects));
   if (members.includes(undefined)) return enqueueRequest(state, asked, effects);
-  const isScatterGather = names.length > 1;
   const bytes = "bytes" in request ? request.bytes : 0;
-  const missing = new Map<string, number>();
-  for (const [index, name] of names.entries()) {
+  const targets = names.map((name, index) => {
     const shard = shards.get(name)!;
     shard.turn += 1;
-    missing.set(name, shard.turn);
     const ask: RoutedMongoRequest = {
       kind: "ask",
       turn: shard.turn,
@@ -215,13 +222,15 @@ function routeRequest(state: RouterState, asked: QueuedRequest, effects: RouterE
       ...(skipsShardVersion(request, setup.config)
         ? {}
         : { shardVersion: getShardVersion(map, name) }),
-      ...(isScatterGather ? { isPart: true } : {}),
+      ...(retryable === undefined ? {} : { retryable }),
     };
     if (request.kind === "query") effects.mark("shard-queried");
     effects.send(members[index]!, ask, bytes);
-  }
-  if (isScatterGather)
-    state.gatherings.set(request.request, { asked, missing, found: [], hasMore: false });
+    return { member: members[index]!, turn: shard.turn };
+  });
+  trackAttempt({ state, at, effects }, asked, targets);
+  if (names.length === 1) state.gatherings.delete(request.request);
+  else state.gatherings.set(request.request, { asked, found: [], hasMore: false });
 }
 
 const skipsShardVersion = (request: MongoRequest, config: Config): boolean =>
@@ -258,47 +267,36 @@ function findTargetShards(map: ClusterMap, request: MongoRequest): readonly stri
 /** Retries a request that a member returned because it is not the primary or has a newer map. */
 function onReturned(
   state: RouterState,
+  sender: Sender,
   from: Address,
   message: NotPrimary | StaleConfig,
-  at: LocalTime,
-  effects: RouterEffects,
 ): void {
+  const attempt = findAttempt(state, message.request.request, from, message.turn);
+  if (attempt === undefined) return;
   const shard = getMemberShard(state, from);
-  const { turn, client, request } = message;
-  if (!admitOnce(shard.returned, from, turn)) return;
   if (message.kind === "not-primary") noteNoPrimary(shard, from, message.term);
   // `message.known` is the version of the shard's map.
   else if (message.known > state.wanted) {
     state.wanted = message.known;
-    if (isMapStale(state)) requestMap(state, at, effects);
+    if (isMapStale(state)) requestMap(state, sender.at, sender.effects);
   }
-  if (message.isPart === true) {
-    const gathering = state.gatherings.get(request.request);
-    // Ignore a request that is no longer awaited. This happens if another shard sent it back first
-    // and the router has already resent it to all shards.
-    if (gathering?.missing.get(state.shardOfMember.get(from)!) !== turn) return;
-    state.gatherings.delete(request.request);
-  }
-  routeRequest(state, { client, request, since: at }, effects);
+  redirectAttempt(sender, attempt);
 }
 
 function onShardResponse(
   state: RouterState,
+  sender: Sender,
   from: Address,
-  { client, response, turn }: SessionResponse,
-  effects: RouterEffects,
+  { response, turn }: SessionResponse,
 ): void {
-  const result = withoutPositions(response);
-  if (turn === undefined) return effects.send(client, result, computePageBytes(result));
   const { request } = response;
+  const attempt = findAttempt(state, request, from, turn);
+  if (attempt === undefined) return;
+  const result = withoutPositions(response);
   const gathering = state.gatherings.get(request);
-  const name = state.shardOfMember.get(from)!;
-  if (gathering?.missing.get(name) !== turn) return;
-  gathering.missing.delete(name);
-  if (result.kind !== "done" || result.page === undefined) {
-    state.gatherings.delete(request);
-    return effects.send(client, result);
-  }
+  if (gathering === undefined || result.kind !== "done" || result.page === undefined)
+    return endAttempt(sender, attempt, result);
+  attempt.targets = attempt.targets.filter(({ member }) => member !== from);
   const { items, last } = result.page;
   for (const item of items) {
     // For an index entry, `of` is the key of the document that it points to.
@@ -306,17 +304,8 @@ function onShardResponse(
     gathering.found.push({ place: itemKey(key, sort), item });
   }
   gathering.hasMore ||= last !== undefined;
-  if (gathering.missing.size > 0) return;
+  if (attempt.targets.length > 0) return;
   state.gatherings.delete(request);
   const merged = { kind: "done", request, value: undefined, page: mergePages(gathering) } as const;
-  effects.send(client, merged, computePageBytes(merged));
-}
-
-/** Scatter-gather requests are dropped after this time, long after their clients have given up. */
-const gatherTimeout = seconds(10);
-
-function dropExpiredGathers({ gatherings }: RouterState, at: LocalTime): void {
-  for (const [request, { asked }] of gatherings) {
-    if (at - asked.since >= gatherTimeout) gatherings.delete(request);
-  }
+  endAttempt(sender, attempt, merged);
 }

@@ -7,8 +7,6 @@ import type { QueuedRequest } from "../request-queue.ts";
 /** A scatter-gather request to several shards. */
 export interface ScatterGather {
   readonly asked: QueuedRequest;
-  /** The shards that have not responded, each with the sequence number of its request. */
-  readonly missing: Map<string, number>;
   readonly found: DocumentMatch[];
   hasMore: boolean;
 }
@@ -28,11 +26,6 @@ export function mergePages({ found, hasMore, asked }: ScatterGather): Page {
   );
   return { ...page, last };
 }
-
-export const computePageBytes = (response: Response): number =>
-  response.kind === "done"
-    ? (response.page?.items ?? []).reduce((sum, { bytes }) => sum + bytes, 0)
-    : 0;
 
 /**
  * Removes versions. Each shard numbers its own writes, so a version is meaningless after a document

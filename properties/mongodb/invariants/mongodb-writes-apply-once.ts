@@ -1,0 +1,53 @@
+import type { RequestId } from "../../../sim/client/operation.ts";
+import { member } from "../../../sim/systems/mongodb/member.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import type { Invariant } from "../../property.ts";
+import { formatOpTime } from "../entry-times.ts";
+import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
+
+/**
+ * Checks the oplog entries themselves, not the session records that the primary consults. A write
+ * may run again only if its earlier entry is not in the oplog of the newest primary.
+ */
+export const mongodbWritesApplyOnce: Invariant = {
+  kind: "invariant",
+  name: "mongodb-writes-apply-once",
+  statement:
+    "No write is applied twice, even if its driver retries it after a timeout, a failover or a range migration.",
+  source: "MongoDB's manual, retryable writes",
+  watches: [member],
+  onOccasion: true,
+  watch(world) {
+    const updateTree = trackOplogs(world);
+    const entriesByRequest = new Map<RequestId, { tree: OplogTree; at: number }[]>();
+    /** By replica set and term: the newest entry that has been checked. */
+    const checked = new Map<OplogTree, Map<number, number>>();
+    const newestEntry = new Map<OplogTree, number>();
+    return countingWatcher((step, count) => {
+      const { who } = step.by(member)!;
+      const { leading, last, term } = who.state;
+      const tree = updateTree(who);
+      if (leading === undefined) return undefined;
+      if (!checked.has(tree)) checked.set(tree, new Map());
+      const checkedUpTo = checked.get(tree)!.get(term) ?? 0;
+      checked.get(tree)!.set(term, last);
+      newestEntry.set(tree, Math.max(last, newestEntry.get(tree) ?? 0));
+      for (let at: number = last; at > checkedUpTo; at = tree.previous(at)) {
+        const entry = tree.entryAt(at);
+        if (entry?.term !== term) break;
+        const request = entry.changes[0]?.request;
+        if (request === undefined) continue;
+        count();
+        const entries = entriesByRequest.get(request) ?? [];
+        const earlier = entries.find((each) =>
+          each.tree.contains(each.tree === tree ? last : newestEntry.get(each.tree)!, each.at),
+        );
+        if (earlier !== undefined) {
+          return `${who.address} applied r${request} at ${formatOpTime(at)}, although it was already applied at ${formatOpTime(earlier.at)}${earlier.tree === tree ? "" : " on another shard"}`;
+        }
+        entriesByRequest.set(request, [...entries, { tree, at }]);
+      }
+      return undefined;
+    });
+  },
+};

@@ -1,0 +1,143 @@
+/** A real three-member replica set on loopback, with MongoDB's default settings. */
+
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { type Document, MongoClient, type MongoClientOptions } from "mongodb";
+
+const host = "127.0.0.1";
+
+export class RealMember {
+  private child: ChildProcess | undefined;
+  readonly port: number;
+  private readonly directory: string;
+
+  constructor(port: number, directory: string) {
+    this.port = port;
+    this.directory = directory;
+    mkdirSync(directory);
+  }
+
+  get address(): string {
+    return `${host}:${this.port}`;
+  }
+
+  start(): void {
+    const options = { replSet: "quorate", bind_ip: host, port: this.port, dbpath: this.directory };
+    const flags = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
+    this.child = spawn("mongod", [...flags, "--nounixsocket", "--wiredTigerCacheSizeGB=0.25"], {
+      stdio: "ignore",
+    });
+  }
+
+  signal(signal: NodeJS.Signals): void {
+    this.child?.kill(signal);
+  }
+
+  async stop(signal: "SIGKILL" | "SIGTERM"): Promise<void> {
+    const { child } = this;
+    if (child?.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    const exited = once(child, "exit");
+    child.kill(signal);
+    await exited;
+  }
+
+  /** Runs an admin command over a direct connection. */
+  async command(command: Document): Promise<Document> {
+    const options = { directConnection: true, serverSelectionTimeoutMS: 2_000 };
+    const client = new MongoClient(`mongodb://${this.address}`, options);
+    try {
+      return await client.db("admin").command(command);
+    } finally {
+      await client.close();
+    }
+  }
+}
+
+export interface Roles {
+  readonly primary: RealMember;
+  readonly secondaries: readonly RealMember[];
+}
+
+export interface RealReplicaSet {
+  readonly version: string;
+  connect(options?: MongoClientOptions): Promise<MongoClient>;
+  /** Waits until the set has one primary and two secondaries that replicate from it. */
+  waitUntilHealthy(): Promise<Roles>;
+}
+
+/** Starts a replica set, runs `use`, and removes the set. */
+export async function withReplicaSet<Result>(
+  use: (set: RealReplicaSet) => Promise<Result>,
+): Promise<Result> {
+  const directory = mkdtempSync(join(tmpdir(), "quorate-mongodb-"));
+  const ports = await findFreePorts(3);
+  const members = ports.map((port) => new RealMember(port, join(directory, String(port))));
+  const clients: MongoClient[] = [];
+  const killMembers = (): void => {
+    for (const member of members) member.signal("SIGKILL");
+  };
+  process.once("exit", killMembers);
+  try {
+    for (const member of members) member.start();
+    for (const member of members) await poll(() => member.command({ ping: 1 }));
+    const { version } = await members[0]!.command({ buildInfo: 1 });
+    const config = members.map(({ address }, _id) => ({ _id, host: address }));
+    await members[0]!.command({ replSetInitiate: { _id: "quorate", members: config } });
+    const url = `mongodb://${members.map(({ address }) => address).join(",")}/?replicaSet=quorate`;
+    return await use({
+      version,
+      connect(options) {
+        clients.push(new MongoClient(url, options));
+        return clients.at(-1)!.connect();
+      },
+      waitUntilHealthy: () => poll(() => readRoles(members)),
+    });
+  } finally {
+    await Promise.allSettled(clients.map((client) => client.close()));
+    await Promise.all(members.map((member) => member.stop("SIGKILL")));
+    process.off("exit", killMembers);
+    rmSync(directory, { recursive: true, force: true });
+  }
+}
+
+async function readRoles(members: readonly RealMember[]): Promise<Roles> {
+  const statuses = await Promise.all(members.map((each) => each.command({ replSetGetStatus: 1 })));
+  const primary = members.find((_, index) => statuses[index]!.myState === 1);
+  const secondaries = members.filter(
+    (_, index) => statuses[index]!.myState === 2 && statuses[index]!.syncSourceHost !== "",
+  );
+  const seesAll = ({ members: peers }: Document): boolean =>
+    peers.every(({ state }: Document) => state === 1 || state === 2);
+  if (primary === undefined || secondaries.length < 2 || !statuses.every(seesAll))
+    throw new Error("the replica set is not healthy");
+  // A new member does not vote until the primary has removed its `newlyAdded` flag.
+  if (statuses.some(({ votingMembersCount }) => votingMembersCount !== members.length))
+    throw new Error("the replica set has members that do not vote yet");
+  return { primary, secondaries };
+}
+
+/** Repeats the action until it succeeds, for up to 90 s. */
+async function poll<Result>(action: () => Promise<Result>): Promise<Result> {
+  const deadline = performance.now() + 90_000;
+  for (;;) {
+    try {
+      return await action();
+    } catch (error) {
+      if (performance.now() > deadline) throw error;
+      await sleep(500);
+    }
+  }
+}
+
+async function findFreePorts(count: number): Promise<readonly number[]> {
+  const servers = Array.from({ length: count }, () => createServer().listen(0, host));
+  await Promise.all(servers.map((server) => once(server, "listening")));
+  const ports = servers.map((server) => (server.address() as AddressInfo).port);
+  await Promise.all(servers.map((server) => once(server.close(), "close")));
+  return ports;
+}

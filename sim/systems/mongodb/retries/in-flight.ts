@@ -1,0 +1,136 @@
+/**
+ * The attempts that a driver or router has sent, and its retries. After a network error or a
+ * stepdown, a retryable read or write is sent once more (driver specifications, retryable reads and
+ * retryable writes).
+ */
+
+import type { FailReason, Response } from "../../../client/operation.ts";
+import type { Address, Effects } from "../../../kernel/role.ts";
+import type { Duration, LocalTime } from "../../../kernel/time.ts";
+import type { MongoMessage, MongoRequest } from "../messages.ts";
+import { finishRequest, type QueuedRequest, type RequestQueueState } from "../request-queue.ts";
+import { isPlainRead } from "../server-selection.ts";
+import type { Config } from "../settings.ts";
+
+/** A member that has not responded yet, and the sequence number of the message sent to it. */
+export interface Target {
+  readonly member: Address;
+  readonly turn: number;
+}
+
+export interface Attempt {
+  readonly queued: QueuedRequest;
+  readonly sentAt: LocalTime;
+  /** Only a scatter-gather request has more than one target. */
+  targets: readonly Target[];
+}
+
+export interface InFlightState extends RequestQueueState {
+  /** By request ID, in the order in which they were sent. */
+  readonly inFlight: Map<number, Attempt>;
+  isSocketTimerSet: boolean;
+}
+
+/** A driver or router while it handles one event. */
+export interface Sender {
+  readonly state: InFlightState;
+  readonly at: LocalTime;
+  readonly effects: Effects<MongoMessage, never>;
+  /** Selects a member and sends the request, or queues it. */
+  readonly route: (queued: QueuedRequest) => void;
+}
+
+export function trackAttempt(
+  { state, at, effects }: Omit<Sender, "route">,
+  queued: QueuedRequest,
+  targets: readonly Target[],
+): void {
+  // An abort has no response.
+  if (queued.request.kind === "abort") return;
+  state.inFlight.set(queued.request.request, { queued, sentAt: at, targets });
+  const { socketTimeout } = state.setup.config;
+  if (socketTimeout === 0 || state.isSocketTimerSet) return;
+  state.isSocketTimerSet = true;
+  effects.setTimer("socket", socketTimeout, socketTimeout);
+}
+
+/** Returns undefined for a duplicate message, or for a response to an abandoned attempt. */
+export function findAttempt(
+  { inFlight }: InFlightState,
+  request: number,
+  from: Address,
+  turn: number | undefined,
+): Attempt | undefined {
+  const attempt = inFlight.get(request);
+  const isAwaited = attempt?.targets.some((each) => each.member === from && each.turn === turn);
+  return isAwaited ? attempt : undefined;
+}
+
+/** Routes a request again after a member returned it unexecuted. This does not count as a retry. */
+export function redirectAttempt({ state, at, route }: Sender, { queued }: Attempt): void {
+  state.inFlight.delete(queued.request.request);
+  route({ ...queued, since: at });
+}
+
+/** A write concern error other than a stepdown is not retried. */
+const retryableErrors: ReadonlySet<FailReason> = new Set([
+  "network-error",
+  "time-out",
+  "primary-stepped-down",
+]);
+
+/** Retries the request if it can be retried, and otherwise sends the response to the client. */
+export function endAttempt(sender: Sender, { queued }: Attempt, response: Response): void {
+  const { state, at, effects, route } = sender;
+  const { client, request, firstError } = queued;
+  state.inFlight.delete(request.request);
+  if (response.kind !== "failed" || !retryableErrors.has(response.reason)) {
+    return finishRequest(state, queued, response, effects);
+  }
+  if (firstError === undefined && isRetryable(queued, state.setup.config)) {
+    effects.mark("driver-retried");
+    return route({ ...queued, since: at, firstError: response.reason });
+  }
+  finishRequest(state, queued, response, effects);
+  // Like `withTransaction`, abort a transaction after a failed statement, to release its documents.
+  if (!isStatement(request)) return;
+  const { transaction } = request;
+  const abort = { kind: "abort", request: request.request, key: "", transaction } as const;
+  route({ client, request: abort, since: at });
+}
+
+const isStatement = (
+  request: MongoRequest,
+): request is MongoRequest & { readonly transaction: MongoRequest["request"] } =>
+  "transaction" in request && request.transaction !== undefined && request.kind !== "commit";
+
+function isRetryable({ request, retryable }: QueuedRequest, { retryReads }: Config): boolean {
+  // Drivers retry transactions regardless of retryWrites and retryReads.
+  if (request.kind === "transact-write") return request.token !== undefined;
+  if (request.kind === "transact-get") return true;
+  return isPlainRead(request) ? retryReads : retryable !== undefined;
+}
+
+/** Fails the attempts that wait for a member whose connections are closed. */
+export function closeConnections(sender: Sender, isClosed: (member: Address) => boolean): void {
+  for (const attempt of [...sender.state.inFlight.values()]) {
+    if (attempt.targets.some(({ member }) => isClosed(member)))
+      failAttempt(sender, attempt, "network-error");
+  }
+}
+
+export function onSocketTimer(sender: Sender): void {
+  const { state, at, effects } = sender;
+  const { socketTimeout } = state.setup.config;
+  for (const attempt of [...state.inFlight.values()]) {
+    if (at - attempt.sentAt >= socketTimeout) failAttempt(sender, attempt, "time-out");
+  }
+  const [oldest] = state.inFlight.values();
+  state.isSocketTimerSet = oldest !== undefined;
+  if (oldest === undefined) return;
+  const wait = Math.max(1, socketTimeout - Math.max(0, at - oldest.sentAt)) as Duration;
+  effects.setTimer("socket", wait, wait);
+}
+
+const failAttempt = (sender: Sender, attempt: Attempt, reason: FailReason): void =>
+  endAttempt(sender, attempt, { kind: "failed", request: attempt.queued.request.request, reason });

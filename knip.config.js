@@ -33,5 +33,5 @@ export default {
             .join(""),
   },
   ignoreExportsUsedInFile: true,
-  ignoreBinaries: ["initdb", "mysqld", "postgres", "redis-server"],
+  ignoreBinaries: ["initdb", "mongod", "mysqld", "postgres", "redis-server"],
 };

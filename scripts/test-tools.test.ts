@@ -33,7 +33,7 @@ test("tests are reported as skipped when their servers are missing [long]", (t) 
 test("CI's check of installed programs fails and names the missing ones", (t) => {
   const { status, stderr } = runWithoutPrograms("scripts/check-programs.js");
   t.is(status, 1);
-  for (const name of ["aws", "boto3", "chromium", "mysqld", "postgres", "redis-server"])
+  for (const name of ["aws", "boto3", "chromium", "mongod", "mysqld", "postgres", "redis-server"])
     t.true(stderr.includes(name), name);
 });
 

@@ -1,5 +1,19 @@
 /** The faults on which the model is compared with a real replica set, and their simulation. */
 
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
+import { crash } from "../../../sim/faults/crash.ts";
+import { pause } from "../../../sim/faults/pause.ts";
+import { restart } from "../../../sim/faults/restart.ts";
+import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
+import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
+import type { Options } from "../../../sim/systems/mongodb/system.ts";
+import { runScenario } from "../../engine/run.ts";
+import { scenario } from "../../engine/scenario.ts";
+import { mongodb } from "../../systems/mongodb.ts";
+
 export interface Experiment {
   readonly name: string;
   readonly fault: "kill" | "restart" | "step-down" | "pause-primary" | "pause-secondaries";
@@ -26,4 +40,68 @@ export interface Outcome {
   readonly hasNewPrimary: boolean;
   /** The longest time between two acknowledgments, in seconds. */
   readonly outage: number;
+}
+
+/** Increments one counter about ten times per second for 25 s, and returns the history and result. */
+export function simulateIncrements(options: Options, faults: readonly FaultSpec[], seed = 1) {
+  const increments = scenario({
+    name: "mongodb-increments",
+    question: "Is each increment applied once, and how long do writes stop?",
+    source: "tests",
+    claims: [],
+    topology: {
+      zones: ["a", "b", "c"].map((name) => ({
+        name,
+        machines: options.shards ?? 1,
+        clients: name === "a" ? 1 : 0,
+      })),
+      withinZone: constant(ms(0.1)),
+      acrossZones: constant(ms(0.1)),
+    },
+    workload: openLoop({
+      arrivals: poisson({ perSecond: 10 }),
+      mix: { update: 1 },
+      keys: uniformKeys({ keys: 1 }),
+    }),
+    faults,
+    duration: seconds(25),
+    seeds: { first: 1, count: 1 },
+    cases: [{ system: mongodb(options), expect: [] }],
+  });
+  const run = runScenario(increments, { seed, changes: {}, mode: "fast", record: true });
+  const { operations, result } = run.recording.cases[0]!;
+  const writes = operations.filter(({ phase }) => phase === "load");
+  const outcome: Outcome = {
+    sent: writes.length,
+    acknowledged: writes.filter((write) => write.outcome === "ok").length,
+    counter: Number(operations.findLast(({ phase }) => phase === "audit")!.result),
+    hasNewPrimary: result.measures.elections!.value > 1,
+    outage: result.measures.longestOutage!.value / 1_000,
+  };
+  return { outcome, writes, result };
+}
+
+function createFaults(experiment: Experiment, from: Duration): readonly FaultSpec[] {
+  const period = { from, until: (from + seconds(experiment.seconds)) as Duration };
+  const primary = { machine: "storage-a-1", ...period };
+  switch (experiment.fault) {
+    case "kill":
+      return [crash(primary)];
+    case "restart":
+      return [restart(primary)];
+    case "pause-primary":
+      return [pause(primary)];
+    case "pause-secondaries":
+      return ["storage-b-1", "storage-c-1"].map((machine) => pause({ machine, ...period }));
+    case "step-down":
+      return [];
+  }
+}
+
+export function simulateExperiment(experiment: Experiment, seed: number, options: Options = {}) {
+  // The seed also moves the fault through the heartbeat interval.
+  const from = ms(3_000 + ((seed * 731) % 2_000));
+  const stepDownAt = experiment.fault === "step-down" ? from : ms(0);
+  const { writes } = experiment;
+  return simulateIncrements({ writes, stepDownAt, ...options }, createFaults(experiment, from), seed);
 }

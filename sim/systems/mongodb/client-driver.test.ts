@@ -1,7 +1,7 @@
 /** Tests the driver's server selection: read preferences, maximum staleness and sessions. */
 
 import test from "ava";
-import type { Request, RequestId } from "../../client/operation.ts";
+import type { Request } from "../../client/operation.ts";
 import type { Address, Event } from "../../kernel/role.ts";
 import { type LocalTime, seconds } from "../../kernel/time.ts";
 import { clientDriver } from "./client-driver.ts";
@@ -104,8 +104,9 @@ test("a session's reads require everything that its earlier responses showed", (
     { readPreference: "secondary", causalSessions: true },
   );
   const answered = (at: OpTime) => {
-    const response = { kind: "done", request: 1 as RequestId, value: 1 } as const;
-    asking.tell("a" as Address, { kind: "answer", client, response, at });
+    const { to, message } = asking.ask({})!;
+    const response = { kind: "done", request: message.request.request, value: 1 } as const;
+    asking.tell(to, { kind: "answer", client, response, at, turn: message.turn });
   };
   t.is(asking.ask({})?.message.after, undefined);
   answered(createOpTime(1, 7));

@@ -79,3 +79,45 @@ test("a secondary serves a session's read once it has caught up with the session
   set.run(1);
   t.is(getResponseValue(read()), 1);
 });
+
+test("w:3 with two data members fails at once, although the write is applied", (t) => {
+  const set = replicaSet({ a: {}, b: {}, c: { isArbiter: true } });
+  set.run(3);
+  const response = set.ask("a", { kind: "put", value: 1, consistency: "w:3" });
+  t.like(response(), { kind: "failed", reason: "unsatisfiable-write-concern" });
+  t.is(getResponseValue(set.ask("a", { kind: "get", consistency: "local" })()), 1);
+});
+
+test("a write majority is at most all data members", (t) => {
+  const set = replicaSet({ a: {}, b: {}, c: { isArbiter: true }, d: { isArbiter: true } });
+  const put = (value: number): unknown => {
+    const response = set.ask("a", { kind: "put", value, consistency: "majority" });
+    set.run(1);
+    return getResponseValue(response());
+  };
+  set.run(3);
+  t.is(put(1), 1);
+  set.crash("b");
+  t.is(put(2), "none");
+});
+
+for (const [writes, isAcknowledged] of [
+  ["w:1", true],
+  ["majority", true],
+  ["w:3", false],
+] as const) {
+  test(`the default write concern ${writes} applies to transactions`, (t) => {
+    const set = replicaSet({ a: {}, b: {}, c: {} }, { writes });
+    set.run(3);
+    set.crash("c");
+    const action = { kind: "put", key: "x", value: 1, bytes: 1, condition: undefined } as const;
+    const singleRequest = set.ask("a", { kind: "transact-write", actions: [action] });
+    const transaction = set.next();
+    set.ask("a", { kind: "begin" });
+    set.ask("a", { kind: "put", key: "y", value: 1, transaction });
+    const responses = [singleRequest, set.ask("a", { kind: "commit", transaction })];
+    for (const response of responses) t.is(response()?.kind === "done", writes === "w:1");
+    set.run(1);
+    for (const response of responses) t.is(response()?.kind === "done", isAcknowledged);
+  });
+}

@@ -97,6 +97,19 @@ test("the member with the second-highest priority takes over after 20 s if the h
   t.deepEqual(set.primaries(), ["c"]);
 });
 
+test("the jitter of a takeover is at most 15% of one election timeout, regardless of rank", (t) => {
+  const set = replicaSet(
+    { a: { priority: 1 }, b: { priority: 3 }, c: { priority: 2, late: 1 } },
+    { noopEvery: seconds(60) },
+  );
+  set.crash("b");
+  // The takeover is planned in the heartbeat round at 2 s, and starts 20 s + 1.5 s later.
+  set.run(23.4);
+  t.false(set.marks.includes("c priority-takeover"));
+  set.run(0.2);
+  t.true(set.marks.includes("c priority-takeover"));
+});
+
 test("electing a primary needs a majority, which two of five and two of four are not", (t) => {
   const five = replicaSet({ a: {}, b: {}, c: {}, d: {}, e: {} });
   five.run(3);

@@ -1,4 +1,5 @@
 import test from "ava";
+import { ms } from "../../kernel/time.ts";
 import { getResponseValue, replicaSet } from "./replica-set.test-helper.ts";
 
 /** Sends 250 writes per second and returns how many were acknowledged in each second. */
@@ -39,7 +40,7 @@ test("without flow control, majority lag is unbounded", (t) => {
 });
 
 test("tickets go only to writes whose clients are still waiting", (t) => {
-  const set = replicaSet({ a: {}, b: {}, c: {} });
+  const set = replicaSet({ a: {}, b: {}, c: {} }, { maxTime: ms(900) });
   set.run(3);
   set.lose("position", "a");
   answeredBySecond(set, 14);

@@ -152,7 +152,7 @@ export function replicaSet(
     ask(
       to: string,
       request: Partial<MongoRequest> & Pick<MongoRequest, "kind">,
-      more: Pick<RoutedMongoRequest, "after"> = {},
+      more: Pick<RoutedMongoRequest, "after" | "retryable"> = {},
     ): () => Response | undefined {
       const id = ++requests as RequestId;
       const asked = {

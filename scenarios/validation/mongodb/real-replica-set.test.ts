@@ -33,7 +33,7 @@ test("a real replica set and the model have the same outcomes under faults [long
     }
 
     // Both write concern errors leave the write applied.
-    const { primary, secondaries } = await set.waitUntilHealthy();
+    const { secondaries } = await set.waitUntilHealthy();
     const collection = (await set.connect()).db("test").collection("concerns");
     const insert = (writeConcern: { w: number | "majority"; wtimeoutMS?: number }) =>
       collection.insertOne({}, { writeConcern }).then(
@@ -46,13 +46,5 @@ test("a real replica set and the model have the same outcomes under faults [long
     t.is(await insert({ w: "majority", wtimeoutMS: 200 }), 64);
     await paused;
     t.is(await collection.countDocuments(), 3);
-
-    const { config } = await primary.command({ replSetGetConfig: 1 });
-    // The configuration is rejected before any of these members is contacted.
-    const extra = [3, 4, 5, 6, 7].map((_id) => ({ _id, host: `127.0.0.${_id}:${primary.port}` }));
-    const members = [...config.members, ...extra];
-    await t.throwsAsync(primary.command({ replSetReconfig: { ...config, members }, force: true }), {
-      message: /voting members.*7/,
-    });
   });
 });

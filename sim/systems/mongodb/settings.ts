@@ -30,7 +30,7 @@ export const settings = {
   }),
   wtimeout: duration({
     default: ms(0),
-    native: ["wtimeoutMS", "wTimeoutMS"],
+    native: ["wtimeout", "wtimeoutMS"],
     bareUnit: "ms",
     meaning:
       "How long a write waits for its write concern before it returns an error. The write stays applied. 0 means no limit.",

@@ -199,7 +199,13 @@ function explainNoRecovery(run: RunConditions): string | undefined {
     if (isSteppingDown && states.filter(({ spec }) => spec.priority > 0).length === 1)
       return "a step-down without an electable secondary blocks writes for 10 s";
     const empty = withData.filter(({ role, last }) => role === "initial-sync" && last === 0);
-    if (isWriteMajority(empty.length, states.map(({ spec }) => spec)) && faults.length > 0)
+    if (
+      isWriteMajority(
+        empty.length,
+        states.map(({ spec }) => spec),
+      ) &&
+      faults.length > 0
+    )
       return "a majority of a replica set restarted with empty disks, so an operator must restore it";
     if (settings.chaining === "on" || states.some(({ leading }) => leading !== undefined)) continue;
     const newest = Math.max(...states.map(({ last }) => last));

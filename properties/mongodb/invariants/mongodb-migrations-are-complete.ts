@@ -105,13 +105,14 @@ function compareRange(
     if (isSameContent(original?.change, copy)) return undefined;
     const { of, isInternal } = original?.change ?? copy!;
     // A transaction record belongs to the range if its transaction wrote there.
-    const belongs = isInternal && of === undefined
-      ? donor.tree
-          .entryAt(original?.at ?? 0)
-          ?.changes.some(
-            (each) => each.request !== undefined && isInRange(move, each.of?.key ?? each.key),
-          )
-      : isInRange(move, of?.key ?? key);
+    const belongs =
+      isInternal && of === undefined
+        ? donor.tree
+            .entryAt(original?.at ?? 0)
+            ?.changes.some(
+              (each) => each.request !== undefined && isInRange(move, each.of?.key ?? each.key),
+            )
+        : isInRange(move, of?.key ?? key);
     return belongs
       ? `has ${formatContent(copy)} for ${key} instead of ${formatContent(original?.change)}`
       : undefined;

@@ -69,7 +69,11 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
       }),
       drawIsolation: !isSharded && oneIn(random, 2) ? () => ({ isolation: "snapshot" }) : undefined,
     }),
-    client: { timeout: ms(pick(random, [200, 400, 800])), attempts: drawInteger(random, 2, 3), retryUnknown: pick(random, ["none", "all"] as const) },
+    client: {
+      timeout: ms(pick(random, [200, 400, 800])),
+      attempts: drawInteger(random, 2, 3),
+      retryUnknown: pick(random, ["none", "all"] as const),
+    },
     faults: oneIn(random, 2) ? drawElectionChurn(random, zones, electionMs, lengthMs) : [],
     duration: ms(lengthMs),
     finalReads: ms(600),
@@ -93,7 +97,7 @@ const drawTimeouts = (random: RandomStream, electionMs: number): Options => ({
   maxTime: ms(150),
   serverSelection: ms(pick(random, [20, 150, 600])),
   socketTimeout: ms(pick(random, [150, 250])),
-  wtimeout: ms(pick(random, [0, 0, 100])),
+  writeTimeout: ms(pick(random, [0, 0, 100])),
   shutdownTimeout: ms(pick(random, [0, 50, electionMs])),
 });
 

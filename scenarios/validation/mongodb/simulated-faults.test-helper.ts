@@ -23,8 +23,18 @@ export interface Experiment {
 }
 
 export const experiments: readonly Experiment[] = [
-  { name: "Both secondaries paused for 1.5 s", fault: "pause-secondaries", seconds: 1.5, writes: "majority" },
-  { name: "Both secondaries paused for 3 s", fault: "pause-secondaries", seconds: 3, writes: "majority" },
+  {
+    name: "Both secondaries paused for 1.5 s",
+    fault: "pause-secondaries",
+    seconds: 1.5,
+    writes: "majority",
+  },
+  {
+    name: "Both secondaries paused for 3 s",
+    fault: "pause-secondaries",
+    seconds: 3,
+    writes: "majority",
+  },
   { name: "Primary paused for 15 s", fault: "pause-primary", seconds: 15, writes: "majority" },
   { name: "Primary killed, back after 5 s, w:1", fault: "kill", seconds: 5, writes: "w:1" },
   { name: "Primary killed, back after 15 s", fault: "kill", seconds: 15, writes: "majority" },
@@ -103,5 +113,9 @@ export function simulateExperiment(experiment: Experiment, seed: number, options
   const from = ms(3_000 + ((seed * 731) % 2_000));
   const stepDownAt = experiment.fault === "step-down" ? from : ms(0);
   const { writes } = experiment;
-  return simulateIncrements({ writes, stepDownAt, ...options }, createFaults(experiment, from), seed);
+  return simulateIncrements(
+    { writes, stepDownAt, ...options },
+    createFaults(experiment, from),
+    seed,
+  );
 }

@@ -40,7 +40,10 @@ for (const shards of [undefined, 1]) {
     const { outcome, writes } = simulateExperiment(longPause, 7, options);
     t.is(outcome.counter, outcome.sent);
     t.true(writes.some(({ replayed }) => replayed));
-    t.true(writes.some(({ error }) => error === "time-out"), "there is only one retry");
+    t.true(
+      writes.some(({ error }) => error === "time-out"),
+      "there is only one retry",
+    );
     const bugs = ["retried-writes-run-twice"] as const;
     const { properties } = simulateExperiment(longPause, 7, { ...options, bugs }).result;
     t.is(properties.find(({ name }) => name === "mongodb-writes-apply-once")?.verdict, "broken");
@@ -61,7 +64,7 @@ test("a retry that finds no primary reports the first attempt's unknown outcome"
 });
 
 test("a write that exceeds wtimeout is not retried and stays applied", (t) => {
-  const { outcome, writes } = simulateExperiment(longPause, 7, { wtimeout: ms(500) });
+  const { outcome, writes } = simulateExperiment(longPause, 7, { writeTimeout: ms(500) });
   const failed = writes.filter(({ error }) => error !== undefined);
   t.true(failed.length > 10);
   for (const { error, invoked, completed } of failed) {
@@ -79,7 +82,9 @@ test("a driver notices a primary that restarts between two of its checks", (t) =
 
 test("replication resumes soon after a short network partition", (t) => {
   const groups = [["a"], ["b", "c"]];
-  const { outcome } = simulateIncrements({}, [cut({ groups, from: seconds(3), until: seconds(5) })]);
+  const { outcome } = simulateIncrements({}, [
+    cut({ groups, from: seconds(3), until: seconds(5) }),
+  ]);
   t.true(outcome.outage < 2.5, `${outcome.outage} s`);
 });
 

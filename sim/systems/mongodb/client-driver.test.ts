@@ -36,7 +36,7 @@ function createDriver(behind: Readonly<Record<string, number>>, changes: Partial
   for (const [member, length] of Object.entries(behind)) {
     tell(member as Address, {
       kind: "hello-reply",
-processId: 0,
+      processId: 0,
       term: 1,
       isPrimary: member === "a",
       isReadable: true,

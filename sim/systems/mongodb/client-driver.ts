@@ -6,16 +6,6 @@
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { describe } from "./describe.ts";
-import {
-  closeConnections,
-  endAttempt,
-  findAttempt,
-  type InFlightState,
-  onSocketTimer,
-  redirectAttempt,
-  type Sender,
-  trackAttempt,
-} from "./retries/in-flight.ts";
 import type { MongoMessage, RoutedMongoRequest, SessionResponse } from "./messages.ts";
 import type { OpTime } from "./optime.ts";
 import {
@@ -27,6 +17,16 @@ import {
   retryQueuedRequests,
   rotateDuplicateFilter,
 } from "./request-queue.ts";
+import {
+  closeConnections,
+  endAttempt,
+  findAttempt,
+  type InFlightState,
+  onSocketTimer,
+  redirectAttempt,
+  type Sender,
+  trackAttempt,
+} from "./retries/in-flight.ts";
 import { createSessionPool } from "./retries/retryable-writes.ts";
 import {
   dropSilentServers,

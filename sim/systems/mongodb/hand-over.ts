@@ -31,7 +31,10 @@ export function tryHandOver(state: MemberState, effects: MongoEffects): void {
   const { leading, last } = state;
   if (leading?.handingOverSince === undefined) return;
   const successor = listOtherMembers(state).find(
-    ({ address, priority }) => priority > 0 && leading.positions.get(address) === last && !state.peers.get(address)?.isShuttingDown,
+    ({ address, priority }) =>
+      priority > 0 &&
+      leading.positions.get(address) === last &&
+      !state.peers.get(address)?.isShuttingDown,
   );
   if (successor !== undefined) {
     effects.mark("handed-over");

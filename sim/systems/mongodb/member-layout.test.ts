@@ -48,6 +48,6 @@ test("settings accept MongoDB's own names and units", (t) => {
   t.like(deploy(mongodb().with(changes)).config, {
     electionTimeout: 2_000_000,
     heartbeatTimeout: 3_000_000,
-    wtimeout: 500_000,
+    writeTimeout: 500_000,
   });
 });

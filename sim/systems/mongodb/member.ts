@@ -29,7 +29,12 @@ import {
   reportOplogPosition,
   scheduleSyncSourceCheck,
 } from "./oplog-fetcher.ts";
-import { advanceCommitPoint, onPosition, onWriteConcernTimer, writePeriodicNoop } from "./oplog-writer.ts";
+import {
+  advanceCommitPoint,
+  onPosition,
+  onWriteConcernTimer,
+  writePeriodicNoop,
+} from "./oplog-writer.ts";
 import { getOpTimeTerm, zeroOpTime } from "./optime.ts";
 import { catchUp, onMajorityTimer, startAcceptingWrites } from "./primary.ts";
 import { onClientRequest, onFlowTimer, resumeWaitingRequests } from "./requests.ts";

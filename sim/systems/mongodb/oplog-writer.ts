@@ -74,13 +74,14 @@ export function respondWhenConcernMet(
   if (getRequiredCopies(concern) > countDataMembers(state.setup))
     return failWaiter(waiter, "unsatisfiable-write-concern", effects);
   const leading = state.leading!;
-  const { wtimeout } = state.setup.config;
-  const timed = wtimeout === 0 ? waiter : { ...waiter, deadline: after(state.at, wtimeout) };
+  const { writeTimeout } = state.setup.config;
+  const timed =
+    writeTimeout === 0 ? waiter : { ...waiter, deadline: after(state.at, writeTimeout) };
   if (concern === "majority") leading.waiting.push(timed);
   else leading.counting.push({ ...timed, concern });
-  if (wtimeout === 0 || leading.isTimingWaiters) return;
+  if (writeTimeout === 0 || leading.isTimingWaiters) return;
   leading.isTimingWaiters = true;
-  effects.setTimer("wtimeout", wtimeout, wtimeout);
+  effects.setTimer("wtimeout", writeTimeout, writeTimeout);
 }
 
 const countDataMembers = ({ members }: MemberSetup): number =>

@@ -46,7 +46,9 @@ export function acceptRequest(
   since: LocalTime,
 ): QueuedRequest {
   const retryable = assignTransactionNumber(pool, request, setup.config);
-  return retryable === undefined ? { client, request, since } : { client, request, since, retryable };
+  return retryable === undefined
+    ? { client, request, since }
+    : { client, request, since, retryable };
 }
 
 /** Sends the final response to the client and releases the request's session. */

@@ -139,7 +139,12 @@ function onWrite(
   if (earlier === "too-old") return effects.mark("retry-too-old");
   if (earlier !== undefined && !buggy(state, "retried-writes-run-twice")) {
     effects.mark("retry-recognized");
-    const response = { kind: "done", request: request.request, ...earlier, replayed: true } as const;
+    const response = {
+      kind: "done",
+      request: request.request,
+      ...earlier,
+      replayed: true,
+    } as const;
     // The retry also waits for its write concern. The no-op commits the first attempt's entry, even
     // if that entry is from an earlier term.
     const upTo = writeEntry(state, [], needsDisk(state, concern), effects);

@@ -4,7 +4,15 @@
  */
 
 import { minutes, ms, seconds } from "../../kernel/time.ts";
-import { choice, count, defaults, duration, onOff, text, type Values } from "../../parts/setting.ts";
+import {
+  choice,
+  count,
+  defaults,
+  duration,
+  onOff,
+  text,
+  type Values,
+} from "../../parts/setting.ts";
 import type { Bug } from "./bugs.ts";
 import { type ReadConcern, readConcerns, type WriteConcern, writeConcerns } from "./concerns.ts";
 import { parseNames, parsePriorities } from "./member-layout.ts";
@@ -28,7 +36,7 @@ export const settings = {
       "Default write concern. implicit means majority, or w:1 if arbiters could make a majority unreachable.",
     source: "manual, default read and write concerns; before 5.0 it was w:1",
   }),
-  wtimeout: duration({
+  writeTimeout: duration({
     default: ms(0),
     native: ["wtimeout", "wtimeoutMS"],
     bareUnit: "ms",
@@ -99,8 +107,7 @@ export const settings = {
     default: "auto",
     expected: "a zone or machine, such as b",
     isValid: (value) => parseNames(value)?.length === 1,
-    meaning:
-      "The zone or machine of the first primary. auto means the first electable member.",
+    meaning: "The zone or machine of the first primary. auto means the first electable member.",
     source: "chosen by the scenario",
   }),
   heartbeatEvery: duration({

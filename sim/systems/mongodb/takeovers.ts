@@ -24,7 +24,11 @@ export function planTakeover(state: MemberState, effects: MongoEffects): void {
   const rank = setup.members.filter(({ priority }) => priority > spec.priority).length;
   const wait = (rank + 1) * setup.config.electionTimeout;
   // The jitter is up to 15% of one election timeout, regardless of the rank.
-  effects.setTimer("takeover", wait as Duration, Math.round(wait + 0.15 * setup.config.electionTimeout) as Duration);
+  effects.setTimer(
+    "takeover",
+    wait as Duration,
+    Math.round(wait + 0.15 * setup.config.electionTimeout) as Duration,
+  );
 }
 
 export function onTakeoverTimer(state: MemberState, effects: MongoEffects): void {

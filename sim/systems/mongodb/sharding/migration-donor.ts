@@ -56,9 +56,16 @@ function planMigration(state: MemberState, move: Move): OutgoingMigration {
     if (version?.value === undefined || !isInMigratedRange(move, name, version)) continue;
     const { of, bytes, isInternal } = version;
     if (isInternal && of === undefined) sessionRecords.push(name);
-    else candidates.push({ name, hash: getCachedKeyHash(of?.key ?? name), bytes: isInternal ? 0 : bytes });
+    else
+      candidates.push({
+        name,
+        hash: getCachedKeyHash(of?.key ?? name),
+        bytes: isInternal ? 0 : bytes,
+      });
   }
-  candidates.sort((one, other) => (one.hash === other.hash ? other.bytes - one.bytes : one.hash < other.hash ? -1 : 1));
+  candidates.sort((one, other) =>
+    one.hash === other.hash ? other.bytes - one.bytes : one.hash < other.hash ? -1 : 1,
+  );
   let bytes = 0;
   const cutoffIndex = candidates.findIndex((each, index) => {
     bytes += each.bytes;

@@ -131,7 +131,13 @@ export function deleteOrphans(state: MemberState, effects: MongoEffects): void {
   effects.mark("orphans-deleted");
   const changes = names.slice(0, deleteBatchSize).map((key): Change => {
     const { of, isInternal } = getNewestVersion(state.documents, key)!;
-    return { key, value: undefined, bytes: 0, ...(of && { of }), ...(isInternal && { isInternal }) };
+    return {
+      key,
+      value: undefined,
+      bytes: 0,
+      ...(of && { of }),
+      ...(isInternal && { isInternal }),
+    };
   });
   writeEntry(state, changes, false, effects);
 }

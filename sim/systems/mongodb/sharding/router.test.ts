@@ -34,7 +34,13 @@ function createRouter(map: ClusterMap = createInitialMap(names)) {
     return sent;
   };
   for (const name of names) {
-    const hello = { kind: "hello-reply", processId: 0, term: 1, isPrimary: true, isReadable: true } as const;
+    const hello = {
+      kind: "hello-reply",
+      processId: 0,
+      term: 1,
+      isPrimary: true,
+      isReadable: true,
+    } as const;
     tell(name, { ...hello, lastAt: at });
   }
   tell("config", { kind: "cluster-map", map });

@@ -9,16 +9,6 @@ import { type LocalTime, ms } from "../../../kernel/time.ts";
 import { getCachedKeyHash } from "../../../parts/key-hash.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import { describe } from "../describe.ts";
-import {
-  closeConnections,
-  endAttempt,
-  findAttempt,
-  type InFlightState,
-  onSocketTimer,
-  redirectAttempt,
-  type Sender,
-  trackAttempt,
-} from "../retries/in-flight.ts";
 import type { ShardSpec } from "../member-setup.ts";
 import type {
   MongoMessage,
@@ -39,6 +29,16 @@ import {
   retryQueuedRequests,
   rotateDuplicateFilter,
 } from "../request-queue.ts";
+import {
+  closeConnections,
+  endAttempt,
+  findAttempt,
+  type InFlightState,
+  onSocketTimer,
+  redirectAttempt,
+  type Sender,
+  trackAttempt,
+} from "../retries/in-flight.ts";
 import { createSessionPool } from "../retries/retryable-writes.ts";
 import {
   dropSilentServers,
@@ -58,11 +58,7 @@ import {
   getShardVersion,
   listShardsWithChunks,
 } from "./cluster-map.ts";
-import {
-  mergePages,
-  type ScatterGather,
-  withoutPositions,
-} from "./shard-responses.ts";
+import { mergePages, type ScatterGather, withoutPositions } from "./shard-responses.ts";
 
 interface RouterSetup {
   readonly shards: readonly ShardSpec[];
@@ -150,7 +146,7 @@ export const router: Role<RouterState, MongoMessage, never, RouterSetup> = {
       case "hello-reply":
         if (!state.shardOfMember.has(from)) return requestMap(state, at, effects);
         if (noteHello(getMemberShard(state, from), from, message, at))
- closeConnections(sender, (member) => member === from);
+          closeConnections(sender, (member) => member === from);
         return retryQueuedRequests(state, at, effects, route);
       case "cluster-map":
         if (message.map.version <= (state.map?.version ?? 0)) return;
@@ -192,7 +188,12 @@ function requestMap(state: RouterState, at: LocalTime, effects: RouterEffects): 
   for (const server of state.setup.configServers) effects.send(server, { kind: "ask-map" });
 }
 
-function routeRequest(state: RouterState, asked: QueuedRequest, at: LocalTime, effects: RouterEffects): void {
+function routeRequest(
+  state: RouterState,
+  asked: QueuedRequest,
+  at: LocalTime,
+  effects: RouterEffects,
+): void {
   const { map, setup, shards } = state;
   if (map === undefined || isMapStale(state)) {
     if (asked.since - state.askedAt >= minMapRequestInterval)
@@ -202,7 +203,11 @@ function routeRequest(state: RouterState, asked: QueuedRequest, at: LocalTime, e
   const { client, request, retryable } = asked;
   const names = findTargetShards(map, request);
   if (names === undefined) {
-    const rejection = { kind: "rejected", request: request.request, reason: "unsupported" } as const;
+    const rejection = {
+      kind: "rejected",
+      request: request.request,
+      reason: "unsupported",
+    } as const;
     return finishRequest(state, asked, rejection, effects);
   }
   const preference = getReadPreference(request, setup.config);

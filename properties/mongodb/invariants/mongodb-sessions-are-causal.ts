@@ -38,6 +38,8 @@ export const mongodbSessionsAreCausal: Invariant = {
       }
       if (event?.kind !== "message" || event.message.kind !== "answer") return undefined;
       const { client, response, at } = event.message;
+      // The session sees nothing of a response to an attempt that the driver has abandoned.
+      if (!effects.some((each) => each.kind === "send" && each.to === client)) return undefined;
       const min = required.get(response.request);
       required.delete(response.request);
       if (response.kind !== "done") return undefined;

@@ -14,7 +14,7 @@ const isolatePrimary = (length: number) =>
 
 /**
  * The primary is isolated together with all clients. It applies their writes but cannot replicate
- * them to a majority, so the clients time out after one second. Whether those writes survive
+ * them to a majority, so the writes exceed their wtimeout of one second. Whether those writes survive
  * depends on how long the network partition lasts.
  */
 export default scenario({
@@ -50,7 +50,6 @@ export default scenario({
     writes: 1,
     // Enough keys that few are written twice.
     keys: uniformKeys({ keys: 400 }),
-    retries: false,
   }),
   faults: [],
   duration: seconds(30),
@@ -59,7 +58,7 @@ export default scenario({
   cases: [
     {
       name: "cut off for 4 s",
-      system: mongodb(),
+      system: mongodb({ writeTimeout: seconds(1) }),
       faults: [isolatePrimary(4)],
       duration: seconds(8),
       expect: [
@@ -72,7 +71,7 @@ export default scenario({
     },
     {
       name: "cut off for 26 s",
-      system: mongodb(),
+      system: mongodb({ writeTimeout: seconds(1) }),
       faults: [isolatePrimary(26)],
       expect: [
         holds(acknowledgedWritesSurvive),

@@ -16,9 +16,12 @@ const source = "Jepsen, MongoDB 4.2.6; MongoDB manual, transactions and read con
 
 const accounts = 6;
 
+/** Short timeouts let drivers retry soon after a lost response, and keep few transfers pending. */
+const timeouts = { socketTimeout: seconds(1), serverSelection: seconds(1) };
+
 /**
  * The primary is partitioned away for longer than it takes to elect a successor, even if the
- * election needs a second round. Responses are also lost, so clients retry transfers that already
+ * election needs a second round. Responses are also lost, so drivers retry transfers that already
  * succeeded.
  */
 export default scenario({
@@ -48,7 +51,7 @@ export default scenario({
     cut({ groups: [["a"], ["b", "c"]], from: seconds(4), until: seconds(28) }),
     packetLoss({
       share: 0.1,
-      between: [["clients-b"], ["storage-b-1", "storage-c-1"]],
+      between: [["driver-b"], ["storage-b-1", "storage-c-1"]],
       from: seconds(1),
       until: seconds(28),
     }),
@@ -60,7 +63,7 @@ export default scenario({
   cases: [
     {
       name: "commits wait for a majority",
-      system: mongodb(),
+      system: mongodb(timeouts),
       expect: [
         holds(linearizable),
         holds(moneyMovesOnce),
@@ -70,7 +73,7 @@ export default scenario({
     },
     {
       name: "commits wait for the primary alone",
-      system: mongodb({ writes: "w:1" }),
+      system: mongodb({ ...timeouts, writes: "w:1" }),
       expect: [
         breaks(linearizable, "data that the partitioned primary returned was later rolled back"),
         holds(

@@ -46,6 +46,7 @@ const fastElections: Options = {
   heartbeatEvery: ms(200),
   heartbeatTimeout: seconds(1),
   socketTimeout: seconds(1),
+  stepUpTime: ms(0),
 };
 
 const createReproduction = ({

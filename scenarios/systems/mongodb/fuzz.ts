@@ -88,6 +88,7 @@ const drawTimeouts = (random: RandomStream, electionMs: number): Options => ({
   heartbeatEvery: ms(Math.round(electionMs / 3)),
   heartbeatTimeout: ms(electionMs),
   catchUpTimeout: ms(pick(random, [0, electionMs, 60_000])),
+  stepUpTime: ms(pick(random, [0, 0, 20])),
   catchUpTakeover: ms(electionMs * pick(random, [1, 3])),
   // Usually make no-ops too rare to occur, because they can hide replication that has stalled.
   noopEvery: ms(pick(random, [300, 60_000, 60_000])),

@@ -1,9 +1,12 @@
-/** Applies a fault to a real replica set while a client increments a counter ten times per second. */
+/** Applies a fault to a real replica set while a client increments a counter at a constant rate. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { MongoClientOptions } from "mongodb";
+import type { Operation } from "../../../sim/client/history.ts";
+import { longestOutage } from "../../../sim/client/outage.ts";
+import type { SimTime } from "../../../sim/kernel/time.ts";
 import type { RealMember, RealReplicaSet, Roles } from "./real-replica-set.test-helper.ts";
-import type { Experiment, Outcome } from "./simulated-faults.test-helper.ts";
+import { type Experiment, getRate, type Outcome } from "./simulated-faults.test-helper.ts";
 
 export async function pause(members: readonly RealMember[], seconds: number): Promise<void> {
   for (const member of members) member.signal("SIGSTOP");
@@ -32,6 +35,8 @@ async function applyFault({ fault, seconds }: Experiment, roles: Roles): Promise
 
 let counters = 0;
 
+const now = (): SimTime => Math.round(1_000 * performance.now()) as SimTime;
+
 export async function runOnRealSet(
   set: RealReplicaSet,
   experiment: Experiment,
@@ -44,33 +49,39 @@ export async function runOnRealSet(
   const counter = { _id: ++counters };
   // All members must have the counter, so that no failover can roll it back.
   await collection.insertOne({ ...counter, n: 0 }, { writeConcern: { w: 3 } });
-  const ackTimes: number[] = [];
-  const increments: Promise<unknown>[] = [];
-  const load = setInterval(() => {
-    const increment = collection.updateOne(counter, { $inc: { n: 1 } });
-    // A failed increment counts as sent but not acknowledged.
-    increments.push(increment.then(() => ackTimes.push(performance.now()), String));
-  }, 100);
+  const increment = async (): Promise<Operation> => {
+    const invoked = now();
+    const outcome = await collection.updateOne(counter, { $inc: { n: 1 } }).then(
+      () => "ok",
+      () => "info",
+    );
+    return { kind: "update", phase: "load", invoked, completed: now(), outcome } as Operation;
+  };
+  const increments: Promise<Operation>[] = [];
+  const load = setInterval(() => increments.push(increment()), 1_000 / getRate(experiment));
+  let faultAt: SimTime;
   let after: Roles;
   try {
     // The fault starts at a random point in the heartbeat interval.
     await sleep(1_000 + 2_000 * Math.random());
+    faultAt = now();
     await applyFault(experiment, before);
     after = await set.waitUntilHealthy();
     await sleep(1_000);
   } finally {
     clearInterval(load);
   }
-  await Promise.all(increments);
+  const operations = await Promise.all(increments);
+  const outage = longestOutage({ operations }, faultAt, operations.at(-1)!.invoked);
   // Let the old primary take part in the next experiment's election.
   if (experiment.fault === "step-down") await before.primary.command({ replSetFreeze: 0 });
   const final = await collection.findOne(counter, { readConcern: { level: "linearizable" } });
   await client.close();
   return {
     sent: increments.length,
-    acknowledged: ackTimes.length,
+    acknowledged: operations.filter(({ outcome }) => outcome === "ok").length,
     counter: final!.n,
     hasNewPrimary: after.primary !== before.primary,
-    outage: Math.max(...ackTimes.slice(1).map((time, index) => time - ackTimes[index]!)) / 1_000,
+    outage: outage.length / 1_000_000,
   };
 }

@@ -6,19 +6,22 @@ import { pause, runOnRealSet } from "./real-faults.test-helper.ts";
 import { withReplicaSet } from "./real-replica-set.test-helper.ts";
 import { experiments, type Outcome, simulateExperiment } from "./simulated-faults.test-helper.ts";
 
+/** A real write can fail if its one retry also fails, and may then be applied or not. */
 const summarize = ({ sent, acknowledged, counter, hasNewPrimary }: Outcome) => ({
-  failed: sent - acknowledged,
-  surplus: counter - acknowledged,
+  isNoneLost: counter >= acknowledged,
+  isNoneRepeated: counter <= sent,
+  isMostAcknowledged: acknowledged > sent / 2,
   hasNewPrimary,
 });
 
 test("a real replica set and the model have the same outcomes under faults [long] [needs mongod]", async (t) => {
   t.timeout(300_000);
   await withReplicaSet(async (set) => {
+    const expected = { isNoneLost: true, isNoneRepeated: true, isMostAcknowledged: true, hasNewPrimary: true };
     // A failover may roll back writes at w:1, so their outcome is a matter of timing.
     for (const experiment of experiments.slice(2).filter(({ writes }) => writes === "majority")) {
       const real = summarize(await runOnRealSet(set, experiment));
-      t.deepEqual(real, { failed: 0, surplus: 0, hasNewPrimary: true }, experiment.name);
+      t.deepEqual(real, expected, experiment.name);
       t.deepEqual(summarize(simulateExperiment(experiment, 1).outcome), real, experiment.name);
     }
 

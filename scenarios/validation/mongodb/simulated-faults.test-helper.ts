@@ -42,18 +42,22 @@ export const experiments: readonly Experiment[] = [
   { name: "Primary restarted with SIGTERM", fault: "restart", seconds: 1, writes: "majority" },
 ];
 
+/** Increments per second. A handover is short, so measuring it needs a higher rate. */
+export const getRate = ({ fault }: Experiment): number =>
+  fault === "step-down" || fault === "restart" ? 50 : 10;
+
 export interface Outcome {
   readonly sent: number;
   readonly acknowledged: number;
   /** The final value of the counter. */
   readonly counter: number;
   readonly hasNewPrimary: boolean;
-  /** The longest time between two acknowledgments, in seconds. */
+  /** The longest time with a write pending and none acknowledged, in seconds. */
   readonly outage: number;
 }
 
-/** Increments one counter about ten times per second for 25 s, and returns the history and result. */
-export function simulateIncrements(options: Options, faults: readonly FaultSpec[], seed = 1) {
+/** Increments one counter for 25 s, and returns the history and result. */
+export function simulateIncrements(options: Options, faults: readonly FaultSpec[], seed = 1, perSecond = 10) {
   const increments = scenario({
     name: "mongodb-increments",
     question: "Is each increment applied once, and how long do writes stop?",
@@ -69,7 +73,7 @@ export function simulateIncrements(options: Options, faults: readonly FaultSpec[
       acrossZones: constant(ms(0.1)),
     },
     workload: openLoop({
-      arrivals: poisson({ perSecond: 10 }),
+      arrivals: poisson({ perSecond }),
       mix: { update: 1 },
       keys: uniformKeys({ keys: 1 }),
     }),
@@ -117,5 +121,6 @@ export function simulateExperiment(experiment: Experiment, seed: number, options
     { writes, stepDownAt, ...options },
     createFaults(experiment, from),
     seed,
+    getRate(experiment),
   );
 }

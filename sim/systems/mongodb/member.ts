@@ -131,6 +131,7 @@ const timerHandlers: Readonly<Record<string, (state: MemberState, effects: Mongo
     },
     election: onElectionTimer,
     "majority-lost": onMajorityTimer,
+    "step-up": catchUp,
     follow: checkSyncSource,
     takeover: onTakeoverTimer,
     found: startDryRunElection,

@@ -97,6 +97,9 @@ export function catchUp(state: MemberState, effects: MongoEffects): void {
 export function startAcceptingWrites(state: MemberState, effects: MongoEffects): void {
   const { leading } = state;
   if (leading === undefined || !isCatchingUp(state)) return;
+  // The first primary of a new set is ready when the run starts.
+  const remaining = (leading.electedAt + state.setup.config.stepUpTime - state.at) as Duration;
+  if (remaining > 0 && state.term > 1) return effects.setTimer("step-up", remaining, remaining);
   stopTailing(state, effects);
   applyUpTo(state, state.last);
   leading.isWritable = true;

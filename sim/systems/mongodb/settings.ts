@@ -152,6 +152,12 @@ export const settings = {
       "catchUpTakeoverDelayMillis: how long a secondary that is ahead of a new primary waits for it to catch up before taking over.",
     source: "repl_set_config.cpp",
   }),
+  stepUpTime: duration({
+    default: ms(100),
+    meaning:
+      "Minimum time from winning an election to accepting writes, in which a new primary drains its buffers and stores its configuration.",
+    source: "assumption; the log of MongoDB 8.3 on a busy two-core machine showed 70 ms",
+  }),
   stepDownAt: duration({
     default: ms(0),
     meaning:

@@ -30,7 +30,9 @@ import { getDefaultWriteConcern, isWriteMajority } from "./rules/write-concern.t
 
 export function mongodbTiming(settings: SettingValues): Timing {
   const read = (name: string): Duration => parseDuration(settings[name]!)!;
-  const failover = (read("electionTimeout") + read("heartbeatEvery") + read("stepUpTime")) as Duration;
+  const failover = (read("electionTimeout") +
+    read("heartbeatEvery") +
+    read("stepUpTime")) as Duration;
   return {
     failover,
     // The extra 1.5 s allows for driver discovery and the split votes that short election timeouts

@@ -17,7 +17,12 @@ const summarize = ({ sent, acknowledged, counter, hasNewPrimary }: Outcome) => (
 test("a real replica set and the model have the same outcomes under faults [long] [needs mongod]", async (t) => {
   t.timeout(300_000);
   await withReplicaSet(async (set) => {
-    const expected = { isNoneLost: true, isNoneRepeated: true, isMostAcknowledged: true, hasNewPrimary: true };
+    const expected = {
+      isNoneLost: true,
+      isNoneRepeated: true,
+      isMostAcknowledged: true,
+      hasNewPrimary: true,
+    };
     // A failover may roll back writes at w:1, so their outcome is a matter of timing.
     for (const experiment of experiments.slice(2).filter(({ writes }) => writes === "majority")) {
       const real = summarize(await runOnRealSet(set, experiment));

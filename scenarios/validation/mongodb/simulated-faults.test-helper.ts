@@ -57,7 +57,12 @@ export interface Outcome {
 }
 
 /** Increments one counter for 25 s, and returns the history and result. */
-export function simulateIncrements(options: Options, faults: readonly FaultSpec[], seed = 1, perSecond = 10) {
+export function simulateIncrements(
+  options: Options,
+  faults: readonly FaultSpec[],
+  seed = 1,
+  perSecond = 10,
+) {
   const increments = scenario({
     name: "mongodb-increments",
     question: "Is each increment applied once, and how long do writes stop?",

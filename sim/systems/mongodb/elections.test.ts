@@ -18,7 +18,10 @@ test("the first member to time out is elected, 10 to 11.5 s after it last heard 
   set.crash("a");
   set.run(9.9);
   t.deepEqual(set.primaries(), []);
+  // The winner accepts writes after the step-up time of 0.1 s.
   set.run(0.2);
+  t.deepEqual(set.primaries(), []);
+  set.run(0.1);
   t.deepEqual(set.primaries(), ["c"]);
 });
 
@@ -165,7 +168,10 @@ test("a planned step-down lets an up-to-date secondary start an election immedia
   const set = replicaSet({ a: {}, b: {}, c: {} }, { stepDownAt: seconds(5) });
   set.run(4.9);
   t.deepEqual(set.primaries(), ["a"]);
+  // The winner accepts writes after the step-up time of 0.1 s.
   set.run(0.2);
+  t.deepEqual(set.primaries(), []);
+  set.run(0.1);
   t.deepEqual(set.primaries(), ["b"]);
 });
 

@@ -3400,7 +3400,8 @@ sim/systems/relational/settings:
 sim/systems/relational/state:
   sim/systems/relational/state.ts: buggy, type PendingCommit as Committing, isFenced, isServing, type Job, type LeaderLock as KeptLock, type PrimaryState as Leading, listOtherServers as others, type SemiSync, type ServerSetup, type ServerSpec, type ServerState, type Standby
 sim/systems/relational/statements:
-  sim/systems/relational/statements.ts: type AllRows, executeStatement as carryOut, hasFailed, lockForUpdate, read, readAll, type StatementResult as Result, write, writeAll
+  sim/systems/relational/statements.ts: type AllRows, executeStatement as carryOut, lockForUpdate, read, readAll, writeAll
+  sim/systems/relational/writes.ts: hasFailed, type StatementResult as Result, write
   sim/systems/relational/row-visibility.ts: getVisibleRow as seen
 sim/systems/relational/system:
   sim/systems/relational/system.ts: type Layout, type Options, relational

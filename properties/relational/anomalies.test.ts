@@ -30,7 +30,7 @@ function drawSchedule(random: RandomStream): string {
     const steps = Array.from({ length: 2 + random.below(3) }, () => {
       const key = keys[random.below(keys.length)]!;
       value += 1;
-      if (random.below(2) === 0) return `w${index + 1}(${key}=${value})`;
+      if (random.below(2) === 0) return `u${index + 1}(${key}=${value})`;
       return random.below(4) === 0 ? `r${index + 1}(all)` : `r${index + 1}(${key})`;
     });
     return [...steps, `${random.below(5) === 0 ? "a" : "c"}${index + 1}`];
@@ -68,7 +68,7 @@ function buildHistory(told: readonly string[]): readonly Transaction<RegisterOpe
     const own = operations.get(who!) ?? [];
     operations.set(who!, own);
     if (verb === "c" && result === "done") committed.add(who!);
-    else if (verb === "w" && /^\d+$/.test(result)) own.push(write(key, Number(result)));
+    else if (verb === "u" && /^\d+$/.test(result)) own.push(write(key, Number(result)));
     else if (verb === "r" && key === "all" && (result === "nothing" || result.includes("="))) {
       const rows = new Map(result.split(",").map((row) => row.split("=") as [string, string]));
       for (const each of keys) own.push(read(each, rows.has(each) ? Number(rows.get(each)) : null));

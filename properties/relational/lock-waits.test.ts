@@ -28,3 +28,11 @@ test("a wait lasts until its transaction gets the lock, regardless of other serv
   after(createMove("primary", 1_100, {}));
   t.deepEqual([found.size, found.quantile(1)], [1, 1_000]);
 });
+
+test("a wait that a crash cuts off is not counted after the restart", (t) => {
+  const { after, found } = trackLockWaits();
+  after(createMove("primary", 100, { 1: 100 }, "lock-waited-for"));
+  after({ ...createMove("primary", 9_000, {}), event: undefined } as Move);
+  after(createMove("primary", 9_100, {}));
+  t.is(found.size, 0);
+});

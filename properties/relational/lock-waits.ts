@@ -20,11 +20,13 @@ export function trackLockWaits(): { readonly found: CountedValues; after(move: S
   return {
     found,
     after({ event, effects, who }) {
+      // A step without an event is a restart. Waits that the crash cut off have no duration.
+      if (event === undefined) return void waits.delete(who.address);
       const hasNewWait = effects.some(
         (effect) => effect.kind === "mark" && effect.name === "lock-waited-for",
       );
       const openWaits = waits.get(who.address) ?? new Map<number, LocalTime>();
-      if (event === undefined || (openWaits.size === 0 && !hasNewWait)) return;
+      if (openWaits.size === 0 && !hasNewWait) return;
       waits.set(who.address, openWaits);
       const { transactions } = who.state.database;
       for (const [id, since] of openWaits) {

@@ -41,11 +41,12 @@ export class ReferenceTransaction {
   /** `isUncommitted` says whether an open transaction has written the returned value. */
   checkRead(request: Get, { value }: Done, isUncommitted: () => boolean): string | undefined {
     const key = itemName(request);
-    if (this.writes.has(key)) return compareValue(key, value, this.writes.get(key));
     const isLocking =
       request.consistency === "for-update" || (!this.isPostgres && this.level === "serializable");
-    if (!isLocking && this.level === "read-uncommitted" && isUncommitted()) return undefined;
     if (!isLocking && this.isRepeatable) this.snapshot ??= this.rows.sequence;
+    if (this.writes.has(key)) return compareValue(key, value, this.writes.get(key));
+    const readsUncommitted = !this.isPostgres && this.level === "read-uncommitted";
+    if (!isLocking && readsUncommitted && isUncommitted()) return undefined;
     const version = this.rows.read(key, isLocking && !this.isPostgres ? undefined : this.snapshot);
     this.reads.set(key, version);
     const locksGaps = !this.isPostgres && this.isRepeatable;
@@ -56,7 +57,9 @@ export class ReferenceTransaction {
   checkWrite(request: Write, { value }: Done): string | undefined {
     const key = itemName(request);
     const version = this.rows.read(key);
-    if (this.isPostgres && version.sequence > (this.snapshot ?? version.sequence)) {
+    // An INSERT overwrites nothing. It only needs the key to be free now, which is checked below.
+    const isInsert = request.kind === "put" && request.condition?.kind === "absent";
+    if (this.isPostgres && !isInsert && version.sequence > (this.snapshot ?? version.sequence)) {
       return `it overwrote ${key}, which changed after the transaction's snapshot`;
     }
     const before = this.writes.get(key) ?? version.change;

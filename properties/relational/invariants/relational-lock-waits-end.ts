@@ -55,12 +55,17 @@ function findEndlessWait(
     const { key, isChecked } = waiting;
     const lock = locks.rows.get(key);
     const claim = lock?.queue.find(({ transaction }) => transaction === id);
-    const holders = claim
-      ? lock!.holders
-      : locks.gaps.filter(
-          ({ after, before }) =>
-            (after === undefined || after < key) && (before === undefined || key < before),
-        );
+    // A PostgreSQL insert is not queued. It waits for the transaction that wrote the row.
+    const awaitsWriter = locks.inserts.some(
+      ({ transaction, writer }) => transaction === id && writer !== undefined,
+    );
+    const holders =
+      claim || awaitsWriter
+        ? (lock?.holders ?? [])
+        : locks.gaps.filter(
+            ({ after, before }) =>
+              (after === undefined || after < key) && (before === undefined || key < before),
+          );
     const otherHolders = holders
       .map(({ transaction }) => transaction)
       .filter((each) => each !== id);

@@ -12,6 +12,7 @@ export function trackSsiRead(database: Database, transaction: Transaction, key: 
   if (!transaction.isolation.tracksReads) return;
   const reader = getOrTrack(database, transaction);
   reader.reads.add(key);
+  reader.readsIndex ||= transaction.isolation.reads === "snapshot";
   for (const writer of database.tracked.values()) {
     if (writer === reader || !touches(writer.writes, key) || isSeenBy(reader, writer)) continue;
     addRwDependency(database, reader, writer);
@@ -43,6 +44,28 @@ export function trackSsiWrite(database: Database, transaction: Transaction, key:
   }
 }
 
+/** The number of short keys that fit in one 8 kB B-tree page. */
+const indexPageRows = 407;
+
+/**
+ * A lookup locks a whole index page, so in a table with a one-page index, an insert conflicts with
+ * every reader. In a larger table, the model tracks only exact keys. `duplicate` is the key of an
+ * insert that is about to fail.
+ */
+export function trackSsiInsert(
+  database: Database,
+  transaction: Transaction,
+  duplicate?: string,
+): void {
+  if (duplicate !== undefined) trackSsiWrite(database, transaction, duplicate);
+  if (!transaction.isolation.tracksReads || database.rows.size > indexPageRows) return;
+  const writer = getOrTrack(database, transaction);
+  for (const reader of database.tracked.values()) {
+    if (reader === writer || !reader.readsIndex || isSeenBy(writer, reader)) continue;
+    addRwDependency(database, reader, writer);
+  }
+}
+
 /** Tracks a standalone read, which commits as it reads and never fails. */
 export function trackStandaloneRead(database: Database, id: number, key: string): void {
   if (database.tracked.size === 0) return;
@@ -70,6 +93,7 @@ function track({ tracked }: Database, id: number, snapshot: number): SsiTransact
     snapshot,
     reads: new Set(),
     writes: new Set(),
+    readsIndex: false,
     readers: new Set(),
     writers: new Set(),
     pastWriter: undefined,
@@ -122,6 +146,8 @@ function listCommittedWriters(
 
 /** Aborts a transaction if `first` → `pivot` → `last` (committed) is a dangerous structure. */
 function abortIfDangerous(first: SsiTransaction, pivot: SsiTransaction, last: SsiCommit): void {
+  // A doomed transaction never commits, so it cannot be part of a cycle.
+  if (first.isDoomed) return;
   if (pivot.committed !== undefined && pivot.committed.order < last.order) return;
   if (first.committed !== undefined) {
     if (first.committed.order < last.order) return;

@@ -1,6 +1,6 @@
 /** A server's database state: rows, locks and uncommitted transactions. */
 
-import type { RequestId, Scan } from "../../client/operation.ts";
+import type { PageItem, RequestId, Scan } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { Value } from "../../parts/condition.ts";
@@ -30,12 +30,29 @@ export interface Transaction {
   readonly left: (Value | undefined)[];
   /** The keys of the rows that the transaction has locked. */
   readonly locked: string[];
+  /** InnoDB's lock structures, which count toward the transaction's weight in a deadlock. */
+  readonly lockStructures: string[];
+  /** How far the current statement's search has come. Undefined until it starts. */
+  progress: SearchProgress | undefined;
   /** The statement that is waiting for a lock, if any. */
   waiting: LockWait | undefined;
   /** True once the commit is in the log and can no longer be aborted. */
   isCommitting: boolean;
   /** When the transaction was last active, for the idle timeout. */
   heardAt: LocalTime;
+}
+
+export interface SearchProgress {
+  /** The number of visible commits when the statement began. */
+  readonly snapshot: number;
+  /** The rows that have matched so far. */
+  readonly matches: PageItem[];
+  /** In PostgreSQL, the keys of the rows that matched in the snapshot. */
+  candidates?: readonly string[];
+  /** The key at which the search continues after a lock wait. */
+  resumesAt?: string;
+  /** The transaction's writes and the length of `left` before the statement. */
+  savepoint?: { readonly writes: readonly Change[]; readonly changes: number };
 }
 
 export interface LockWait {
@@ -53,6 +70,8 @@ export interface SsiTransaction {
   readonly snapshot: number;
   readonly reads: Set<string>;
   readonly writes: Set<string>;
+  /** True if the transaction has a predicate lock on a page of the primary key index. */
+  readsIndex: boolean;
   /** The transactions that read a row that this transaction overwrites. */
   readonly readers: Set<number>;
   /** The transactions that overwrite a row that this transaction read. */
@@ -127,6 +146,8 @@ export function beginTransaction(
     writes: new Map(),
     left: [],
     locked: [],
+    lockStructures: [],
+    progress: undefined,
     waiting: undefined,
     isCommitting: false,
     heardAt: at,

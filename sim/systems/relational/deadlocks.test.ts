@@ -56,7 +56,7 @@ test("SQ-28: without deadlock detection both wait, and one statement is rolled b
 });
 
 test("SQ-29: a lock timeout rolls back only its statement, so half a transaction can commit", (t) => {
-  const schedule = "w1(a=1) w2(x=12) w1(x=11)";
+  const schedule = "i1(a=1) w2(x=12) w1(x=11)";
   const half = play("mysql repeatable-read", `${schedule} +50000 c1 c2`, undetected);
   t.true(half.told.includes("w1(x=11) lock-timeout"));
   t.deepEqual(half.rows, { x: 12, y: 20, a: 1 });
@@ -66,11 +66,11 @@ test("SQ-29: a lock timeout rolls back only its statement, so half a transaction
 });
 
 test("SQ-31: two transactions that gap-lock a missing row and both insert it deadlock (MySQL)", (t) => {
-  const schedule = "f1(m) f2(m) w1(m=1) w2(m=2) c1 c2";
+  const schedule = "f1(m) f2(m) i1(m=1) i2(m=2) c1 c2";
   for (const level of ["repeatable-read", "serializable"]) {
     const { told } = play(`mysql ${level}`, schedule);
-    t.deepEqual(told.slice(0, 3), ["f1(m) nothing", "f2(m) nothing", "w1(m=1) waits"], level);
-    t.true(told.includes("w2(m=2) deadlock"), level);
+    t.deepEqual(told.slice(0, 3), ["f1(m) nothing", "f2(m) nothing", "i1(m=1) waits"], level);
+    t.true(told.includes("i2(m=2) deadlock"), level);
   }
 });
 
@@ -79,7 +79,7 @@ test("SQ-32: without gap locks there is no deadlock, and the second insert is a 
   t.deepEqual(two.rows, { x: 10, y: 20, m: 1, n: 2 });
   const { told, rows: left } = play("mysql read-committed", "f1(m) f2(m) i1(m=1) i2(m=2) c1 c2");
   t.true(told.includes("i2(m=2) waits"));
-  t.true(told.includes("i2(m=2) condition-failed"));
+  t.true(told.includes("i2(m=2) duplicate-key"));
   t.deepEqual(left, { x: 10, y: 20, m: 1 });
 });
 
@@ -88,4 +88,18 @@ test("SQ-33: two transactions that read a row and then both write it deadlock (s
   t.true(told.includes("w1(x=11) waits"));
   t.is(told.filter((line) => line.endsWith("deadlock")).length, 1);
   t.deepEqual(left, { x: 11, y: 20 });
+});
+
+test("a lock timeout rolls back the rows that its statement had already changed (MySQL)", (t) => {
+  const schedule = "i1(a=1) w2(y=21) w1(all+5) +50000 c1 c2";
+  const { told, rows: left } = play("mysql repeatable-read", schedule);
+  t.true(told.includes("w1(all+5) lock-timeout"));
+  t.deepEqual(left, { a: 1, x: 10, y: 21 });
+});
+
+test("an upsert that waits for a gap does not deadlock a reader that reads again (MySQL)", (t) => {
+  const { told, rows: left } = play("mysql serializable", "r1(z) u2(z=30) r1(z) r1(all) c1 c2");
+  t.true(told.includes("u2(z=30) waits"));
+  t.false(told.some((line) => line.endsWith("deadlock")));
+  t.deepEqual(left, { x: 10, y: 20, z: 30 });
 });

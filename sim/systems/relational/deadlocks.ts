@@ -37,20 +37,11 @@ export function chooseDeadlockVictim(
   for (const id of [...others, closing!]) {
     const other = database.transactions.get(id);
     if (other === undefined) continue;
-    if (found === undefined || computeWeight(database, other) <= computeWeight(database, found))
-      found = other;
+    if (found === undefined || computeWeight(other) <= computeWeight(found)) found = other;
   }
   return found;
 }
 
-/**
- * Counts a transaction's writes (`left`), row locks (`locked`) and gap locks. A whole-table gap
- * lock, whose bounds `after` and `before` are both undefined, is skipped because its row locks are
- * already counted.
- */
-function computeWeight({ locks }: Database, { id, left, locked }: Transaction): number {
-  const gaps = locks.gaps.filter(
-    ({ transaction, after, before }) => transaction === id && after !== before,
-  );
-  return left.length + locked.length + gaps.length;
-}
+/** InnoDB's TRX_WEIGHT: the number of row changes plus the number of lock structures. */
+const computeWeight = ({ left, lockStructures }: Transaction): number =>
+  left.length + lockStructures.length;

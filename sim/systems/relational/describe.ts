@@ -57,8 +57,9 @@ function formatRequest(request: SqlRequest): string {
     case "abort":
       return `${request.kind} r${request.request}`;
     case "change-where": {
-      const { equals, adds } = request;
-      const rows = equals === undefined ? "all rows" : `rows with ${equals}`;
+      const { key, equals, adds, sets } = request;
+      const rows = key || (equals === undefined ? "all rows" : `rows with ${equals}`);
+      if (sets !== undefined) return `set ${rows} to ${sets}`;
       return adds === undefined ? `delete ${rows}` : `add ${adds} to ${rows}`;
     }
     default:

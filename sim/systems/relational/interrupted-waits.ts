@@ -6,14 +6,15 @@ import type { Statement, Transaction } from "./database.ts";
 import { findWaitCycle } from "./deadlocks.ts";
 import { leaveQueue } from "./locks.ts";
 import type { Cancel, ServerEffects } from "./messages.ts";
+import { scheduleLockWaitCheck } from "./session-timers.ts";
 import {
   acknowledgeConfirmedCommits,
   createRejection,
   failTransaction,
   resumeWaiters,
-  scheduleLockWaitCheck,
 } from "./sessions.ts";
 import type { ServerState } from "./state.ts";
+import { rollBackStatement } from "./statements.ts";
 
 export function onLockWaitTimer(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   const { database, setup } = state;
@@ -81,6 +82,7 @@ function abandonStatement(
     return failTransaction(state, transaction, statement, reason, at, effects);
   }
   const { key } = transaction.waiting!;
+  rollBackStatement(transaction);
   transaction.waiting = undefined;
   transaction.heardAt = at;
   effects.send(statement.client, createRejection(statement.request, reason));

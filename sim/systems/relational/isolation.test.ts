@@ -5,8 +5,10 @@
  */
 
 import test from "ava";
-import { type Engine, isolationLevels } from "./isolation.ts";
+import { seconds } from "../../kernel/time.ts";
+import { type Engine, isolationLevels, resolveIsolation } from "./isolation.ts";
 import { play } from "./schedule.test-helper.ts";
+import { relational } from "./system.ts";
 
 const engines = { postgresql: "PostgreSQL", mysql: "MySQL" } as const;
 
@@ -29,7 +31,12 @@ function shows(title: string, schedule: string, step: string, expected: Expected
 }
 
 const all = (result: string): Expected => ({
-  postgresql: { "read-committed": result, "repeatable-read": result, serializable: result },
+  postgresql: {
+    "read-uncommitted": result,
+    "read-committed": result,
+    "repeatable-read": result,
+    serializable: result,
+  },
   mysql: {
     "read-uncommitted": result,
     "read-committed": result,
@@ -43,7 +50,11 @@ const withExceptions = (
   usual: string,
   { postgresql, mysql }: { readonly [E in Engine]?: Partial<Expected[E]> },
 ): Expected => ({
-  postgresql: { ...all(usual).postgresql, ...postgresql },
+  postgresql: {
+    ...all(usual).postgresql,
+    ...postgresql,
+    "read-uncommitted": postgresql?.["read-committed"] ?? usual,
+  },
   mysql: { ...all(usual).mysql, ...mysql },
 });
 
@@ -58,7 +69,7 @@ test("SQ-01, SQ-11: no level allows dirty writes", (t) => {
       const { told, rows } = play(`${engine} ${level}`, schedule);
       t.true(told.includes("w2(x=12) waits"), `${engine} ${level}`);
       // PostgreSQL's snapshot levels fail instead of overwriting a change that they cannot see.
-      const isLate = engine === "postgresql" && level !== "read-committed";
+      const isLate = engine === "postgresql" && !level.startsWith("read-");
       t.deepEqual(rows, isLate ? { x: 11, y: 21 } : { x: 12, y: 22 }, `${engine} ${level}`);
     }
   }
@@ -147,7 +158,7 @@ shows(
 
 shows(
   "SQ-10, SQ-19: each inserts a row that the other one has looked for",
-  "r1(all) r2(all) w1(p=30) w2(q=42) c1 c2",
+  "r1(all) r2(all) i1(p=30) i2(q=42) c1 c2",
   "c2",
   withExceptions("done", {
     postgresql: { serializable: notSerializable },
@@ -157,7 +168,7 @@ shows(
 
 shows(
   "SQ-15: a row that was not there before",
-  "r1(all) w2(z=30) c2 r1(all) c1",
+  "r1(all) i2(z=30) c2 r1(all) c1",
   "r1(all)",
   withExceptions("x=10,y=20", {
     postgresql: { "read-committed": "x=10,y=20,z=30" },
@@ -191,4 +202,13 @@ test("SQ-22: a transaction still sees what it has deleted (MySQL)", (t) => {
   const serializable = play("mysql serializable", missed);
   t.true(serializable.told.includes("r2(all) x=10"));
   t.deepEqual(serializable.rows, { x: 20 });
+});
+
+test("an unknown isolation level is an error that names the nearest level", (t) => {
+  const message =
+    /mysql does not support the isolation level "repeatable_read".*the nearest is repeatable-read/;
+  t.throws(() => resolveIsolation("mysql", "repeatable_read"), { message });
+  const jobs = [{ every: seconds(1), isolation: "repeatable_read" }];
+  t.throws(() => relational({ engine: "mysql", jobs }), { message });
+  t.throws(() => resolveIsolation("postgresql", "constructor"), { instanceOf: RangeError });
 });

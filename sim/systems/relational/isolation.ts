@@ -3,6 +3,7 @@
  * two.
  */
 
+import { nearestSuffix } from "../../parts/nearest.ts";
 import type { Bug } from "./bugs.ts";
 
 export const engines = ["postgresql", "mysql"] as const;
@@ -43,6 +44,8 @@ const mysqlBase = { ...baseIsolation, locksAllItSearches: true } as const;
 
 export const isolationLevels = {
   postgresql: {
+    // PostgreSQL accepts this level and runs it as read committed.
+    "read-uncommitted": { ...baseIsolation, reads: "committed" },
     "read-committed": { ...baseIsolation, reads: "committed" },
     "repeatable-read": { ...baseIsolation, reads: "snapshot", failsOnChange: true },
     serializable: { ...baseIsolation, reads: "snapshot", failsOnChange: true, tracksReads: true },
@@ -58,10 +61,16 @@ export const isolationLevels = {
 /** The default level of each engine. */
 const defaultLevels = { postgresql: "read-committed", mysql: "repeatable-read" } as const;
 
-export const resolveIsolation = (engine: Engine, levelName: string | undefined): Isolation => {
+/** @throws RangeError if the engine has no level with this name */
+export function resolveIsolation(engine: Engine, levelName: string | undefined): Isolation {
   const known: Readonly<Record<string, Isolation>> = isolationLevels[engine];
-  return known[levelName ?? defaultLevels[engine]] ?? known.serializable!;
-};
+  const name = levelName ?? defaultLevels[engine];
+  if (Object.hasOwn(known, name)) return known[name]!;
+  const names = Object.keys(known);
+  throw new RangeError(
+    `${engine} does not support the isolation level "${name}": expected one of ${names.join(", ")}${nearestSuffix(name, names)}`,
+  );
+}
 
 /** Returns the isolation level as modified by the injected bugs. */
 export function applyIsolationBugs(bugs: readonly Bug[], isolation: Isolation): Isolation {

@@ -9,6 +9,8 @@ export type LockMode = "shared" | "exclusive";
 interface Claim {
   readonly transaction: number;
   readonly mode: LockMode;
+  /** Set on a waiting request that also locked the gap before the row. */
+  addedGap?: true;
 }
 
 interface Lock {
@@ -21,16 +23,27 @@ export interface Gap {
   readonly after: string | undefined;
   readonly before: string | undefined;
   readonly transaction: number;
+  /** Defaults to shared. Both modes block inserts, and neither blocks another gap lock. */
+  readonly mode?: LockMode;
 }
+
+type Bounds = Pick<Gap, "after" | "before">;
 
 export interface LockTable {
   readonly rows: Map<string, Lock>;
   gaps: Gap[];
-  /** Transactions waiting to insert into a locked gap. */
-  inserts: { readonly transaction: number; readonly key: string }[];
+  /** Inserts that wait for a locked gap or, in PostgreSQL, for the end of the key's `writer`. */
+  inserts: { readonly transaction: number; readonly key: string; readonly writer?: number }[];
+  /** Transactions that were granted a lock during the current statement and must resume. */
+  readonly woken: number[];
 }
 
-export const createLockTable = (): LockTable => ({ rows: new Map(), gaps: [], inserts: [] });
+export const createLockTable = (): LockTable => ({
+  rows: new Map(),
+  gaps: [],
+  inserts: [],
+  woken: [],
+});
 
 /** Returns "had" if the transaction already held the lock, and "waits" if it has been queued. */
 export function lockRow(
@@ -55,10 +68,14 @@ export function lockRow(
   return ownClaim === undefined ? "granted" : "had";
 }
 
-/** True if another transaction holds an exclusive lock on the row. */
-export const isHeldByOther = ({ rows }: LockTable, transaction: number, key: string): boolean =>
-  rows.get(key)?.holders.some((claim) => conflicts(claim, { transaction, mode: "shared" })) ===
-  true;
+/** True if another transaction holds a lock on the row that conflicts with this mode. */
+export const isHeldByOther = (
+  { rows }: LockTable,
+  transaction: number,
+  key: string,
+  mode: LockMode = "shared",
+): boolean =>
+  rows.get(key)?.holders.some((claim) => conflicts(claim, { transaction, mode })) === true;
 
 export const listKeysHeldByOthers = (table: LockTable, transaction: number): readonly string[] =>
   [...table.rows.keys()].filter((key) => isHeldByOther(table, transaction, key));
@@ -95,7 +112,7 @@ function findGapHolders({ gaps }: LockTable, transaction: number, key: string): 
     .map((gap) => gap.transaction);
 }
 
-const isWithin = ({ after, before }: Gap, key: string): boolean =>
+export const isWithin = ({ after, before }: Bounds, key: string): boolean =>
   (after === undefined || key > after) && (before === undefined || key < before);
 
 /** Locks the gap around a missing row. Gap locks do not conflict with each other. */
@@ -105,13 +122,41 @@ export function lockGap(
   key: string,
   keys: Iterable<string>,
 ): void {
+  addGap(table, { ...findGapAround(key, keys), transaction });
+}
+
+/** Returns false if the transaction already had a lock that covers this one. */
+export function addGap({ gaps }: LockTable, gap: Gap): boolean {
+  const isCovered = gaps.some(
+    ({ transaction, after, before, mode }) =>
+      transaction === gap.transaction &&
+      after === gap.after &&
+      before === gap.before &&
+      (mode === "exclusive" || gap.mode !== "exclusive"),
+  );
+  if (!isCovered) gaps.push(gap);
+  return !isCovered;
+}
+
+export function findGapAround(key: string, keys: Iterable<string>): Bounds {
   let after: string | undefined;
   let before: string | undefined;
   for (const other of keys) {
     if (other < key && (after === undefined || other > after)) after = other;
     if (other > key && (before === undefined || other < before)) before = other;
   }
-  table.gaps.push({ after, before, transaction });
+  return { after, before };
+}
+
+/** Returns the transaction's lock on a row to an earlier mode, or releases it if there was none. */
+export function restoreLock(
+  table: LockTable,
+  transaction: number,
+  key: string,
+  mode: LockMode | undefined,
+): void {
+  if (mode === undefined) releaseRow(table, transaction, key, table.woken);
+  else grant(table.rows.get(key)!, { transaction, mode });
 }
 
 /**
@@ -130,13 +175,19 @@ export function unlock(
   if (awaited !== undefined) releaseRow(table, transaction, awaited, granted);
   if (table.gaps.length === 0 && table.inserts.length === 0) return granted;
   table.gaps = table.gaps.filter((gap) => gap.transaction !== transaction);
+  grantInserts(table, transaction, granted);
+  return granted;
+}
+
+/** Wakes the inserts that no longer have a blocker, now that `transaction` has released locks. */
+function grantInserts(table: LockTable, transaction: number, granted: number[]): void {
   table.inserts = table.inserts.filter((insert) => {
     if (insert.transaction === transaction) return false;
+    if (insert.writer !== undefined && insert.writer !== transaction) return true;
     if (findGapHolders(table, insert.transaction, insert.key).length > 0) return true;
     granted.push(insert.transaction);
     return false;
   });
-  return granted;
 }
 
 /**
@@ -147,10 +198,16 @@ export function leaveQueue(table: LockTable, transaction: number, key: string): 
   const granted: number[] = [];
   const lock = table.rows.get(key);
   if (lock !== undefined) {
+    if (lock.queue.some((claim) => claim.transaction === transaction && claim.addedGap)) {
+      const last = table.gaps.findLastIndex(
+        (gap) => gap.transaction === transaction && gap.before === key,
+      );
+      if (last >= 0) table.gaps.splice(last, 1);
+    }
     lock.queue = lock.queue.filter((claim) => claim.transaction !== transaction);
     grantWaiters(lock, granted);
   }
-  table.inserts = table.inserts.filter((insert) => insert.transaction !== transaction);
+  grantInserts(table, transaction, granted);
   return granted;
 }
 
@@ -194,8 +251,9 @@ export function findBlockingTransactions(
   if (lock === undefined || position < 0) {
     // A transaction that has just been granted its lock is not blocked, although its statement has
     // not resumed yet.
-    const isInserting = table.inserts.some((insert) => insert.transaction === transaction);
-    return isInserting ? findGapHolders(table, transaction, key) : [];
+    const insert = table.inserts.find((each) => each.transaction === transaction);
+    if (insert === undefined) return [];
+    return insert.writer === undefined ? findGapHolders(table, transaction, key) : [insert.writer];
   }
   return findBlockers(lock, lock.queue[position]!, lock.queue.slice(0, position)).map(
     (other) => other.transaction,

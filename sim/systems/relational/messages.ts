@@ -5,17 +5,16 @@ import type { Address, Effects } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { Value } from "../../parts/condition.ts";
 import type { TimelineStart, WalPosition, WalRecord } from "./log.ts";
-import type { RowKey } from "./rows.ts";
 
 /** A SELECT without a condition, optionally within a transaction. */
 export type TransactionalScan = Scan & { readonly transaction?: RequestId };
 
-/** An UPDATE or DELETE of all rows that match a value. */
+/** An UPDATE or DELETE of existing rows, selected by primary key, by value or both. */
 export interface ChangeWhere {
   readonly kind: "change-where";
   readonly request: RequestId;
-  /** Always empty, because the statement does not address a single row. */
-  readonly key: "";
+  /** The primary key of the row, or empty to search the whole table. */
+  readonly key: string;
   readonly transaction?: RequestId;
   /**
    * The isolation level if the statement is its own transaction. Defaults to the engine's default
@@ -24,10 +23,10 @@ export interface ChangeWhere {
   readonly isolation?: string;
   /** If absent, all rows match. */
   readonly equals?: Value;
-  /** The amount to add. If absent, the rows are deleted. */
+  /** The amount to add. If this and `sets` are absent, the rows are deleted. */
   readonly adds?: number;
-  /** Rows that the statement has found but not processed yet. Absent until it starts. */
-  readonly found?: readonly RowKey[];
+  /** The new value. */
+  readonly sets?: Value;
 }
 
 export type SqlRequest = Exclude<Request, Scan> | TransactionalScan | SessionRequest | ChangeWhere;

@@ -2,6 +2,7 @@
 
 import { startSsiTracking } from "./conflicts.ts";
 import type { Database, Transaction } from "./database.ts";
+import { findPendingWrite } from "./record-locks.ts";
 import { getRowAt, type Row } from "./rows.ts";
 
 /** Returns the row version visible to this transaction. The caller holds any required lock. */
@@ -9,22 +10,33 @@ export function getVisibleRow(
   database: Database,
   transaction: Transaction,
   key: string,
-): Pick<Row, "value" | "position" | "bytes"> | undefined {
-  const { rows, transactions, locks } = database;
+): Pick<Row, "value" | "position" | "bytes" | "of" | "attributes"> | undefined {
+  const { rows } = database;
   switch (transaction.isolation.reads) {
     case "snapshot":
       transaction.snapshot ??= database.shown;
       return getRowAt(rows, key, transaction.snapshot);
     case "uncommitted": {
-      for (const { transaction: holder } of locks.rows.get(key)?.holders ?? []) {
-        const pending = transactions.get(holder)?.writes.get(key);
-        if (pending !== undefined) return { ...pending, position: 0 };
-      }
-      return rows.get(key);
+      const pending = findPendingWrite(database, key)?.change;
+      return pending === undefined ? rows.get(key) : { ...pending, position: 0 };
     }
     default:
       return rows.get(key);
   }
+}
+
+/**
+ * Returns the snapshot's version of a row that another transaction has deleted and this one has
+ * inserted again. PostgreSQL then shows this transaction two rows with the same primary key.
+ */
+export function getShadowedRow(
+  database: Database,
+  transaction: Transaction,
+  key: string,
+): Row | undefined {
+  return transaction.writes.has(key) && hasChangedSinceSnapshot(database, transaction, key)
+    ? getRowAt(database.rows, key, transaction.snapshot!)
+    : undefined;
 }
 
 /**

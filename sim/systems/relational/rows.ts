@@ -10,7 +10,9 @@ export type RowKey = Pick<Get, "key" | "sort" | "table">;
 export function formatRowName({ table, key, sort }: RowKey): string {
   if (table === undefined && sort === undefined) return key;
   const escapePart = (part: string): string =>
-    part.includes("/") ? part.replaceAll("%", "%25").replaceAll("/", "%2F") : part;
+    part.includes("/") || part.includes("%")
+      ? part.replaceAll("%", "%25").replaceAll("/", "%2F")
+      : part;
   const name = `${escapePart(table ?? "")}/${escapePart(key)}`;
   return sort === undefined ? name : `${name}/${escapePart(String(sort))}`;
 }
@@ -31,6 +33,8 @@ export interface Row {
    * The number of visible commits on this server, including this one. Snapshots compare against it.
    */
   readonly shown: number;
+  /** The value of `shown` when the row was inserted. Updates keep it. */
+  readonly created?: number;
   /** The row's full key, if it has more than a partition key. */
   readonly of: RowKey | undefined;
   /** The indexed attributes, if any. */
@@ -48,6 +52,8 @@ export interface Change {
   readonly bytes: number;
   readonly of: RowKey | undefined;
   readonly attributes: Attributes | undefined;
+  /** Set if the transaction deleted the row and then inserted a new one with the same key. */
+  readonly replaces?: true;
 }
 
 /**
@@ -56,14 +62,16 @@ export interface Change {
  */
 export function installRowVersion(
   rows: Rows,
-  { key, value, bytes, of, attributes }: Change,
+  { key, value, bytes, of, attributes, replaces }: Change,
   position: number,
   shown: number,
   oldest: number | undefined,
 ): void {
-  const before = oldest === undefined ? undefined : rows.get(key);
-  const older = before === undefined ? undefined : pruneVersions(before, oldest!);
-  rows.set(key, { value, bytes, position, shown, of, attributes, older });
+  const before = rows.get(key);
+  const older =
+    before === undefined || oldest === undefined ? undefined : pruneVersions(before, oldest);
+  const created = before?.value === undefined || replaces ? shown : (before.created ?? 0);
+  rows.set(key, { value, bytes, position, shown, created, of, attributes, older });
 }
 
 /** Drops the versions that are too old for any snapshot. */

@@ -6,7 +6,7 @@
 
 import type { Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
-import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
+import type { LocalTime } from "../../kernel/time.ts";
 import { createCommitResponder, getCommitLevel } from "./commit-responses.ts";
 import { commit, makeCommitVisible, takeConfirmed, takeNewlyVisible } from "./commits.ts";
 import {
@@ -18,7 +18,6 @@ import {
 import {
   beginTransaction,
   endTransaction,
-  type LockWait,
   publishChanges,
   type Statement,
   type Transaction,
@@ -28,8 +27,11 @@ import type { SqlErrorReason } from "./errors.ts";
 import { applyIsolationBugs, resolveIsolation, standaloneIsolation } from "./isolation.ts";
 import { unlock } from "./locks.ts";
 import type { ServerEffects, SqlRequest } from "./messages.ts";
+import { removeInsertedRecords } from "./record-locks.ts";
+import { scheduleIdleCheck, scheduleLockWaitCheck } from "./session-timers.ts";
 import { buggy, type PendingCommit, type ServerState } from "./state.ts";
-import { executeStatement, hasFailed, writeAll } from "./statements.ts";
+import { executeStatement, isInsert, touchesNoRow, writeAll } from "./statements.ts";
+import { hasFailed } from "./writes.ts";
 
 /** Requests that run in a transaction. Standalone reads do not need one. */
 export type StatementRequest = Exclude<SqlRequest, { readonly kind: "query" | "transact-get" }>;
@@ -86,6 +88,7 @@ export function onStatement(
     return effects.send(client, createRejection(request, "transaction-aborted"));
   }
   transaction.heardAt = at;
+  transaction.progress = undefined;
   runStatement(state, transaction, statement, at, effects);
 }
 
@@ -96,7 +99,19 @@ function runStatement(
   at: LocalTime,
   effects: ServerEffects,
 ): void {
-  const { database } = state;
+  executeAndRespond(state, transaction, statement, at, effects);
+  const { woken } = state.database.locks;
+  if (woken.length > 0) resumeWaiters(state, woken.splice(0), at, effects);
+}
+
+function executeAndRespond(
+  state: ServerState,
+  transaction: Transaction,
+  statement: Statement,
+  at: LocalTime,
+  effects: ServerEffects,
+): void {
+  const { database, setup } = state;
   const { client, request } = statement;
   const isStandalone = transaction.id === request.request;
   if (request.kind === "commit")
@@ -106,16 +121,22 @@ function runStatement(
       ? writeAll(database, transaction, request)
       : executeStatement(state.database, transaction, request);
   if (result.kind === "waits") {
-    // `result.left` is the part of a multi-row statement that has not been processed yet.
-    const remainingStatement =
-      result.left === undefined ? statement : { client, request: result.left };
-    return waitForLock(state, transaction, remainingStatement, result.key, at, effects);
+    return waitForLock(state, transaction, statement, result.key, at, effects);
   }
-  if (hasFailed(result) || isDoomed(database, transaction)) {
+  if (hasFailed(result) || (isDoomed(database, transaction) && !touchesNoRow(database, request))) {
     const reason = hasFailed(result) ? result.kind : "serialization-failure";
     return failTransaction(state, transaction, statement, reason, at, effects);
   }
+  if (
+    result.kind === "condition-failed" &&
+    isInsert(request) &&
+    setup.config.engine === "postgresql"
+  ) {
+    // Any error ends a PostgreSQL transaction. MySQL rolls back only the statement.
+    return failTransaction(state, transaction, statement, result.kind, at, effects);
+  }
   if (result.kind === "rows") {
+    if (isStandalone) return commitTransaction(state, transaction, statement, at, effects);
     const page = { items: result.items, last: undefined };
     return effects.send(client, { kind: "done", request: request.request, value: undefined, page });
   }
@@ -131,8 +152,9 @@ function runStatement(
       resumeWaiters(state, granted, at, effects);
     }
     if (buggy(state, "a-snapshot-for-each-statement")) transaction.snapshot = undefined;
-    const { value, position: version } = result;
-    return effects.send(client, { kind: "done", request: request.request, value, version });
+    const { value, position: version, page } = result;
+    const response = { kind: "done", request: request.request, value, version } as const;
+    return effects.send(client, page === undefined ? response : { ...response, page });
   }
   if (result.kind === "canceled") {
     const { reasons } = result;
@@ -231,7 +253,9 @@ function abortTransaction(
   if (buggy(state, "undone-writes-stay")) {
     database.shown = publishChanges(database, [...transaction.writes.values()], database.shown);
   }
-  resumeWaiters(state, endTransaction(database, transaction), at, effects);
+  const woken =
+    state.setup.config.engine === "mysql" ? removeInsertedRecords(database, transaction) : [];
+  resumeWaiters(state, [...endTransaction(database, transaction), ...woken], at, effects);
 }
 
 export function failTransaction(
@@ -269,30 +293,6 @@ function waitForLock(
     if (victim?.waiting === undefined) return;
     failTransaction(state, victim, victim.waiting.statement, "deadlock", at, effects);
   }
-}
-
-/** Sets the single timer for all lock waits to the earliest deadlock check or lock timeout. */
-export function scheduleLockWaitCheck(
-  state: ServerState,
-  waiting: LockWait,
-  at: LocalTime,
-  effects: ServerEffects,
-): void {
-  const { engine, deadlockTimeout, lockTimeout, deadlockDetection } = state.setup.config;
-  const checksDeadlock = engine === "postgresql" && deadlockDetection && !waiting.isChecked;
-  const longest = checksDeadlock ? Math.min(deadlockTimeout, lockTimeout) : lockTimeout;
-  const due = after(waiting.since, longest as Duration);
-  if (state.waitsDue !== undefined && state.waitsDue <= due) return;
-  state.waitsDue = due;
-  const wait = Math.max(1, due - at) as Duration;
-  effects.setTimer("waits", wait, wait);
-}
-
-function scheduleIdleCheck(state: ServerState, effects: ServerEffects): void {
-  if (state.isWatchingIdle) return;
-  state.isWatchingIdle = true;
-  const { idleTimeout } = state.setup.config;
-  effects.setTimer("idle", idleTimeout, idleTimeout);
 }
 
 /** Aborts idle transactions, because their clients may be gone. */

@@ -12,6 +12,7 @@ import { didYouMean } from "../../parts/nearest.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import type { IndexSpec } from "./indexes.ts";
+import { resolveIsolation } from "./isolation.ts";
 import { proxy } from "./proxy.ts";
 import { server } from "./server.ts";
 import { type Config, configure, settings } from "./settings.ts";
@@ -47,6 +48,7 @@ export function relational(options: Options = {}): System {
     ...changes
   } = options;
   const config = configure({ firstLeader: firstPrimary, ...changes });
+  for (const { isolation } of options.jobs ?? []) resolveIsolation(config.engine, isolation);
   return {
     name: "relational",
     settings: shown(config),

@@ -1,6 +1,6 @@
 /**
  * Tests which anomalies each PostgreSQL and MySQL isolation level allows. It runs random schedules
- * from 200 seeds and checks what their reads returned. The expected results come from
+ * from 400 seeds and checks what their reads returned. The expected results come from
  * github.com/ept/hermitage.
  */
 
@@ -15,7 +15,7 @@ import type {
   Transaction,
 } from "../transactions/transaction-history.ts";
 
-const seeds = 200;
+const seeds = 400;
 const before = { x: 1, y: 2 };
 /** Rows that do not exist initially. */
 const absent = ["p", "q"];

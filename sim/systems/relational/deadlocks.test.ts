@@ -28,7 +28,7 @@ test("SQ-25: InnoDB rolls back the transaction that changed one row, not the one
   t.true(told.includes("w2(x=12) deadlock"));
 });
 
-test("SQ-26: locks count toward the weight: one changed and two locked rows against fifty locked rows", (t) => {
+test("fifty row locks of one kind are one lock structure, so they weigh less than one changed row", (t) => {
   const fifty = Object.keys(rows(49)).map((key) => `r1(${key})`);
   const { told } = play(
     "mysql serializable",
@@ -36,6 +36,11 @@ test("SQ-26: locks count toward the weight: one changed and two locked rows agai
     {},
     { x: 10, y: 20, ...rows(49) },
   );
+  t.true(told.includes("r1(y) deadlock"));
+});
+
+test("SQ-26: lock structures count toward the weight, so a reader can outweigh a writer", (t) => {
+  const { told } = play("mysql serializable", "r1(x) r1(m) r1(z) w2(y=21) w2(x=12) r1(y)");
   t.true(told.includes("w2(x=12) deadlock"));
 });
 

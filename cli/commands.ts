@@ -33,6 +33,12 @@ export const commands: readonly ListedCommand[] = [
     load: async () => (await import("./commands/compare/compare.ts")).compareCommand,
   },
   {
+    name: "schedule",
+    group: "Run scenarios",
+    summary: "run SQL transactions step by step on simulated PostgreSQL or MySQL",
+    load: async () => (await import("./commands/schedule/schedule.ts")).scheduleCommand,
+  },
+  {
     name: "advise",
     group: "Run scenarios",
     summary: "rerun a workload with each possible DynamoDB fix, and compare the costs",

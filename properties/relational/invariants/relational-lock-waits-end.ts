@@ -55,7 +55,7 @@ function findEndlessWait(
     const { key, isChecked } = waiting;
     const lock = locks.rows.get(key);
     const claim = lock?.queue.find(({ transaction }) => transaction === id);
-    // A PostgreSQL insert is not queued. It waits for the transaction that wrote the row.
+    // An insert can wait, outside the row's queue, for the transaction that wrote the row.
     const awaitsWriter = locks.inserts.some(
       ({ transaction, writer }) => transaction === id && writer !== undefined,
     );

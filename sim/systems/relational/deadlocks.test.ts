@@ -108,3 +108,8 @@ test("an upsert that waits for a gap does not deadlock a reader that reads again
   t.false(told.some((line) => line.endsWith("deadlock")));
   t.deepEqual(left, { x: 10, y: 20, z: 30 });
 });
+
+test("an insert still waits for a gap's holder after the holder inserts the same key (MySQL)", (t) => {
+  const { told } = play("mysql repeatable-read", "f1(z) w2(x=1) i2(z=2) i1(z=1) w1(x=2)");
+  t.true(told.includes("i2(z=2) deadlock"));
+});

@@ -32,7 +32,7 @@ type Bounds = Pick<Gap, "after" | "before">;
 export interface LockTable {
   readonly rows: Map<string, Lock>;
   gaps: Gap[];
-  /** Inserts that wait for a locked gap or, in PostgreSQL, for the end of the key's `writer`. */
+  /** Inserts that wait for a locked gap or for the end of the key's `writer`. */
   inserts: { readonly transaction: number; readonly key: string; readonly writer?: number }[];
   /** Transactions that were granted a lock during the current statement and must resume. */
   readonly woken: number[];

@@ -141,6 +141,10 @@ export function lockInsertIntention(
 /** A new record divides its gap, and the inserting transaction keeps its lock on both halves. */
 export function splitGaps({ locks }: Database, transaction: Transaction, key: string): void {
   if (!locks.gaps.some((gap) => isWithin(gap, key))) return;
+  // Other inserts of this key are no longer inside a gap, but they wait for the same transaction.
+  locks.inserts = locks.inserts.map((insert) =>
+    insert.key === key ? { ...insert, writer: transaction.id } : insert,
+  );
   locks.gaps = locks.gaps.flatMap((gap) => {
     if (!isWithin(gap, key)) return gap;
     countLock(transaction, gap.mode ?? "shared", "gap");

@@ -25,6 +25,8 @@ export class ReferenceTransaction {
   /** Repeatable read or serializable. */
   private readonly isRepeatable: boolean;
   private snapshot: number | undefined;
+  /** The number of visible commits when the current statement arrived. */
+  private statementStart = 0;
 
   constructor(rows: ReferenceRows, engine: string, level: string | undefined) {
     this.rows = rows;
@@ -35,6 +37,7 @@ export class ReferenceTransaction {
 
   /** PostgreSQL takes the snapshot when the first statement arrives, even if that statement has to wait. */
   beginStatement(): void {
+    this.statementStart = this.rows.sequence;
     if (this.isPostgres && this.isRepeatable) this.snapshot ??= this.rows.sequence;
   }
 
@@ -47,6 +50,17 @@ export class ReferenceTransaction {
     if (this.writes.has(key)) return compareValue(key, value, this.writes.get(key));
     const readsUncommitted = !this.isPostgres && this.level === "read-uncommitted";
     if (!isLocking && readsUncommitted && isUncommitted()) return undefined;
+    // A PostgreSQL locking read follows the row that it found. If that row is deleted during the
+    // wait, it returns nothing, even if another row has been inserted with the same key.
+    const isDeletedDuringWait =
+      isLocking &&
+      this.isPostgres &&
+      !this.isRepeatable &&
+      value === undefined &&
+      this.rows
+        .listNewer(key, this.statementStart)
+        .some(({ change }) => change?.value === undefined);
+    if (isDeletedDuringWait) return undefined;
     const version = this.rows.read(key, isLocking && !this.isPostgres ? undefined : this.snapshot);
     this.reads.set(key, version);
     const locksGaps = !this.isPostgres && this.isRepeatable;

@@ -212,3 +212,14 @@ test("an unknown isolation level is an error that names the nearest level", (t) 
   t.throws(() => relational({ engine: "mysql", jobs }), { message });
   t.throws(() => resolveIsolation("postgresql", "constructor"), { instanceOf: RangeError });
 });
+
+test("a locking read that waits for a delete misses a new row with the same key (PostgreSQL)", (t) => {
+  const schedule = "d1(x) f2(x) i1(x=5) c1 c2";
+  t.true(play("postgresql read-committed", schedule).told.includes("f2(x) nothing"));
+  t.true(play("mysql read-committed", schedule).told.includes("f2(x) 5"));
+});
+
+test("a transaction can see two rows with the same primary key (PostgreSQL)", (t) => {
+  const { told } = play("postgresql repeatable-read", "r1(y) d2(x) c2 i1(x=5) r1(all) r1(x) c1");
+  t.deepEqual(told.slice(-3), ["r1(all) x=10,x=5,y=20", "r1(x) 10,5", "c1 done"]);
+});

@@ -22,7 +22,8 @@ function parseExamples(text: string): readonly Example[] {
   for (const line of text.split("\n")) {
     const typed = /^ *\$ npx quorate (.*)$/.exec(line);
     if (typed !== null) {
-      const example = { words: typed[1]!.split(" "), shown: [] };
+      const words = typed[1]!.match(/"[^"]*"|\S+/g)!.map((word) => word.replace(/^"(.*)"$/, "$1"));
+      const example = { words, shown: [] };
       found.push(example);
       open = example;
     } else if (line.trim() === "" || line.startsWith("```")) open = undefined;

@@ -62,9 +62,9 @@ export function renderTimeline(run: ScheduleRun): string {
     return [text, sql, "not sent"];
   });
   return [
-    `${engineNames[engine]}, ${isolation}, starting with ${formatRows(initialRows)}\n\n`,
+    `${engineNames[engine]}, ${isolation}, starting with ${formatRows(initialRows)}\n`,
     renderTable([["step", "SQL", "result"], ...lines, ...unsent]),
-    `\nfinal rows: ${formatRows(rows)}\n`,
+    `final rows: ${formatRows(rows)}\n`,
     open.length === 0 ? "" : `still open, so not in the final rows: ${formatTransactions(open)}\n`,
   ].join("");
 }
@@ -87,7 +87,7 @@ export function renderLevels(runs: readonly ScheduleRun[]): string {
     ["final rows", ...runs.map((run) => formatRows(run.rows))],
     ...(runs.some(({ open }) => open.length > 0) ? [stillOpen] : []),
   ];
-  return `${engineNames[engine]}, starting with ${formatRows(initialRows)}\n\n${renderTable(rows)}`;
+  return `${engineNames[engine]}, starting with ${formatRows(initialRows)}\n${renderTable(rows)}`;
 }
 
 export function runToJson(run: ScheduleRun): unknown {

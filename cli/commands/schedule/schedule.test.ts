@@ -12,7 +12,7 @@ test("one level shows the SQL, the waits and the results in the order in which t
   t.deepEqual(
     out
       .split("\n")
-      .slice(3, 9)
+      .slice(2, 8)
       .map((line) => line.split(/ {2,}/)),
     [
       ["w1(x=11)", "UPDATE t SET v = 11 WHERE k = 'x'", "1 row"],

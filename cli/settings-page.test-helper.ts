@@ -5,7 +5,12 @@ import { prepare } from "../scenarios/engine/runner/prepare.ts";
 import type { Scenario } from "../scenarios/engine/scenario.ts";
 import { clientSettings } from "../sim/client/settings.ts";
 import { presets } from "../sim/client/workload/presets.ts";
-import { type DisplayedSetting, defaults, listDisplayedSettings } from "../sim/parts/setting.ts";
+import {
+  type DisplayedSetting,
+  defaults,
+  listDisplayedSettings,
+  type Settings,
+} from "../sim/parts/setting.ts";
 
 export function settingsPage(scenarios: readonly Scenario[]): string {
   const systems = [...settingsBySystem(scenarios)].sort(([one], [other]) => (one < other ? -1 : 1));
@@ -22,7 +27,7 @@ export function settingsPage(scenarios: readonly Scenario[]): string {
     "",
     "## Clients",
     "",
-    "`--set client.timeout=2s` changes one of these. Clients of every system retry as AWS's SDKs do, so that\nthey can be compared.",
+    "`--set client.timeout=2s` changes one of these. The defaults here are those of the AWS SDKs. A system\nwith its own driver lists its defaults in its section.",
     "",
     ...settingRows(listDisplayedSettings(clientSettings, defaults(clientSettings), "client.")),
     ...systems.flatMap(([name, settings]) => [
@@ -57,9 +62,9 @@ function settingsBySystem(
   return new Map([...found].map(([name, settings]) => [name, [...settings.values()]]));
 }
 
-/** True unless the setting is one of the client settings that all systems share. */
-const isSystemSpecific = ({ name }: DisplayedSetting): boolean =>
-  !Object.hasOwn(clientSettings, name.replace("client.", ""));
+/** True unless the section on clients already shows this setting with the same source. */
+const isSystemSpecific = ({ name, source }: DisplayedSetting): boolean =>
+  (clientSettings as Settings)[name.replace("client.", "")]?.source !== source;
 
 function presetRow({ name, meaning, source, workload }: (typeof presets)[number]) {
   const { arrivals } = workload();

@@ -142,6 +142,8 @@ export default scenario({
       system: cassandra({ clockError }),
       workload: createWorkload({ update: 1 }),
       faults: [packetLoss({ share: 0.02, from: seconds(0), until: seconds(5) })],
+      // The driver never retries an increment, so this application does it by itself.
+      client: { retryUnknown: "all" },
       expect: [
         holds(noLostUpdates),
         breaks(incrementsCountOnce, "a retry cannot be distinguished from a new increment"),

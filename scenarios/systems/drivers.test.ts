@@ -1,0 +1,148 @@
+import test from "ava";
+import { writtenWorkload } from "../../properties/generators/workloads.ts";
+import { uniformKeys } from "../../sim/client/workload/keys.ts";
+import { crash } from "../../sim/faults/crash.ts";
+import { cut } from "../../sim/faults/cut.ts";
+import { pause } from "../../sim/faults/pause.ts";
+import { ms, seconds } from "../../sim/kernel/time.ts";
+import { between, createWorkload, findCheck } from "../engine/fuzz/explicit-run.test-helper.ts";
+import { describeClientSettings, resolveClientSettings } from "../engine/runner/client-settings.ts";
+import { cassandra } from "./cassandra.ts";
+import { dynamo } from "./dynamo.ts";
+import { runWithHistory } from "./history-run.test-helper.ts";
+import { relational } from "./relational.ts";
+
+const oneKey = { keys: uniformKeys({ keys: 1 }) };
+const stalls = [
+  pause({ machine: "storage-b-1", ...between(500, 6_500) }),
+  pause({ machine: "storage-c-1", ...between(500, 6_500) }),
+  crash({ machine: "storage-a-1", ...between(7_500, 7_800) }),
+];
+
+for (const [system, timeout, attempts, retryUnknown] of [
+  [cassandra(), "2s", "2", "none"],
+  [dynamo(), "1s", "2", "idempotent"],
+  [relational(), "5s", "3", "none"],
+] as const) {
+  test(`${system.name} clients have their own defaults and sources`, (t) => {
+    const shown = describeClientSettings(system, resolveClientSettings(system, {}, {}));
+    t.like(Object.fromEntries(shown.map(({ name, value }) => [name, value])), {
+      "client.timeout": timeout,
+      "client.attempts": attempts,
+      "client.retryUnknown": retryUnknown,
+    });
+    t.deepEqual(
+      shown.filter(({ source, isDefault }) => /AWS|SDK|sdk/.test(source) || !isDefault),
+      [],
+    );
+  });
+}
+
+for (const system of [
+  cassandra(),
+  cassandra({ defaultIdempotence: true }),
+  relational({ renewEvery: seconds(1) }),
+]) {
+  const marked = system.settings.some(
+    (each) => each.name === "defaultIdempotence" && !each.isDefault,
+  );
+  test(`${system.name}${marked ? " with idempotent statements" : ""} applies an increment twice only if the application retries it`, (t) => {
+    const countExcess = (client: { readonly retryUnknown?: "all" }): number => {
+      const workload = createWorkload({ update: 1 }, oneKey, 10);
+      const { operations } = runWithHistory({
+        system,
+        workload,
+        faults: stalls,
+        duration: seconds(9),
+        client,
+      });
+      const updates = operations.filter(({ kind }) => kind === "update");
+      t.true(updates.some(({ outcome }) => outcome === "info"));
+      const final = operations.findLast(
+        ({ phase, outcome }) => phase === "audit" && outcome === "ok",
+      );
+      return Number(final!.result) - updates.filter(({ attempt }) => attempt === 0).length;
+    };
+    t.true(countExcess({}) <= 0);
+    t.true(countExcess({ retryUnknown: "all" }) > 0);
+  });
+}
+
+test("a Dynamo client repeats a plain put after an unknown outcome, but never an increment", (t) => {
+  const countRepeats = (mix: { readonly put: 1 } | { readonly increment: 1 }): number => {
+    const { operations } = runWithHistory({
+      system: dynamo(),
+      workload: createWorkload(mix, oneKey, 200),
+      faults: [
+        pause({ machine: "storage-b-1", ...between(300, 1_500) }),
+        crash({ machine: "storage-c-1", ...between(1_600, 1_900) }),
+      ],
+      duration: seconds(2),
+    });
+    const unknown = operations.filter(({ kind, outcome }) => kind === "put" && outcome === "info");
+    t.true(unknown.length > 0);
+    return operations.filter(({ retryOf }) => unknown.some((each) => each.request === retryOf))
+      .length;
+  };
+  t.true(countRepeats({ put: 1 }) > 0);
+  t.is(countRepeats({ increment: 1 }), 0);
+});
+
+test("Cassandra retries only idempotent statements after a timeout", (t) => {
+  const listRetried = (defaultIdempotence: boolean): readonly string[] => {
+    const { operations } = runWithHistory({
+      system: cassandra({ defaultIdempotence }),
+      workload: createWorkload({ get: 1, put: 1, conditionalPut: 1 }),
+      faults: [crash({ machine: "storage-b-1", ...between(100, 2_000) })],
+      duration: seconds(3),
+    });
+    const retries = operations.filter(({ attempt, phase }) => attempt > 0 && phase === "load");
+    const kinds = retries.map(({ kind, condition }) => (condition ? "conditional" : kind));
+    return [...new Set(kinds)].sort();
+  };
+  t.deepEqual(listRetried(false), []);
+  t.deepEqual(listRetried(true), ["get", "put"]);
+});
+
+test("a Cassandra retry keeps its timestamp, so it does not overwrite a later write", (t) => {
+  const put = { kind: "put", key: "k", condition: undefined, bytes: 10 } as const;
+  const readFinalValue = (timestamps: "client" | "coordinator") => {
+    const { operations, result } = runWithHistory({
+      system: cassandra({ defaultIdempotence: true, clockError: ms(0), timestamps }),
+      workload: writtenWorkload([
+        { at: ms(100), client: 0, call: { ...put, value: "earlier" } },
+        { at: ms(1_000), client: 1, call: { ...put, value: "later" } },
+      ]),
+      faults: [
+        cut({
+          groups: [["driver-a"], ["storage-a-1", "storage-b-1", "storage-c-1"]],
+          ...between(90, 200),
+        }),
+      ],
+      duration: seconds(3),
+    });
+    t.true(operations.some(({ attempt, outcome }) => attempt === 1 && outcome === "ok"));
+    t.is(result.verdict, "holds");
+    return operations.findLast(({ phase }) => phase === "audit")!.result;
+  };
+  t.is(readFinalValue("client"), "later");
+  t.is(readFinalValue("coordinator"), "earlier");
+});
+
+test("final reads are retried until they succeed, even if the driver retries nothing", (t) => {
+  const { operations, result } = runWithHistory({
+    system: relational({ lockLasts: seconds(1), renewEvery: ms(300), checkEvery: ms(100) }),
+    workload: createWorkload({ put: 1 }),
+    faults: [
+      crash({ machine: "storage-a-1", ...between(1_900, 2_000) }),
+      crash({ machine: "storage-b-1", ...between(1_900, 2_000) }),
+    ],
+    client: { retries: false, timeout: ms(5) },
+    settle: ms(1),
+    finalReads: seconds(4),
+  });
+  const finalReads = operations.filter(({ phase }) => phase === "audit");
+  t.true(finalReads.some(({ attempt }) => attempt > 0));
+  t.is(finalReads.filter(({ outcome }) => outcome === "ok").length, 4);
+  t.is(findCheck(result, "acknowledged-writes-survive")?.verdict, "holds");
+});

@@ -1,0 +1,25 @@
+import type { HistoryProperty } from "../../properties/property.ts";
+import type { CaseResult } from "../../properties/result.ts";
+import type { Operation } from "../../sim/client/history.ts";
+import { runExplicit } from "../engine/fuzz/explicit-run.test-helper.ts";
+import { holds } from "../engine/scenario.ts";
+
+/** Like `runExplicit`, but also returns the operations that the clients saw. */
+export function runWithHistory(run: Parameters<typeof runExplicit>[0]): {
+  readonly result: CaseResult;
+  readonly operations: readonly Operation[];
+} {
+  let operations: readonly Operation[] = [];
+  const collector: HistoryProperty = {
+    kind: "history",
+    name: "collects-the-history",
+    statement: "The test receives the history.",
+    source: "test",
+    judge(history) {
+      operations = history.operations;
+      return { verdict: "holds", checked: operations.length, reason: "collected" };
+    },
+  };
+  const result = runExplicit({ ...run, expect: [holds(collector)] });
+  return { result, operations };
+}

@@ -16,6 +16,7 @@ import { runWithHistory } from "../history-run.test-helper.ts";
 import { relational } from "../relational.ts";
 
 const puts = createWorkload({ put: 1 }, {}, 20);
+const transfers = { accounts: 20, opening: 100, amount: 1 };
 const standbys = ["storage-b-1", "storage-c-1"];
 
 const listAckTimes = (operations: readonly Operation[]): readonly number[] =>
@@ -73,7 +74,7 @@ test("the default commit level applies to transactions and to the later steps of
     const countCommits = (level: string): number =>
       runWithHistory({
         system: relational().with({ synchronous_commit: level }),
-        workload: createWorkload(mix, {}, 20),
+        workload: createWorkload(mix, { transactions: { writes: transfers } }, 20),
         faults,
       }).operations.filter(
         ({ kind, outcome, completed = 0 }) =>

@@ -21,7 +21,8 @@ export function parseScenarioDocument(content: string, file: string): ParsedDocu
     );
   }
   const lineCounter = new LineCounter();
-  const text = content.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n");
+  // Text that was copied from a web page may have no-break spaces.
+  const text = content.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n").replaceAll("\u00a0", " ");
   const document = parseDocument(text, {
     lineCounter,
     merge: true,
@@ -34,6 +35,11 @@ export function parseScenarioDocument(content: string, file: string): ParsedDocu
     return `${file}:${Math.max(line, 1)}:${Math.max(col, 1)}`;
   };
   const [problem] = [...document.errors, ...document.warnings];
+  const foreign = /^[ \t]*(```|\/\/|\/\*)/m.exec(text);
+  if (problem !== undefined && foreign !== null) {
+    const what = foreign[1] === "```" ? "a Markdown code fence" : "a JavaScript comment";
+    throw new InputError(`${formatOffset(foreign.index)}: this line is ${what}: remove it`);
+  }
   if (problem !== undefined) {
     const language = /\.json$/i.test(file) ? "JSON" : "YAML";
     const cause = syntaxHints[problem.code] ?? problem.message;

@@ -73,6 +73,12 @@ export class Entry {
     return typeof this.value === "string" && this.value !== "" ? this.value : this.expected(what);
   }
 
+  /** Text for a heading. Line breaks become spaces. */
+  line(): string {
+    const line = this.string().replace(/\s+/g, " ").trim();
+    return /^\P{Cc}+$/u.test(line) ? line : this.expected("text without control characters");
+  }
+
   /** A string, number or boolean as the text that the command line would take. */
   text(what: string): string {
     const isScalar = ["string", "number", "boolean"].includes(typeof this.value);
@@ -88,7 +94,8 @@ export class Entry {
     const isInRange = typeof value === "number" && value >= minimum && value <= maximum;
     if (isInRange && (type === "number" || Number.isInteger(value))) return value;
     const noun = type === "number" ? "a number" : "a whole number";
-    return this.expected(`${noun} from ${minimum} to ${maximum}`);
+    const hint = typeof value === "string" && /^[\d.]+$/.test(value) ? ", without quotes" : "";
+    return this.expected(`${noun} from ${minimum} to ${maximum}${hint}`);
   }
 
   duration(): Duration {

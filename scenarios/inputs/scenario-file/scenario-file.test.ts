@@ -20,6 +20,9 @@ const aliasBomb = [
 ].join("\n");
 
 const unreadableFiles = [
+  ["```yaml\nsystems: a\n```", "1:1: this line is a Markdown code fence"],
+  ['// mine\n{\n"systems": "a"}', "1:1: this line is a JavaScript comment"],
+  ['systems: dynamo\nquestion: "\\e[2J"', "2:11: invalid question"],
   ["systems: [mongodb\nduration: 5s", "2:1: invalid YAML"],
   ["systems: a\nsystems: b", "2:1: invalid YAML: this key appears twice"],
   ["systems:\n\t- mongodb", "2:1: invalid YAML: this line is indented with a tab"],
@@ -95,13 +98,14 @@ test("a file can have every kind of fault", async (t) => {
   t.deepEqual(new Set(faults.map(({ kind }) => kind)), new Set(faultKindNames));
 });
 
-test("JSON, a BOM, CRLF and anchors give the same run as plain YAML", async (t) => {
+test("JSON, a BOM, CRLF, no-break spaces and anchors give the same run as plain YAML", async (t) => {
   const plain =
     "systems: [dynamo]\nduration: 1s\ntopology:\n  zones: {a: {nodes: 2}, b: {nodes: 2}}\n";
   const { fingerprint } = await run(plain);
   for (const text of [
     JSON.stringify(parse(plain), undefined, "\t"),
     `\uFEFF${plain.replaceAll("\n", "\r\n")}`,
+    plain.replaceAll(" ", "\u00a0"),
     plain.replace("{a: {nodes: 2}, b: {nodes: 2}}", "{a: &two {nodes: 2}, b: {<<: *two}}"),
   ])
     t.is((await run(text)).fingerprint, fingerprint);

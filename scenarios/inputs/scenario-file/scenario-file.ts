@@ -77,7 +77,7 @@ export async function parseScenario(
   const built = scenario({
     name,
     question:
-      fields.question?.string() ??
+      fields.question?.line() ??
       "How do the systems in this file handle its workload and faults?",
     answer: createAnswer(named, duration),
     source: [name, ...notes].join("; "),

@@ -61,7 +61,7 @@ async function readSystem(entry: Entry, { mix }: DrawnWorkload): Promise<FileSys
   if (suffix !== undefined)
     consistency?.fail(`${spec.value} already has a level: expected it in only one place`, "key");
   const level = suffix === undefined ? readLevel(consistency) : { entry: spec, text: suffix };
-  const label = fields.label?.string();
+  const label = fields.label?.line();
   const levelText = level && describeLevel(level);
   const title = levelText === undefined ? name : `${name}:${levelText}`;
   const details = [name === listed.name ? levelText : title, label].filter(Boolean);

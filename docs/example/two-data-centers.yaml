@@ -13,9 +13,8 @@ topology:
     east: { nodes: 3, replicationFactor: 3 }
     west: { nodes: 2, replicationFactor: 2 }
   roundTrip: 60ms
+settings: { clockError: 1ms }
 workload: { rate: 20/s }
 faults:
   - { at: 30s, outage: east, for: 2min }
 duration: 3min
-expect:
-  holds: [acknowledged-writes-survive]

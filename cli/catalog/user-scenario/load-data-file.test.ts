@@ -1,11 +1,4 @@
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import test, { type ExecutionContext } from "ava";
@@ -118,7 +111,7 @@ expect: {holds: acknowledged-writes-survive}
 `;
 
 test("run, replay, trace, compare, sweep and shrink accept a file [long]", async (t) => {
-  const { type, directory } = withFile(t, "mine.yaml", losesWrites);
+  const { type } = withFile(t, "mine.yaml", losesWrites);
   t.is((await type("run", "mine.yaml", "--seed", "1", "--out", "stored")).code, 1);
   t.regex((await type("replay", "stored", "--quiet")).out, /^identical/);
   t.is((await type("trace", "mine.yaml", "--seed", "1", "--until", "10ms")).err, "");
@@ -131,10 +124,14 @@ test("run, replay, trace, compare, sweep and shrink accept a file [long]", async
 
   const sweep = await type("sweep", "mine.yaml", "--jobs", "2", "--no-shrink", "--out", "swept");
   t.is(sweep.code, 1, sweep.err);
-  t.regex(sweep.out, /acknowledged-writes-survive/);
+  t.regex(sweep.out, /a check failed in \d of 2 runs/);
 
-  const shrink = await type("shrink", "mine.yaml", "--seed", "1", "--out", "small");
-  const [shrunk] = readdirSync(join(directory, "small")).filter((name) => name.endsWith(".json"));
-  t.truthy(shrunk, shrink.err);
-  t.regex((await type("replay", join("small", shrunk!), "--quiet")).out, /^reproduced/);
+  t.is((await type("shrink", "mine.yaml", "--seed", "1", "--out", "small.json")).code, 1);
+  t.regex((await type("replay", "small.json", "--quiet")).out, /^reproduced/);
+});
+
+test("a sweep needs --seeds if its files disagree about them", async (t) => {
+  const { type, directory } = withFile(t, "a.yaml", `${small}seeds: 3`);
+  writeFileSync(join(directory, "b.yaml"), `${small}seeds: 5..6`);
+  t.regex((await type("sweep", "a.yaml", "b.yaml")).err, /different seeds, 1\.\.3 and 5\.\.6/);
 });

@@ -16,6 +16,9 @@ systems:
     # Settings take Quorate's names or the database's own.
     settings:
       electionTimeoutMillis: 10000
+    # Expectations for this system only.
+    expect:
+      holds: [acknowledged-writes-survive]
 
 topology:
   # For several data centers, write dataCenters instead of zones. A data center may have a
@@ -43,7 +46,7 @@ faults:
 
 # Each system's own guarantees are always checked. List checks that must fail under \`violated\`.
 expect:
-  holds: [acknowledged-writes-survive]
+  holds: [recovers-after-healing]
   maxOutage: 20s
   metrics:
     requestsServed: { min: 50% }

@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { formatDuration, parseDuration } from "../../../sim/parts/duration-text.ts";
-import { isFile } from "../../catalog/user-scenario/path.ts";
+import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
 import { type FaultFlags, readFaultFlags, rejectLateFaults } from "../../options/fault-flags.ts";
 import { applyScenarioOptions, parseLength } from "../../options/scenario-options.ts";
@@ -103,7 +103,7 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
   return {
     plan: {
       scenarios: scenarios.map(({ name }) => name).sort((one, other) => (one < other ? -1 : 1)),
-      seeds: parseSeedRange(flags.seeds ?? "1..100"),
+      seeds: parseSeedRange(flags.seeds ?? chooseDefaultSeeds(scenarios)),
       manner: sharedOptions,
       ...readCoverageOptions(flags),
       ...(flags.shard === undefined ? {} : { shard: parseShard(flags.shard) }),
@@ -115,6 +115,19 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
       flags.timeBudget === undefined ? undefined : parseRealTime("--time-budget", flags.timeBudget),
     flags,
   };
+}
+
+/** A YAML or JSON scenario gives its own seeds. */
+function chooseDefaultSeeds(scenarios: readonly Scenario[]): string {
+  const [range = "1..100", other] = new Set(
+    scenarios.map(({ name, seeds: { first, count } }) =>
+      isDataFile(name) ? `${first}..${first + count - 1}` : "1..100",
+    ),
+  );
+  if (other === undefined) return range;
+  throw new UsageError(
+    `the scenarios have different seeds, ${range} and ${other}: choose one range with --seeds`,
+  );
 }
 
 /** Reads the coverage options. `--until-plateau` and `--guided` imply `--coverage`. */

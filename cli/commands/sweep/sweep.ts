@@ -18,7 +18,7 @@ export const sweepCommand: CommandFactory = (io, done) => {
     .argument("<scenarios...>", "names from `quorate list`, scenario files, or `all`")
     .usage("[options] <scenario>...")
     .optionsGroup("Options:")
-    .option("--seeds <a..b>", "run every seed from a to b; default 1..100")
+    .option("--seeds <a..b>", "run every seed from a to b; default 1..100, or a scenario file's")
     .option("--for <length>", "shorten the workload to this simulated time")
     .option("--main-only", "skip control runs, which are expected to fail")
     .addOption(systemOption())

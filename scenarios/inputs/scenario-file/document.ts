@@ -22,7 +22,10 @@ export function parseScenarioDocument(content: string, file: string): ParsedDocu
   }
   const lineCounter = new LineCounter();
   // Text that was copied from a web page may have no-break spaces.
-  const text = content.replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n").replaceAll("\u00a0", " ");
+  const text = content
+    .replace(/^\uFEFF/, "")
+    .replace(/\r\n?/g, "\n")
+    .replaceAll("\u00a0", " ");
   const document = parseDocument(text, {
     lineCounter,
     merge: true,

@@ -15,7 +15,10 @@ export const malformedFiles: readonly (readonly [text: string, error: string])[]
   ["systems:\n  - label: x", '2:5: the entry has no "system"'],
   [`${mongo}faults:`, "2:1: faults is empty: expected a list of faults"],
   [`${mongo}duration: 30`, "2:11: invalid duration 30: expected a duration with a unit"],
-  [`${mongo}topology: {zones: {a: "3"}}`, '2:23: invalid a "3": expected a whole number from 0 to 100, without quotes'],
+  [
+    `${mongo}topology: {zones: {a: "3"}}`,
+    '2:23: invalid a "3": expected a whole number from 0 to 100, without quotes',
+  ],
   [`${mongo}seeds: 0`, "2:8: invalid seeds 0: expected a whole number from 1"],
   [`${mongo}seeds: 1-5`, '2:8: invalid seeds "1-5"'],
   [`${mongo}settings: {chaining: [on]}`, '2:12: invalid chaining ["on"]: expected a single value'],

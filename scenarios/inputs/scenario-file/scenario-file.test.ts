@@ -118,6 +118,17 @@ test("a node count that only some systems follow is reported", async (t) => {
   t.deepEqual(notes, ["scenario.yaml:2:23: a has 2 nodes, but postgres uses 1"]);
 });
 
+test("an assumed setting that can decide an expectation is named", async (t) => {
+  const listNotes = async (more: string) => {
+    const notes: string[] = [];
+    await parseScenario(`systems: cassandra\n${more}`, { onNote: (note) => notes.push(note) });
+    return notes.join();
+  };
+  t.regex(await listNotes("expect: {holds: linearizable}"), /assumes clockError=10ms/);
+  t.is(await listNotes("expect: {holds: linearizable}\nsettings: {clockError: 1ms}"), "");
+  t.is(await listNotes(""), "");
+});
+
 const farApart = `topology: {dataCenters: {east: 3, west: 3}, roundTrip: 100ms}
 workload: {keys: 2}
 duration: 2s`;

@@ -1,10 +1,15 @@
 /** Builds a scenario from the text of a YAML or JSON file. See docs/scenario-files.md. */
 
-import { getSystemDriver, getSystemTiming } from "../../../properties/system-checks.ts";
+import {
+  getSettingValues,
+  getSystemDriver,
+  getSystemTiming,
+} from "../../../properties/system-checks.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { adaptWorkload } from "../../comparison/consistency-level.ts";
 import { prepare } from "../../engine/runner/prepare.ts";
 import { type Case, defaultSettle, type Scenario, scenario } from "../../engine/scenario.ts";
+import { getComparisonProfile } from "../../systems/comparison-profiles.ts";
 import { isObject } from "../parsing.ts";
 import { answerMetrics, createAnswer } from "./answer.ts";
 import { assignSettings } from "./assignments.ts";
@@ -31,8 +36,8 @@ export interface ParseScenarioOptions {
   /** The name of the scenario, and of the file in error messages. Default "scenario.yaml". */
   readonly name?: string;
   /**
-   * Receives a sentence for each key that only some of the listed systems follow. The same
-   * sentences are in the scenario's `source`.
+   * Receives a sentence for each key that only some of the listed systems follow, and for each
+   * assumed setting that can decide an expectation. The same sentences are in the scenario's `source`.
    */
   readonly onNote?: (sentence: string) => void;
 }
@@ -68,8 +73,11 @@ export async function parseScenario(
     fields.expect,
     systems.map(({ system }) => system),
   );
-  const notes = reportUnusedKeys(systems, layout, load);
   const cases = systems.map((each) => createCase(each, load, expectations));
+  const notes = [
+    ...reportUnusedKeys(systems, layout, load),
+    ...systems.flatMap((each, index) => describeAssumption(each, cases[index]!)),
+  ];
   const named = cases.map(({ system, name: caseName, column }) => ({
     name: caseName === undefined ? system.name : `${system.name}, ${caseName}`,
     heading: column!.name,
@@ -77,8 +85,7 @@ export async function parseScenario(
   const built = scenario({
     name,
     question:
-      fields.question?.line() ??
-      "How do the systems in this file handle its workload and faults?",
+      fields.question?.line() ?? "How do the systems in this file handle its workload and faults?",
     answer: createAnswer(named, duration),
     source: [name, ...notes].join("; "),
     figures: { "–": answerMetrics },
@@ -125,6 +132,26 @@ function createCase(
     ),
   };
 }
+
+/** Names an assumed setting that can decide the verdict of a check that the file lists. */
+function describeAssumption(
+  { file, system, assignments }: ConfiguredSystem,
+  { expect }: Case,
+): readonly string[] {
+  const { assumption } = getComparisonProfile(system);
+  const hasOrderCheck = expect.some(({ property }) => orderChecks.includes(property.name));
+  if (assumption === undefined || !hasOrderCheck) return [];
+  const { setting, control } = assumption;
+  if (assignments.some((each) => each.setting === setting)) return [];
+  const assumed = `${file.heading} assumes ${setting}=${getSettingValues(system)[setting]}`;
+  return [
+    file.entry.describe(
+      `${assumed}, which can decide the verdict: set your own value, or ${control} for a control run`,
+    ),
+  ];
+}
+
+const orderChecks = ["linearizable", "acknowledged-writes-survive", "no-stale-reads"];
 
 function readSeeds(entry: Entry): Scenario["seeds"] {
   if (typeof entry.value === "number") return { first: 1, count: entry.number(seedCountSchema) };

@@ -64,7 +64,8 @@ test("a changed file is valid for the schema if the reader accepts it, and no er
     );
     if (error === undefined) {
       accepted += 1;
-      t.true(validate(data), text);
+      const isValid = validate(data);
+      t.true(isValid, `${validate.errors?.[0]?.instancePath} in ${text}`);
     } else
       t.true(
         error instanceof InputError && /^scenario.yaml:1:\d+: /.test(error.message),

@@ -46,7 +46,7 @@ const zones = (description: string) => ({
     {
       type: "object",
       propertyNames: zoneName,
-      additionalProperties: { anyOf: [nodeCountSchema, reference("zone")] },
+      additionalProperties: { anyOf: [...zoneSchema.properties.nodes.anyOf, reference("zone")] },
       minProperties: 1,
       maxProperties: limits.zones,
     },

@@ -48,6 +48,7 @@ for (const page of [
   "shrinking",
   "histories",
   "injected-bugs",
+  "scenario-files",
 ]) {
   test(`the examples in docs/${page}.md match the actual output [long]`, (t) =>
     checkExamples(t, readPage(page)));

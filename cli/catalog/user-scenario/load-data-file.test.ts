@@ -102,7 +102,7 @@ test("the files that new writes pass as they are, and are the same scenario [lon
 });
 
 const losesWrites = `systems: [mongodb:w:1+local, cassandra:QUORUM]
-settings: {electionTimeoutMillis: 2000, heartbeatIntervalMillis: 500}
+settings: {electionTimeoutMillis: 2000, heartbeatIntervalMillis: 500, heartbeatTimeoutSecs: 2}
 workload: {rate: 20/s}
 faults: [{at: 1s, isolate: leader-zone, for: 5s}]
 duration: 7s

@@ -29,6 +29,17 @@ test("the schema accepts the examples, every key and every kind of fault", (t) =
   for (const action of timelineActions) t.true(everyFault.includes(` ${action}: `), action);
 });
 
+test("docs/scenario-files.md shows the examples as they are, and its other files are valid", (t) => {
+  const page = readFileSync(new URL("scenario-files.md", docs), "utf8");
+  const blocks = [...page.matchAll(/```yaml\n(?:# docs\/(\S+)\n)?([^`]+)```/g)];
+  t.is(blocks.filter(([, path]) => path !== undefined).length, 4);
+  for (const [, path, text = ""] of blocks) {
+    t.true(validate({ systems: "cassandra", ...parse(text) }), text);
+    if (path !== undefined)
+      t.is(readFileSync(new URL(path, docs), "utf8").replace(/^.*\n/, ""), text);
+  }
+});
+
 test("the schema rejects the files whose structure the reader rejects", (t) => {
   for (const [text] of malformedFiles) t.false(validate(parse(text)), text);
   for (const [text] of inconsistentFiles) t.true(validate(parse(text)), text);

@@ -114,7 +114,7 @@ test("run, replay, trace, compare, sweep and shrink accept a file [long]", async
   const { type } = withFile(t, "mine.yaml", losesWrites);
   t.is((await type("run", "mine.yaml", "--seed", "1", "--out", "stored")).code, 1);
   t.regex((await type("replay", "stored", "--quiet")).out, /^identical/);
-  t.is((await type("trace", "mine.yaml", "--seed", "1", "--until", "10ms")).err, "");
+  t.is((await type("trace", "mine.yaml", "--seed", "1", "--until", "10ms")).code, 0);
 
   const compared = await type("compare", "mine.yaml", "--seed", "1", "--no-report", "--json");
   t.deepEqual(

@@ -36,7 +36,7 @@ export function dynamodb(options: DynamoOptions = {}): System {
   const config = asSetup(configure(changes));
   return {
     name: "dynamodb",
-    settings: [describeFirstLeader(firstLeader), ...listSinglePartitionSettings(config)],
+    settings: [...listSinglePartitionSettings(config), describeFirstLeader(firstLeader)],
     deploy: (plan) => deploy(plan, config, { firstLeader, drains: drains ?? [], zones }),
     // The first leader is part of the layout, not of the configuration that replicas share.
     with: ({ firstLeader: zone, ...texts }) =>

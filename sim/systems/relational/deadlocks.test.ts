@@ -113,3 +113,13 @@ test("an insert still waits for a gap's holder after the holder inserts the same
   const { told } = play("mysql repeatable-read", "f1(z) w2(x=1) i2(z=2) i1(z=1) w1(x=2)");
   t.true(told.includes("i2(z=2) deadlock"));
 });
+
+test("a gap lock next to an updated row adds no weight to the row's writer (MySQL)", (t) => {
+  const { told } = play("mysql serializable", "r2(y) w1(all+10) w2(a+10) w2(all+10)");
+  t.true(told.includes("w1(all+10) deadlock"));
+});
+
+test("a request for an inserted row adds weight to the waiting inserter (MySQL)", (t) => {
+  const { told } = play("mysql repeatable-read", "w2(x=40) i1(a=30) w1(x=10) w2(all+10)");
+  t.true(told.includes("w2(all+10) deadlock"));
+});

@@ -11,6 +11,8 @@ interface Claim {
   readonly mode: LockMode;
   /** Set on a waiting request that also locked the gap before the row. */
   addedGap?: true;
+  /** True for an insert's lock until another request for the row makes it explicit. */
+  isImplicit?: boolean;
 }
 
 interface Lock {

@@ -39,13 +39,16 @@ export function listRecords({ rows, transactions }: Database): string[] {
  * transaction's locks of the same mode and kind in a page, and a new one for each wait.
  */
 function countLock(
-  { lockStructures }: Transaction,
+  { lockStructures, waiting }: Transaction,
   mode: LockMode,
   kind: LockKind,
   waits = false,
 ): void {
   const name = lockNames[mode][kind];
-  if (waits || !lockStructures.includes(name)) lockStructures.push(name);
+  // The structure of a current wait is the last one, and it cannot hold granted locks.
+  const granted = waiting === undefined ? lockStructures : lockStructures.slice(0, -1);
+  if (waits) lockStructures.push(name);
+  else if (!granted.includes(name)) lockStructures.unshift(name);
 }
 
 const lockNames = {
@@ -61,8 +64,10 @@ export function lockTable({ lockStructures }: Transaction, mode: LockMode): void
 
 /** An insert's lock has no structure until some transaction requests a lock on its record. */
 export function makeLockExplicit(database: Database, key: string): void {
-  const writer = findPendingWrite(database, key)?.writer;
-  if (writer !== undefined) countLock(database.transactions.get(writer)!, "exclusive", "record");
+  const holder = database.locks.rows.get(key)?.holders[0];
+  if (holder?.isImplicit !== true) return;
+  holder.isImplicit = false;
+  countLock(database.transactions.get(holder.transaction)!, "exclusive", "record");
 }
 
 /** Returns false if the transaction must wait. An "implicit" lock counts only if it waits. */
@@ -81,6 +86,7 @@ export function lockRecord(
   const waits = result === "waits";
   if (kind !== "implicit") countLock(transaction, mode, kind, waits);
   else if (waits) countLock(transaction, mode, "record", waits);
+  else database.locks.rows.get(key)!.holders[0]!.isImplicit = true;
   return !waits;
 }
 
@@ -103,12 +109,10 @@ export function lockNextKey(
   mode: LockMode,
 ): boolean {
   const held = getHeldMode(database, transaction, key);
-  const isNewGap = addGap(database.locks, {
-    after,
-    before: key,
-    transaction: transaction.id,
-    mode,
-  });
+  const gap = { after, before: key, transaction: transaction.id, mode };
+  // A first scan skips the search for an existing lock, which would make it quadratic.
+  if (held === undefined) database.locks.gaps.push(gap);
+  const isNewGap = held === undefined || addGap(database.locks, gap);
   if (isNewGap && (held === "exclusive" || held === mode)) countLock(transaction, mode, "gap");
   if (lockRecord(database, transaction, key, mode, "next-key")) return true;
   if (isNewGap) database.locks.rows.get(key)!.queue.at(-1)!.addedGap = true;

@@ -133,7 +133,8 @@ function startMysql(directory: string): Started {
     `--datadir=${join(directory, "data")}`,
     "--user=root",
     "--mysqlx=OFF",
-    "--skip-log-bin",
+    // The binary log stays on, as by default. Without it, an update that changes nothing writes.
+    "--sync-binlog=0",
     "--innodb-doublewrite=OFF",
     "--innodb-flush-method=nosync",
     "--innodb-flush-log-at-trx-commit=0",

@@ -20,7 +20,7 @@ test("a misspelled requirement is an error, not a skip", (t) => {
 });
 
 test("tests are reported as skipped when their servers are missing [long]", (t) => {
-  const file = "sim/systems/relational/real-servers.test.ts";
+  const file = "sim/systems/relational/schedules/real-servers.test.ts";
   const { status, stdout } = runWithoutPrograms(
     "node_modules/ava/entrypoints/cli.mjs",
     "--tap",

@@ -8,6 +8,7 @@
  * clock has shown.
  */
 
+import { isWrite } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import type { Config } from "../../sim/systems/cassandra/settings.ts";
@@ -165,6 +166,9 @@ export function explainStaleReads(run: RunConditions): string | undefined {
   if (boundTimestampError(run) > 0) return "with clock error, timestamps need not follow real time";
   if (run.marks.has("paxos-finished-for-another"))
     return "a repeated Paxos proposal gets a new timestamp";
+  const hasRetriedWrite = run.history.operations.some((each) => isWrite(each) && each.attempt > 0);
+  if (hasRetriedWrite && getConfig(run).timestamps === "client")
+    return "a retry keeps its first timestamp, so it can lose to a write that ended before it";
   if (tracker.ring.changedAt > 0)
     return "a coordinator may read from former replicas until it learns of a ring change";
   const levels = new Set<string | undefined>();

@@ -103,7 +103,7 @@ export const cassandraGuarantees: readonly Guarantee[] = [
     kind: "consistency",
     property: noStaleRowsInQueries,
     scope:
-      "Applies to index queries at levels that overlap the writes, if clocks are exact and the ring is unchanged.",
+      "Applies to index queries at levels that overlap the writes, if clocks are exact, the ring is unchanged and no write is retried with its first timestamp.",
     isRelevant: hasOperation(({ kind }) => kind === "query"),
     exemption: explainStaleReads,
     covers: ["no-stale-reads"],

@@ -17,6 +17,7 @@ import {
 } from "../../../api/index.ts";
 import { getSystemDriver, underTest } from "../../../properties/system-checks.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { cassandra } from "../../systems/cassandra.ts";
 import { listedSystems } from "../../systems/databases.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { mongodb } from "../../systems/mongodb.ts";
@@ -33,6 +34,8 @@ const systems: Readonly<Record<string, readonly [System, ConformanceOptions?]>> 
   "single-copy": [singleCopy()],
   "levels of consistency": [underTest(levelsStore(), { invariants: [] }, levelsDriver)],
   "transactions request by request": [lockingStore(), { seeds: 4 }],
+  // With a periodic commit log, a power loss of all machines loses acknowledged writes.
+  cassandra: [cassandra({ commitlogSync: "batch" })],
   // The runs are short, so elections must be fast.
   mongodb: [mongodb({ electionTimeout: seconds(1), heartbeatEvery: ms(200) })],
   "mongodb, sharded": [

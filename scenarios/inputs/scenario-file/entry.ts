@@ -59,7 +59,9 @@ export class Entry {
   items(what: string, max: number): readonly Entry[] {
     if (!Array.isArray(this.value)) return this.expected(what);
     if (this.value.length > max)
-      this.fail(`${this.key} has ${this.value.length} entries: expected at most ${max}`);
+      this.fail(
+        `${this.key} has too many entries: expected at most ${max}, got ${this.value.length}`,
+      );
     return this.children();
   }
 

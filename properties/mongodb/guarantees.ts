@@ -120,13 +120,13 @@ export const mongodbGuarantees: readonly Guarantee[] = [
     kind: "convergence",
     property: mongodbMembersConverge,
     scope: healingScope,
-    exemption: explainNoRecovery,
+    exemption: (run) => explainNoRecovery(run) ?? explainLateShutdown(run),
   },
   {
     kind: "recovery",
     property: recoversAfterHealing,
     scope: healingScope,
-    exemption: (run) => explainNoRecovery(run) ?? explainNoReader(run),
+    exemption: (run) => explainNoRecovery(run) ?? explainLateShutdown(run) ?? explainNoReader(run),
   },
 ];
 
@@ -221,6 +221,15 @@ function explainNoRecovery(run: RunConditions): string | undefined {
     }
   }
   return explainLyingDisk(run);
+}
+
+/** A graceful shutdown can outlast its restart fault, and so shorten the time left for recovery. */
+function explainLateShutdown({ faults, settings, loadEnds, settle }: RunConditions): string | undefined {
+  const shutdown = parseDuration(settings.shutdownTimeout!)!;
+  const deadline = Math.max(loadEnds, loadEnds + settle - mongodbTiming(settings).recovery);
+  return faults.some(({ kind, from }) => kind === "restart" && from + shutdown > deadline)
+    ? "a graceful shutdown ends too late for the replica set to recover within the run"
+    : undefined;
 }
 
 /**

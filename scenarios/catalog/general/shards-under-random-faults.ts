@@ -53,6 +53,8 @@ export default scenario({
         electionTimeout: seconds(1),
         heartbeatEvery: ms(200),
         heartbeatTimeout: seconds(1),
+        shutdownTimeout: seconds(1),
+        socketTimeout: seconds(1),
       }),
       expect: [
         holds(linearizable),

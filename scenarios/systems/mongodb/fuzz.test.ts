@@ -3,6 +3,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { clockDrift } from "../../../sim/faults/clock-drift.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { cut } from "../../../sim/faults/cut.ts";
+import { restart } from "../../../sim/faults/restart.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import {
@@ -89,6 +90,20 @@ test("MongoDB recovery is required after one wipe, but not after all disks are w
     });
   t.like(findCheck(run(["a"]), "recovers-after-healing"), { verdict: "holds" });
   t.deepEqual(listFailures(run(["a", "b", "c"])), []);
+});
+
+test("recovery is not required while a member is still shutting down", (t) => {
+  const check = (shutdownTimeout: number) =>
+    findCheck(
+      runExplicit({
+        system: mongodb({ ...quick, shutdownTimeout: ms(shutdownTimeout) }),
+        workload,
+        faults: [restart({ machine: "storage-a-1", ...between(500, 700) })],
+      }),
+      "mongodb-members-converge",
+    );
+  t.like(check(100), { verdict: "holds" });
+  t.is(check(15_000), undefined);
 });
 
 test("a read preference that no member can meet is not a failure to recover", (t) => {

@@ -11,6 +11,7 @@ import { mongodbMajorityStays } from "../../../properties/mongodb/invariants/mon
 import { mongodbOnePrimaryATerm } from "../../../properties/mongodb/invariants/mongodb-one-primary-a-term.ts";
 import { mongodbPrimaryReachesAMajority } from "../../../properties/mongodb/invariants/mongodb-primary-reaches-a-majority.ts";
 import { mongodbPriority0NeverLeads } from "../../../properties/mongodb/invariants/mongodb-priority-0-never-leads.ts";
+import { mongodbResponsesMatchOplog } from "../../../properties/mongodb/invariants/mongodb-responses-match-oplog.ts";
 import { mongodbWritesApplyOnce } from "../../../properties/mongodb/invariants/mongodb-writes-apply-once.ts";
 import { mongodbWritesReachTheirConcern } from "../../../properties/mongodb/invariants/mongodb-writes-reach-their-concern.ts";
 import type { Property } from "../../../properties/property.ts";
@@ -148,7 +149,7 @@ export default [
     options: { writes: "w:1" },
     keys: 1_000,
   }),
-  defineBug("majority-reads-show-the-newest", mongodbMajorityStays, {
+  defineBug("majority-reads-show-the-newest", mongodbResponsesMatchOplog, {
     faults: [primaryCutOff],
     options: { writes: "w:1" },
     reads: "majority",

@@ -39,7 +39,7 @@ export const bugs = {
   "majority-reads-show-the-newest": {
     mistake:
       "A read with read concern majority returns writes that are not yet majority-committed.",
-    caughtBy: "mongodb-majority-stays",
+    caughtBy: "mongodb-responses-match-oplog",
   },
   "no-proof-of-being-primary": {
     mistake: "A linearizable read returns without first committing a no-op write to a majority.",

@@ -22,8 +22,11 @@ const real = experiments.map((): number[] => []);
 await withReplicaSet(async (set) => {
   console.log(`MongoDB ${set.version}, ${rounds} rounds; ${seeds} seeds\n`);
   for (let round = 0; round < rounds; round += 1) {
-    for (const [index, experiment] of experiments.entries())
-      real[index]!.push((await runOnRealSet(set, experiment)).outage);
+    for (const [index, experiment] of experiments.entries()) {
+      const { outage } = await runOnRealSet(set, experiment);
+      real[index]!.push(outage);
+      console.error(`${experiment.name}: ${outage.toFixed(2)} s`);
+    }
   }
 });
 

@@ -224,7 +224,12 @@ function explainNoRecovery(run: RunConditions): string | undefined {
 }
 
 /** A graceful shutdown can outlast its restart fault, and so shorten the time left for recovery. */
-function explainLateShutdown({ faults, settings, loadEnds, settle }: RunConditions): string | undefined {
+function explainLateShutdown({
+  faults,
+  settings,
+  loadEnds,
+  settle,
+}: RunConditions): string | undefined {
   const shutdown = parseDuration(settings.shutdownTimeout!)!;
   const deadline = Math.max(loadEnds, loadEnds + settle - mongodbTiming(settings).recovery);
   return faults.some(({ kind, from }) => kind === "restart" && from + shutdown > deadline)

@@ -47,7 +47,7 @@ export async function runOnRealSet(
   const client = await set.connect({ ...options, w });
   const collection = client.db("test").collection<{ _id: number; n: number }>("counters");
   const counter = { _id: ++counters };
-  // All members must have the counter, so that no failover can roll it back.
+  // All members must have the counter, which also shows that they all replicate.
   await collection.insertOne({ ...counter, n: 0 }, { writeConcern: { w: 3 } });
   const increment = async (): Promise<Operation> => {
     const invoked = now();

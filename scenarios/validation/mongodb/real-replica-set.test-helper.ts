@@ -66,7 +66,7 @@ export interface Roles {
 export interface RealReplicaSet {
   readonly version: string;
   connect(options?: MongoClientOptions): Promise<MongoClient>;
-  /** Waits until the set has one primary and two secondaries that replicate from it. */
+  /** Waits until the set has one primary and two secondaries, and all members know it. */
   waitUntilHealthy(): Promise<Roles>;
 }
 
@@ -108,13 +108,15 @@ export async function withReplicaSet<Result>(
 async function readRoles(members: readonly RealMember[]): Promise<Roles> {
   const statuses = await Promise.all(members.map((each) => each.command({ replSetGetStatus: 1 })));
   const primary = members.find((_, index) => statuses[index]!.myState === 1);
-  const secondaries = members.filter(
-    (_, index) => statuses[index]!.myState === 2 && statuses[index]!.syncSourceHost !== "",
-  );
+  const secondaries = members.filter((_, index) => statuses[index]!.myState === 2);
   const seesAll = ({ members: peers }: Document): boolean =>
     peers.every(({ state }: Document) => state === 1 || state === 2);
-  if (primary === undefined || secondaries.length < 2 || !statuses.every(seesAll))
-    throw new Error("the replica set is not healthy");
+  if (primary === undefined || secondaries.length < 2 || !statuses.every(seesAll)) {
+    const views = statuses.map(({ members: peers }) =>
+      peers.map(({ stateStr }: Document) => stateStr).join(" "),
+    );
+    throw new Error(`the replica set is not healthy: its members see ${views.join("; ")}`);
+  }
   // A new member does not vote until the primary has removed its `newlyAdded` flag.
   if (statuses.some(({ votingMembersCount }) => votingMembersCount !== members.length))
     throw new Error("the replica set has members that do not vote yet");

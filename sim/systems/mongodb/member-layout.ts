@@ -1,6 +1,7 @@
 /** Applies the settings `priorities`, `arbiters` and `firstLeader` to the machines of a replica set. */
 
 import type { Address } from "../../kernel/role.ts";
+import { counted } from "../../parts/counted.ts";
 import { didYouMean } from "../../parts/nearest.ts";
 
 interface Layout {
@@ -70,7 +71,7 @@ export function checkLayoutNames(machines: readonly Machine[], layout: Layout): 
 export function createMembers(machines: readonly Machine[], layout: Layout, primaryIndex: number) {
   if (machines.length > maxVoters) {
     throw new RangeError(
-      `a MongoDB replica set can have at most ${maxVoters} voting members, but the topology has ${machines.length} storage machines: use fewer machines, or set shards`,
+      `a MongoDB replica set can have at most ${counted(maxVoters, "voting member")}, but the topology has ${counted(machines.length, "storage machine")}: use fewer machines, or set shards`,
     );
   }
   const priorities = parsePriorities(layout.priorities)!;

@@ -16,6 +16,7 @@ import {
 import type { Bug } from "./bugs.ts";
 import { type ReadConcern, readConcerns, type WriteConcern, writeConcerns } from "./concerns.ts";
 import { parseNames, parsePriorities } from "./member-layout.ts";
+import { shardingSettings } from "./sharding/settings.ts";
 
 export const readPreferences = [
   "primary",
@@ -233,56 +234,7 @@ export const settings = {
       "flowControlTargetLagSeconds: the target for majority lag. Writes are slowed from half of this value.",
     source: "server parameter",
   }),
-  shards: count({
-    default: 0,
-    most: 1_000,
-    meaning:
-      "Number of shards, each a replica set, in a cluster with routers and config servers. 0 means a single replica set.",
-    source: "chosen by the scenario",
-  }),
-  shardMembers: count({
-    default: 3,
-    least: 1,
-    most: 7,
-    meaning: "Number of members per shard. They are placed in different zones where possible.",
-    source: "manual, production architecture of sharded clusters",
-  }),
-  filledShards: count({
-    default: 0,
-    most: 1_000,
-    meaning:
-      "Number of shards that own ranges at the start. The others start empty, and the balancer fills them. 0 means all.",
-    source: "chosen by the scenario",
-  }),
-  rangeSize: count({
-    default: 134_217_728,
-    least: 1,
-    meaning:
-      "Size in bytes of a range that the balancer moves. It moves one when two shards differ by three times this size.",
-    source: "manual, sharded cluster balancer",
-  }),
-  documentsAtOnce: count({
-    default: 1_000,
-    native: "migrateCloneInsertionBatchSize",
-    least: 1,
-    meaning:
-      "migrateCloneInsertionBatchSize: number of documents copied per batch during a range migration.",
-    source: "assumption; MongoDB limits a batch only by size (16 MB)",
-  }),
-  balancerEvery: duration({
-    default: seconds(10),
-    least: ms(10),
-    meaning: "How often the balancer checks the data size of each shard.",
-    source: "balancer.cpp, kBalanceRoundDefaultInterval",
-  }),
-  orphansStay: duration({
-    default: seconds(900),
-    native: "orphanCleanupDelaySecs",
-    bareUnit: "s",
-    meaning:
-      "orphanCleanupDelaySecs: how long migrated documents stay on their old shard, for reads that are still in progress.",
-    source: "server parameter",
-  }),
+  ...shardingSettings,
   maxTime: duration({
     default: seconds(15),
     native: "maxTimeMS",

@@ -30,7 +30,9 @@ import { getDefaultWriteConcern, isWriteMajority } from "./rules/write-concern.t
 
 export function mongodbTiming(settings: SettingValues): Timing {
   const read = (name: string): Duration => parseDuration(settings[name]!)!;
-  const failover = (read("electionTimeout") +
+  const catchUp = settings.silentFailures === "on" ? read("heartbeatTimeout") : 0;
+  const failover = (catchUp +
+    read("electionTimeout") +
     read("heartbeatEvery") +
     read("stepUpTime")) as Duration;
   return {

@@ -35,7 +35,12 @@ export const experiments: readonly Experiment[] = [
     seconds: 3,
     writes: "majority",
   },
-  { name: "Primary paused for 15 s", fault: "pause-primary", seconds: 15, writes: "majority" },
+  {
+    name: "Primary paused for 15 s, silentFailures=on",
+    fault: "pause-primary",
+    seconds: 15,
+    writes: "majority",
+  },
   { name: "Primary killed, back after 5 s, w:1", fault: "kill", seconds: 5, writes: "w:1" },
   { name: "Primary killed, back after 15 s", fault: "kill", seconds: 15, writes: "majority" },
   { name: "replSetStepDown", fault: "step-down", seconds: 0, writes: "majority" },
@@ -122,8 +127,9 @@ export function simulateExperiment(experiment: Experiment, seed: number, options
   const from = ms(3_000 + ((seed * 731) % 2_000));
   const stepDownAt = experiment.fault === "step-down" ? from : ms(0);
   const { writes } = experiment;
+  const silentFailures = experiment.fault === "pause-primary";
   return simulateIncrements(
-    { writes, stepDownAt, ...options },
+    { writes, stepDownAt, silentFailures, ...options },
     createFaults(experiment, from),
     seed,
     getRate(experiment),

@@ -1,6 +1,7 @@
 import test from "ava";
 import { crash } from "../../../sim/faults/crash.ts";
 import { cut } from "../../../sim/faults/cut.ts";
+import { pause } from "../../../sim/faults/pause.ts";
 import { restart } from "../../../sim/faults/restart.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import {
@@ -13,7 +14,7 @@ import {
 const outageBounds = [
   [1.2, 2.3],
   [2.7, 3.5],
-  [9.5, 12],
+  [14.7, 16.4],
   [9.5, 12],
   [9.5, 12],
   [0, 1],
@@ -31,6 +32,14 @@ for (const [index, experiment] of experiments.entries()) {
     t.is(result.verdict, "holds");
   });
 }
+
+test("a new primary waits one heartbeat timeout for a member that stays silent", (t) => {
+  const outage = (silentFailures: boolean) =>
+    simulateIncrements({ silentFailures }, [
+      pause({ machine: "storage-a-1", from: seconds(1), until: seconds(25) }),
+    ]).outcome.outage;
+  t.is(Math.round(outage(true) - outage(false)), 10);
+});
 
 const longPause = experiments[1]!;
 

@@ -75,6 +75,11 @@ export function catchUp(state: MemberState, effects: MongoEffects): void {
   if (leading === undefined || !isCatchingUp(state)) return;
   if (state.at - leading.electedAt >= setup.config.catchUpTimeout)
     return startAcceptingWrites(state, effects);
+  // Catch-up needs every heartbeat to succeed or fail, and one to a silent member must time out.
+  const { silentFailures, heartbeatTimeout } = setup.config;
+  const untilTimeout = (leading.electedAt + heartbeatTimeout - state.at) as Duration;
+  if (silentFailures && leading.unheard.size > 0 && untilTimeout > 0)
+    return effects.setTimer("step-up", untilTimeout, untilTimeout);
   const reachable = listOtherMembers(state).filter(
     ({ address, isArbiter }) => !isArbiter && isUp(state, address),
   );

@@ -153,6 +153,13 @@ export const settings = {
       "catchUpTakeoverDelayMillis: how long a secondary that is ahead of a new primary waits for it to catch up before taking over.",
     source: "repl_set_config.cpp",
   }),
+  silentFailures: onOff({
+    default: false,
+    meaning:
+      "Whether an unreachable member is silent, as in a pause or partition, instead of refusing connections like a killed process. A new primary then waits up to heartbeatTimeout for it before it accepts writes.",
+    source:
+      "measured on MongoDB 8.3; a setting because the simulated network does not report refused connections",
+  }),
   stepUpTime: duration({
     default: ms(100),
     meaning:

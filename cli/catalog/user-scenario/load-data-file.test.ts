@@ -117,10 +117,10 @@ test("run, replay, trace, compare, sweep and shrink accept a file [long]", async
   t.is((await type("trace", "mine.yaml", "--seed", "1", "--until", "10ms")).code, 0);
 
   const compared = await type("compare", "mine.yaml", "--seed", "1", "--no-report", "--json");
-  t.deepEqual(
-    JSON.parse(compared.out).systems.map(({ name }: { name: string }) => name),
-    ["mongodb:w:1+local", "cassandra:QUORUM"],
-  );
+  t.deepEqual(Object.keys(JSON.parse(compared.out).systems), [
+    "mongodb:w:1+local",
+    "cassandra:QUORUM",
+  ]);
 
   const sweep = await type("sweep", "mine.yaml", "--jobs", "2", "--no-shrink", "--out", "swept");
   t.is(sweep.code, 1, sweep.err);

@@ -2448,7 +2448,9 @@ sim/systems/cassandra/searching:
 sim/systems/cassandra/settings:
   sim/systems/cassandra/settings.ts: type Config, configure, settings
 sim/systems/cassandra/state:
-  sim/systems/cassandra/state.ts: type Acceptor, type ReplicaReadResult as Answer, type BatchCall, hasCassandraBug as buggy, type Cluster, isDown, type StoredHint as KeptHint, type NodeLocation as NodePlace, type NodeSetup, type NodeState, type PaxosCall, type Peer, type ReadCall, type Repair, type RingStatus, type SearchCall, type WriteCall
+  sim/systems/cassandra/messages.ts: type RingStatus
+  sim/systems/cassandra/paxos/proposal.ts: type Acceptor
+  sim/systems/cassandra/state.ts: type ReplicaReadResult as Answer, type BatchCall, hasCassandraBug as buggy, type Cluster, isDown, type StoredHint as KeptHint, type NodeLocation as NodePlace, type NodeSetup, type NodeState, type PaxosCall, type Peer, type ReadCall, type Repair, type SearchCall, type WriteCall
 sim/systems/cassandra/storage:
   sim/systems/cassandra/storage.ts: applyRecord as carryOut, compact, storeRow as keep, readLocalRow as rowFor
 sim/systems/cassandra/streaming:

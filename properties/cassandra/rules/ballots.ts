@@ -1,4 +1,4 @@
-import type { Acceptor } from "../../../sim/systems/cassandra/state.ts";
+import type { Acceptor } from "../../../sim/systems/cassandra/paxos/proposal.ts";
 
 /**
  * Extracts a ballot's timestamp. A ballot encodes a timestamp and the proposer's node index in one

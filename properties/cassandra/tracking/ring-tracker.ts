@@ -4,9 +4,13 @@
  */
 
 import type { Address } from "../../../sim/kernel/role.ts";
-import type { CassandraMessage, CassandraRecord } from "../../../sim/systems/cassandra/messages.ts";
+import type {
+  CassandraMessage,
+  CassandraRecord,
+  RingStatus,
+} from "../../../sim/systems/cassandra/messages.ts";
 import { getRingStatus } from "../../../sim/systems/cassandra/ring-status.ts";
-import type { Cluster, NodeState, RingStatus } from "../../../sim/systems/cassandra/state.ts";
+import type { Cluster, NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Move } from "../../property.ts";
 
 export type RingView = Pick<NodeState, "ring" | "nextRing">;

@@ -74,7 +74,7 @@ test("the default commit level applies to transactions and to the later steps of
     const countCommits = (level: string): number =>
       runWithHistory({
         system: relational().with({ synchronous_commit: level }),
-        workload: createWorkload(mix, { transactions: { writes: transfers } }, 20),
+        workload: createWorkload(mix, { transactions: { items: 2, writes: transfers } }, 20),
         faults,
       }).operations.filter(
         ({ kind, outcome, completed = 0 }) =>

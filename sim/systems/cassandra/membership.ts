@@ -10,11 +10,11 @@
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import { getCachedRingPosition } from "../../parts/hash-ring.ts";
-import type { CassandraEffects, KeyedAcceptor, TakeOver } from "./messages.ts";
+import type { CassandraEffects, KeyedAcceptor, RingStatus, TakeOver } from "./messages.ts";
 import { getReplicasAt } from "./placement.ts";
 import { getRingStatus, noteStatus } from "./ring-status.ts";
 import type { KeyedRow } from "./rows.ts";
-import { hasCassandraBug, type NodeState, type RingStatus } from "./state.ts";
+import { hasCassandraBug, type NodeState } from "./state.ts";
 import { sendRows } from "./streaming.ts";
 
 /**

@@ -4,9 +4,8 @@ import type { Request, Response } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { NodeHash } from "../../parts/merkle-tree.ts";
-import type { Ballot, Proposal, ReportedPaxosState } from "./paxos/proposal.ts";
+import type { Acceptor, Ballot, Proposal, ReportedPaxosState } from "./paxos/proposal.ts";
 import type { KeyedRow, Row } from "./rows.ts";
-import type { Acceptor, RingStatus } from "./state.ts";
 import type { BatchLogged, Count, ForgetBatch, LogBatch } from "./write-messages.ts";
 
 /** A client request that the driver forwards to a coordinator. */
@@ -218,6 +217,9 @@ export interface Leaves {
 export interface Ping {
   readonly kind: "ping" | "pong" | "closing";
 }
+
+/** "out" means that the node has not been added to the ring yet. */
+export type RingStatus = "out" | "joining" | "normal" | "leaving" | "left";
 
 export type NodeMessage =
   | CoordinatorRequest

@@ -1,7 +1,8 @@
 /** Returns a node's ring status as this node knows it. */
 
 import type { Address } from "../../kernel/role.ts";
-import type { NodeState, RingStatus } from "./state.ts";
+import type { RingStatus } from "./messages.ts";
+import type { NodeState } from "./state.ts";
 
 export const getRingStatus = ({ statuses, setup }: NodeState, node: Address): RingStatus =>
   statuses.get(node) ?? (setup.cluster.joining.includes(node) ? "out" : "normal");

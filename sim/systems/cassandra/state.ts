@@ -10,8 +10,8 @@ import type { DuplicateFilter } from "../../parts/duplicate-filter.ts";
 import type { NodeHash } from "../../parts/merkle-tree.ts";
 import type { Bug } from "./bugs.ts";
 import type { ReadLevel, RequiredResponses, SerialLevel, WriteLevel } from "./levels.ts";
-import type { CassandraRecord } from "./messages.ts";
-import type { Ballot, Proposal, ReportedPaxosState } from "./paxos/proposal.ts";
+import type { CassandraRecord, RingStatus } from "./messages.ts";
+import type { Acceptor, Ballot, ReportedPaxosState } from "./paxos/proposal.ts";
 import type { KeyedRow, Row, Share } from "./rows.ts";
 import type { Config } from "./settings.ts";
 import type { TimestampClock } from "./timestamps.ts";
@@ -83,17 +83,6 @@ export interface ReplicaReadResult {
   readonly from: Address;
   readonly digest: string;
   readonly row: Row | undefined;
-}
-
-/** A replica's Paxos state for one key. */
-export interface Acceptor {
-  /** The highest promised ballot. Lower ballots are rejected. */
-  readonly promised: Ballot;
-  /** The highest ballot promised to a write. */
-  readonly promisedWrite: Ballot;
-  /** Undefined if nothing has been accepted since the latest commit. */
-  readonly accepted: Proposal | undefined;
-  readonly committed: Proposal | undefined;
 }
 
 /** A lightweight transaction or serial read that this node coordinates. */
@@ -173,9 +162,6 @@ export interface SearchCall {
   /** The rows received, by key and then by node. */
   readonly found: Map<string, Map<Address, Row>>;
 }
-
-/** "out" means that the node has not been added to the ring yet. */
-export type RingStatus = "out" | "joining" | "normal" | "leaving" | "left";
 
 export interface Repair {
   readonly ranges: readonly number[];

@@ -1,8 +1,8 @@
 /** A replica's per-key Paxos state. */
 
-import type { Acceptor, NodeState } from "../state.ts";
+import type { NodeState } from "../state.ts";
 import { noBallot } from "./ballots.ts";
-import type { Ballot, Proposal } from "./proposal.ts";
+import type { Acceptor, Ballot, Proposal } from "./proposal.ts";
 
 const emptyAcceptor: Acceptor = {
   promised: noBallot,

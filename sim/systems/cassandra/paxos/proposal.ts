@@ -22,3 +22,14 @@ export interface ReportedPaxosState {
   /** The current row, if it was requested. */
   readonly row: Row | undefined;
 }
+
+/** A replica's Paxos state for one key. */
+export interface Acceptor {
+  /** The highest promised ballot. Lower ballots are rejected. */
+  readonly promised: Ballot;
+  /** The highest ballot promised to a write. */
+  readonly promisedWrite: Ballot;
+  /** Undefined if nothing has been accepted since the latest commit. */
+  readonly accepted: Proposal | undefined;
+  readonly committed: Proposal | undefined;
+}

@@ -19,6 +19,13 @@ export interface Comparison {
   readonly deadline: number;
   /** The length of one window of each system's time series, in microseconds. */
   readonly window: number;
+  /** How the experiment differs from the scenario, as lowercase phrases. */
+  readonly notes?: readonly string[];
+  /**
+   * The time by which the fault and the workload were extended so that every system can fail over,
+   * in microseconds. Absent if they ran as written.
+   */
+  readonly extendedBy?: number;
   readonly systems: readonly ComparedSystem[];
 }
 
@@ -38,15 +45,9 @@ export interface ComparedSystem {
   /** The system's metrics by name. */
   readonly figures: Measures;
   readonly linearizable: LinearizabilityResult;
-  /**
-   * The request types that the system does not support and rejected. Its metrics cover only the
-   * other requests.
-   */
+  /** The request types that the system does not support. It then has no metrics. */
   readonly unsupported: readonly string[];
-  /**
-   * The scenario's checks of the client history, applied to this system. Linearizability is
-   * reported separately.
-   */
+  /** The checks of the client history. Linearizability is reported separately. */
   readonly checks: readonly ComparedCheck[];
   /**
    * Machines that exist only in another system, so their faults did not affect this one. Absent if
@@ -60,14 +61,73 @@ export interface ComparedSystem {
   readonly broken: readonly string[];
   /** The outcomes of requests over time. */
   readonly course: readonly OutcomeSeries[];
+  readonly setup?: ComparedSetup;
+  /** Why the system could not run the workload. It then has no metrics and no checks. */
+  readonly notComparable?: string;
+  /** The names of the metrics whose true value may be higher. */
+  readonly atLeast?: readonly string[];
+  /** Absent for a leaderless system. */
+  readonly leadership?: Leadership;
+  /** Present if a check failed and the system has an assumption that could be the cause. */
+  readonly control?: ControlRun;
 }
 
-export interface ComparedCheck {
+/** What one column of the comparison ran. */
+export interface ComparedSetup {
+  /** The number of storage machines that the system deployed, by zone. */
+  readonly machines: Readonly<Record<string, number>>;
+  /** The write level, if one was selected. */
+  readonly writes?: string;
+  /** The read level, if one was selected. */
+  readonly reads?: string;
+  /** The system and client settings that differ from their defaults. */
+  readonly settings: Readonly<Record<string, string>>;
+  /** The faults, with this system's machine names. */
+  readonly faults: readonly FaultBand[];
+  /** How the column departs from the scenario, as lowercase phrases. */
+  readonly notes: readonly string[];
+}
+
+export interface Leadership {
+  /** The system's own term, such as "leader" or "primary". */
+  readonly title: string;
+  /** The machines that led at the start. A partitioned table has several. */
+  readonly first: readonly string[];
+  /** Each later time that a machine started to serve as leader, in microseconds. */
+  readonly takeovers: readonly { readonly machine: string; readonly at: number }[];
+}
+
+/** The same run without an assumed source of error. */
+export interface ControlRun {
+  readonly setting: string;
+  /** The setting's value in the comparison. */
+  readonly assumed: string;
+  /** The setting's value in the control run. */
+  readonly value: string;
+  /** The checks that are violated in the comparison but not in the control run. */
+  readonly decides: readonly string[];
+  readonly figures: Measures;
+}
+
+/**
+ * "guaranteed": the system promises the property at these settings, and the check passed.
+ * "not-seen": the system does not promise it, but this run did not violate it.
+ * "unknown": the check had nothing to examine, or gave up.
+ */
+export type CheckResult = "guaranteed" | "violated" | "not-seen" | "unknown";
+
+export interface CheckOutcome {
+  readonly verdict: Verdict;
+  readonly reason: string;
+  readonly result?: CheckResult;
+  /** Why the system does not promise the property. Absent if it does. */
+  readonly notGuaranteed?: string;
+}
+
+export interface ComparedCheck extends CheckOutcome {
   /** A check name such as "money-moves-once". */
   readonly name: string;
   readonly statement: string;
-  readonly verdict: Verdict;
-  readonly reason: string;
 }
 
 export interface OutcomeSeries {
@@ -86,14 +146,11 @@ export interface OutcomeWindow {
   readonly stale: number;
 }
 
-export interface LinearizabilityResult {
-  readonly verdict: Verdict;
-  readonly reason: string;
-  /**
-   * The two operations that contradict each other: the acknowledged one, then the one that
-   * conflicts with it.
-   */
+export interface LinearizabilityResult extends CheckOutcome {
+  /** The operations that no single order can explain, by start time. */
   readonly operations: readonly ComparedOperation[];
+  /** For a counter: the range of values that the other increments allow. */
+  readonly bounds?: string;
 }
 
 export interface ComparedOperation {
@@ -103,6 +160,10 @@ export interface ComparedOperation {
   readonly key: string;
   /** The value written or read, or null if there was none. */
   readonly value: string | number | null;
+  /** The counter's value after an update, if the response had it. */
+  readonly returned?: string | number;
+  /** For an operation that did not succeed: its error, or "unknown" if it may have taken effect. */
+  readonly error?: string;
   /** Times in microseconds. */
   readonly from: number;
   readonly until: number;
@@ -110,13 +171,17 @@ export interface ComparedOperation {
 
 /** A comparison over many seeds. */
 export interface ComparisonOverSeeds
-  extends Pick<Comparison, "tool" | "version" | "scenario" | "question" | "deadline"> {
+  extends Pick<Comparison, "tool" | "version" | "scenario" | "question" | "deadline" | "notes"> {
   readonly seeds: { readonly first: number; readonly last: number; readonly count: number };
   readonly systems: readonly SystemOverSeeds[];
 }
 
-export interface SystemOverSeeds {
-  readonly name: string;
+export interface SystemOverSeeds
+  extends Pick<ComparedSystem, "name" | "setup" | "notComparable" | "atLeast"> {
+  /** For each check, the number of seeds with each result. */
+  readonly results?: Readonly<Record<string, Readonly<Record<CheckResult, number>>>>;
+  /** The assumption that decided a verdict, and the number of seeds on which it did. */
+  readonly control?: Pick<ControlRun, "setting" | "assumed" | "value"> & { readonly seeds: number };
   /** The number of seeds with each verdict. */
   readonly linearizable: Readonly<Record<Verdict, number>>;
   /** The mean and confidence interval of each metric, by name. */
@@ -140,6 +205,8 @@ export interface TradeOffs
   extends Pick<Comparison, "tool" | "version" | "scenario" | "seed" | "requests" | "deadline"> {
   /** The network partition that isolates the zone. */
   readonly cut: FaultBand;
+  /** The latencies of one unreplicated server under the same requests, without faults. */
+  readonly baseline?: Measures;
   readonly systems: readonly TradeOff[];
 }
 

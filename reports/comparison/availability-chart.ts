@@ -22,7 +22,9 @@ export function drawAvailabilityChart({ systems, faults, window, loadEnds }: Com
     ...(faults.length === 0
       ? []
       : [createHeadingBlock("Faults"), ...createFaultLanes(faults, span)]),
-    ...systems.flatMap((system) => createSystemBlocks(system, window, span)),
+    ...systems
+      .filter(({ course }) => course.length > 0)
+      .flatMap((system) => createSystemBlocks(system, window, span)),
   ];
   const top = 18;
   const body = stackBlocks(blocks, top);

@@ -1,6 +1,40 @@
-import type { ComparedSystem } from "../../properties/comparison-result.ts";
+import type {
+  CheckOutcome,
+  CheckResult,
+  ComparedSystem,
+} from "../../properties/comparison-result.ts";
 
 /** Returns the distinct names of the checks that ran on any of the systems. */
 export const listCheckNames = (systems: readonly ComparedSystem[]): readonly string[] => [
   ...new Set(systems.flatMap(({ checks }) => checks.map(({ name }) => name))),
 ];
+
+/** Returns a system's outcome of a check or of "linearizable", or undefined if it was not run. */
+export function findCheck(system: ComparedSystem, name: string): CheckOutcome | undefined {
+  if (system.notComparable !== undefined) return undefined;
+  return name === "linearizable"
+    ? system.linearizable
+    : system.checks.find((each) => each.name === name);
+}
+
+/** A passed check counts as guaranteed only if the outcome says so. */
+export const getCheckResult = ({ result, verdict }: CheckOutcome): CheckResult =>
+  result ?? ({ holds: "not-seen", broken: "violated", unknown: "unknown" } as const)[verdict];
+
+export const checkResultLabels: Readonly<Record<CheckResult, string>> = {
+  guaranteed: "guaranteed",
+  violated: "violated",
+  "not-seen": "not seen",
+  unknown: "unknown",
+};
+
+/** Formats a result. An asterisk marks a violation that depends on an assumption. */
+export const formatCheckResult = (
+  { control }: ComparedSystem,
+  name: string,
+  outcome: CheckOutcome,
+): string =>
+  `${checkResultLabels[getCheckResult(outcome)]}${control?.decides.includes(name) ? "*" : ""}`;
+
+export const checkResultLegend =
+  '"Guaranteed" means promised at these settings and checked. "Not seen" means not promised, but not violated in this run.';

@@ -2,7 +2,8 @@
 
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
-import { listCheckNames } from "./check-names.ts";
+import type { Measure } from "../../properties/property.ts";
+import { getCheckResult, listCheckNames } from "./check-names.ts";
 
 /**
  * Returns one sentence for each of the scenario's checks, followed by one sentence for each
@@ -35,23 +36,27 @@ function describeCheck(name: string, systems: readonly ComparedSystem[]): readon
   if (holding.length + broken.length === 0) return [];
   const spacedName = name.replaceAll("-", " ");
   const sentence = `${spacedName[0]!.toUpperCase()}${spacedName.slice(1)}`;
-  if (broken.length === 0) return [`${sentence}: holds on every database that responded.`];
-  return [`${sentence}: violated on ${joinNames(broken)}.`];
+  if (broken.length === 0) return [`${sentence}: not violated on any database in this run.`];
+  const names = systems
+    .filter((system) => broken.includes(system.name))
+    .map((system) => `${system.name}${describeAssumption(system, name)}`);
+  return [`${sentence}: violated on ${joinNames(names)}.`];
 }
+
+const describeAssumption = ({ control }: ComparedSystem, check: string): string =>
+  control?.decides.includes(check) ? ` (assuming ${control.setting}=${control.assumed})` : "";
 
 const joinNames = (names: readonly string[]): string =>
   names.length === 1 ? names[0]! : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 
 function describeBehavior(system: ComparedSystem): string {
-  // `figures` holds the measured metrics. It is empty if the system supported none of the requests.
-  const { figures, unsupported } = system;
-  if (Object.keys(figures).length === 0) return `did not support ${unsupported.join(", ")}`;
+  const { figures, notComparable } = system;
+  if (notComparable !== undefined) return `could not be compared, because ${notComparable}`;
   const partitionBehavior = describePartitionWrites(figures);
   return [
     partitionBehavior ?? describeAvailability(system),
-    describeConsistency(system),
+    `${describeConsistency(system)}${describeAssumption(system, "linearizable")}`,
     ...describeIndexReads(system),
-    ...describeUnsupported(system),
   ].join("; ");
 }
 
@@ -65,30 +70,30 @@ function describeIndexReads({ figures }: ComparedSystem): readonly string[] {
   return [`clients' own writes were missing from the index${lagNote}`];
 }
 
-const describeUnsupported = ({ unsupported }: ComparedSystem): readonly string[] =>
-  unsupported.length === 0 ? [] : [`did not support ${unsupported.join(", ")}`];
-
 /** Returns undefined if there was no network partition or no write was sent during it. */
 function describePartitionWrites(figures: ComparedSystem["figures"]): string | undefined {
   const minority = figures.writeAvailabilityMinority;
   if (minority === undefined) return undefined;
-  const [minorityAccepted, majorityAccepted] = [minority, figures.writeAvailabilityMajority].map(
-    (share) => share === undefined || share.value >= 0.5,
-  );
-  if (minorityAccepted) {
-    return majorityAccepted
-      ? "accepted writes on both sides of the network partition"
-      : "accepted writes only on the minority side of the network partition";
+  // A system may accept writes on a side for only part of the time, such as after a failover.
+  const accepts = (share: Measure | undefined) => share === undefined || share.value >= 0.1;
+  const majorityAccepted = accepts(figures.writeAvailabilityMajority);
+  if (accepts(minority)) {
+    if (!majorityAccepted) return "accepted writes only on the minority side of the network partition";
+    return (figures.availabilityMajorityAfterFailover?.value ?? 0) > 0
+      ? "accepted writes on the minority side of the network partition, and on the majority side after a failover"
+      : "accepted writes on both sides of the network partition";
   }
   return majorityAccepted
     ? "rejected writes on the minority side of the network partition"
-    : "accepted no writes on either side of the network partition";
+    : "accepted almost no writes on either side of the network partition";
 }
 
-function describeAvailability({ figures }: ComparedSystem): string {
+function describeAvailability({ figures, atLeast = [] }: ComparedSystem): string {
   const { availabilityDuringFaults: share, longestOutage: outage } = figures;
   if (share === undefined) return "served requests throughout";
   if (outage === undefined) return `served ${shareText(share.value)} of requests during the faults`;
+  if (atLeast.includes("longestOutage"))
+    return `had a write outage of at least ${lengthText(outage.value * 1_000)}`;
   // Round to one significant digit, so that similar databases share a sentence.
   const rounded = Number((outage.value * 1_000).toPrecision(1));
   return `had a write outage of about ${lengthText(rounded)}`;
@@ -96,7 +101,10 @@ function describeAvailability({ figures }: ComparedSystem): string {
 
 function describeConsistency({ figures, linearizable }: ComparedSystem): string {
   const { divergentKeys, staleReads } = figures;
-  if (linearizable.verdict === "holds") return "the history was linearizable";
+  if (linearizable.verdict === "holds") {
+    const isGuaranteed = getCheckResult(linearizable) === "guaranteed";
+    return `the history was linearizable, ${isGuaranteed ? "as guaranteed" : "which is not guaranteed"}`;
+  }
   if (linearizable.verdict === "unknown") return "the linearizability check was inconclusive";
   if (divergentKeys !== undefined && divergentKeys.value > 0) {
     return `${countOf(divergentKeys.value, "key")} diverged`;

@@ -1,3 +1,4 @@
+import type { ComparedSystem } from "../../properties/comparison-result.ts";
 import { measureText, plainText } from "../../properties/number-text.ts";
 import type { Measure } from "../../properties/property.ts";
 
@@ -9,6 +10,7 @@ export const comparisonMetricLabels: Readonly<Record<string, string>> = {
   availabilityMajority: "served in partition, majority side",
   writeAvailabilityMajority: "writes served, majority side",
   readAvailabilityMajority: "reads served, majority side",
+  availabilityMajorityAfterFailover: "served after failover, majority side",
   availabilityMinorityAfter: "served after partition, minority side",
   availabilityMajorityAfter: "served after partition, majority side",
   availabilityDuringFaults: "served during faults",
@@ -18,8 +20,10 @@ export const comparisonMetricLabels: Readonly<Record<string, string>> = {
   divergentKeys: "keys that diverged in partition",
   divergentKeysAtEnd: "keys that still differ at the end",
   staleReads: "stale reads",
-  lost: "acknowledged writes lost",
+  lost: "acknowledged writes missing at the end",
+  acknowledgedRolledBack: "acknowledged writes rolled back",
   lostIncrements: "acknowledged increments lost",
+  appliedTwice: "increments applied twice",
   writeLatencyP50: "write latency p50",
   writeLatencyP99: "write latency p99",
   readLatencyP50: "read latency p50",
@@ -38,6 +42,15 @@ export const formatComparisonMetric = (metric: Measure): string =>
   metric.unit === "messages" || metric.unit === "bytes"
     ? plainText(metric.value)
     : measureText(metric);
+
+/** Returns a system's formatted metric, or undefined if it has none. */
+export function formatSystemMetric(
+  { figures, atLeast = [] }: ComparedSystem,
+  name: string,
+): string | undefined {
+  const metric = figures[name];
+  return metric && `${atLeast.includes(name) ? "at least " : ""}${formatComparisonMetric(metric)}`;
+}
 
 /**
  * Formats a signed difference, such as "+1.20 ms". Shares differ by percentage points, such as

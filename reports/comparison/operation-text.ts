@@ -1,23 +1,20 @@
 import type { ComparedOperation } from "../../properties/comparison-result.ts";
 import { instantText } from "../../properties/number-text.ts";
 
-/**
- * Describes an operation in a sentence. A read is dated by its start and a write by its
- * acknowledgment.
- */
-export function describeComparedOperation({
-  client,
-  kind,
-  key,
-  value,
-  from,
-  until,
-}: ComparedOperation): string {
-  if (kind === "get") {
-    return `${client} read ${key} at ${instantText(from, 6)} and got ${truncate(value ?? "nothing")}`;
-  }
-  const action = value === null ? kind : `${kind} ${truncate(value)}`;
-  return `${client}'s ${action} on ${key} was acknowledged at ${instantText(until, 6)}`;
+/** Describes an operation with its start and end, because their order is the evidence. */
+export function describeComparedOperation(operation: ComparedOperation): string {
+  const { client, kind, key, value, returned, error, from, until } = operation;
+  const start = instantText(from, 6);
+  const times = error === "unknown" ? `from ${start}` : `${start} to ${instantText(until, 6)}`;
+  if (kind === "get") return `${times}: ${client} read ${key} and got ${truncate(value ?? "nothing")}`;
+  const actions: Readonly<Record<string, string>> = {
+    put: `put ${truncate(value ?? "nothing")} in ${key}`,
+    update: `added ${value} to ${key}`,
+    delete: `deleted ${key}`,
+  };
+  const success = returned === undefined ? "acknowledged" : `returned ${truncate(returned)}`;
+  const outcome = error === "unknown" ? "outcome unknown" : (error ?? success);
+  return `${times}: ${client} ${actions[kind] ?? `sent ${kind} for ${key}`} (${outcome})`;
 }
 
 const maxValueLength = 40;

@@ -2,7 +2,6 @@
 
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
-import type { Verdict } from "../../properties/property.ts";
 import { renderLegend } from "../drawing/legend.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { renderChartPage } from "../html-page.ts";
@@ -12,10 +11,11 @@ import { renderRawResults } from "../panels/raw-results.ts";
 import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
 import { renderVerdictBadge } from "../panels/verdict-badge.ts";
 import { availabilityChartTitle, drawAvailabilityChart } from "./availability-chart.ts";
-import { listCheckNames } from "./check-names.ts";
+import { checkResultLegend, findCheck, formatCheckResult, getCheckResult, listCheckNames } from "./check-names.ts";
+import { describeEvents, describeSetup, listViolatedChecks } from "./column-text.ts";
 import { summarizeComparison } from "./findings.ts";
 import { describeInapplicableFaults } from "./inapplicable-faults.ts";
-import { comparisonMetricLabels, formatComparisonMetric } from "./metric-labels.ts";
+import { comparisonMetricLabels, formatSystemMetric } from "./metric-labels.ts";
 import { describeComparedOperation } from "./operation-text.ts";
 
 /**
@@ -27,11 +27,11 @@ export const renderComparison = (comparison: Comparison, replay: string): string
   renderChartPage(
     `${comparison.scenario}, seed ${comparison.seed}: ${comparison.systems.map(({ name }) => name).join(", ")} compared`,
     markup`${renderBanner(comparison, replay)}<article class="case" id="case-1">${renderAvailabilityPanel(comparison)}
-${renderMetrics(comparison)}${renderViolations(comparison)}</article>${renderRawResults(comparison)}${renderFooter(comparison)}`,
+${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}</article>${renderRawResults(comparison)}${renderFooter(comparison)}`,
   ).markup;
 
 function renderBanner(comparison: Comparison, replay: string): Markup {
-  const { tool, version, scenario, question, seed, requests } = comparison;
+  const { tool, version, scenario, question, seed, requests, notes = [] } = comparison;
   const facts: readonly (readonly [string, MarkupPart])[] = [
     ["seed", String(seed)],
     ["requests (same for all)", countOf(requests.count, "request")],
@@ -42,7 +42,7 @@ function renderBanner(comparison: Comparison, replay: string): Markup {
 <p class="eyebrow">${tool} compare · <b>${scenario}</b></p>
 <h1>${question}</h1>
 <div class="verdict holds"><div>${summarizeComparison(comparison).map((text) => markup`<p>${text}</p>`)}</div></div>
-<dl class="facts">${facts.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
+${notes.map((note) => markup`<p class="soft">${asSentence(note)}</p>`)}<dl class="facts">${facts.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
 <p class="replay"><code id="replay">${replay}</code><button type="button" data-copy="replay" hidden>Copy</button></p>
 </header>
 `;
@@ -106,33 +106,24 @@ function renderAvailabilityPanel(comparison: Comparison): Markup {
 
 type MetricRow = readonly [name: string, text: (system: ComparedSystem) => MarkupPart];
 
-const renderYesOrNo = (verdict: Verdict): Markup =>
-  renderVerdictBadge(verdict, { holds: "yes", broken: "no", unknown: "unknown" }[verdict]);
+function renderCheck(system: ComparedSystem, name: string): MarkupPart {
+  const outcome = findCheck(system, name);
+  if (outcome === undefined) return "–";
+  const label = formatCheckResult(system, name, outcome);
+  return getCheckResult(outcome) === "not-seen"
+    ? markup`<span class="badge" title="Not guaranteed: ${outcome.notGuaranteed ?? ""}"><span aria-hidden="true">○</span>${label}</span>`
+    : renderVerdictBadge(outcome.verdict, label);
+}
 
-/** Renders a table of each system's check verdicts and metrics (`figures`). */
+/** Renders a table of each system's check results and metrics (`figures`). */
 function renderMetrics({ systems }: Comparison): Markup {
   const rows: readonly MetricRow[] = [
-    ["linearizable", ({ linearizable: { verdict } }) => renderYesOrNo(verdict)],
-    ...listCheckNames(systems).map(
-      (name): MetricRow => [
-        name.replaceAll("-", " "),
-        ({ checks }) => {
-          const check = checks.find((each) => each.name === name);
-          return check === undefined ? "–" : renderYesOrNo(check.verdict);
-        },
-      ],
+    ...["linearizable", ...listCheckNames(systems)].map(
+      (name): MetricRow => [name.replaceAll("-", " "), (system) => renderCheck(system, name)],
     ),
     ...Object.entries(comparisonMetricLabels)
       .filter(([name]) => systems.some((system) => name in system.figures))
-      .map(
-        ([name, label]): MetricRow => [
-          label,
-          (system) => {
-            const metric = system.figures[name];
-            return metric === undefined ? "–" : formatComparisonMetric(metric);
-          },
-        ],
-      ),
+      .map(([name, label]): MetricRow => [label, (system) => formatSystemMetric(system, name) ?? "–"]),
   ];
   const columns: readonly HtmlColumn<MetricRow>[] = [
     { head: "", cell: ([name]) => markup`<span class="soft">${name}</span>` },
@@ -146,8 +137,20 @@ function renderMetrics({ systems }: Comparison): Markup {
     "figures",
     "Metrics",
     "Which guarantees did each database keep, and at what cost?",
-    [markup`<div class="wide systems">${renderHtmlTable({ columns, rows })}</div>`],
+    [markup`<div class="wide systems">${renderHtmlTable({ columns, rows })}</div><p class="soft">${checkResultLegend}</p>`],
   );
+}
+
+function renderSetups(comparison: Comparison): Markup {
+  const renderLines = (lines: readonly string[]) => markup`${lines.map((line) => markup`<div>${line}</div>`)}`;
+  const columns: readonly HtmlColumn<ComparedSystem>[] = [
+    { head: "Column", cell: ({ name }) => markup`<b>${name}</b>` },
+    { head: "Nodes and settings", cell: (system) => renderLines(describeSetup(system)) },
+    { head: "Failover and assumptions", cell: (system) => renderLines(describeEvents(system, comparison)) },
+  ];
+  return renderPanel("setups", "Setup", "What did each column run?", [
+    markup`<div class="wide">${renderHtmlTable({ columns, rows: comparison.systems })}</div>`,
+  ]);
 }
 
 /**
@@ -159,23 +162,29 @@ function renderSystemHeader({ name }: ComparedSystem): Markup {
   return markup`${system}${parts !== undefined && markup`<span class="under">${parts}</span>`}`;
 }
 
-/** Shows two operations that prove the violation for each database that was not linearizable. */
+/** Shows the evidence for each violated check. */
 function renderViolations({ systems }: Comparison): Markup | undefined {
-  const broken = systems.filter(({ linearizable }) => linearizable.operations.length > 0);
-  if (broken.length === 0) return undefined;
+  const sections = systems.flatMap((system) => {
+    const { operations, bounds } = system.linearizable;
+    const others = listViolatedChecks(system);
+    if (operations.length + others.length === 0) return [];
+    const steps = operations.map((each) => markup`<li>${describeComparedOperation(each)}</li>`);
+    const counterexample =
+      operations.length > 0 &&
+      markup`<p>Not linearizable${bounds === undefined ? "" : `, because ${bounds}`}:</p><ol>${steps}</ol>`;
+    return markup`<h3 class="sub">${system.name}</h3>${counterexample}${others.map((text) => markup`<p>${asSentence(text)}</p>`)}`;
+  });
+  if (sections.length === 0) return undefined;
   return renderPanel(
     "contradictions",
-    "Linearizability violations",
+    "Violations",
     "In a linearizable store, a read returns the last acknowledged write or a newer one.",
-    broken.map(
-      ({ name, linearizable }) =>
-        markup`<h3 class="sub">${name}</h3><ol>${linearizable.operations.map((each) => markup`<li>${describeComparedOperation(each)}</li>`)}</ol>`,
-    ),
+    sections,
   );
 }
 
 const renderFooter = ({ deadline, systems }: Comparison): Markup =>
-  markup`<footer>${asSentence(describeInapplicableFaults(systems))}All databases received the same requests at the same times, while the same machines, zones and links failed. A request counts as served if it succeeded within ${lengthText(deadline * 1_000)}, including retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
+  markup`<footer>${asSentence(describeInapplicableFaults(systems))}All databases received the same requests at the same times, each through its own driver, under the same faults. A request counts as served if it succeeded within ${lengthText(deadline * 1_000)}, including retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
 `;
 
 const asSentence = (sentence: string | undefined): string =>

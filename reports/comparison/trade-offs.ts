@@ -1,12 +1,12 @@
 /**
- * Classifies what each database gives up (its PACELC trade-off), based on its metrics (`figures`)
- * relative to the others. `inCut` is the run with a network partition, and `otherwise` is the run
- * without one.
+ * Classifies what a database gives up (its PACELC trade-off), based on its metrics (`figures`).
+ * `inCut` is the run with a network partition, and `otherwise` is the run without one.
  */
 
 import type { TradeOff } from "../../properties/comparison-result.ts";
+import type { Measure, Measures } from "../../properties/property.ts";
 
-/** A database that is 50% slower than the fastest is assumed to wait for another zone. */
+/** A database that is 50% slower than a single server is assumed to wait for another zone. */
 const slowFactor = 1.5;
 
 export interface TradeOffSummary {
@@ -17,12 +17,13 @@ export interface TradeOffSummary {
 /**
  * Returns what the database gives up in each of the two runs.
  *
- * @param all the results of all compared databases; the fastest is the latency baseline
+ * @param baseline the latencies of one unreplicated server
  */
 export function summarizeTradeOff(
   { inCut, otherwise }: TradeOff,
-  all: readonly TradeOff[],
+  baseline: Measures = {},
 ): TradeOffSummary {
+  if (otherwise.notComparable !== undefined) return { inCut: "–", otherwise: "–" };
   const served = availabilityMetrics.map((name) => inCut.figures[name]?.value ?? 1);
   return {
     inCut: listTrueFlags({
@@ -30,7 +31,7 @@ export function summarizeTradeOff(
       consistency: inCut.linearizable.verdict === "broken",
     }),
     otherwise: listTrueFlags({
-      latency: latencyMetrics.some((name) => isSlow(otherwise.figures[name]?.value, name, all)),
+      latency: latencyMetrics.some((name) => isSlow(otherwise.figures[name], baseline[name])),
       consistency: otherwise.linearizable.verdict === "broken",
     }),
   };
@@ -46,10 +47,8 @@ const availabilityMetrics = [
 
 const latencyMetrics = ["writeLatencyP50", "readLatencyP50"];
 
-function isSlow(value: number | undefined, name: string, all: readonly TradeOff[]): boolean {
-  const others = all.flatMap(({ otherwise }) => otherwise.figures[name]?.value ?? []);
-  return value !== undefined && value > slowFactor * Math.min(...others);
-}
+const isSlow = (latency: Measure | undefined, baseline: Measure | undefined): boolean =>
+  latency !== undefined && baseline !== undefined && latency.value > slowFactor * baseline.value;
 
 function listTrueFlags(flags: Readonly<Record<string, boolean>>): string {
   const names = Object.keys(flags).filter((name) => flags[name]);

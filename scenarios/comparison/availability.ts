@@ -16,6 +16,8 @@ export interface AvailabilityContext {
   readonly zoneOf: ReadonlyMap<string, string>;
   /** A request that takes longer than this counts as not served, in µs. */
   readonly deadline: number;
+  /** The times at which a new leader started to serve, in µs. */
+  readonly takeovers?: readonly number[];
 }
 
 /**
@@ -27,7 +29,7 @@ export function computeAvailability(
   requests: readonly LogicalRequest[],
   context: AvailabilityContext,
 ): Measures {
-  const { cuts, faults, zoneOf, deadline } = context;
+  const { cuts, faults, zoneOf, deadline, takeovers = [] } = context;
   const tally = createTally();
   const healedAt = Math.max(0, ...faults.map(({ until }) => until));
   const lastPartition = cuts.findLast(({ majority }) => majority !== undefined);
@@ -52,6 +54,8 @@ export function computeAvailability(
     if (side === undefined) continue;
     tally.add(metricNames[side], served);
     tally.add(`${isWrite(request.first) ? "write" : "read"}${metricSuffixes[side]}`, served);
+    if (side === "majority" && takeovers.some((at) => at > partition!.from && at <= invoked))
+      tally.add("availabilityMajorityAfterFailover", served);
   }
   return tally.shares();
 }

@@ -49,3 +49,30 @@ export const computeSettleTime = (
   systems: readonly System[],
 ): Duration =>
   Math.max(settle, ...systems.map((system) => getSystemTiming(system).recovery)) as Duration;
+
+/** Describes the settings, workloads and faults of the scenario's cases that a comparison leaves out. */
+export function describeIgnoredCases(scenario: Scenario): readonly string[] {
+  const base = findBaseCase(scenario);
+  const ownCases = listOwnCases(scenario);
+  if (!isBuiltIn(scenario)) {
+    const others = ownCases.filter((each) => each !== base);
+    // The cases of a scenario file differ only in their levels, which their columns keep.
+    return others.some((each) => !each.column && (each.workload ?? each.faults ?? each.tenants))
+      ? ["all columns run the workload and faults of the first case"]
+      : [];
+  }
+  const tuned = base.system.settings
+    .filter(({ name, isDefault }) => !isDefault && name !== "firstLeader")
+    .map(({ name, value }) => `${name}=${value}`);
+  return tuned.length === 0 || ownCases.includes(base)
+    ? []
+    : [`the scenario's own settings for ${base.system.name} are not used: ${tuned.join(", ")}`];
+}
+
+/** Applies a change to the case that supplies the workload and faults. */
+export function mapBaseCase(scenario: Scenario, change: (base: Case) => Case): Scenario {
+  const base = findBaseCase(scenario);
+  if (base === scenario.compared) return { ...scenario, compared: change(base) };
+  return { ...scenario, cases: scenario.cases.map((each) => (each === base ? change(base) : each)) };
+}
+

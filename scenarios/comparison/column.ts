@@ -14,12 +14,12 @@ import {
   findBaseCase,
   findLeaderZone,
   isBuiltIn,
-  listOwnCases,
   listWorkloads,
 } from "./base-case.ts";
 import type { ConsistencyLevel } from "./consistency-level.ts";
 import type { Contender } from "./contenders.ts";
 import { type TranslatedFaults, translateFaults } from "./fault-translation.ts";
+import { findCaseForSystem } from "./shared-world.ts";
 
 export interface Column {
   /** The system with its final settings. */
@@ -72,7 +72,7 @@ const applyChanges = (system: System, changes: Readonly<Record<string, string>>)
 /** A program that passes a system with default settings gets the scenario's case for it. */
 const findDefaultsReplacement = (scenario: Scenario, { name, settings }: System) =>
   settings.every(({ isDefault }) => isDefault)
-    ? listOwnCases(scenario).find(({ system }) => system.name === name)
+    ? findCaseForSystem(scenario, name)
     : undefined;
 
 /** Starts the leader in the same zone as the base case's, so that a fault hits the same role. */

@@ -4,7 +4,6 @@
  */
 
 import type {
-  ComparedOperation,
   LinearizabilityResult,
 } from "../../properties/comparison-result.ts";
 import { linearizable } from "../../properties/histories/linearizable.ts";
@@ -12,6 +11,9 @@ import { groupWritesByItem } from "../../properties/histories/possible-writes.ts
 import { splitTransactions } from "../../properties/histories/single-item-operations.ts";
 import { classifyFreshness } from "../../properties/staleness/freshness-by-value.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
+import { buildCounterexample } from "./counterexample.ts";
+import { findCounterBounds, groupByCounter } from "./counters.ts";
+import type { Finding } from "../../properties/property.ts";
 import { hasWritten } from "./write-outage.ts";
 import type { ZonePartition } from "./zone-partitions.ts";
 
@@ -30,76 +32,54 @@ export function findStaleReads(load: readonly Operation[]): readonly Operation[]
 /**
  * Checks all requests as if the system guaranteed linearizability for each of them.
  *
- * @param stale the stale reads; the first one is a sufficient counterexample
+ * @param stale the stale reads, which serve as a counterexample if the checker finds no small one
+ * @param hidesCounterValues ignores the values in responses to increments
  */
 export function checkLinearizable(
   operations: readonly Operation[],
-  [stale]: readonly Operation[],
+  stale: readonly Operation[],
+  hidesCounterValues = false,
 ): LinearizabilityResult {
   if (!hasWritten(operations)) {
     return { verdict: "unknown", reason: "no write was acknowledged", operations: [] };
   }
-  const result = linearizable.judge({ operations: operations.map(asStrong) });
+  const strong = operations.map(asStrong);
+  const result = hidesCounterValues
+    ? checkWithoutCounterValues(strong)
+    : linearizable.judge({ operations: strong });
   const { verdict, reason } = result;
   if (verdict !== "broken") return { verdict, reason, operations: [] };
-  const counterexample =
-    stale === undefined
-      ? pickLastConflict(operations, result.operations ?? [])
-      : [...findPrecedingWrite(stale, operations), stale];
-  return { verdict, reason, operations: counterexample.map(summarizeOperation) };
+  return { verdict, reason, ...buildCounterexample(operations, result, stale) };
 }
 
 /**
- * Returns the latest write acknowledged before the read started, or an empty list if there is none.
+ * The checker accepts an increment without a value only if its outcome is unknown. Reads that miss
+ * an acknowledged increment are therefore found separately.
  */
-const findPrecedingWrite = (
-  read: Operation,
-  operations: readonly Operation[],
-): readonly Operation[] =>
-  operations
-    .filter(
-      ({ key, kind, outcome, completed = Number.POSITIVE_INFINITY }) =>
-        key === read.key && isWrite({ kind }) && outcome === "ok" && completed < read.invoked,
-    )
-    .sort((one, other) => one.invoked - other.invoked)
-    .slice(-1);
-
-/**
- * Picks the last two of the conflicting operations when no single read is a counterexample. The
- * checker reports a read of several versions by itself, so the preceding write is added.
- */
-function pickLastConflict(
-  operations: readonly Operation[],
-  conflictingRequests: readonly number[],
-): readonly Operation[] {
-  const counterexample = operations.filter(({ request }) =>
-    conflictingRequests.slice(-2).includes(request),
-  );
-  const [first] = counterexample;
-  if (counterexample.length !== 1 || first?.kind !== "get") return counterexample;
-  return [...findPrecedingWrite(first, operations), first];
+function checkWithoutCounterValues(operations: readonly Operation[]): Finding {
+  for (const [key, counter] of groupByCounter(operations)) {
+    const read = counter.find(
+      (each) =>
+        isAnsweredRead(each) && Number(each.result ?? 0) < findCounterBounds(each, counter).min,
+    );
+    if (read === undefined) continue;
+    const reason = `the history of ${key} is not linearizable: read r${read.request} missed an acknowledged increment`;
+    return { verdict: "broken", checked: counter.length, reason, operations: [read.request] };
+  }
+  const hideValue = (each: Operation): Operation =>
+    each.kind === "update" && each.outcome === "ok"
+      ? { ...each, outcome: "info", result: undefined }
+      : each;
+  return linearizable.judge({ operations: operations.map(hideValue) });
 }
 
 export const isAnsweredRead = ({ kind, outcome }: Operation): boolean =>
   kind === "get" && outcome === "ok";
 
+/** Removes an operation's level, so that checks treat it as linearizable. */
 export const asStrong = (operation: Operation): Operation => {
   const { promised: _, consistency: __, ...rest } = operation;
   return { ...rest, consistency: operation.kind === "get" ? "strong" : undefined };
-};
-
-const summarizeOperation = (operation: Operation): ComparedOperation => {
-  const { request, process, kind, key, argument, result, siblings, invoked, completed } = operation;
-  const value = kind === "get" ? (siblings?.join(" beside ") ?? result) : (argument ?? result);
-  return {
-    request,
-    client: process,
-    kind,
-    key,
-    value: value ?? null,
-    from: invoked,
-    until: completed ?? invoked,
-  };
 };
 
 /**

@@ -4,6 +4,8 @@
  */
 
 import type {
+  CheckResult,
+  ComparedSystem,
   Comparison,
   ComparisonOverSeeds,
   Interval,
@@ -25,13 +27,16 @@ interface Series {
 /** The collector keeps only numbers, so a run can be garbage collected after it is added. */
 export function createSeedCollector(): SeedCollector {
   const systems = new Map<string, { series: Map<string, Series>; verdicts: VerdictCounts }>();
+  const details = new Map<string, SeedDetails>();
   const seeds: number[] = [];
   let last: Comparison | undefined;
   return {
     add(comparison) {
       last = comparison;
       seeds.push(comparison.seed);
-      for (const { name, figures, linearizable } of comparison.systems) {
+      for (const system of comparison.systems) {
+        const { name, figures, linearizable } = system;
+        details.set(name, addDetails(details.get(name) ?? {}, system));
         const entry = systems.get(name) ?? { series: new Map(), verdicts: emptyVerdictCounts() };
         systems.set(name, entry);
         entry.verdicts[linearizable.verdict] += 1;
@@ -44,7 +49,7 @@ export function createSeedCollector(): SeedCollector {
     },
     result() {
       if (last === undefined) throw new RangeError("expected at least one seed, got none");
-      const { tool, version, scenario, question, deadline } = last;
+      const { tool, version, scenario, question, deadline, notes } = last;
       const [first] = systems.values();
       return {
         tool,
@@ -52,11 +57,13 @@ export function createSeedCollector(): SeedCollector {
         scenario,
         question,
         deadline,
+        ...(notes && { notes }),
         seeds: { first: seeds[0]!, last: seeds.at(-1)!, count: seeds.length },
         systems: [...systems].map(
           ([name, { series, verdicts }]): SystemOverSeeds => ({
             name,
             linearizable: verdicts,
+            ...details.get(name),
             figures: mapSeries(series, ({ unit, values }) =>
               clampInterval(computeConfidenceInterval([...values.values()], unit)),
             ),
@@ -67,6 +74,30 @@ export function createSeedCollector(): SeedCollector {
         ),
       };
     },
+  };
+}
+
+type SeedDetails = Omit<SystemOverSeeds, "name" | "linearizable" | "figures" | "differences">;
+
+/** Adds one seed's check results. The setup is that of the first seed. */
+function addDetails(earlier: SeedDetails, system: ComparedSystem): SeedDetails {
+  const { setup, notComparable, atLeast = [], control, linearizable, checks } = system;
+  const results: Record<string, Record<CheckResult, number>> = { ...earlier.results };
+  for (const { name, result } of [{ name: "linearizable", ...linearizable }, ...checks]) {
+    if (result === undefined) continue;
+    const counts = results[name] ?? { guaranteed: 0, violated: 0, "not-seen": 0, unknown: 0 };
+    results[name] = { ...counts, [result]: counts[result] + 1 };
+  }
+  const bounded = [...new Set([...(earlier.atLeast ?? []), ...atLeast])];
+  const { setting = "", assumed = "", value = "", decides = [] } = control ?? {};
+  const seeds = (earlier.control?.seeds ?? 0) + 1;
+  return {
+    ...(setup && { setup }),
+    ...(notComparable && { notComparable }),
+    ...earlier,
+    results,
+    ...(bounded.length > 0 && { atLeast: bounded }),
+    ...(decides.length > 0 && { control: { setting, assumed, value, seeds } }),
   };
 }
 

@@ -1,24 +1,26 @@
 /** The input that all systems in a comparison share: machines, clients, requests and faults. */
 
-import type { Zone } from "../../sim/kernel/system.ts";
+import { clientSettings } from "../../sim/client/settings.ts";
 import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
 import { Fingerprint } from "../../sim/kernel/trace/fingerprint.ts";
-import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Assembled } from "../engine/runner/assemble.ts";
 import { prepare } from "../engine/runner/prepare.ts";
 import { type Case, defaultSettle, type Scenario } from "../engine/scenario.ts";
 import type { Script, ScriptOperation } from "../engine/shrinking/script.ts";
 import { recordScript } from "../engine/shrinking/script-recorder.ts";
+import { findBaseCase, isBuiltIn, listOwnCases } from "./base-case.ts";
 import { findZonePartitions, type ZonePartition } from "./zone-partitions.ts";
 
 export interface SharedWorld {
-  /** The original scenario, with adjusted machine counts. */
   readonly scenario: Scenario;
   /** The case that supplies the workload and faults. */
   readonly like: Case;
   /** The simulation, assembled with that case's system. */
   readonly assembled: Assembled;
+  /** Its faults name the base case's machines, or roles that each system resolves for itself. */
   readonly script: Script;
+  /** A request that takes longer counts as not served, in µs. Drivers' timeouts differ. */
+  readonly deadline: number;
   /** A hash of all requests, including their clients and times. */
   readonly hash: string;
   /** The network partitions between zones. */
@@ -28,33 +30,29 @@ export interface SharedWorld {
 }
 
 /**
- * With a single machine, an isolated zone could not hold a second replica, whatever the system
- * allows.
- */
-const minMachinesPerZone = 2;
-
-/**
  * Records the requests once, from a run without faults. Open-loop arrivals do not depend on
  * responses, and closed-loop clients then send at the same pace to every system.
  *
  * @throws RangeError with a user-facing message if the scenario cannot be deployed
  */
 export function buildSharedWorld(scenario: Scenario, seed: number): SharedWorld {
-  const baseCase = scenario.compared ?? scenario.cases.find(isSound) ?? scenario.cases[0]!;
+  const baseCase = findBaseCase(scenario);
   const { topology, settle = defaultSettle } = scenario;
-  const zones = topology.zones.map(withMinMachines);
-  const resizedScenario = { ...scenario, topology: { ...topology, zones } };
-  const [prepared] = prepare({ ...resizedScenario, cases: [baseCase] }, { seed, changes: {} });
+  const { zones } = topology;
+  const [prepared] = prepare({ ...scenario, cases: [baseCase] }, { seed, changes: {} });
   const { assembled } = prepared!;
   const { schedule, phases, clientGroups } = assembled;
   const faultFree = { ...assembled, schedule: [], faults: [] };
   const recorded = recordScript(faultFree, seed, zones, phases.loadEnds, settle);
   const operations = recorded.operations.flatMap(splitBatch).map(assignPutValue);
+  const planned = baseCase.faults ?? scenario.faults;
+  const client = { ...scenario.client, ...(isBuiltIn(scenario) && baseCase.client) };
   return {
-    scenario: resizedScenario,
+    scenario,
     like: baseCase,
     assembled,
-    script: { ...recorded, operations, faults: schedule },
+    script: { ...recorded, operations, faults: [...planned, ...schedule.slice(planned.length)] },
+    deadline: client.timeout ?? clientSettings.timeout.default,
     hash: hashOperations(operations),
     cuts: findZonePartitions(schedule, zones),
     zoneOf: new Map(
@@ -62,11 +60,6 @@ export function buildSharedWorld(scenario: Scenario, seed: number): SharedWorld 
     ),
   };
 }
-
-const withMinMachines = (zone: Zone): Zone => ({
-  ...zone,
-  machines: zone.machines === 0 ? 0 : Math.max(minMachinesPerZone, zone.machines),
-});
 
 /** Splits a batch into single requests, because most databases do not support batches. */
 const splitBatch = (operation: ScriptOperation): readonly ScriptOperation[] =>
@@ -90,8 +83,6 @@ function hashOperations(operations: readonly ScriptOperation[]): string {
   return fingerprint.hex();
 }
 
-/** Finds the scenario's case for the named system, which carries the scenario's settings for it. */
+/** Finds the case whose settings a comparison uses for the named system. */
 export const findCaseForSystem = (scenario: Scenario, name: string): Case | undefined =>
-  [...(scenario.compared === undefined ? [] : [scenario.compared]), ...scenario.cases].find(
-    (candidate) => isSound(candidate) && candidate.system.name === name,
-  );
+  listOwnCases(scenario).find(({ system }) => system.name === name);

@@ -1,95 +1,112 @@
 /** Summarizes one system's run for a comparison. */
 
-import type { ComparedCheck, ComparedSystem } from "../../properties/comparison-result.ts";
-import { linearizable } from "../../properties/histories/linearizable.ts";
+import type { ComparedSystem } from "../../properties/comparison-result.ts";
 import { countLostIncrements } from "../../properties/histories/no-lost-updates.ts";
 import { computeLatencyMetrics } from "../../properties/metrics/latencies.ts";
 import type { Measure, Measures } from "../../properties/property.ts";
 import type { CaseResult } from "../../properties/result.ts";
-import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
+import { type Operation } from "../../sim/client/history.ts";
 import { toFaultBands } from "../engine/runner/fault-bands.ts";
-import type { Case } from "../engine/scenario.ts";
+import { getComparisonProfile } from "../systems/comparison-profiles.ts";
 import { computeAvailability } from "./availability.ts";
 import { buildAvailabilityTimeline } from "./availability-timeline.ts";
 import {
-  checkLinearizable,
   countDivergentKeys,
   findStaleReads,
   isAnsweredRead,
 } from "./consistency.ts";
+import { runComparedChecks } from "./check-results.ts";
+import { countRepeatedIncrements } from "./counters.ts";
 import { groupIntoRequests, isUnsupported, type LogicalRequest } from "./requests.ts";
 import type { RunObservations } from "./run-monitor.ts";
 import type { SharedWorld } from "./shared-world.ts";
-import { hasOnlyWrites, hasWritten, measureWriteOutage } from "./write-outage.ts";
+import { endsDuringOutage, hasOnlyWrites, hasWritten, isChange, measureWriteOutage } from "./write-outage.ts";
 
 /**
  * Builds the summary: the metrics (`figures`), the failed checks (`broken`) and the availability
- * timeline (`course`). A system that supports none of the requests has no metrics. A metric that
- * was not measured is omitted, not 0.
+ * timeline (`course`). A system that lacks one of the request types has no metrics, because they
+ * would describe another workload. A metric that was not measured is omitted, not 0.
+ *
+ * @param world its `assembled` and `cuts` must be those of this system's run
  */
 export function summarizeSystemRun(
   name: string,
   world: SharedWorld & { readonly window: number },
   observations: RunObservations,
-  { measures, properties }: CaseResult,
+  result: CaseResult,
 ): ComparedSystem {
-  const { operations } = observations.history;
-  const load = operations.filter(({ phase }) => phase === "load");
+  const { history, leadership } = observations;
+  const load = history.operations.filter(({ phase }) => phase === "load");
   const requests = groupIntoRequests(load);
-  const supported = requests.filter((request) => !isUnsupported(request));
-  const unsupported = [...new Set(requests.filter(isUnsupported).map(describeRequestKind))];
-  const broken = properties
+  const broken = result.properties
     .filter(({ verdict }) => verdict === "broken")
     .map(({ name: checkName, reason }) => `${checkName}: ${reason}`);
-  if (supported.length === 0) {
-    const reason = "the system supports none of these requests";
-    const result = { verdict: "unknown", reason, operations: [] } as const;
-    return { name, figures: {}, linearizable: result, checks: [], unsupported, broken, course: [] };
+  const unsupported = listUnsupportedKinds(requests);
+  if (unsupported.length > 0) {
+    const reason = `it does not support ${unsupported.join(", ")}`;
+    return { ...createEmptySummary(name, reason), unsupported, broken };
   }
-  const { cuts: partitions, zoneOf, assembled, window } = world;
-  const { faults, clientSettings, phases } = assembled;
-  const { loadEnds } = phases;
+  const { cuts, zoneOf, assembled, window, deadline } = world;
+  const { loadEnds } = assembled.phases;
+  const { measures } = result;
   const stale = findStaleReads(load);
-  const partitionContext = { cuts: partitions, zoneOf, deadline: clientSettings.timeout };
+  const readsAreFirstSteps = hasOnlyWrites(world.script);
+  const figures: Measures = {
+    ...computeAvailability(requests, {
+      cuts,
+      zoneOf,
+      deadline,
+      faults: toFaultBands(assembled.faults, loadEnds),
+      takeovers: leadership?.takeovers.map(({ at }) => at) ?? [],
+    }),
+    ...measureWriteOutage(load, loadEnds, readsAreFirstSteps),
+    ...(hasWritten(load) ? computeWriteMetrics(load, stale, world, observations, measures) : {}),
+    ...latencyOf("write", load.filter(isChange)),
+    ...latencyOf("read", load.filter(isRead)),
+    ...latencyOf("query", load.filter(isQuery)),
+    ...pickMetrics(measures, ["indexLagP50"]),
+    ...indexMissMetric(measures),
+    ...computeTraffic(observations, load),
+    ...pickMetrics(measures, ["onDemandCostPerMillion"]),
+  };
+  const atLeast = [
+    ...(endsDuringOutage(load, loadEnds, readsAreFirstSteps, deadline) ? ["longestOutage"] : []),
+    ...((figures.appliedTwice?.value ?? 0) > 0 ? ["appliedTwice"] : []),
+  ].filter((metric) => metric in figures);
   return {
     name,
-    figures: {
-      ...computeAvailability(supported, {
-        ...partitionContext,
-        faults: toFaultBands(faults, loadEnds),
-      }),
-      ...measureWriteOutage(load, loadEnds, hasOnlyWrites(world.script)),
-      ...(hasWritten(load) ? computeWriteMetrics(load, stale, world, observations, measures) : {}),
-      ...latencyOf("write", load.filter(isWrite)),
-      ...latencyOf("read", load.filter(isRead)),
-      ...latencyOf("query", load.filter(isQuery)),
-      ...pickMetrics(measures, ["indexLagP50"]),
-      ...indexMissMetric(measures),
-      ...pickMetrics(measures, ["messagesPerOperation"]),
-      ...bytesPerOperation(observations.bytes, load),
-      ...pickMetrics(measures, ["onDemandCostPerMillion"]),
-    },
-    linearizable: checkLinearizable(operations, stale),
-    checks: hasWritten(load) ? runHistoryChecks(world.like, observations.history) : [],
+    figures,
+    ...runComparedChecks({ world, history, result, stale, figures }),
     unsupported,
     broken,
-    course: buildAvailabilityTimeline({
-      ...partitionContext,
-      requests: supported,
-      stale,
-      loadEnds,
-      window,
-    }),
+    course: buildAvailabilityTimeline({ cuts, zoneOf, deadline, requests, stale, loadEnds, window }),
+    ...(atLeast.length === 0 ? {} : { atLeast }),
+    ...(leadership && { leadership }),
   };
 }
 
-const runHistoryChecks = ({ expect }: Case, history: History): readonly ComparedCheck[] =>
-  expect.flatMap(({ property, expected }) => {
-    if (property.kind !== "history" || expected !== "holds") return [];
-    if (property.name === linearizable.name) return [];
-    const { verdict, reason } = property.judge(history);
-    return [{ name: property.name, statement: property.statement, verdict, reason }];
-  });
+/** Builds the summary of a system that cannot run the workload. */
+export const createEmptySummary = (name: string, reason: string): ComparedSystem => ({
+  name,
+  figures: {},
+  linearizable: { verdict: "unknown", reason, operations: [] },
+  checks: [],
+  unsupported: [],
+  broken: [],
+  course: [],
+  notComparable: reason,
+});
+
+/**
+ * Lists the request types that were rejected as unsupported and never succeeded. A supported type
+ * can get the same error for a single item, such as an increment of a string.
+ */
+function listUnsupportedKinds(requests: readonly LogicalRequest[]): readonly string[] {
+  const kinds = new Set(requests.filter(isUnsupported).map(describeRequestKind));
+  for (const request of kinds.size === 0 ? [] : requests)
+    if (request.last.outcome === "ok") kinds.delete(describeRequestKind(request));
+  return [...kinds];
+}
 
 /**
  * Computes the metrics for divergence, stale reads and lost writes. The caller omits them if no
@@ -98,7 +115,7 @@ const runHistoryChecks = ({ expect }: Case, history: History): readonly Compared
 const computeWriteMetrics = (
   load: readonly Operation[],
   stale: readonly Operation[],
-  { cuts: partitions, zoneOf }: SharedWorld,
+  { cuts: partitions, zoneOf, assembled }: SharedWorld,
   { history, unequal: divergentAtEnd }: RunObservations,
   measures: Measures,
 ): Measures => ({
@@ -106,7 +123,12 @@ const computeWriteMetrics = (
   ...countMetric("divergentKeysAtEnd", divergentAtEnd),
   ...computeReadFraction("staleReads", stale, load),
   ...pickMetrics(measures, ["lost"]),
+  ...countMetric(
+    "acknowledgedRolledBack",
+    measures[getComparisonProfile(assembled.system).rolledBackMetric ?? ""]?.value,
+  ),
   ...countMetric("lostIncrements", countLostIncrements(history)),
+  ...countMetric("appliedTwice", countRepeatedIncrements(history)),
 });
 
 const isQuery = ({ kind }: Operation): boolean => kind === "query";
@@ -135,9 +157,14 @@ function computeReadFraction(
   return reads === 0 ? {} : { [name]: { value: subset.length / reads, unit: "share" } };
 }
 
-function bytesPerOperation(bytes: number, load: readonly Operation[]): Measures {
+/** Counts only the traffic during the workload, because the idle time after it is arbitrary. */
+function computeTraffic({ bytes, messages }: RunObservations, load: readonly Operation[]): Measures {
   const answered = load.filter(({ outcome }) => outcome === "ok").length;
-  return answered === 0 ? {} : { bytesPerOperation: { value: bytes / answered, unit: "bytes" } };
+  if (answered === 0) return {};
+  return {
+    ...(messages && { messagesPerOperation: { value: messages / answered, unit: "messages" } }),
+    bytesPerOperation: { value: bytes / answered, unit: "bytes" },
+  };
 }
 
 function indexMissMetric({ indexUnlikeOwnWrites: missed }: Measures): Measures {

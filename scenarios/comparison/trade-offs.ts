@@ -5,18 +5,23 @@
 import type { TradeOff, TradeOffs } from "../../properties/comparison-result.ts";
 import { type Cut, cut } from "../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
-import type { Scenario } from "../engine/scenario.ts";
+import type { Case, Scenario } from "../engine/scenario.ts";
 import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
 import { listedSystems } from "../systems/databases.ts";
-import { type CompareOptions, type Contender, compare } from "./compare.ts";
+import { singleCopy } from "../systems/single-copy.ts";
+import { findLeaderZone, mapBaseCase } from "./base-case.ts";
+import { setUpColumn } from "./column.ts";
+import { computeFaultDuration } from "./fault-duration.ts";
+import { type CompareOptions, type Contender, compare, listTimedSystems } from "./compare.ts";
 import { buildSharedWorld } from "./shared-world.ts";
 
-/** Long enough for an election that starts after a 10-second timeout. */
-const partitionDuration = seconds(30);
+/** The time before and after the network partition. */
+const margin = seconds(15);
+const minPartitionDuration = seconds(30);
 
 /**
  * Runs the same requests twice: once at their original pace without faults, and once spread over a
- * minute with one zone isolated for half of it.
+ * longer run in which the leader's zone is isolated until every system has failed over.
  *
  * @throws RangeError with a user-facing message if the scenario has no zone that can be isolated
  */
@@ -26,13 +31,15 @@ export function measureTradeOffs(
   options: CompareOptions,
 ): TradeOffs {
   const faultFree = withoutFaults(scenario);
-  const partition = isolateOneZone(scenario);
   const normalOperation = compare(faultFree, contenders, options);
-  const duringPartition = compare(
-    stretchScenario(faultFree, options.seed, partition),
-    contenders,
-    options,
-  );
+  const columns = contenders.map((contender) => setUpColumn(faultFree, contender));
+  const duration = computeFaultDuration(listTimedSystems(columns, options));
+  const partition = isolateOneZone(scenario, Math.max(minPartitionDuration, duration) as Duration);
+  const duringPartition = compare(stretchScenario(faultFree, options.seed, partition), contenders, {
+    ...options,
+    keepsFaults: true,
+  });
+  const [server] = compare(faultFree, [{ name: "one server", system: singleCopy() }], options).systems;
   const { tool, version, seed, requests, deadline } = normalOperation;
   return {
     tool,
@@ -42,6 +49,7 @@ export function measureTradeOffs(
     requests,
     deadline,
     cut: duringPartition.faults[0]!,
+    baseline: server!.figures,
     systems: contenders.map(({ name, system }, index): TradeOff => {
       const listed = listedSystems.find((each) => each.name === system.name);
       return {
@@ -54,53 +62,41 @@ export function measureTradeOffs(
   };
 }
 
-const withoutFaults = ({
-  swarm: _,
-  priorities: __,
-  compared,
-  ...scenario
-}: Scenario): Scenario => ({
-  ...scenario,
-  faults: [],
-  cases: [...(compared === undefined ? [] : [compared]), ...scenario.cases].map(
-    ({ faults: ___, ...scenarioCase }) => scenarioCase,
-  ),
-});
+const withoutFaults = ({ swarm: _, priorities: __, ...scenario }: Scenario): Scenario =>
+  mapBaseCase(scenario, (base) => ({ ...base, faults: [] }));
 
-/**
- * Isolates the first zone that has both clients and storage machines, during the middle half of the
- * run.
- */
-function isolateOneZone({ name, topology: { zones } }: Scenario): Cut {
-  const isolated = zones.find(({ machines, clients = 0 }) => machines > 0 && clients > 0);
+/** Isolates the zone of the leaders, which must have both clients and storage machines. */
+function isolateOneZone(scenario: Scenario, duration: Duration): Cut {
+  const { zones } = scenario.topology;
+  const candidates = zones.filter(({ machines, clients = 0 }) => machines > 0 && clients > 0);
+  const isolated = candidates.find(({ name }) => name === findLeaderZone(scenario)) ?? candidates[0];
   const others = zones.filter((zone) => zone !== isolated).map((zone) => zone.name);
   if (isolated === undefined || others.length < 2) {
     throw new RangeError(
-      `scenario ${name} needs at least three zones, one of them with both clients and storage machines`,
+      `scenario ${scenario.name} needs at least three zones, one of them with both clients and storage machines`,
     );
   }
-  const from = (partitionDuration / 2) as Duration;
   return cut({
     groups: [[isolated.name], others],
-    from,
-    until: (from + partitionDuration) as Duration,
+    from: margin,
+    until: (margin + duration) as Duration,
   });
 }
 
 /** Stretches the scenario's request times to fill the longer run, and adds the partition. */
 function stretchScenario(scenario: Scenario, seed: number, partition: Cut): Scenario {
   const { script, like: baseCase } = buildSharedWorld(scenario, seed);
-  const length = (2 * partitionDuration) as Duration;
+  const length = (partition.until + margin) as Duration;
   const operations = script.operations.map((operation) => ({
     ...operation,
     at: Math.round((operation.at * length) / script.length),
   }));
-  const stretched = scriptedScenario(
-    scenario,
-    baseCase,
-    { ...script, operations, length, faults: [partition] },
-    "",
-  );
-  const others = scenario.cases.filter((scenarioCase) => scenarioCase !== baseCase);
-  return { ...stretched, cases: [...stretched.cases, ...others] };
+  const { workload, tenants = [] } = scriptedScenario(scenario, baseCase, { ...script, operations }, "");
+  return mapBaseCase(scenario, (base) => ({
+    ...base,
+    ...(workload && { workload }),
+    tenants,
+    faults: [partition],
+    duration: length,
+  }));
 }

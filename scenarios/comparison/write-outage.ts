@@ -31,14 +31,33 @@ export function measureWriteOutage(
   loadEnds: number,
   readsAreFirstSteps: boolean,
 ): Measures {
-  const writes = load.filter(isChange);
-  const writesUnsupported =
-    writes.some(({ error }) => error === "unsupported") && !hasWritten(writes);
-  const awaited = readsAreFirstSteps ? load : writes;
-  if (writesUnsupported || awaited.length === 0) return {};
-  const operations = awaited.map(asWrite);
+  const operations = listAwaitedWrites(load, readsAreFirstSteps);
+  if (operations.length === 0) return {};
   const { length } = longestOutage({ operations }, 0 as SimTime, loadEnds as SimTime);
   return { longestOutage: { value: length / 1_000, unit: "ms" } };
+}
+
+/**
+ * True if the workload ended during an outage of more than `deadline` µs, or during the longest
+ * one. The measured outage is then a lower bound.
+ */
+export function endsDuringOutage(
+  load: readonly Operation[],
+  loadEnds: number,
+  readsAreFirstSteps: boolean,
+  deadline: number,
+): boolean {
+  const operations = listAwaitedWrites(load, readsAreFirstSteps);
+  const findLongest = (from: number) =>
+    longestOutage({ operations }, from as SimTime, loadEnds as SimTime);
+  const last = findLongest(Math.max(0, loadEnds - deadline));
+  return findLongest(0).until === loadEnds || (last.until === loadEnds && last.length >= deadline);
+}
+
+function listAwaitedWrites(load: readonly Operation[], readsAreFirstSteps: boolean): Operation[] {
+  const writes = load.filter(isChange);
+  if (writes.some(({ error }) => error === "unsupported") && !hasWritten(writes)) return [];
+  return (readsAreFirstSteps ? load : writes).map(asWrite);
 }
 
 /**

@@ -19,6 +19,8 @@ export interface ComparisonProfile {
   readonly readLevelSetting?: string;
   /** Conditional writes are linearizable whatever their write level. */
   readonly hasSerialConditions?: true;
+  /** The real system's response to an increment does not contain the new value. */
+  readonly hidesCounterValues?: true;
   /** The setting that distinguishes the products that the system models. */
   readonly productSetting?: string;
   /** The metric that counts the acknowledged writes that a server rolled back. */
@@ -66,6 +68,7 @@ const profiles: Readonly<Record<string, ComparisonProfile>> = {
     writeLevelSetting: "writes",
     readLevelSetting: "strongReads",
     hasSerialConditions: true,
+    hidesCounterValues: true,
     assumption: { setting: "clockError", control: "0s" },
   },
   mongodb: {

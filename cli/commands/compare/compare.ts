@@ -3,6 +3,7 @@ import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
+import { collect } from "../../options/settings.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { getOutputWidth, table } from "../../terminal/terminal.ts";
 import { comparePacelc } from "./pacelc.ts";
@@ -22,7 +23,18 @@ export const compareCommand: CommandFactory = (io, done) =>
       .usage("[options] [scenario]")
       .option(
         "--systems <names>",
-        "databases to compare, such as dynamodb,dynamo; default all; NAME:LEVEL selects a consistency level",
+        "databases to compare, such as dynamodb,postgres; default all; NAME:LEVEL selects a consistency level",
+      )
+      .addOption(
+        new Option(
+          "--faults <which>",
+          "inject faults: random, random:3 (three times as many) or a file; see docs/faults.md",
+        ).conflicts("pacelc"),
+      )
+      .option(
+        "--set <name=value>",
+        "change a setting of every database that has it, or of one, such as cassandra.hints=off; may be repeated",
+        collect,
       )
       .option(
         "--seed <n>",
@@ -57,7 +69,7 @@ export const compareCommand: CommandFactory = (io, done) =>
           type: "npx quorate compare network-partition --systems dynamodb,dynamo --seed 7",
           get: [
             "…",
-            "linearizable … yes … no",
+            "linearizable … guaranteed … violated",
             "…",
             "report: store/compare-network-partition/…",
             "…",

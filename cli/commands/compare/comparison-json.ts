@@ -45,26 +45,41 @@ const collectUnits = (
  */
 export function systemToJson(system: ComparedSystem): object {
   const { figures, linearizable, checks, unsupported, lacks, broken } = system;
-  const { verdict, reason, operations } = linearizable;
+  const { setup, notComparable, atLeast, leadership, control } = system;
+  const { verdict, reason, operations, bounds } = linearizable;
+  const outcomes = [{ name: "linearizable", ...linearizable }, ...checks];
+  const results = outcomes.flatMap(({ name, result, reason: evidence, notGuaranteed }) =>
+    result === undefined ? [] : [[name, { result, reason: evidence, notGuaranteed }] as const],
+  );
   return {
     linearizable: verdict,
     ...(verdict === "holds" ? {} : { because: reason }),
     ...(operations.length === 0 ? {} : { brokenBy: operations }),
-    ...Object.fromEntries(Object.entries(figures).map(([name, { value }]) => [name, value])),
+    ...(bounds === undefined ? {} : { bounds }),
+    ...toValues(figures),
     ...(checks.length === 0
       ? {}
       : { checks: Object.fromEntries(checks.map((each) => [each.name, each.verdict])) }),
     ...(lacks === undefined ? {} : { lacks }),
     ...(unsupported.length === 0 ? {} : { unsupported }),
     ...(broken.length === 0 ? {} : { brokenPromises: broken }),
+    ...(results.length === 0 ? {} : { results: Object.fromEntries(results) }),
+    // JSON omits the fields that are undefined.
+    ...{ notComparable, atLeast, setup, leadership },
+    ...(control && { control: { ...control, figures: toValues(control.figures) } }),
   };
 }
 
-function seedResultsToJson({ figures, linearizable, differences }: SystemOverSeeds): object {
+export const toValues = (figures: ComparedSystem["figures"]): object =>
+  Object.fromEntries(Object.entries(figures).map(([name, { value }]) => [name, value]));
+
+function seedResultsToJson(system: SystemOverSeeds): object {
+  const { name: _, figures, linearizable, differences, ...details } = system;
   return {
     linearizable,
     ...withoutUnits(figures),
     ...(differences === undefined ? {} : { differences: withoutUnits(differences) }),
+    ...details,
   };
 }
 

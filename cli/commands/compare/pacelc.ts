@@ -1,6 +1,7 @@
 import type { TradeOff, TradeOffs } from "../../../properties/comparison-result.ts";
 import { countOf, lengthText } from "../../../properties/number-text.ts";
-import { formatComparisonMetric } from "../../../reports/comparison/metric-labels.ts";
+import { formatComparisonMetric, formatSystemMetric } from "../../../reports/comparison/metric-labels.ts";
+import { describeControl, describeSetup } from "../../../reports/comparison/column-text.ts";
 import { summarizeTradeOff } from "../../../reports/comparison/trade-offs.ts";
 import { measureTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
@@ -15,10 +16,10 @@ import {
   renderFields,
   widestCell,
 } from "../../terminal/terminal.ts";
-import { systemToJson } from "./comparison-json.ts";
+import { systemToJson, toValues } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { formatCompareProgress, runComparison } from "./run-comparison.ts";
-import { splitSystemName } from "./table.ts";
+import { labelLines, splitSystemName } from "./table.ts";
 
 /**
  * `--pacelc`: shows what each system gives up during a network partition (availability or
@@ -27,11 +28,12 @@ import { splitSystemName } from "./table.ts";
  * `classified` is its published PACELC classification.
  */
 export function comparePacelc(io: Io, request: CompareRequest): ExitCode {
-  const { scenario, contenders, seed, flags } = request;
+  const { scenario, contenders, seed, flags, options } = request;
   const replay = formatCompareReplay(request, "--seed", String(seed));
   const progress = createProgress(io, true);
   const results = runComparison(scenario, replay, () =>
     measureTradeOffs(scenario, contenders, {
+      ...options,
       seed,
       onProgress: (name, done) => progress.show(() => `${name}: ${formatCompareProgress(done)}`),
     }),
@@ -45,10 +47,10 @@ export function comparePacelc(io: Io, request: CompareRequest): ExitCode {
   return exitCode.holds;
 }
 
-function tradeOffsToJson({ systems, ...rest }: TradeOffs, replay: string): object {
+function tradeOffsToJson({ systems, baseline = {}, ...rest }: TradeOffs, replay: string): object {
   const entries = systems.map((system) => {
     const { name, inCut, otherwise, classified } = system;
-    const sacrifices = summarizeTradeOff(system, systems);
+    const sacrifices = summarizeTradeOff(system, baseline);
     const entry = {
       givesUpInCut: sacrifices.inCut,
       givesUpOtherwise: sacrifices.otherwise,
@@ -58,7 +60,7 @@ function tradeOffsToJson({ systems, ...rest }: TradeOffs, replay: string): objec
     };
     return [name, entry] as const;
   });
-  return { ...rest, systems: Object.fromEntries(entries), replay };
+  return { ...rest, baseline: toValues(baseline), systems: Object.fromEntries(entries), replay };
 }
 
 /** Splits a list such as "latency, consistency" into one item per line. */
@@ -69,24 +71,27 @@ type Column = readonly [head: string, text: (system: TradeOff) => Cell["text"]];
 function renderText(
   io: Io,
   { flags }: CompareRequest,
-  { scenario, requests, cut, systems }: TradeOffs,
+  { scenario, requests, cut, baseline, systems }: TradeOffs,
   replay: string,
 ): string {
   const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
-  const formatMetricCell = (of: TradeOff["inCut"], name: string): string => {
-    const measure = of.figures[name];
-    return measure === undefined ? "–" : formatComparisonMetric(measure);
+  const formatMetricCell = (of: TradeOff["inCut"], name: string): string =>
+    formatSystemMetric(of, name) ?? "–";
+  const formatSacrifices = (system: TradeOff, run: "inCut" | "otherwise") => {
+    const mark = system[run].control?.decides.includes("linearizable") ? "*" : "";
+    return splitIntoLines(`${summarizeTradeOff(system, baseline)[run]}${mark}`);
   };
   const columns: readonly Column[] = [
     ["", ({ name }) => splitSystemName(name)],
     [
       "in a partition gives up",
-      (system) => splitIntoLines(summarizeTradeOff(system, systems).inCut),
+      (system) => formatSacrifices(system, "inCut"),
     ],
     ["minority writes", ({ inCut }) => formatMetricCell(inCut, "writeAvailabilityMinority")],
     ["minority reads", ({ inCut }) => formatMetricCell(inCut, "readAvailabilityMinority")],
+    ["majority writes", ({ inCut }) => formatMetricCell(inCut, "writeAvailabilityMajority")],
     ["divergent keys", ({ inCut }) => formatMetricCell(inCut, "divergentKeys")],
-    ["normally gives up", (system) => splitIntoLines(summarizeTradeOff(system, systems).otherwise)],
+    ["normally gives up", (system) => formatSacrifices(system, "otherwise")],
     ["write p50", ({ otherwise }) => formatMetricCell(otherwise, "writeLatencyP50")],
     ["read p50", ({ otherwise }) => formatMetricCell(otherwise, "readLatencyP50")],
     ["stale reads", ({ otherwise }) => formatMetricCell(otherwise, "staleReads")],
@@ -112,14 +117,37 @@ function renderText(
           "partition",
           `${cut.about} for ${lengthText(cut.until - cut.from)}; "normally" is the same run without the network partition`,
         ],
+        ...describeBaseline(baseline),
       ],
       width,
     ),
     "\n",
     renderColumns([headings, ...rows], widths),
+    `\n${renderFields(systems.flatMap(listColumnNotes), width)}`,
     classifications.length === 0
       ? ""
       : `\npublished PACELC classifications\n${renderFields([...new Map(classifications)], width)}`,
     `replay: ${printable(replay)}\n`,
   ].join("");
+}
+
+function describeBaseline({ writeLatencyP50, readLatencyP50 }: TradeOffs["baseline"] = {}) {
+  const latencies = Object.entries({ write: writeLatencyP50, read: readLatencyP50 }).flatMap(
+    ([name, latency]) => (latency ? [`${name} p50 ${formatComparisonMetric(latency)}`] : []),
+  );
+  const text =
+    latencies.length === 0
+      ? "is not classified, because the baseline of one server does not support these requests"
+      : `is given up above 1.5 times that of one unreplicated server (${latencies.join(", ")})`;
+  return [["latency", text] as const];
+}
+
+function listColumnNotes({ name, inCut, otherwise }: TradeOff) {
+  const controls = Object.entries({ "in a partition": inCut.control, normally: otherwise.control });
+  return labelLines(name, [
+    ...describeSetup(inCut),
+    ...controls.flatMap(([run, control]) =>
+      control?.decides.includes("linearizable") ? [`${describeControl(control)}, ${run}`] : [],
+    ),
+  ]);
 }

@@ -1,8 +1,16 @@
 import { explainNotComparable } from "../../../scenarios/comparison/comparable.ts";
-import type { Contender } from "../../../scenarios/comparison/compare.ts";
+import { findBaseCase } from "../../../scenarios/comparison/base-case.ts";
+import { distributeChanges } from "../../../scenarios/comparison/setting-changes.ts";
+import type { WorkloadOverrides } from "../../../scenarios/engine/overrides/workload-overrides.ts";
+import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { at } from "../../../sim/kernel/time.ts";
+import { parseDuration } from "../../../sim/parts/duration-text.ts";
+import { readFaultFlags, rejectLateFaults } from "../../options/fault-flags.ts";
+import { parseChanges } from "../../options/settings.ts";
+import type { CompareOptions, Contender } from "../../../scenarios/comparison/compare.ts";
 import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { databaseNames } from "../../../scenarios/systems/databases.ts";
+import { databaseNames, listedSystems } from "../../../scenarios/systems/databases.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
@@ -15,11 +23,13 @@ import {
   readWorkloadFlags,
 } from "../../options/workload/load-flags.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
-import { UsageError } from "../../usage-error.ts";
+import { UsageError, withUsageErrors } from "../../usage-error.ts";
 
 /** The flags of `quorate compare`, as parsed by Commander. */
 export interface CompareFlags extends LoadFlags {
   readonly systems?: string;
+  readonly faults?: string;
+  readonly set?: readonly string[];
   readonly seed?: string;
   readonly seeds?: string;
   readonly pacelc?: true;
@@ -34,6 +44,7 @@ export interface CompareRequest extends ChosenSeed {
   readonly scenario: Scenario;
   /** The systems to compare, each at one consistency level. */
   readonly contenders: readonly Contender[];
+  readonly options: Omit<CompareOptions, "seed">;
   readonly seeds: SeedRange | undefined;
   readonly flags: CompareFlags;
   /** The words of the replay command, without the seed. */
@@ -53,7 +64,9 @@ export async function readComparison(
   const seeds = flags.seeds === undefined ? undefined : parseSeedRange(flags.seeds);
   if (flags.out === "") throw new UsageError("--out is empty: expected the path of a folder");
   const load = readWorkloadFlags(flags);
-  const scenario = applyScenarioOptions(await findScenario(io, name), load);
+  const faults = readFaultFlags(io, flags);
+  const changes = parseChanges(flags.set);
+  const scenario = applyOptions(await findScenario(io, name), { ...load, ...faults });
   const reason = explainNotComparable(scenario);
   if (reason !== undefined) {
     const comparableScenarios = (await readScenarioIndex(io)).filter(
@@ -63,17 +76,54 @@ export async function readComparison(
       `${name} ${reason}; expected one of the ${counted(comparableScenarios.length, "scenario")} that \`quorate compare\` lists, such as network-partition`,
     );
   }
-  const contenders = await readContenders(scenario, flags);
+  if (faults.schedule !== undefined) {
+    const { duration = scenario.duration } = findBaseCase(scenario);
+    rejectLateFaults(faults.schedule, at(duration));
+  }
+  const listed = await readContenders(scenario, flags);
+  const contenders = withUsageErrors(() => distributeChanges(listed, changes));
+  const deadline = parseDuration(changes["client.timeout"] ?? "");
+  const options = {
+    keepsFaults: flags.faults !== undefined,
+    keepsLength: withUsageErrors(() => hasFixedLength(parseWorkloadFlags(load.load ?? {}).load)),
+    references: await Promise.all(listedSystems.map((each) => each.load([]))),
+    ...(deadline === undefined ? {} : { deadline }),
+  };
   const words = ["npx", "quorate", "compare", name];
   if (flags.pacelc) words.push("--pacelc");
   if (flags.systems !== undefined) words.push("--systems", flags.systems);
+  if (flags.faults !== undefined) words.push("--faults", flags.faults);
+  words.push(...(flags.set ?? []).flatMap((change) => ["--set", change]));
   words.push(...formatWorkloadArgs(load.load));
   const chosen =
     seeds === undefined
       ? chooseSeed(io, flags.seed)
       : { seed: seeds.first, seedFrom: "given" as const };
-  return { scenario, contenders, seeds, flags, words, ...chosen };
+  return { scenario, contenders, options, seeds, flags, words, ...chosen };
 }
+
+/**
+ * Applies the flags to the case that supplies the workload and faults. The other cases contribute
+ * only their systems. The base case is passed without its expectations, because flags would remove
+ * it as a control run if it expected only failures.
+ */
+function applyOptions(source: Scenario, options: Parameters<typeof applyScenarioOptions>[1]) {
+  const { compared, ...rest } = source;
+  const base = findBaseCase(source);
+  const input = { ...rest, cases: [{ ...base, expect: [] }] };
+  const changed = applyScenarioOptions(input, options);
+  if (changed === input) return source;
+  const expect = base.expect.filter(
+    ({ property }) => !("isNumeric" in property && property.isNumeric),
+  );
+  const changedBase = { ...(changed.compared ?? changed.cases[0]!), expect };
+  return compared === undefined
+    ? { ...changed, cases: source.cases.map((each) => (each === base ? changedBase : each)) }
+    : { ...changed, cases: source.cases, compared: changedBase };
+}
+
+const hasFixedLength = ({ length, rate = [] }: WorkloadOverrides): boolean =>
+  length !== undefined || rate.some((segment) => segment.length !== undefined);
 
 export const formatCompareReplay = (
   { words }: CompareRequest,

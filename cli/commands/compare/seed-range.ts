@@ -1,3 +1,7 @@
+import type { SystemOverSeeds } from "../../../properties/comparison-result.ts";
+import { countOf } from "../../../properties/number-text.ts";
+import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
+import { describeSetup } from "../../../reports/comparison/column-text.ts";
 import { createSeedCollector } from "../../../scenarios/comparison/seed-statistics.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
@@ -8,7 +12,7 @@ import { createPaint, getOutputWidth, renderFields } from "../../terminal/termin
 import { seedComparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { compareWithSeed, computeCompareExitCode } from "./single-seed.ts";
-import { renderDifferencesTable, renderSeedsTable } from "./table.ts";
+import { labelLines, renderDifferencesTable, renderSeedsTable } from "./table.ts";
 
 /**
  * Runs the comparison with every seed in a range, and prints the means with confidence intervals.
@@ -47,6 +51,7 @@ export function compareSeeds(
           ["scenario", scenario.name],
           ["question", scenario.question],
           ["seeds", `${first} to ${last}; parentheses show 95 % confidence intervals of the means`],
+          ...(results.notes ?? []).map((note) => ["note", note] as const),
         ],
         width,
       ),
@@ -56,8 +61,18 @@ export function compareSeeds(
         ? ""
         : `\n${paint.bold(`difference from ${baseline!.name}, paired by seed`)}\n`,
       others.length === 0 ? "" : renderDifferencesTable(others, paint, width),
+      `\n${renderFields([["results", checkResultLegend]], width)}`,
+      `\n${renderFields(results.systems.flatMap(listColumnNotes), width)}`,
       `replay: ${printable(replay)}\n`,
     ].join(""),
   );
   return overallExitCode;
+}
+
+function listColumnNotes(system: SystemOverSeeds) {
+  const { name, control } = system;
+  const assumption =
+    control &&
+    `assumes ${control.setting}=${control.assumed}; on ${countOf(control.seeds, "seed")}, a violation disappears in a control run with ${control.value}`;
+  return labelLines(name, [...describeSetup(system), ...(assumption ? [assumption] : [])]);
 }

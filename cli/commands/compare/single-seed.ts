@@ -1,5 +1,7 @@
 import type { ComparedSystem, Comparison } from "../../../properties/comparison-result.ts";
-import { countOf } from "../../../properties/number-text.ts";
+import { countOf, lengthText } from "../../../properties/number-text.ts";
+import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
+import { describeEvents, describeSetup, listViolatedChecks } from "../../../reports/comparison/column-text.ts";
 import { describeInapplicableFaults } from "../../../reports/comparison/inapplicable-faults.ts";
 import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
@@ -15,7 +17,7 @@ import { updateStoreIndex } from "../stored/store-index.ts";
 import { comparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { formatCompareProgress, runComparison } from "./run-comparison.ts";
-import { renderComparisonTable } from "./table.ts";
+import { labelLines, renderComparisonTable } from "./table.ts";
 
 /** Runs the comparison with one seed, prints the results and writes the report. */
 export function compareOnce(io: Io, request: CompareRequest): ExitCode {
@@ -44,13 +46,14 @@ export const computeCompareExitCode = (
 ): ExitCode => (systems.some(({ broken }) => broken.length > 0) ? exitCode.broken : exitCode.holds);
 
 export const compareWithSeed = (
-  { scenario, contenders }: CompareRequest,
+  { scenario, contenders, options }: CompareRequest,
   seed: number,
   replay: string,
   show: (text: () => string) => void,
 ): Comparison =>
   runComparison(scenario, replay, () =>
     compare(scenario, contenders, {
+      ...options,
       seed,
       onProgress: (name, done) => show(() => `${name}: ${formatCompareProgress(done)}`),
     }),
@@ -88,10 +91,11 @@ function storeComparison(
 function renderText(
   io: Io,
   { flags, seedFrom }: CompareRequest,
-  { scenario, question, seed, requests, faults, systems }: Comparison,
+  comparison: Comparison,
   reportPath: string | undefined,
   replay: string,
 ): string {
+  const { scenario, question, seed, requests, faults, deadline, systems, notes = [] } = comparison;
   const width = getOutputWidth(io.out);
   const headerFields: (readonly [string, string])[] = [
     ["scenario", scenario],
@@ -108,28 +112,36 @@ function renderText(
   ];
   const inapplicableFaultsNote = describeInapplicableFaults(systems);
   if (inapplicableFaultsNote !== undefined) headerFields.push(["", inapplicableFaultsNote]);
-  const notes = systems.flatMap((system) =>
-    listNotes(system).map((note) => [system.name, note] as const),
+  headerFields.push(
+    ...notes.map((note) => ["note", note] as const),
+    ["served", `means successful within ${lengthText(deadline * 1_000)}, including retries`],
+  );
+  const columnNotes = systems.flatMap((system) =>
+    labelLines(system.name, [
+      ...describeSetup(system),
+      ...describeEvents(system, comparison),
+      ...listViolations(system),
+    ]),
   );
   return [
     renderFields(headerFields, width),
     "\n",
     renderComparisonTable(systems, createPaint(io.out, io, flags.color), width),
-    notes.length === 0 ? "" : `\n${renderFields(notes, width)}`,
+    `\n${renderFields([["results", checkResultLegend]], width)}`,
+    `\n${renderFields(columnNotes, width)}`,
     reportPath === undefined ? "" : `\nreport: ${reportPath}\n`,
     `replay: ${printable(replay)}\n`,
   ].join("");
 }
 
-function listNotes({ linearizable, unsupported, broken }: ComparedSystem): readonly string[] {
-  const { operations } = linearizable;
+function listViolations(system: ComparedSystem): readonly string[] {
+  const { operations, bounds } = system.linearizable;
   return [
     ...(operations.length === 0
       ? []
-      : [`not linearizable: ${operations.map(describeComparedOperation).join("; then ")}`]),
-    ...(unsupported.length === 0
-      ? []
-      : [`does not support ${unsupported.join(", ")}; its metrics cover only the other requests`]),
-    ...broken.map((check) => `violates one of its own guarantees: ${check}`),
+      : [`not linearizable${bounds === undefined ? "" : `, because ${bounds}`}:`]),
+    ...operations.map((each) => `- ${describeComparedOperation(each)}`),
+    ...listViolatedChecks(system),
+    ...system.broken.map((check) => `violates one of its own guarantees: ${check}`),
   ];
 }

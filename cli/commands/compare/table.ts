@@ -1,15 +1,16 @@
 import type {
+  CheckResult,
   ComparedSystem,
   ComparisonOverSeeds,
   Interval,
   SystemOverSeeds,
 } from "../../../properties/comparison-result.ts";
-import type { Verdict } from "../../../properties/property.ts";
-import { listCheckNames } from "../../../reports/comparison/check-names.ts";
+import { checkResultLabels, findCheck, formatCheckResult, getCheckResult, listCheckNames } from "../../../reports/comparison/check-names.ts";
 import {
   comparisonMetricLabels,
   formatComparisonMetric,
   formatMetricDifference,
+  formatSystemMetric,
 } from "../../../reports/comparison/metric-labels.ts";
 import {
   type Cell,
@@ -32,15 +33,8 @@ export const renderComparisonTable = (
   renderInBlocks(
     [
       createHeader(systems, paint),
-      [
-        { text: "linearizable" },
-        ...systems.map((system) => verdictCell(system.linearizable.verdict, paint)),
-      ],
       ...createCheckRows(systems, paint),
-      ...createMetricRows(systems, ({ figures }, name) => {
-        const measure = figures[name];
-        return measure && formatComparisonMetric(measure);
-      }),
+      ...createMetricRows(systems, formatSystemMetric),
     ],
     width,
   );
@@ -54,13 +48,13 @@ export const renderSeedsTable = (
   renderInBlocks(
     [
       createHeader(systems, paint),
-      [
-        { text: "linearizable" },
-        ...systems.map(({ linearizable }) => ({ text: formatSeedCount(linearizable) })),
-      ],
-      ...createMetricRows(systems, ({ figures }, name) =>
-        formatInterval(figures[name], (value, unit) => formatComparisonMetric({ value, unit })),
-      ),
+      ...createSeedCheckRows(systems),
+      ...createMetricRows(systems, ({ figures, atLeast = [] }, name) => {
+        const text = formatInterval(figures[name], (value, unit) =>
+          formatComparisonMetric({ value, unit }),
+        );
+        return text && `${atLeast.includes(name) ? "at least " : ""}${text}`;
+      }),
     ],
     width,
   );
@@ -89,6 +83,10 @@ const createHeader = (
   ...systems.map(({ name }) => ({ text: splitSystemName(name), paint: paint.bold })),
 ];
 
+/** Makes fields of a column's notes. Only the first one has the column's name. */
+export const labelLines = (name: string, lines: readonly string[]) =>
+  lines.map((line, index) => [index === 0 ? name : "", line] as const);
+
 /** Splits a name such as "mongodb:w:1+local" into three lines, so that more columns fit. */
 export function splitSystemName(name: string): readonly string[] {
   const [system = "", level] = name.split(/:(.*)/s);
@@ -109,29 +107,35 @@ const createMetricRows = <System>(
     return [[{ text: label }, ...texts.map((text = "–") => ({ text }))]];
   });
 
-/** Creates one row for each check that the scenario applies to the client history. */
+/** Creates one row for linearizability and one for each other check of the client history. */
 const createCheckRows = (systems: readonly ComparedSystem[], paint: Paint): Rows =>
-  listCheckNames(systems).map((name) => [
+  ["linearizable", ...listCheckNames(systems)].map((name) => [
     { text: name.replaceAll("-", " ") },
-    ...systems.map(({ checks }): Cell => {
-      const check = checks.find((each) => each.name === name);
-      return check === undefined ? { text: "–" } : verdictCell(check.verdict, paint);
+    ...systems.map((system): Cell => {
+      const outcome = findCheck(system, name);
+      if (outcome === undefined) return { text: "–" };
+      const label = formatCheckResult(system, name, outcome);
+      const { verdict } = outcome;
+      return getCheckResult(outcome) === "not-seen"
+        ? { text: `○ ${label}` }
+        : { text: `${verdictSymbols[verdict]} ${label}`, paint: paint.verdict[verdict] };
     }),
   ]);
 
-const verdictCell = (verdict: Verdict, paint: Paint): Cell => ({
-  text: `${verdictSymbols[verdict]} ${verdictLabels[verdict]}`,
-  paint: paint.verdict[verdict],
-});
+const createSeedCheckRows = (systems: readonly SystemOverSeeds[]): Rows =>
+  [...new Set(systems.flatMap(({ results = {} }) => Object.keys(results)))].map((name) => [
+    { text: name.replaceAll("-", " ") },
+    ...systems.map(({ results }) => ({ text: formatSeedResults(results?.[name]) })),
+  ]);
 
-const verdictLabels: Readonly<Record<Verdict, string>> = {
-  holds: "yes",
-  broken: "no",
-  unknown: "unknown",
-};
-
-const formatSeedCount = ({ holds, broken, unknown }: Readonly<Record<Verdict, number>>): string =>
-  `on ${holds} of ${holds + broken + unknown} seeds`;
+/** Shows the worst result, with its number of seeds unless it is a pass on all of them. */
+function formatSeedResults(counts: Readonly<Record<CheckResult, number>> | undefined): string {
+  if (counts === undefined) return "–";
+  const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
+  if (counts.violated > 0) return `violated on ${counts.violated} of ${total} seeds`;
+  if (counts.unknown > 0) return `unknown on ${counts.unknown} of ${total} seeds`;
+  return checkResultLabels[counts["not-seen"] > 0 ? "not-seen" : "guaranteed"];
+}
 
 function formatInterval(
   interval: Interval | undefined,

@@ -1,0 +1,89 @@
+/** Describes what one column of a comparison ran and what happened in it, for pages and terminals. */
+
+import type {
+  ComparedSystem,
+  Comparison,
+  ControlRun,
+  Leadership,
+} from "../../properties/comparison-result.ts";
+import { countOf, instantText, shareText } from "../../properties/number-text.ts";
+import type { FaultBand } from "../../properties/result.ts";
+
+/** Longer lists of takeovers and faults end with the number of the others. */
+const maxListed = 3;
+
+function listFirst(items: readonly string[]): string {
+  const others = items.length - maxListed;
+  return `${items.slice(0, maxListed).join(", ")}${others > 0 ? ` and ${others} more` : ""}`;
+}
+
+/** Describes the machines, levels and non-default settings, followed by the column's notes. */
+export function describeSetup({
+  setup,
+  notComparable,
+}: Pick<ComparedSystem, "setup" | "notComparable">): readonly string[] {
+  if (notComparable !== undefined) return [`not compared, because ${notComparable}`];
+  if (setup === undefined) return [];
+  const { machines, writes, reads, notes } = setup;
+  const zones = Object.entries(machines);
+  const total = zones.reduce((sum, [, count]) => sum + count, 0);
+  const settings = Object.entries(setup.settings).map(([name, value]) => `${name}=${value}`);
+  const parts = [
+    `${countOf(total, "node")} (${zones.map(([zone, count]) => `${zone}: ${count}`).join(", ")})`,
+    ...(writes === undefined ? [] : [`writes at ${writes}`]),
+    ...(reads === undefined ? [] : [`reads at ${reads}`]),
+    settings.length === 0 ? "default settings" : `settings ${settings.join(", ")}`,
+  ];
+  return [parts.join("; "), ...notes];
+}
+
+/** Describes the machines that the faults hit, the failovers and the control run. */
+export function describeEvents(
+  { setup, leadership, control, notComparable }: ComparedSystem,
+  { faults }: Pick<Comparison, "faults">,
+): readonly string[] {
+  if (notComparable !== undefined) return [];
+  return [
+    ...describeOwnFaults(setup?.faults ?? [], faults),
+    ...(leadership === undefined ? [] : [describeLeadership(leadership, faults.length > 0)]),
+    ...(control === undefined ? [] : [describeControl(control)]),
+  ];
+}
+
+/** Lists the faults whose targets the shared description does not name, such as "the leader". */
+function describeOwnFaults(own: readonly FaultBand[], shared: readonly FaultBand[]): string[] {
+  const normalize = (about: string) => about.replace(/(storage-\S+)-1\b/g, "$1");
+  const known = new Set(shared.map(({ about }) => normalize(about)));
+  const others = own.filter(({ about }) => !known.has(normalize(about)));
+  const texts = [...new Set(others.map(({ name, about }) => `${name} ${about}`))];
+  return texts.length === 0 ? [] : [`faults here: ${listFirst(texts)}`];
+}
+
+function describeLeadership({ title, first, takeovers }: Leadership, hasFaults: boolean): string {
+  const start = `${title} on ${listFirst(first)}`;
+  if (takeovers.length === 0) return hasFaults ? `${start}; no failover` : start;
+  const events = takeovers.map(({ machine, at }, index) => {
+    const previous = takeovers[index - 1]?.machine ?? first.join();
+    return `${machine} ${machine === previous ? "resumed" : "took over"} at ${instantText(at, 1)}`;
+  });
+  return `${start}; ${listFirst(events)}`;
+}
+
+export function describeControl({ setting, assumed, value, decides, figures }: ControlRun): string {
+  const { lost, staleReads } = figures;
+  const metrics = [
+    ...(lost === undefined ? [] : [`${countOf(lost.value, "write")} lost`]),
+    ...(staleReads === undefined ? [] : [`${shareText(staleReads.value)} stale reads`]),
+  ];
+  const measured = metrics.length === 0 ? "" : ` (${metrics.join(", ")})`;
+  const checks = decides.map((name) => `"${name.replaceAll("-", " ")}"`).join(" and ");
+  return decides.length === 0
+    ? `assumes ${setting}=${assumed}; a control run with ${value} has the same violations${measured}`
+    : `* assumes ${setting}=${assumed}; a control run with ${value} does not violate ${checks}${measured}`;
+}
+
+/** Lists the violated checks other than linearizability, each with its evidence. */
+export const listViolatedChecks = ({ checks }: ComparedSystem): readonly string[] =>
+  checks
+    .filter(({ verdict }) => verdict === "broken")
+    .map(({ name, reason }) => `violates "${name.replaceAll("-", " ")}": ${reason}`);

@@ -1,0 +1,127 @@
+/**
+ * Runs the history checks of a comparison, and separates what a system guarantees from what merely
+ * did not go wrong in this run.
+ */
+
+import type {
+  CheckOutcome,
+  ComparedCheck,
+  ComparedSystem,
+} from "../../properties/comparison-result.ts";
+import { acknowledgedWritesSurvive } from "../../properties/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../properties/histories/linearizable.ts";
+import { transactionsSerializable } from "../../properties/histories/transactions-serializable.ts";
+import type { HistoryProperty, Measures } from "../../properties/property.ts";
+import type { CaseResult } from "../../properties/result.ts";
+import { getSettingValues, getSystemDriver } from "../../properties/system-checks.ts";
+import { type History, isWeak, isWrite, type Operation } from "../../sim/client/history.ts";
+import type { System } from "../../sim/kernel/system.ts";
+import { counted } from "../../sim/parts/counted.ts";
+import { getComparisonProfile } from "../systems/comparison-profiles.ts";
+import { checkLinearizable } from "./consistency.ts";
+import type { SharedWorld } from "./shared-world.ts";
+import { hasWritten, isChange } from "./write-outage.ts";
+
+interface ColumnRun {
+  readonly world: SharedWorld;
+  readonly history: History;
+  /** The run's own verdicts on the guarantees that its system declares. */
+  readonly result: CaseResult;
+  readonly stale: readonly Operation[];
+  readonly figures: Measures;
+}
+
+/** Checks that hold for single-item requests on any linearizable store, if they hold on one. */
+const impliedByLinearizability = [
+  "money-moves-once",
+  "no-lost-updates",
+  "no-stale-reads",
+  "sums-are-constant",
+];
+
+export function runComparedChecks(run: ColumnRun): Pick<ComparedSystem, "linearizable" | "checks"> {
+  const { world, history, stale } = run;
+  const load = history.operations.filter(({ phase }) => phase === "load");
+  const weakWrites = explainWeakWrites(world.assembled.system, load);
+  const notLinearizable =
+    explainMissingGuarantee(linearizable, run) ?? weakWrites ?? explainWeakReads(load);
+  const { hidesCounterValues } = getComparisonProfile(world.assembled.system);
+  const linearizability = checkLinearizable(history.operations, stale, hidesCounterValues);
+  const hasTransactions = load.some(({ parts }) => parts !== undefined);
+  const expectations = world.like.expect.flatMap(({ property, expected }) =>
+    property.kind === "history" && property.name !== linearizable.name ? [{ property, expected }] : [],
+  );
+  const explain = (property: HistoryProperty): string | undefined => {
+    const isImplied =
+      !hasTransactions &&
+      impliedByLinearizability.includes(property.name) &&
+      expectations.some((each) => each.property === property && each.expected === "holds");
+    return isImplied ? notLinearizable : (explainMissingGuarantee(property, run) ?? weakWrites);
+  };
+  const properties = [
+    acknowledgedWritesSurvive,
+    ...(hasTransactions ? [transactionsSerializable] : []),
+    ...expectations.map(({ property }) => property),
+  ];
+  const distinct = new Map(properties.map((property) => [property.name, property]));
+  return {
+    linearizable: { ...linearizability, ...classify(linearizability, notLinearizable) },
+    checks: (hasWritten(load) ? [...distinct.values()] : []).map((property): ComparedCheck => {
+      const { name, statement } = property;
+      return { name, statement, ...classify(check(property, run), explain(property)) };
+    }),
+  };
+}
+
+function check(property: HistoryProperty, { history, result, figures }: ColumnRun): CheckOutcome {
+  // The system's own version of a check knows how its history records retries and transactions.
+  const own = result.properties.find(({ name }) => name === property.name);
+  const finding = own !== undefined && own.verdict !== "unknown" ? own : property.judge(history);
+  const rolledBack = figures.acknowledgedRolledBack?.value ?? 0;
+  // The final reads miss a rolled-back write if its item was written again.
+  if (property.name === acknowledgedWritesSurvive.name && finding.verdict !== "broken" && rolledBack > 0) {
+    const reason = `a server rolled back ${counted(rolledBack, "acknowledged write")}`;
+    return { verdict: "broken", reason };
+  }
+  return finding;
+}
+
+function classify(
+  { verdict, reason }: CheckOutcome,
+  notGuaranteed: string | undefined,
+): CheckOutcome {
+  const passed = notGuaranteed === undefined ? "guaranteed" : "not-seen";
+  const result = ({ holds: passed, broken: "violated", unknown: "unknown" } as const)[verdict];
+  return { verdict, reason, result, ...(notGuaranteed === undefined ? {} : { notGuaranteed }) };
+}
+
+/** Returns undefined if the system declares the property and it applied to this run. */
+function explainMissingGuarantee({ name }: HistoryProperty, { result }: ColumnRun) {
+  if (result.properties.some((each) => each.name === name)) return undefined;
+  const skipped = result.evidence?.skipped.find((each) => each.name === name);
+  return skipped?.reason ?? "the system makes no such promise";
+}
+
+/**
+ * A system's declared guarantees often apply to weak writes "until a failover". That is no promise,
+ * even if this run had no failover.
+ */
+function explainWeakWrites(system: System, load: readonly Operation[]): string | undefined {
+  const { writes } = getSystemDriver(system);
+  if (writes === undefined) return undefined;
+  const { writeLevelSetting = "", resolveWriteLevel, hasSerialConditions } = getComparisonProfile(system);
+  const settings = getSettingValues(system);
+  const defaultLevel = resolveWriteLevel?.(settings) ?? settings[writeLevelSetting];
+  for (const operation of load.filter(isChange)) {
+    if (hasSerialConditions && operation.condition !== undefined) continue;
+    const level = (isWrite(operation) && operation.consistency) || defaultLevel;
+    if (level !== undefined && writes[level] === "weaker")
+      return `a write at level ${level} can be lost or reordered at these settings`;
+  }
+  return undefined;
+}
+
+function explainWeakReads(load: readonly Operation[]): string | undefined {
+  const weak = load.find((operation) => operation.kind === "get" && isWeak(operation));
+  return weak && `a read at level ${weak.consistency} can be stale at these settings`;
+}

@@ -1,0 +1,89 @@
+/** Completes the checker's conflicting operations, so that a reader can verify the violation. */
+
+import type { ComparedOperation, LinearizabilityResult } from "../../properties/comparison-result.ts";
+import { splitTransactions } from "../../properties/histories/single-item-operations.ts";
+import type { Finding } from "../../properties/property.ts";
+import { isWrite, type Operation } from "../../sim/client/history.ts";
+import { counted } from "../../sim/parts/counted.ts";
+import { findCounterBounds, groupByCounter } from "./counters.ts";
+
+/** @param stale the stale reads, which replace a conflict that consists of one operation */
+export function buildCounterexample(
+  history: readonly Operation[],
+  { operations: requests = [], reason }: Finding,
+  [stale]: readonly Operation[],
+): Pick<LinearizabilityResult, "operations" | "bounds"> {
+  const operations = splitTransactions(history);
+  // A transaction also has operations on other items than the one that the checker names.
+  const core = operations.filter(
+    ({ request, key }) => requests.includes(request) && reason.includes(` of ${key} is `),
+  );
+  const bounds = describeCounterBounds(core, history);
+  if (bounds !== undefined) return { operations: core.map(summarizeOperation), bounds };
+  const isTooSmall = core.length === 1 && core[0]!.siblings === undefined;
+  const conflict = isTooSmall && stale !== undefined ? [stale] : core;
+  const reads = conflict.filter(({ kind }) => kind === "get");
+  const complete = new Set([
+    ...conflict,
+    ...reads.flatMap((read) => findSourceWrites(read, operations)),
+    ...(conflict.length === 1 ? findPrecedingWrite(conflict[0]!, operations) : []),
+  ]);
+  return {
+    operations: [...complete].sort((one, other) => one.invoked - other.invoked).map(summarizeOperation),
+  };
+}
+
+/** Explains an impossible counter value, which depends on more increments than can be listed. */
+function describeCounterBounds(
+  core: readonly Operation[],
+  history: readonly Operation[],
+): string | undefined {
+  const counter = groupByCounter(history).get(core[0]?.key ?? "");
+  if (counter === undefined) return undefined;
+  for (const operation of core.filter(({ outcome }) => outcome === "ok")) {
+    const { min, max } = findCounterBounds(operation, counter);
+    const value = Number(operation.result ?? 0);
+    const earlier = counted(operation.kind === "update" ? min - 1 : min, "increment");
+    if (value < min)
+      return `${earlier} had been acknowledged before it started, so it must return at least ${min}, not ${value}`;
+    if (value > max)
+      return `only ${counted(max, "increment")} had been sent when it ended, so it cannot return ${value}`;
+  }
+  return undefined;
+}
+
+/** Returns every attempt that wrote a value that the read returned and that had started in time. */
+const findSourceWrites = (read: Operation, operations: readonly Operation[]) =>
+  operations.filter(
+    ({ kind, key, argument, outcome, invoked }) =>
+      kind === "put" &&
+      key === read.key &&
+      outcome !== "fail" &&
+      invoked <= read.completed! &&
+      (read.siblings ?? [read.result]).includes(argument),
+  );
+
+/** Returns the latest write acknowledged before the operation started, if there is one. */
+const findPrecedingWrite = (operation: Operation, operations: readonly Operation[]) =>
+  operations
+    .filter(
+      ({ key, kind, outcome, completed = Number.POSITIVE_INFINITY }) =>
+        key === operation.key && isWrite({ kind }) && outcome === "ok" && completed < operation.invoked,
+    )
+    .slice(-1);
+
+function summarizeOperation(operation: Operation): ComparedOperation {
+  const { request, process, kind, key, argument, result, siblings, outcome, error } = operation;
+  const value = kind === "get" ? (siblings?.join(" beside ") ?? result) : (argument ?? result);
+  return {
+    request,
+    client: process,
+    kind,
+    key,
+    value: value ?? null,
+    ...(kind === "update" && result !== undefined && { returned: result }),
+    ...(outcome !== "ok" && { error: outcome === "info" ? "unknown" : (error ?? "failed") }),
+    from: operation.invoked,
+    until: operation.completed ?? operation.invoked,
+  };
+}

@@ -1,0 +1,70 @@
+/** Derives bounds on a counter's value from the increments that clients requested. */
+
+import { splitTransactions } from "../../properties/histories/single-item-operations.ts";
+import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
+
+/** Groups operations by item, for the items whose only writes are increments by one. */
+export function groupByCounter(
+  operations: readonly Operation[],
+): ReadonlyMap<string, readonly Operation[]> {
+  const byKey = new Map<string, Operation[]>();
+  for (const operation of splitTransactions(operations)) {
+    if (!byKey.has(operation.key)) byKey.set(operation.key, []);
+    byKey.get(operation.key)!.push(operation);
+  }
+  return new Map(
+    [...byKey].filter(([, all]) => {
+      const writes = all.filter(isWrite);
+      return (
+        writes.length > 0 && writes.every(({ kind, argument }) => kind === "update" && argument === 1)
+      );
+    }),
+  );
+}
+
+/**
+ * Counts the increments that were applied more than once. At each response, the counter's value is
+ * compared with the number of increments that could have taken effect by then, each counted once
+ * however often it was sent. This is a lower bound, because an increment that was never applied
+ * hides one that was applied twice. Returns undefined if there are no counters.
+ */
+export function countRepeatedIncrements({ operations }: History): number | undefined {
+  const counters = [...groupByCounter(operations).values()];
+  if (counters.length === 0) return undefined;
+  return counters.reduce((sum, counter) => sum + findLargestExcess(counter), 0);
+}
+
+function findLargestExcess(operations: readonly Operation[]): number {
+  const startTimes = new Map<number, number>();
+  for (const { kind, outcome, request, retryOf = request, invoked } of operations) {
+    if (kind === "update" && outcome !== "fail" && !startTimes.has(retryOf))
+      startTimes.set(retryOf, invoked);
+  }
+  const starts = [...startTimes.values()].sort((one, other) => one - other);
+  const responses = operations
+    .filter(({ outcome, result }) => outcome === "ok" && typeof result === "number")
+    .sort((one, other) => one.completed! - other.completed!);
+  let [started, excess] = [0, 0];
+  for (const { completed, result } of responses) {
+    while (started < starts.length && starts[started]! <= completed!) started += 1;
+    excess = Math.max(excess, Number(result) - started);
+  }
+  return excess;
+}
+
+/** Returns the smallest and the largest value that a linearizable counter can return. */
+export function findCounterBounds(
+  observer: Operation,
+  operations: readonly Operation[],
+): { readonly min: number; readonly max: number } {
+  const increments = operations.filter(
+    ({ kind, outcome }) => kind === "update" && outcome !== "fail",
+  );
+  const acknowledged = increments.filter(
+    ({ outcome, completed }) => outcome === "ok" && completed! < observer.invoked,
+  );
+  return {
+    min: acknowledged.length + (observer.kind === "update" ? 1 : 0),
+    max: increments.filter(({ invoked }) => invoked <= observer.completed!).length,
+  };
+}

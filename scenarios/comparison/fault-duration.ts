@@ -1,0 +1,133 @@
+/**
+ * Makes a fault on the leader last until every system has failed over. A shorter fault rewards the
+ * systems that react slowly: they never change leaders, so they never lose a write.
+ */
+
+import type { Leadership } from "../../properties/comparison-result.ts";
+import { findFaultTargets } from "../../properties/generators/fault-targets.ts";
+import { lengthText } from "../../properties/number-text.ts";
+import { getSystemTiming } from "../../properties/system-checks.ts";
+import { isRecorded } from "../../sim/client/workload/workload.ts";
+import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
+import type { System } from "../../sim/kernel/system.ts";
+import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import type { Assembled } from "../engine/runner/assemble.ts";
+import { prepare } from "../engine/runner/prepare.ts";
+import type { Scenario } from "../engine/scenario.ts";
+import { findBaseCase, findLeaderZone, listWorkloads, mapBaseCase } from "./base-case.ts";
+
+/** Half of the failover time is added, to measure the service after the failover. */
+const durationFactor = 1.5;
+
+const getFailoverTime = (system: System): Duration => getSystemTiming(system).failover;
+
+const findSlowest = (systems: readonly System[]): System =>
+  systems.reduce((one, other) => (getFailoverTime(other) > getFailoverTime(one) ? other : one));
+
+/** Returns how long a fault must last so that each system fails over and then serves requests. */
+export const computeFaultDuration = (systems: readonly System[]): Duration =>
+  seconds(Math.ceil((durationFactor * getFailoverTime(findSlowest(systems))) / seconds(1)));
+
+export interface ExtendedScenario {
+  readonly scenario: Scenario;
+  readonly extendedBy: Duration;
+  readonly note: string;
+}
+
+/**
+ * Inserts time just before the end of the first fault on the leader. Faults that are active then
+ * last longer too, and later ones start later. Returns undefined if no extension is needed or
+ * possible.
+ */
+export function extendLeaderFault(
+  scenario: Scenario,
+  systems: readonly System[],
+  { seed, keepsLength = false }: { readonly seed: number; readonly keepsLength?: boolean },
+): ExtendedScenario | undefined {
+  const base = findBaseCase(scenario);
+  const { faults = scenario.faults, duration = scenario.duration, expect } = base;
+  if (faults.length === 0 || systems.length === 0 || listWorkloads(scenario).some(isRecorded))
+    return undefined;
+  const { assembled } = prepare({ ...scenario, cases: [base] }, { seed, changes: {} })[0]!;
+  const planned = assembled.schedule.slice(0, faults.length);
+  const { storage, zoneOf } = findFaultTargets(assembled.deployment.machines, []);
+  const leader = storage.find((name) => zoneOf.get(name) === findLeaderZone(scenario));
+  const fault = findLeaderFault(planned, leader, assembled);
+  if (fault === undefined) return undefined;
+  const end = Math.min(getFaultEnd(fault), duration);
+  const needed = computeFaultDuration(systems);
+  const extendedBy = (needed - (end - fault.from)) as Duration;
+  if (extendedBy <= 0 || (keepsLength && end + extendedBy >= duration)) return undefined;
+  const shift = (time: number) => (time >= end ? time + extendedBy : time) as Duration;
+  const extended = faults.map((spec, index) => ({
+    ...spec,
+    from: shift(spec.from),
+    ...("until" in spec && { until: shift(getFaultEnd(planned[index]!)) }),
+  }));
+  const slowest = findSlowest(systems);
+  return {
+    scenario: mapBaseCase(scenario, () => ({
+      ...base,
+      faults: extended,
+      duration: keepsLength ? duration : shift(duration),
+      // A numeric expectation refers to the original times.
+      expect: expect.filter(({ property }) => !("isNumeric" in property && property.isNumeric)),
+    })),
+    extendedBy,
+    note: `the fault on the leader lasts ${lengthText(needed)} instead of ${lengthText(end - fault.from)}${keepsLength ? "" : ", and the workload is extended with it"}, because the slowest database (${slowest.name}) needs up to ${lengthText(getFailoverTime(slowest))} to fail over`,
+  };
+}
+
+/** Returns a note if a fault on the leader ended before the system's failover time without one. */
+export function describeShortFault(
+  assembled: Assembled,
+  leadership: Leadership | undefined,
+): readonly string[] {
+  const [leader] = leadership?.first ?? [];
+  const fault = findLeaderFault(assembled.schedule, leader, assembled);
+  if (fault === undefined) return [];
+  const end = Math.min(getFaultEnd(fault), assembled.phases.loadEnds);
+  const failover = getFailoverTime(assembled.system);
+  const hasFailedOver = leadership?.takeovers.some(({ at }) => at > fault.from && at <= end);
+  if (hasFailedOver || end - fault.from >= failover) return [];
+  return [
+    `the fault ended after ${lengthText(end - fault.from)}, before a failover, which takes up to ${lengthText(failover)}`,
+  ];
+}
+
+/** Finds the earliest fault that stops the leader or separates it from a majority. */
+function findLeaderFault(
+  schedule: readonly FaultSpec[],
+  leader: string | undefined,
+  { deployment }: Assembled,
+): FaultSpec | undefined {
+  if (leader === undefined) return undefined;
+  const { storage, zoneOf } = findFaultTargets(deployment.machines, []);
+  const isIn = (places: readonly string[], machine: string) =>
+    places.includes(machine) || places.includes(zoneOf.get(machine) ?? "");
+  const findGroup = (groups: readonly (readonly string[])[], machine: string) =>
+    groups.find((places) => places.includes(machine)) ?? groups.find((each) => isIn(each, machine));
+  const losesMajority = (isSeparated: (machine: string) => boolean) =>
+    2 * storage.filter((each) => each !== leader && isSeparated(each)).length >= storage.length;
+  const hitsLeader = (spec: FaultSpec): boolean => {
+    switch (spec.kind) {
+      case "crash":
+      case "pause":
+      case "wipe":
+        return spec.machine === leader;
+      case "zone-outage":
+        return spec.zone === zoneOf.get(leader);
+      case "cut": {
+        const own = findGroup(spec.groups, leader);
+        return own !== undefined && losesMajority((each) => (findGroup(spec.groups, each) ?? own) !== own);
+      }
+      case "one-way-cut": {
+        const isCut = (from: string, to: string) => isIn(spec.senders, from) && isIn(spec.receivers, to);
+        return losesMajority((each) => isCut(leader, each) || isCut(each, leader));
+      }
+      default:
+        return false;
+    }
+  };
+  return schedule.filter(hitsLeader).sort((one, other) => one.from - other.from)[0];
+}

@@ -1,0 +1,99 @@
+/** Distributes `--set` values among the contenders of a comparison. */
+
+import { getSettingValues } from "../../properties/system-checks.ts";
+import { didYouMean } from "../../sim/parts/nearest.ts";
+import { describeClientSettings, resolveClientSettings } from "../engine/runner/client-settings.ts";
+import { getComparisonProfile } from "../systems/comparison-profiles.ts";
+import { listedSystems, systemNames } from "../systems/databases.ts";
+import type { Contender } from "./contenders.ts";
+
+/**
+ * Adds each change to the contenders that it names. "cassandra.hints" goes to one database, and
+ * "hints" to every contender that has that setting. A prefixed name overrides an unprefixed one.
+ *
+ * @throws RangeError if no contender has a setting, or if a change contradicts a contender's name
+ */
+export function distributeChanges(
+  contenders: readonly Contender[],
+  changes: Readonly<Record<string, string>>,
+): readonly Contender[] {
+  const prefixes = [...systemNames, ...contenders.map(getBaseName)];
+  const added = new Map(contenders.map((each) => [each, new Map<string, [string, string]>()]));
+  const parsed = Object.entries(changes).map(([text, value]) => {
+    const prefix = prefixes.find((each) => text.startsWith(`${each}.`));
+    return { text, value, prefix, name: prefix === undefined ? text : text.slice(prefix.length + 1) };
+  });
+  parsed.sort((one, other) => Number(one.prefix !== undefined) - Number(other.prefix !== undefined));
+  for (const { text, value, prefix, name } of parsed) {
+    const named = contenders.filter((each) => prefix === undefined || isNamed(each, prefix));
+    if (named.length === 0)
+      throw new RangeError(`--set ${text} refers to ${prefix}, which is not being compared`);
+    const owners = named.filter((each) => mapSettingNames(each).has(name));
+    if (owners.length === 0) throw createUnknownSettingError(text, prefix, named, prefixes);
+    for (const owner of owners) {
+      const setting = mapSettingNames(owner).get(name)!;
+      rejectContradiction(owner, setting, text);
+      added.get(owner)!.set(setting, [name, value]);
+    }
+  }
+  return contenders.map((each) => ({
+    ...each,
+    changes: { ...each.changes, ...Object.fromEntries(added.get(each)!.values()) },
+  }));
+}
+
+const getBaseName = ({ name }: Contender): string => name.replace(/:.*/s, "");
+
+/** "postgres" also names a column "relational" that runs PostgreSQL. */
+function isNamed(contender: Contender, prefix: string): boolean {
+  const { system } = contender;
+  if (prefix === system.name || prefix === getBaseName(contender)) return true;
+  const { aliases = {} } = listedSystems.find(({ name }) => name === system.name) ?? {};
+  const settings = getSettingValues(system);
+  return (
+    Object.hasOwn(aliases, prefix) &&
+    Object.entries(aliases[prefix]!).every(([name, value]) => settings[name] === value)
+  );
+}
+
+/** Maps each accepted name, including the database's own names, to the setting's name. */
+function mapSettingNames({ system }: Contender): ReadonlyMap<string, string> {
+  const client = describeClientSettings(system, resolveClientSettings(system, {}, {}));
+  return new Map([
+    ["bug", "bug"],
+    ...[...system.settings, ...client].flatMap(({ name, native = [] }) =>
+      [name, ...native].map((each) => [each, name] as const),
+    ),
+  ]);
+}
+
+function createUnknownSettingError(
+  text: string,
+  prefix: string | undefined,
+  contenders: readonly Contender[],
+  prefixes: readonly string[],
+): RangeError {
+  const names = [...new Set(contenders.flatMap((each) => [...mapSettingNames(each).keys()]))];
+  const [, head = "", rest = ""] = /^([^.]*)\.(.*)$/s.exec(text) ?? [];
+  if (prefix === undefined && names.includes(rest))
+    return new RangeError(`unknown system "${head}" in --set ${text}${didYouMean(head, prefixes)}`);
+  const name = prefix === undefined ? text : text.slice(prefix.length + 1);
+  const subject = prefix === undefined ? "no compared system has the" : `${prefix} has no`;
+  return new RangeError(`${subject} setting "${name}"${didYouMean(name, names)}`);
+}
+
+/** A column must run the level and the product that its heading names. */
+function rejectContradiction(contender: Contender, setting: string, text: string): void {
+  const { name, system, level = {}, changes = {} } = contender;
+  const { writeLevelSetting, readLevelSetting, productSetting } = getComparisonProfile(system);
+  const fixed = [
+    ...Object.keys(changes),
+    ...(level.writes === undefined ? [] : [writeLevelSetting]),
+    ...(level.reads === undefined ? [] : [readLevelSetting, "eventualReads"]),
+    ...(getBaseName(contender) === system.name ? [] : [productSetting]),
+  ];
+  if (!fixed.includes(setting)) return;
+  throw new RangeError(
+    `--set ${text} conflicts with the column ${name}: choose the system and its level with --systems NAME:LEVEL`,
+  );
+}

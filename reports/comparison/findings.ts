@@ -78,7 +78,8 @@ function describePartitionWrites(figures: ComparedSystem["figures"]): string | u
   const accepts = (share: Measure | undefined) => share === undefined || share.value >= 0.1;
   const majorityAccepted = accepts(figures.writeAvailabilityMajority);
   if (accepts(minority)) {
-    if (!majorityAccepted) return "accepted writes only on the minority side of the network partition";
+    if (!majorityAccepted)
+      return "accepted writes only on the minority side of the network partition";
     return (figures.availabilityMajorityAfterFailover?.value ?? 0) > 0
       ? "accepted writes on the minority side of the network partition, and on the majority side after a failover"
       : "accepted writes on both sides of the network partition";

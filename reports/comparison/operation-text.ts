@@ -6,7 +6,8 @@ export function describeComparedOperation(operation: ComparedOperation): string 
   const { client, kind, key, value, returned, error, from, until } = operation;
   const start = instantText(from, 6);
   const times = error === "unknown" ? `from ${start}` : `${start} to ${instantText(until, 6)}`;
-  if (kind === "get") return `${times}: ${client} read ${key} and got ${truncate(value ?? "nothing")}`;
+  if (kind === "get")
+    return `${times}: ${client} read ${key} and got ${truncate(value ?? "nothing")}`;
   const actions: Readonly<Record<string, string>> = {
     put: `put ${truncate(value ?? "nothing")} in ${key}`,
     update: `added ${value} to ${key}`,

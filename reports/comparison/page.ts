@@ -11,7 +11,13 @@ import { renderRawResults } from "../panels/raw-results.ts";
 import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
 import { renderVerdictBadge } from "../panels/verdict-badge.ts";
 import { availabilityChartTitle, drawAvailabilityChart } from "./availability-chart.ts";
-import { checkResultLegend, findCheck, formatCheckResult, getCheckResult, listCheckNames } from "./check-names.ts";
+import {
+  checkResultLegend,
+  findCheck,
+  formatCheckResult,
+  getCheckResult,
+  listCheckNames,
+} from "./check-names.ts";
 import { describeEvents, describeSetup, listViolatedChecks } from "./column-text.ts";
 import { summarizeComparison } from "./findings.ts";
 import { describeInapplicableFaults } from "./inapplicable-faults.ts";
@@ -123,7 +129,9 @@ function renderMetrics({ systems }: Comparison): Markup {
     ),
     ...Object.entries(comparisonMetricLabels)
       .filter(([name]) => systems.some((system) => name in system.figures))
-      .map(([name, label]): MetricRow => [label, (system) => formatSystemMetric(system, name) ?? "–"]),
+      .map(
+        ([name, label]): MetricRow => [label, (system) => formatSystemMetric(system, name) ?? "–"],
+      ),
   ];
   const columns: readonly HtmlColumn<MetricRow>[] = [
     { head: "", cell: ([name]) => markup`<span class="soft">${name}</span>` },
@@ -137,16 +145,22 @@ function renderMetrics({ systems }: Comparison): Markup {
     "figures",
     "Metrics",
     "Which guarantees did each database keep, and at what cost?",
-    [markup`<div class="wide systems">${renderHtmlTable({ columns, rows })}</div><p class="soft">${checkResultLegend}</p>`],
+    [
+      markup`<div class="wide systems">${renderHtmlTable({ columns, rows })}</div><p class="soft">${checkResultLegend}</p>`,
+    ],
   );
 }
 
 function renderSetups(comparison: Comparison): Markup {
-  const renderLines = (lines: readonly string[]) => markup`${lines.map((line) => markup`<div>${line}</div>`)}`;
+  const renderLines = (lines: readonly string[]) =>
+    markup`${lines.map((line) => markup`<div>${line}</div>`)}`;
   const columns: readonly HtmlColumn<ComparedSystem>[] = [
     { head: "Column", cell: ({ name }) => markup`<b>${name}</b>` },
     { head: "Nodes and settings", cell: (system) => renderLines(describeSetup(system)) },
-    { head: "Failover and assumptions", cell: (system) => renderLines(describeEvents(system, comparison)) },
+    {
+      head: "Failover and assumptions",
+      cell: (system) => renderLines(describeEvents(system, comparison)),
+    },
   ];
   return renderPanel("setups", "Setup", "What did each column run?", [
     markup`<div class="wide">${renderHtmlTable({ columns, rows: comparison.systems })}</div>`,

@@ -73,6 +73,8 @@ export function describeIgnoredCases(scenario: Scenario): readonly string[] {
 export function mapBaseCase(scenario: Scenario, change: (base: Case) => Case): Scenario {
   const base = findBaseCase(scenario);
   if (base === scenario.compared) return { ...scenario, compared: change(base) };
-  return { ...scenario, cases: scenario.cases.map((each) => (each === base ? change(base) : each)) };
+  return {
+    ...scenario,
+    cases: scenario.cases.map((each) => (each === base ? change(base) : each)),
+  };
 }
-

@@ -49,7 +49,9 @@ export function runComparedChecks(run: ColumnRun): Pick<ComparedSystem, "lineari
   const linearizability = checkLinearizable(history.operations, stale, hidesCounterValues);
   const hasTransactions = load.some(({ parts }) => parts !== undefined);
   const expectations = world.like.expect.flatMap(({ property, expected }) =>
-    property.kind === "history" && property.name !== linearizable.name ? [{ property, expected }] : [],
+    property.kind === "history" && property.name !== linearizable.name
+      ? [{ property, expected }]
+      : [],
   );
   const explain = (property: HistoryProperty): string | undefined => {
     const isImplied =
@@ -79,7 +81,11 @@ function check(property: HistoryProperty, { history, result, figures }: ColumnRu
   const finding = own !== undefined && own.verdict !== "unknown" ? own : property.judge(history);
   const rolledBack = figures.acknowledgedRolledBack?.value ?? 0;
   // The final reads miss a rolled-back write if its item was written again.
-  if (property.name === acknowledgedWritesSurvive.name && finding.verdict !== "broken" && rolledBack > 0) {
+  if (
+    property.name === acknowledgedWritesSurvive.name &&
+    finding.verdict !== "broken" &&
+    rolledBack > 0
+  ) {
     const reason = `a server rolled back ${counted(rolledBack, "acknowledged write")}`;
     return { verdict: "broken", reason };
   }
@@ -109,7 +115,11 @@ function explainMissingGuarantee({ name }: HistoryProperty, { result }: ColumnRu
 function explainWeakWrites(system: System, load: readonly Operation[]): string | undefined {
   const { writes } = getSystemDriver(system);
   if (writes === undefined) return undefined;
-  const { writeLevelSetting = "", resolveWriteLevel, hasSerialConditions } = getComparisonProfile(system);
+  const {
+    writeLevelSetting = "",
+    resolveWriteLevel,
+    hasSerialConditions,
+  } = getComparisonProfile(system);
   const settings = getSettingValues(system);
   const defaultLevel = resolveWriteLevel?.(settings) ?? settings[writeLevelSetting];
   for (const operation of load.filter(isChange)) {

@@ -10,12 +10,7 @@ import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { System, Zone } from "../../sim/kernel/system.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { getComparisonProfile } from "../systems/comparison-profiles.ts";
-import {
-  findBaseCase,
-  findLeaderZone,
-  isBuiltIn,
-  listWorkloads,
-} from "./base-case.ts";
+import { findBaseCase, findLeaderZone, isBuiltIn, listWorkloads } from "./base-case.ts";
 import type { ConsistencyLevel } from "./consistency-level.ts";
 import type { Contender } from "./contenders.ts";
 import { type TranslatedFaults, translateFaults } from "./fault-translation.ts";
@@ -71,9 +66,7 @@ const applyChanges = (system: System, changes: Readonly<Record<string, string>>)
 
 /** A program that passes a system with default settings gets the scenario's case for it. */
 const findDefaultsReplacement = (scenario: Scenario, { name, settings }: System) =>
-  settings.every(({ isDefault }) => isDefault)
-    ? findCaseForSystem(scenario, name)
-    : undefined;
+  settings.every(({ isDefault }) => isDefault) ? findCaseForSystem(scenario, name) : undefined;
 
 /** Starts the leader in the same zone as the base case's, so that a fault hits the same role. */
 function withLeaderZone(system: System, scenario: Scenario): System {

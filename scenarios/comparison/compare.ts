@@ -10,7 +10,11 @@ import type {
   ControlRun,
 } from "../../properties/comparison-result.ts";
 import { findFaultTargets } from "../../properties/generators/fault-targets.ts";
-import { getSettingValues, getSystemDriver, type SystemUnderTest } from "../../properties/system-checks.ts";
+import {
+  getSettingValues,
+  getSystemDriver,
+  type SystemUnderTest,
+} from "../../properties/system-checks.ts";
 import { createFault, type FaultSpec } from "../../sim/faults/schedule.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
@@ -229,7 +233,8 @@ function describeSetup({
   const changed = [
     ...system.settings.filter(({ isDefault }) => !isDefault),
     ...describeClientSettings(system, clientSettings).filter(
-      ({ name, value }) => !driverDefaults.some((each) => each.name === name && each.value === value),
+      ({ name, value }) =>
+        !driverDefaults.some((each) => each.name === name && each.value === value),
     ),
   ];
   return {

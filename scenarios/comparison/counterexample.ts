@@ -1,6 +1,9 @@
 /** Completes the checker's conflicting operations, so that a reader can verify the violation. */
 
-import type { ComparedOperation, LinearizabilityResult } from "../../properties/comparison-result.ts";
+import type {
+  ComparedOperation,
+  LinearizabilityResult,
+} from "../../properties/comparison-result.ts";
 import { splitTransactions } from "../../properties/histories/single-item-operations.ts";
 import type { Finding } from "../../properties/property.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
@@ -29,7 +32,9 @@ export function buildCounterexample(
     ...(conflict.length === 1 ? findPrecedingWrite(conflict[0]!, operations) : []),
   ]);
   return {
-    operations: [...complete].sort((one, other) => one.invoked - other.invoked).map(summarizeOperation),
+    operations: [...complete]
+      .sort((one, other) => one.invoked - other.invoked)
+      .map(summarizeOperation),
   };
 }
 
@@ -60,7 +65,7 @@ const findSourceWrites = (read: Operation, operations: readonly Operation[]) =>
       key === read.key &&
       outcome !== "fail" &&
       invoked <= read.completed! &&
-      (read.siblings ?? [read.result]).includes(argument),
+      (read.siblings ?? [read.result]).some((value) => value === argument),
   );
 
 /** Returns the latest write acknowledged before the operation started, if there is one. */
@@ -68,7 +73,10 @@ const findPrecedingWrite = (operation: Operation, operations: readonly Operation
   operations
     .filter(
       ({ key, kind, outcome, completed = Number.POSITIVE_INFINITY }) =>
-        key === operation.key && isWrite({ kind }) && outcome === "ok" && completed < operation.invoked,
+        key === operation.key &&
+        isWrite({ kind }) &&
+        outcome === "ok" &&
+        completed < operation.invoked,
     )
     .slice(-1);
 

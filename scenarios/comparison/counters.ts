@@ -16,7 +16,8 @@ export function groupByCounter(
     [...byKey].filter(([, all]) => {
       const writes = all.filter(isWrite);
       return (
-        writes.length > 0 && writes.every(({ kind, argument }) => kind === "update" && argument === 1)
+        writes.length > 0 &&
+        writes.every(({ kind, argument }) => kind === "update" && argument === 1)
       );
     }),
   );

@@ -119,10 +119,14 @@ function findLeaderFault(
         return spec.zone === zoneOf.get(leader);
       case "cut": {
         const own = findGroup(spec.groups, leader);
-        return own !== undefined && losesMajority((each) => (findGroup(spec.groups, each) ?? own) !== own);
+        return (
+          own !== undefined &&
+          losesMajority((each) => (findGroup(spec.groups, each) ?? own) !== own)
+        );
       }
       case "one-way-cut": {
-        const isCut = (from: string, to: string) => isIn(spec.senders, from) && isIn(spec.receivers, to);
+        const isCut = (from: string, to: string) =>
+          isIn(spec.senders, from) && isIn(spec.receivers, to);
         return losesMajority((each) => isCut(leader, each) || isCut(each, leader));
       }
       default:

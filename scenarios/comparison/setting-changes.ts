@@ -21,9 +21,16 @@ export function distributeChanges(
   const added = new Map(contenders.map((each) => [each, new Map<string, [string, string]>()]));
   const parsed = Object.entries(changes).map(([text, value]) => {
     const prefix = prefixes.find((each) => text.startsWith(`${each}.`));
-    return { text, value, prefix, name: prefix === undefined ? text : text.slice(prefix.length + 1) };
+    return {
+      text,
+      value,
+      prefix,
+      name: prefix === undefined ? text : text.slice(prefix.length + 1),
+    };
   });
-  parsed.sort((one, other) => Number(one.prefix !== undefined) - Number(other.prefix !== undefined));
+  parsed.sort(
+    (one, other) => Number(one.prefix !== undefined) - Number(other.prefix !== undefined),
+  );
   for (const { text, value, prefix, name } of parsed) {
     const named = contenders.filter((each) => prefix === undefined || isNamed(each, prefix));
     if (named.length === 0)

@@ -5,22 +5,24 @@ import { countLostIncrements } from "../../properties/histories/no-lost-updates.
 import { computeLatencyMetrics } from "../../properties/metrics/latencies.ts";
 import type { Measure, Measures } from "../../properties/property.ts";
 import type { CaseResult } from "../../properties/result.ts";
-import { type Operation } from "../../sim/client/history.ts";
+import type { Operation } from "../../sim/client/history.ts";
 import { toFaultBands } from "../engine/runner/fault-bands.ts";
 import { getComparisonProfile } from "../systems/comparison-profiles.ts";
 import { computeAvailability } from "./availability.ts";
 import { buildAvailabilityTimeline } from "./availability-timeline.ts";
-import {
-  countDivergentKeys,
-  findStaleReads,
-  isAnsweredRead,
-} from "./consistency.ts";
 import { runComparedChecks } from "./check-results.ts";
+import { countDivergentKeys, findStaleReads, isAnsweredRead } from "./consistency.ts";
 import { countRepeatedIncrements } from "./counters.ts";
 import { groupIntoRequests, isUnsupported, type LogicalRequest } from "./requests.ts";
 import type { RunObservations } from "./run-monitor.ts";
 import type { SharedWorld } from "./shared-world.ts";
-import { endsDuringOutage, hasOnlyWrites, hasWritten, isChange, measureWriteOutage } from "./write-outage.ts";
+import {
+  endsDuringOutage,
+  hasOnlyWrites,
+  hasWritten,
+  isChange,
+  measureWriteOutage,
+} from "./write-outage.ts";
 
 /**
  * Builds the summary: the metrics (`figures`), the failed checks (`broken`) and the availability
@@ -79,7 +81,15 @@ export function summarizeSystemRun(
     ...runComparedChecks({ world, history, result, stale, figures }),
     unsupported,
     broken,
-    course: buildAvailabilityTimeline({ cuts, zoneOf, deadline, requests, stale, loadEnds, window }),
+    course: buildAvailabilityTimeline({
+      cuts,
+      zoneOf,
+      deadline,
+      requests,
+      stale,
+      loadEnds,
+      window,
+    }),
     ...(atLeast.length === 0 ? {} : { atLeast }),
     ...(leadership && { leadership }),
   };
@@ -158,7 +168,10 @@ function computeReadFraction(
 }
 
 /** Counts only the traffic during the workload, because the idle time after it is arbitrary. */
-function computeTraffic({ bytes, messages }: RunObservations, load: readonly Operation[]): Measures {
+function computeTraffic(
+  { bytes, messages }: RunObservations,
+  load: readonly Operation[],
+): Measures {
   const answered = load.filter(({ outcome }) => outcome === "ok").length;
   if (answered === 0) return {};
   return {

@@ -5,14 +5,14 @@
 import type { TradeOff, TradeOffs } from "../../properties/comparison-result.ts";
 import { type Cut, cut } from "../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
-import type { Case, Scenario } from "../engine/scenario.ts";
+import type { Scenario } from "../engine/scenario.ts";
 import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
 import { listedSystems } from "../systems/databases.ts";
 import { singleCopy } from "../systems/single-copy.ts";
 import { findLeaderZone, mapBaseCase } from "./base-case.ts";
 import { setUpColumn } from "./column.ts";
-import { computeFaultDuration } from "./fault-duration.ts";
 import { type CompareOptions, type Contender, compare, listTimedSystems } from "./compare.ts";
+import { computeFaultDuration } from "./fault-duration.ts";
 import { buildSharedWorld } from "./shared-world.ts";
 
 /** The time before and after the network partition. */
@@ -39,7 +39,11 @@ export function measureTradeOffs(
     ...options,
     keepsFaults: true,
   });
-  const [server] = compare(faultFree, [{ name: "one server", system: singleCopy() }], options).systems;
+  const [server] = compare(
+    faultFree,
+    [{ name: "one server", system: singleCopy() }],
+    options,
+  ).systems;
   const { tool, version, seed, requests, deadline } = normalOperation;
   return {
     tool,
@@ -69,7 +73,8 @@ const withoutFaults = ({ swarm: _, priorities: __, ...scenario }: Scenario): Sce
 function isolateOneZone(scenario: Scenario, duration: Duration): Cut {
   const { zones } = scenario.topology;
   const candidates = zones.filter(({ machines, clients = 0 }) => machines > 0 && clients > 0);
-  const isolated = candidates.find(({ name }) => name === findLeaderZone(scenario)) ?? candidates[0];
+  const isolated =
+    candidates.find(({ name }) => name === findLeaderZone(scenario)) ?? candidates[0];
   const others = zones.filter((zone) => zone !== isolated).map((zone) => zone.name);
   if (isolated === undefined || others.length < 2) {
     throw new RangeError(
@@ -91,7 +96,12 @@ function stretchScenario(scenario: Scenario, seed: number, partition: Cut): Scen
     ...operation,
     at: Math.round((operation.at * length) / script.length),
   }));
-  const { workload, tenants = [] } = scriptedScenario(scenario, baseCase, { ...script, operations }, "");
+  const { workload, tenants = [] } = scriptedScenario(
+    scenario,
+    baseCase,
+    { ...script, operations },
+    "",
+  );
   return mapBaseCase(scenario, (base) => ({
     ...base,
     ...(workload && { workload }),

@@ -1,7 +1,10 @@
 import type { TradeOff, TradeOffs } from "../../../properties/comparison-result.ts";
 import { countOf, lengthText } from "../../../properties/number-text.ts";
-import { formatComparisonMetric, formatSystemMetric } from "../../../reports/comparison/metric-labels.ts";
 import { describeControl, describeSetup } from "../../../reports/comparison/column-text.ts";
+import {
+  formatComparisonMetric,
+  formatSystemMetric,
+} from "../../../reports/comparison/metric-labels.ts";
 import { summarizeTradeOff } from "../../../reports/comparison/trade-offs.ts";
 import { measureTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
@@ -19,7 +22,7 @@ import {
 import { systemToJson, toValues } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { formatCompareProgress, runComparison } from "./run-comparison.ts";
-import { labelLines, splitSystemName } from "./table.ts";
+import { renderColumnNotes, splitSystemName } from "./table.ts";
 
 /**
  * `--pacelc`: shows what each system gives up during a network partition (availability or
@@ -83,10 +86,7 @@ function renderText(
   };
   const columns: readonly Column[] = [
     ["", ({ name }) => splitSystemName(name)],
-    [
-      "in a partition gives up",
-      (system) => formatSacrifices(system, "inCut"),
-    ],
+    ["in a partition gives up", (system) => formatSacrifices(system, "inCut")],
     ["minority writes", ({ inCut }) => formatMetricCell(inCut, "writeAvailabilityMinority")],
     ["minority reads", ({ inCut }) => formatMetricCell(inCut, "readAvailabilityMinority")],
     ["majority writes", ({ inCut }) => formatMetricCell(inCut, "writeAvailabilityMajority")],
@@ -123,7 +123,7 @@ function renderText(
     ),
     "\n",
     renderColumns([headings, ...rows], widths),
-    `\n${renderFields(systems.flatMap(listColumnNotes), width)}`,
+    `\n${renderColumnNotes(systems, listColumnNotes, paint, width)}`,
     classifications.length === 0
       ? ""
       : `\npublished PACELC classifications\n${renderFields([...new Map(classifications)], width)}`,
@@ -142,9 +142,9 @@ function describeBaseline({ writeLatencyP50, readLatencyP50 }: TradeOffs["baseli
   return [["latency", text] as const];
 }
 
-function listColumnNotes({ name, inCut, otherwise }: TradeOff) {
+function listColumnNotes({ inCut, otherwise }: TradeOff) {
   const controls = Object.entries({ "in a partition": inCut.control, normally: otherwise.control });
-  return labelLines(name, [
+  return ([
     ...describeSetup(inCut),
     ...controls.flatMap(([run, control]) =>
       control?.decides.includes("linearizable") ? [`${describeControl(control)}, ${run}`] : [],

@@ -1,22 +1,22 @@
-import { explainNotComparable } from "../../../scenarios/comparison/comparable.ts";
 import { findBaseCase } from "../../../scenarios/comparison/base-case.ts";
-import { distributeChanges } from "../../../scenarios/comparison/setting-changes.ts";
-import type { WorkloadOverrides } from "../../../scenarios/engine/overrides/workload-overrides.ts";
-import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
-import { at } from "../../../sim/kernel/time.ts";
-import { parseDuration } from "../../../sim/parts/duration-text.ts";
-import { readFaultFlags, rejectLateFaults } from "../../options/fault-flags.ts";
-import { parseChanges } from "../../options/settings.ts";
+import { explainNotComparable } from "../../../scenarios/comparison/comparable.ts";
 import type { CompareOptions, Contender } from "../../../scenarios/comparison/compare.ts";
 import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
+import { distributeChanges } from "../../../scenarios/comparison/setting-changes.ts";
+import type { WorkloadOverrides } from "../../../scenarios/engine/overrides/workload-overrides.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { databaseNames, listedSystems } from "../../../scenarios/systems/databases.ts";
+import { at } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/counted.ts";
+import { parseDuration } from "../../../sim/parts/duration-text.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import type { Io } from "../../io.ts";
+import { readFaultFlags, rejectLateFaults } from "../../options/fault-flags.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { type ChosenSeed, chooseSeed, parseSeedRange, type SeedRange } from "../../options/seed.ts";
+import { parseChanges } from "../../options/settings.ts";
 import {
   formatWorkloadArgs,
   type LoadFlags,

@@ -12,7 +12,7 @@ import { createPaint, getOutputWidth, renderFields } from "../../terminal/termin
 import { seedComparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { compareWithSeed, computeCompareExitCode } from "./single-seed.ts";
-import { labelLines, renderDifferencesTable, renderSeedsTable } from "./table.ts";
+import { renderColumnNotes, renderDifferencesTable, renderSeedsTable } from "./table.ts";
 
 /**
  * Runs the comparison with every seed in a range, and prints the means with confidence intervals.
@@ -62,7 +62,7 @@ export function compareSeeds(
         : `\n${paint.bold(`difference from ${baseline!.name}, paired by seed`)}\n`,
       others.length === 0 ? "" : renderDifferencesTable(others, paint, width),
       `\n${renderFields([["results", checkResultLegend]], width)}`,
-      `\n${renderFields(results.systems.flatMap(listColumnNotes), width)}`,
+      `\n${renderColumnNotes(results.systems, listColumnNotes, paint, width)}`,
       `replay: ${printable(replay)}\n`,
     ].join(""),
   );
@@ -70,9 +70,9 @@ export function compareSeeds(
 }
 
 function listColumnNotes(system: SystemOverSeeds) {
-  const { name, control } = system;
+  const { control } = system;
   const assumption =
     control &&
     `assumes ${control.setting}=${control.assumed}; on ${countOf(control.seeds, "seed")}, a violation disappears in a control run with ${control.value}`;
-  return labelLines(name, [...describeSetup(system), ...(assumption ? [assumption] : [])]);
+  return [...describeSetup(system), ...(assumption ? [assumption] : [])];
 }

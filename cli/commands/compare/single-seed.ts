@@ -1,7 +1,11 @@
 import type { ComparedSystem, Comparison } from "../../../properties/comparison-result.ts";
 import { countOf, lengthText } from "../../../properties/number-text.ts";
 import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
-import { describeEvents, describeSetup, listViolatedChecks } from "../../../reports/comparison/column-text.ts";
+import {
+  describeEvents,
+  describeSetup,
+  listViolatedChecks,
+} from "../../../reports/comparison/column-text.ts";
 import { describeInapplicableFaults } from "../../../reports/comparison/inapplicable-faults.ts";
 import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
@@ -17,7 +21,7 @@ import { updateStoreIndex } from "../stored/store-index.ts";
 import { comparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { formatCompareProgress, runComparison } from "./run-comparison.ts";
-import { labelLines, renderComparisonTable } from "./table.ts";
+import { renderColumnNotes, renderComparisonTable } from "./table.ts";
 
 /** Runs the comparison with one seed, prints the results and writes the report. */
 export function compareOnce(io: Io, request: CompareRequest): ExitCode {
@@ -112,23 +116,22 @@ function renderText(
   ];
   const inapplicableFaultsNote = describeInapplicableFaults(systems);
   if (inapplicableFaultsNote !== undefined) headerFields.push(["", inapplicableFaultsNote]);
-  headerFields.push(
-    ...notes.map((note) => ["note", note] as const),
-    ["served", `means successful within ${lengthText(deadline * 1_000)}, including retries`],
-  );
-  const columnNotes = systems.flatMap((system) =>
-    labelLines(system.name, [
-      ...describeSetup(system),
-      ...describeEvents(system, comparison),
-      ...listViolations(system),
-    ]),
-  );
+  headerFields.push(...notes.map((note) => ["note", note] as const), [
+    "served",
+    `means successful within ${lengthText(deadline * 1_000)}, including retries`,
+  ]);
+  const paint = createPaint(io.out, io, flags.color);
+  const listNotes = (system: ComparedSystem) => [
+    ...describeSetup(system),
+    ...describeEvents(system, comparison),
+    ...listViolations(system),
+  ];
   return [
     renderFields(headerFields, width),
     "\n",
-    renderComparisonTable(systems, createPaint(io.out, io, flags.color), width),
+    renderComparisonTable(systems, paint, width),
     `\n${renderFields([["results", checkResultLegend]], width)}`,
-    `\n${renderFields(columnNotes, width)}`,
+    `\n${renderColumnNotes(systems, listNotes, paint, width)}`,
     reportPath === undefined ? "" : `\nreport: ${reportPath}\n`,
     `replay: ${printable(replay)}\n`,
   ].join("");

@@ -5,17 +5,25 @@ import type {
   Interval,
   SystemOverSeeds,
 } from "../../../properties/comparison-result.ts";
-import { checkResultLabels, findCheck, formatCheckResult, getCheckResult, listCheckNames } from "../../../reports/comparison/check-names.ts";
+import {
+  checkResultLabels,
+  findCheck,
+  formatCheckResult,
+  getCheckResult,
+  listCheckNames,
+} from "../../../reports/comparison/check-names.ts";
 import {
   comparisonMetricLabels,
   formatComparisonMetric,
   formatMetricDifference,
   formatSystemMetric,
 } from "../../../reports/comparison/metric-labels.ts";
+import { printable } from "../../terminal/printable.ts";
 import {
   type Cell,
   type Paint,
   renderColumns,
+  renderFields,
   verdictSymbols,
   widestCell,
 } from "../../terminal/terminal.ts";
@@ -83,9 +91,19 @@ const createHeader = (
   ...systems.map(({ name }) => ({ text: splitSystemName(name), paint: paint.bold })),
 ];
 
-/** Makes fields of a column's notes. Only the first one has the column's name. */
-export const labelLines = (name: string, lines: readonly string[]) =>
-  lines.map((line, index) => [index === 0 ? name : "", line] as const);
+/** Renders each column's name, followed by its notes. */
+export const renderColumnNotes = <System extends { readonly name: string }>(
+  systems: readonly System[],
+  listNotes: (system: System) => readonly string[],
+  paint: Paint,
+  width: number,
+): string =>
+  systems
+    .map((system) => {
+      const notes = listNotes(system).map((note) => ["", note] as const);
+      return `${paint.bold(printable(system.name))}\n${renderFields(notes, width)}`;
+    })
+    .join("");
 
 /** Splits a name such as "mongodb:w:1+local" into three lines, so that more columns fit. */
 export function splitSystemName(name: string): readonly string[] {

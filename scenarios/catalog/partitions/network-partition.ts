@@ -14,6 +14,14 @@ import { dynamodb } from "../../systems/dynamodb.ts";
 
 const partition = { groups: [["a"], ["b", "c"]], from: seconds(5), until: seconds(15) };
 
+const createWorkload = (perSecond: number) =>
+  openLoop({
+    arrivals: poisson({ perSecond }),
+    writes: 0.5,
+    reads: "strong",
+    keys: zipf({ keys: 100, exponent: 0.99 }),
+  });
+
 /**
  * Zone a is isolated with its clients, which can reach only one of three replicas. Those clients
  * lose availability, but no client loses consistency, whichever side the leader is on.
@@ -41,16 +49,14 @@ export default scenario({
     ],
     ...region,
   },
-  workload: openLoop({
-    arrivals: poisson({ perSecond: 200 }),
-    writes: 0.5,
-    reads: "strong",
-    keys: zipf({ keys: 100, exponent: 0.99 }),
-  }),
+  workload: createWorkload(200),
   faults: [cut(partition)],
   duration: seconds(20),
   seeds: { first: 1, count: 200 },
 
+  // A comparison extends the partition to a minute. At this rate, it sends about as many requests
+  // as a single run.
+  compared: { system: dynamodb(), workload: createWorkload(60), expect: [] },
   cases: [
     {
       name: "leader in the minority",

@@ -11,10 +11,11 @@ import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
 import { checkKnownVersions } from "../transactions/known-versions.ts";
 import { checkRegisters } from "../transactions/registers.ts";
-import type {
-  RegisterOperation,
-  Transaction,
-  TransactionReport,
+import {
+  type RegisterOperation,
+  type Transaction,
+  type TransactionReport,
+  transactionModels,
 } from "../transactions/transaction-history.ts";
 import { mergeTokenAttempts } from "./single-item-operations.ts";
 
@@ -58,7 +59,12 @@ export const transactionsSerializable: HistoryProperty = {
     }
     // `rulesOut` is a consistency model that the anomaly violates. `called` is the anomaly's common
     // name, such as "write skew".
-    const worst = anomalies.find(({ rulesOut }) => rulesOut !== undefined);
+    // A cycle that needs real-time or session order violates only a stronger model.
+    const worst = anomalies.find(
+      ({ rulesOut }) =>
+        rulesOut !== undefined &&
+        transactionModels.indexOf(rulesOut) <= transactionModels.indexOf("serializable"),
+    );
     if (verdict !== "broken" || worst === undefined) {
       const reason = `checked ${counted(checked, "transaction")} and ${counted(transactions.length - checked, "single-item request")}`;
       return { verdict: verdict === "broken" ? "unknown" : verdict, checked, reason };

@@ -78,3 +78,12 @@ export function mapBaseCase(scenario: Scenario, change: (base: Case) => Case): S
     cases: scenario.cases.map((each) => (each === base ? change(base) : each)),
   };
 }
+
+/**
+ * A case of a scenario file has the file's workload at the case's own levels. The shared requests
+ * must not carry those levels into other columns.
+ */
+export const withoutColumnLevels = (scenario: Scenario): Scenario =>
+  findBaseCase(scenario).column?.level === undefined
+    ? scenario
+    : mapBaseCase(scenario, ({ workload: _, ...base }) => ({ ...base, column: { name: "" } }));

@@ -5,13 +5,13 @@ import {
   getSystemDriver,
   type SystemUnderTest,
 } from "../../properties/system-checks.ts";
-import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
+import { isRecorded, type Workload, withDefaultTable } from "../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { System, Zone } from "../../sim/kernel/system.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { getComparisonProfile } from "../systems/comparison-profiles.ts";
 import { findBaseCase, findLeaderZone, isBuiltIn, listWorkloads } from "./base-case.ts";
-import type { ConsistencyLevel } from "./consistency-level.ts";
+import { adaptWorkload, type ConsistencyLevel } from "./consistency-level.ts";
 import type { Contender } from "./contenders.ts";
 import { type TranslatedFaults, translateFaults } from "./fault-translation.ts";
 import { findCaseForSystem } from "./shared-world.ts";
@@ -25,6 +25,7 @@ export interface Column {
   /** Overrides of client settings, with the prefix "client.". */
   readonly clientChanges: Readonly<Record<string, string>>;
   readonly zones: readonly Zone[];
+  readonly table: string | undefined;
   /** How the column departs from the scenario, as lowercase phrases. */
   readonly notes: readonly string[];
   /** Why the system cannot run the workload. Absent if it can. */
@@ -40,7 +41,10 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
   const isClientSetting = ([name]: readonly [string, string]) => name.startsWith("client.");
   let system: System = ownCase?.system ?? contender.system;
   if (ownCase === undefined) system = withLeaderZone(system, scenario);
-  system = withLevelSettings(system, level, workloads.some(hasReadSteps));
+  // The case of a scenario file already has its write level, and the user's settings on top of it.
+  const { writes: _, ...readLevel } = level;
+  const pending = level === ownCase?.column?.level ? readLevel : level;
+  system = withLevelSettings(system, pending, workloads.some(hasReadSteps));
   system = applyChanges(system, Object.fromEntries(entries.filter((one) => !isClientSetting(one))));
   const { zones } = scenario.topology;
   const fitted = isBuiltIn(scenario)
@@ -53,7 +57,9 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
     client: (ownCase ?? findBaseCase(scenario)).client,
     clientChanges: Object.fromEntries(entries.filter(isClientSetting)),
     zones: fitted?.zones ?? zones,
+    table: contender.table,
     notes: [
+      ...(contender.table === undefined ? [] : ["one on-demand table, with transactions"]),
       ...(fitted === undefined ? [] : [fitted.reason]),
       ...new Set(workloads.flatMap((each) => describeReplacedLevels(each, system, level))),
     ],
@@ -118,9 +124,13 @@ function explainUnsupported(
   const { readLevelSetting } = getComparisonProfile(system);
   if (reads !== "strong" && readLevelSetting === undefined && hasReadSteps(workload))
     return `the reads of a read-modify-write cannot use the level ${reads}`;
-  if (isRecorded(workload) || !workload.mix.transaction) return undefined;
+  const isInteractive = isRecorded(workload)
+    ? workload.arrivals.log.calls?.some(({ kind }) => kind === "transaction")
+    : workload.mix.transaction;
+  if (!isInteractive) return undefined;
   if (isolation === undefined) return "it has no interactive transactions";
-  return workload.transactions?.locks && !locksReads ? "it has no locking reads" : undefined;
+  const locks = !isRecorded(workload) && workload.transactions?.locks;
+  return locks && !locksReads ? "it has no locking reads" : undefined;
 }
 
 function describeReplacedLevels(
@@ -148,6 +158,12 @@ function describeReplacedLevels(
   }
   return notes;
 }
+
+/** Rewrites a workload for the column's levels and table. */
+export const adaptColumnWorkload = (
+  workload: Workload,
+  { system, level, table }: Column,
+): Workload => withDefaultTable(adaptWorkload(workload, level, getSystemDriver(system)), table);
 
 /** Translates faults that name the base case's machines to the machines of a column. */
 export function translateColumnFaults(

@@ -27,9 +27,15 @@ import { tool, version } from "../engine/runner/version.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
 import { getComparisonProfile } from "../systems/comparison-profiles.ts";
-import { computeSettleTime, describeIgnoredCases, isBuiltIn } from "./base-case.ts";
-import { type Column, setUpColumn, translateColumnFaults } from "./column.ts";
-import { adaptCall, adaptWorkload } from "./consistency-level.ts";
+import {
+  computeSettleTime,
+  describeIgnoredCases,
+  isBuiltIn,
+  withoutColumnLevels,
+} from "./base-case.ts";
+import { assignTable } from "./call-table.ts";
+import { adaptColumnWorkload, type Column, setUpColumn, translateColumnFaults } from "./column.ts";
+import { adaptCall } from "./consistency-level.ts";
 import type { Contender } from "./contenders.ts";
 import { describeShortFault, extendLeaderFault } from "./fault-duration.ts";
 import { createRunMonitor, withRunMonitor } from "./run-monitor.ts";
@@ -69,11 +75,12 @@ type World = SharedWorld & { readonly window: number };
  * @throws RangeError with a user-facing message if the scenario cannot be deployed on a system
  */
 export function compare(
-  source: Scenario,
+  input: Scenario,
   contenders: readonly Contender[],
   options: CompareOptions,
 ): Comparison {
   const { seed, keepsFaults = false, onProgress } = options;
+  const source = withoutColumnLevels(input);
   const columns = contenders.map((each) => inColumn(each, () => setUpColumn(source, each)));
   const systems = listTimedSystems(columns, options);
   const extension =
@@ -196,24 +203,25 @@ function runColumn(
 /** Builds a scenario that replays the shared requests on the column's system and machines. */
 function buildColumnScenario(
   { scenario, like, script }: World,
-  { system, level, client = {}, zones }: Column,
+  column: Column,
   faults: readonly FaultSpec[],
 ): Scenario {
+  const { system, level, client = {}, zones, table } = column;
   const driver = getSystemDriver(system);
   const { workload = scenario.workload, tenants = scenario.tenants ?? [] } = like;
   const columnCase = {
     system,
     client,
     expect: [],
-    ...(workload && { workload: adaptWorkload(workload, level, driver) }),
+    ...(workload && { workload: adaptColumnWorkload(workload, column) }),
     tenants: tenants.map((each) => ({
       ...each,
-      workload: adaptWorkload(each.workload, level, driver),
+      workload: adaptColumnWorkload(each.workload, column),
     })),
   };
   const operations = script.operations.map((operation) => ({
     ...operation,
-    call: adaptCall(operation.call, level, driver),
+    call: adaptCall(table ? assignTable(operation.call, table) : operation.call, level, driver),
   }));
   return scriptedScenario(scenario, columnCase, { ...script, zones, operations, faults }, "");
 }

@@ -42,6 +42,8 @@ export interface Contender {
   readonly changes?: Readonly<Record<string, string>>;
   /** The scenario's case that this contender stands for. It supplies the client settings. */
   readonly ownCase?: Case;
+  /** The table for requests that name none, if the system requires one. */
+  readonly table?: string;
 }
 
 /**
@@ -121,7 +123,9 @@ async function loadSystem(scenario: Scenario, listed: ListedSystem): Promise<Con
   );
   if (ownCase !== undefined) return fromCase(name, ownCase);
   const needsTable = indexes.length > 0 || usesTransactions(scenario);
-  return { name, system: needsTable && loadWithTable ? await loadWithTable(indexes) : system };
+  if (!needsTable || loadWithTable === undefined) return { name, system };
+  const table = listWorkloads(scenario)[0]?.table ?? "items";
+  return { name, system: await loadWithTable(table, indexes), table };
 }
 
 const usesTransactions = (scenario: Scenario): boolean =>

@@ -21,8 +21,8 @@ export function buildCounterexample(
   const core = operations.filter(
     ({ request, key }) => requests.includes(request) && reason.includes(` of ${key} is `),
   );
-  const bounds = describeCounterBounds(core, history);
-  if (bounds !== undefined) return { operations: core.map(summarizeOperation), bounds };
+  const impossible = findImpossibleCount(core, history);
+  if (impossible !== undefined) return impossible;
   const isTooSmall = core.length === 1 && core[0]!.siblings === undefined;
   const conflict = isTooSmall && stale !== undefined ? [stale] : core;
   const reads = conflict.filter(({ kind }) => kind === "get");
@@ -39,20 +39,22 @@ export function buildCounterexample(
 }
 
 /** Explains an impossible counter value, which depends on more increments than can be listed. */
-function describeCounterBounds(
+function findImpossibleCount(
   core: readonly Operation[],
   history: readonly Operation[],
-): string | undefined {
+): Pick<LinearizabilityResult, "operations" | "bounds"> | undefined {
   const counter = groupByCounter(history).get(core[0]?.key ?? "");
   if (counter === undefined) return undefined;
   for (const operation of core.filter(({ outcome }) => outcome === "ok")) {
     const { min, max } = findCounterBounds(operation, counter);
     const value = Number(operation.result ?? 0);
     const earlier = counted(operation.kind === "update" ? min - 1 : min, "increment");
-    if (value < min)
-      return `${earlier} had been acknowledged before it started, so it must return at least ${min}, not ${value}`;
-    if (value > max)
-      return `only ${counted(max, "increment")} had been sent when it ended, so it cannot return ${value}`;
+    if (value >= min && value <= max) continue;
+    const bounds =
+      value < min
+        ? `${earlier} had been acknowledged before this request started, so it must return at least ${min}`
+        : `only ${counted(max, "increment")} had been sent when this request ended`;
+    return { operations: [summarizeOperation(operation)], bounds };
   }
   return undefined;
 }

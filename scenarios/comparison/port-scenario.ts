@@ -1,12 +1,9 @@
 /** Moves a scenario to another database, for `quorate run --system`. */
 
-import { getSystemDriver } from "../../properties/system-checks.ts";
-import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { computeSettleTime, findBaseCase } from "./base-case.ts";
-import { type Column, setUpColumn, translateColumnFaults } from "./column.ts";
+import { computeSettleTime, findBaseCase, withoutColumnLevels } from "./base-case.ts";
+import { adaptColumnWorkload, setUpColumn, translateColumnFaults } from "./column.ts";
 import { explainNotComparable } from "./comparable.ts";
-import { adaptWorkload } from "./consistency-level.ts";
 import { loadContenders } from "./contenders.ts";
 
 /**
@@ -29,7 +26,7 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
   const { ownCase, name } = contender;
   // A user's own case for this system keeps its workload, faults and expectations.
   const isUsersCase = ownCase !== undefined && scenario.topic === undefined;
-  const base = isUsersCase ? ownCase : findBaseCase(scenario);
+  const base = isUsersCase ? ownCase : findBaseCase(withoutColumnLevels(scenario));
   const { answer: _, compared: __, about: ___, figures: ____, ...rest } = scenario;
   const {
     workload = scenario.workload,
@@ -52,9 +49,12 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
     ...rest,
     claims: [],
     topology: { ...scenario.topology, zones: column.zones },
-    ...(workload && { workload: portWorkload(workload, column) }),
+    ...(workload && { workload: adaptColumnWorkload(workload, column) }),
     ...(tenants && {
-      tenants: tenants.map((each) => ({ ...each, workload: portWorkload(each.workload, column) })),
+      tenants: tenants.map((each) => ({
+        ...each,
+        workload: adaptColumnWorkload(each.workload, column),
+      })),
     }),
     faults: translated.faults,
     duration: base.duration ?? scenario.duration,
@@ -63,9 +63,6 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
     cases: [portedCase],
   };
 }
-
-const portWorkload = (workload: Workload, { system, level }: Column): Workload =>
-  adaptWorkload(workload, level, getSystemDriver(system));
 
 /** A run always checks the system's guarantees, so no expectation has to name them. */
 function dropExpectations(

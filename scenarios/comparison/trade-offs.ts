@@ -9,7 +9,7 @@ import type { Scenario } from "../engine/scenario.ts";
 import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
 import { listedSystems } from "../systems/databases.ts";
 import { singleCopy } from "../systems/single-copy.ts";
-import { findLeaderZone, mapBaseCase } from "./base-case.ts";
+import { findLeaderZone, mapBaseCase, withoutColumnLevels } from "./base-case.ts";
 import { setUpColumn } from "./column.ts";
 import { type CompareOptions, type Contender, compare, listTimedSystems } from "./compare.ts";
 import { computeFaultDuration } from "./fault-duration.ts";
@@ -30,7 +30,7 @@ export function measureTradeOffs(
   contenders: readonly Contender[],
   options: CompareOptions,
 ): TradeOffs {
-  const faultFree = withoutFaults(scenario);
+  const faultFree = withoutFaults(withoutColumnLevels(scenario));
   const normalOperation = compare(faultFree, contenders, options);
   const columns = contenders.map((contender) => setUpColumn(faultFree, contender));
   const duration = computeFaultDuration(listTimedSystems(columns, options));

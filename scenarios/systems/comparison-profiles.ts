@@ -30,7 +30,7 @@ export interface ComparisonProfile {
   /** Adapts the machines of a built-in scenario, which was written for another configuration. */
   fitZones?(zones: readonly Zone[], settings: SettingValues): FittedZones | undefined;
   /** Loads the deployment that has transactions and indexes, if the default one lacks them. */
-  loadWithTable?(indexes: readonly QueriedIndex[]): Promise<SystemUnderTest>;
+  loadWithTable?(name: string, indexes: readonly QueriedIndex[]): Promise<SystemUnderTest>;
 }
 
 interface FittedZones {
@@ -43,14 +43,13 @@ const resizeZones = (zones: readonly Zone[], resize: (machines: number) => numbe
 
 const profiles: Readonly<Record<string, ComparisonProfile>> = {
   dynamodb: {
-    async loadWithTable(indexes) {
+    async loadWithTable(name, indexes) {
       const { fleet } = await import("./dynamodb.ts");
-      // Requests that name no table go to the table with the empty name.
       const table = {
-        name: "",
+        name,
         capacity: { mode: "on-demand" },
         partitions: 1,
-        indexes: indexes.map(({ name, key }) => ({ name, key, partitions: 1 })),
+        indexes: indexes.map((index) => ({ name: index.name, key: index.key, partitions: 1 })),
       } as const;
       return fleet({ tables: [table], transactions: true });
     },

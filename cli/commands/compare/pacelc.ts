@@ -144,10 +144,10 @@ function describeBaseline({ writeLatencyP50, readLatencyP50 }: TradeOffs["baseli
 
 function listColumnNotes({ inCut, otherwise }: TradeOff) {
   const controls = Object.entries({ "in a partition": inCut.control, normally: otherwise.control });
-  return ([
+  return [
     ...describeSetup(inCut),
     ...controls.flatMap(([run, control]) =>
       control?.decides.includes("linearizable") ? [`${describeControl(control)}, ${run}`] : [],
     ),
-  ]);
+  ];
 }

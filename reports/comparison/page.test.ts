@@ -46,7 +46,7 @@ const comparison: Comparison = {
 
 test("the page starts with the findings, and databases that behaved the same share a sentence", (t) => {
   t.deepEqual(summarizeComparison(comparison), [
-    "one and three rejected writes on the minority side of the network partition; the history was linearizable.",
+    "one and three rejected writes on the minority side of the network partition; the history was linearizable, which is not guaranteed.",
     "two accepted writes on both sides of the network partition; 3 keys diverged.",
   ]);
   const page = renderComparison(comparison, "npx quorate compare s --seed 7");
@@ -64,7 +64,7 @@ test("the scenario's checks come first and name the databases that violate them"
       systems: [{ ...refusing, ...moves("holds") }, { ...taking, ...moves(verdict) }, refusing],
     })[0];
   t.is(said("broken"), "Money moves once: violated on two.");
-  t.is(said("holds"), "Money moves once: holds on every database that responded.");
+  t.is(said("holds"), "Money moves once: not violated on any database in this run.");
 });
 
 test("write availability is reported for both sides of a network partition", (t) => {
@@ -79,7 +79,7 @@ test("write availability is reported for both sides of a network partition", (t)
   };
   t.is(said(0, 1), "one rejected writes on the minority side of the network partition");
   t.is(said(1, 0), "one accepted writes only on the minority side of the network partition");
-  t.is(said(0, 0), "one accepted no writes on either side of the network partition");
+  t.is(said(0, 0), "one accepted almost no writes on either side of the network partition");
   t.is(said(1, 1), "one accepted writes on both sides of the network partition");
 });
 
@@ -94,4 +94,47 @@ test("a missing metric is shown as a dash, and client values are escaped", (t) =
   const shown = page.replace(/<script[\s\S]*?<\/script>/g, "");
   t.true(shown.includes("&lt;b&gt;k&lt;/b&gt;"));
   t.notRegex(shown, /<i>|NaN|undefined|\[object/);
+});
+
+test("the page separates guaranteed from not seen, and shows each column's setup and assumptions", (t) => {
+  const setup = { machines: { a: 1, b: 2 }, settings: { hints: "<off>" }, faults: [], notes: [] };
+  const page = renderComparison(
+    {
+      ...comparison,
+      systems: [
+        {
+          ...refusing,
+          linearizable: { ...refusing.linearizable, result: "guaranteed" },
+          figures: { longestOutage: { value: 9_000, unit: "ms" } },
+          atLeast: ["longestOutage"],
+          leadership: { title: "primary", first: ["x"], takeovers: [{ machine: "y", at: 2e6 }] },
+          setup,
+        },
+        { ...refusing, name: "lucky" },
+        { ...refusing, name: "absent", figures: {}, notComparable: "it has no transactions" },
+        {
+          ...taking,
+          control: {
+            setting: "skew",
+            assumed: "10ms",
+            value: "0s",
+            decides: ["linearizable"],
+            figures: {},
+          },
+        },
+      ],
+    },
+    "x",
+  ).replace(/<script[\s\S]*?<\/script>/g, "");
+  const row = /<span class="soft">linearizable[\s\S]*?<\/tr>/.exec(page)?.[0] ?? "";
+  t.regex(row, />guaranteed<.*>not seen<.*<b>–<\/b>.*>violated\*</);
+  for (const text of [
+    "at least 9",
+    "3 nodes (a: 1, b: 2); settings hints=&lt;off&gt;",
+    "primary on x; y took over at 2.0",
+    "not compared, because it has no transactions",
+    "assumes skew=10ms; a control run with 0s does not violate",
+  ]) {
+    t.true(page.includes(text), text);
+  }
 });

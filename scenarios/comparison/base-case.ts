@@ -80,10 +80,10 @@ export function mapBaseCase(scenario: Scenario, change: (base: Case) => Case): S
 }
 
 /**
- * A case of a scenario file has the file's workload at the case's own levels. The shared requests
- * must not carry those levels into other columns.
+ * A case of a scenario file has the file's workload with the case's own levels and table. The
+ * shared requests must not carry those into other columns.
  */
 export const withoutColumnLevels = (scenario: Scenario): Scenario =>
-  findBaseCase(scenario).column?.level === undefined
+  findBaseCase(scenario).column === undefined
     ? scenario
-    : mapBaseCase(scenario, ({ workload: _, ...base }) => ({ ...base, column: { name: "" } }));
+    : mapBaseCase(scenario, ({ workload: _, column: __, ...base }) => base);

@@ -10,6 +10,7 @@ import type {
 } from "../../properties/comparison-result.ts";
 import { acknowledgedWritesSurvive } from "../../properties/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../properties/histories/linearizable.ts";
+import { noStaleReads } from "../../properties/histories/no-stale-reads.ts";
 import { transactionsSerializable } from "../../properties/histories/transactions-serializable.ts";
 import type { HistoryProperty, Measures } from "../../properties/property.ts";
 import type { CaseResult } from "../../properties/result.ts";
@@ -32,12 +33,7 @@ interface ColumnRun {
 }
 
 /** Checks that hold for single-item requests on any linearizable store, if they hold on one. */
-const impliedByLinearizability = [
-  "money-moves-once",
-  "no-lost-updates",
-  "no-stale-reads",
-  "sums-are-constant",
-];
+const impliedByLinearizability = ["money-moves-once", "no-lost-updates", "sums-are-constant"];
 
 export function runComparedChecks(run: ColumnRun): Pick<ComparedSystem, "linearizable" | "checks"> {
   const { world, history, stale } = run;
@@ -55,9 +51,10 @@ export function runComparedChecks(run: ColumnRun): Pick<ComparedSystem, "lineari
   );
   const explain = (property: HistoryProperty): string | undefined => {
     const isImplied =
-      !hasTransactions &&
-      impliedByLinearizability.includes(property.name) &&
-      expectations.some((each) => each.property === property && each.expected === "holds");
+      property.name === noStaleReads.name ||
+      (!hasTransactions &&
+        impliedByLinearizability.includes(property.name) &&
+        expectations.some((each) => each.property === property && each.expected === "holds"));
     return isImplied ? notLinearizable : (explainMissingGuarantee(property, run) ?? weakWrites);
   };
   const properties = [

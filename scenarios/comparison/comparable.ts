@@ -18,6 +18,8 @@ export function explainNotComparable(scenario: Scenario): string | undefined {
   if (listedNames.length === 0 && topic === undefined) return undefined;
   if (listedNames.length === 0) return `is about ${names.join(" and ")}, which is not a database`;
   const [first] = cases;
+  // A scenario file describes a workload for any system.
+  if (first?.column !== undefined) return undefined;
   const usesTables = [first?.workload ?? workload, ...listTenantWorkloads(first, tenants)].some(
     (load) => load?.table !== undefined,
   );

@@ -9,9 +9,11 @@ import { listedSystems } from "../systems/databases.ts";
 import { explainNotComparable } from "./comparable.ts";
 import { compare } from "./compare.ts";
 import { checkLinearizable, countDivergentKeys, findStaleReads } from "./consistency.ts";
+import { parseConsistencyLevel } from "./consistency-level.ts";
+import { countRepeatedIncrements } from "./counters.ts";
 import { computeConfidenceInterval } from "./seed-statistics.ts";
 import { buildSharedWorld } from "./shared-world.ts";
-import { measureWriteOutage } from "./write-outage.ts";
+import { endsDuringOutage, measureWriteOutage } from "./write-outage.ts";
 import { findPartitionSide, findZonePartitions } from "./zone-partitions.ts";
 
 const zones = ["a", "b", "c"].map((name) => ({ name, machines: 2 }));
@@ -75,7 +77,7 @@ test("a key is divergent if both sides of a partition acknowledged writes to it"
   t.is(countDivergentKeys([mine], [], zoneOf), undefined);
 });
 
-test("the counterexample shows an acknowledged write and a later read that misses it", (t) => {
+test("the counterexample shows the write that was read, the later write, and the read", (t) => {
   const [old, write] = [operation("in-a", "put", 1, [0, 1]), operation("in-a", "put", 2, [2, 3])];
   const read = operation("in-b", "get", 1, [4, 5]);
   const stale = findStaleReads([old, write, read]);
@@ -84,7 +86,7 @@ test("the counterexample shows an acknowledged write and a later read that misse
   t.is(verdict, "broken");
   t.deepEqual(
     operations.map(({ request }) => request),
-    [write.request, read.request],
+    [old.request, write.request, read.request],
   );
   const current = operation("in-b", "get", 2, [4, 5]);
   t.is(checkLinearizable([old, write, current], []).verdict, "holds");
@@ -157,4 +159,64 @@ test("a mean over several seeds has a Student's t confidence interval", (t) => {
   t.true(Math.abs(high - 4.963) < 0.001);
   t.true(Math.abs(low - 1.037) < 0.001);
   t.deepEqual(computeConfidenceInterval([7], "ms"), { mean: 7, unit: "ms", seeds: 1 });
+});
+
+const increment = (result: number | undefined, times: readonly [number, number], more = {}) =>
+  ({
+    ...operation("in-a", "put", 1, times),
+    kind: "update",
+    result,
+    outcome: result === undefined ? "info" : "ok",
+    ...more,
+  }) as Operation;
+
+test("an increment counts as applied twice if the counter exceeds the requests sent so far", (t) => {
+  const timedOut = increment(undefined, [1, 2]);
+  const retry = (result: number) => increment(result, [2, 3], { retryOf: timedOut.request });
+  t.is(countRepeatedIncrements({ operations: [timedOut, retry(1)] }), 0);
+  t.is(countRepeatedIncrements({ operations: [timedOut, retry(2)] }), 1);
+  // A later increment that was never applied does not hide the repetition.
+  const later = [increment(undefined, [4, 5]), operation("in-b", "get", 2, [6, 7])];
+  t.is(countRepeatedIncrements({ operations: [timedOut, retry(2), ...later] }), 1);
+  t.is(countRepeatedIncrements({ operations: [operation("in-a", "put", 1, [1, 2])] }), undefined);
+});
+
+test("the counterexample of a counter says how many increments came before", (t) => {
+  const history = [increment(1, [1, 2]), increment(2, [3, 4]), increment(2, [5, 6])];
+  const { verdict, bounds, operations } = checkLinearizable(history, []);
+  t.is(verdict, "broken");
+  t.regex(bounds!, /^2 increments had been acknowledged before .* at least 3$/);
+  t.like(operations, [{ request: history[2]!.request, returned: 2 }]);
+});
+
+test("a value that the real system does not return is no evidence against it", (t) => {
+  const increments = [increment(1, [1, 2]), increment(1, [3, 4])];
+  const check = (value: number) =>
+    checkLinearizable([...increments, operation("in-b", "get", value, [5, 6])], [], true).verdict;
+  t.is(check(2), "holds");
+  t.is(check(1), "broken");
+});
+
+test("an outage is a lower bound if the workload ends during it", (t) => {
+  const write = operation("in-a", "put", 1, [1, 1.1]);
+  const stuck = { ...operation("in-a", "put", 2, [2, 8]), outcome: "info" } as Operation;
+  const resumed = operation("in-a", "put", 3, [8, 8.5]);
+  t.true(endsDuringOutage([write, stuck], seconds(9), false, seconds(1)));
+  t.false(endsDuringOutage([write, stuck, resumed], seconds(9), false, seconds(1)));
+});
+
+test("two levels name the write level and the read level, or are rejected", (t) => {
+  const driver = {
+    reads: { strong: "weaker", eventual: "weaker", local: "weaker", majority: "weaker" },
+    writes: { "w:1": "weaker", "w:2": "weaker", majority: "weaker" },
+  } as const;
+  const parse = (text: string) => parseConsistencyLevel(text, driver);
+  t.deepEqual(parse("w:1+majority"), { writes: "w:1", reads: "majority" });
+  t.deepEqual(parse("majority+local"), { writes: "majority", reads: "local" });
+  t.deepEqual(parse("local+w:1"), { writes: "w:1", reads: "local" });
+  t.deepEqual(parse("majority"), { writes: "majority", reads: "majority" });
+  for (const text of ["w:1+w:2", "w:1+local+majority"])
+    t.throws(() => parse(text), {
+      message: /expected one level, or a write level and a read level/,
+    });
 });

@@ -12,7 +12,7 @@ import type { System } from "../../sim/kernel/system.ts";
 import { didYouMean } from "../../sim/parts/nearest.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { getComparisonProfile } from "../systems/comparison-profiles.ts";
+import { defaultTable, getComparisonProfile } from "../systems/comparison-profiles.ts";
 import {
   findListedSystem,
   type ListedSystem,
@@ -102,6 +102,7 @@ const fromCase = (name: string, ownCase: Case): Contender => ({
   system: toSystemUnderTest(ownCase.system),
   ownCase,
   ...(ownCase.column?.level && { level: ownCase.column.level }),
+  ...(ownCase.column && ownCase.workload?.table && { table: ownCase.workload.table }),
 });
 
 const toSystemUnderTest = (system: System): SystemUnderTest =>
@@ -124,7 +125,7 @@ async function loadSystem(scenario: Scenario, listed: ListedSystem): Promise<Con
   if (ownCase !== undefined) return fromCase(name, ownCase);
   const needsTable = indexes.length > 0 || usesTransactions(scenario);
   if (!needsTable || loadWithTable === undefined) return { name, system };
-  const table = listWorkloads(scenario)[0]?.table ?? "items";
+  const table = listWorkloads(scenario)[0]?.table ?? defaultTable;
   return { name, system: await loadWithTable(table, indexes), table };
 }
 

@@ -32,9 +32,26 @@ export function translateFaults(
       return name;
     };
     const renamed = renameFaultTargets(spec, translateName);
-    return isApplicable ? [renamed] : [];
+    if (!isApplicable) return [];
+    const isSameEntry = Object.values(from.entry).join() === Object.values(to.entry).join();
+    return [isSameEntry ? renamed : moveBehindDriver(renamed, to)];
   });
   return { faults, lacks: [...lacks] };
+}
+
+/**
+ * A driver is a library in the client's process, so no network lies between the two. A fault on the
+ * link between clients and their entry point therefore moves to the driver's links to the servers.
+ */
+function moveBehindDriver(spec: FaultSpec, { machines }: Deployment): FaultSpec {
+  if (!("between" in spec) || spec.between === undefined) return spec;
+  const [clients, entries] = spec.between;
+  const isInProcess =
+    clients.every((name) => name.startsWith("clients-")) &&
+    entries.every((name) => name.startsWith("driver-"));
+  return isInProcess
+    ? { ...spec, between: [entries, findFaultTargets(machines, []).storage] }
+    : spec;
 }
 
 /**

@@ -33,6 +33,9 @@ export interface ComparisonProfile {
   loadWithTable?(name: string, indexes: readonly QueriedIndex[]): Promise<SystemUnderTest>;
 }
 
+/** The table of a workload that names none, on a system from `loadWithTable`. */
+export const defaultTable = "items";
+
 interface FittedZones {
   readonly zones: readonly Zone[];
   readonly reason: string;

@@ -14,9 +14,9 @@ import type { RequestId } from "./operation.ts";
 
 /**
  * Number of recent transfer IDs that an account keeps. This exceeds the number that can arrive
- * while one transfer's outcome is unknown.
+ * while one transfer's outcome is unknown, which can last minutes during an outage.
  */
-const maxTransferIds = 100;
+const maxTransferIds = 1_000;
 
 /**
  * Parses an account value such as "97 t12 t8": the balance, followed by the latest transfer IDs.

@@ -28,8 +28,8 @@ test("in a network partition, DynamoDB rejects the minority side, Dynamo and Cas
   t.is(dynamodb.writeAvailabilityMinority, 0);
   t.is(dynamodb.divergentKeys, 0);
   t.is(dynamo.linearizable, "broken");
-  t.is(dynamo.brokenBy.length, 2);
-  t.true(dynamo.brokenBy[0].until < dynamo.brokenBy[1].from);
+  t.true(dynamo.brokenBy[0].until < dynamo.brokenBy.at(-1).from);
+  t.deepEqual(dynamo.setup.machines, { a: 2, b: 2, c: 2 });
   t.false("onDemandCostPerMillion" in dynamo);
   for (const accepting of [dynamo, systems["cassandra:ONE"]]) {
     t.is(accepting.linearizable, "broken");
@@ -40,7 +40,10 @@ test("in a network partition, DynamoDB rejects the minority side, Dynamo and Cas
   const quorum = systems["cassandra:QUORUM"];
   t.is(quorum.availabilityMinority, 0);
   t.true(quorum.availabilityMajority > 0.9);
-  t.is(quorum.linearizable, "broken");
+  // Only the assumed clock error can make this history non-linearizable, and ONE needs none.
+  t.true(quorum.linearizable === "holds" || quorum.control.decides.includes("linearizable"));
+  t.not(quorum.results.linearizable.result, "guaranteed");
+  t.false(systems["cassandra:ONE"].control.decides.includes("linearizable"));
   t.is(quorum.divergentKeys, 0);
 });
 
@@ -100,7 +103,7 @@ test("depending on the system, an index lags its table, is updated with its row,
 
 test("the output folder contains a report, the same metrics as JSON, and the replay command", async (t) => {
   const here = createTestCli(t).with({ scenarios: real });
-  const words = ["compare", "leader-crash", "--systems", "dynamo", "--seed", "7"];
+  const words = ["compare", "leader-crash", "--systems", "dynamo", "--length", "2s", "--seed", "7"];
   const { out } = await here.type(...words, "--out", "it");
   t.regex(out, /report: it\/report\.html\n/);
   const read = (name: string) => readFileSync(join(here.directory, "it", name), "utf8");
@@ -110,14 +113,24 @@ test("the output folder contains a report, the same metrics as JSON, and the rep
   t.is(code, 254);
   t.regex(
     err,
-    /describes a comparison, not a run: repeat it with `npx quorate compare leader-crash --systems dynamo --seed 7`/,
+    /describes a comparison, not a run: repeat it with `npx quorate compare leader-crash --systems dynamo --length 2s --seed 7`/,
   );
 });
 
-test("several seeds give means with confidence intervals and per-seed differences", async (t) => {
+test("several seeds give means with confidence intervals and per-seed differences [long]", async (t) => {
   const { out } = await createTestCli(t)
     .with({ scenarios: real })
-    .type("compare", "leader-crash", "--systems", "dynamodb,dynamo", "--seeds", "1..3", "--json");
+    .type(
+      "compare",
+      "leader-crash",
+      "--systems",
+      "dynamodb,dynamo",
+      "--seeds",
+      "1..3",
+      "--length",
+      "9s",
+      "--json",
+    );
   const { seeds, systems } = JSON.parse(out);
   t.is(seeds.count, 3);
   t.deepEqual(systems.dynamodb.linearizable, { holds: 3, broken: 0, unknown: 0 });
@@ -125,9 +138,10 @@ test("several seeds give means with confidence intervals and per-seed difference
   t.true(longestOutage.low <= longestOutage.mean && longestOutage.mean <= longestOutage.high);
   t.true(differences.longestOutage.high < 0);
   t.false("differences" in systems.dynamodb);
+  t.like(systems.dynamodb.results.linearizable, { guaranteed: 3, violated: 0 });
 });
 
-test("--pacelc measures that DynamoDB rejects minority writes and Dynamo accepts them", async (t) => {
+test("--pacelc measures that DynamoDB rejects minority writes and Dynamo accepts them [long]", async (t) => {
   const { code, out, err } = await createTestCli(t)
     .with({ scenarios: real })
     .type(

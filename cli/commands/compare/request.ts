@@ -81,7 +81,7 @@ export async function readComparison(
     rejectLateFaults(faults.schedule, at(duration));
   }
   const listed = await readContenders(scenario, flags);
-  const contenders = withUsageErrors(() => distributeChanges(listed, changes));
+  const contenders = await rejectInvalidInput(async () => distributeChanges(listed, changes));
   const deadline = parseDuration(changes["client.timeout"] ?? "");
   const options = {
     keepsFaults: flags.faults !== undefined,
@@ -130,6 +130,12 @@ export const formatCompareReplay = (
   ...seed: readonly string[]
 ): string => [...words, ...seed].map(shellQuote).join(" ");
 
+/** A RangeError describes invalid user input. */
+const rejectInvalidInput = <Result>(work: () => Promise<Result>): Promise<Result> =>
+  work().catch((error: unknown) => {
+    throw error instanceof RangeError ? new UsageError(error.message) : error;
+  });
+
 async function readContenders(scenario: Scenario, { systems, pacelc }: CompareFlags) {
   const specs = systems?.split(",").map((spec) => spec.trim());
   if (specs?.includes("")) {
@@ -137,11 +143,11 @@ async function readContenders(scenario: Scenario, { systems, pacelc }: CompareFl
       `invalid --systems "${systems}": expected comma-separated names, such as ${databaseNames.join(",")}`,
     );
   }
-  const contenders = await loadContenders(scenario, specs, ({ levels, allLevels = levels }) =>
-    pacelc ? allLevels : levels,
-  ).catch((error: unknown) => {
-    throw error instanceof RangeError ? new UsageError(error.message) : error;
-  });
+  const contenders = await rejectInvalidInput(() =>
+    loadContenders(scenario, specs, ({ levels, allLevels = levels }) =>
+      pacelc ? allLevels : levels,
+    ),
+  );
   const names = contenders.map(({ name }) => name);
   const duplicate = names.find((name, index) => names.indexOf(name) !== index);
   if (duplicate === undefined) return contenders;

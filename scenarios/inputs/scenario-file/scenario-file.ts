@@ -5,6 +5,7 @@ import {
   getSystemDriver,
   getSystemTiming,
 } from "../../../properties/system-checks.ts";
+import { withDefaultTable } from "../../../sim/client/workload/workload.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { adaptWorkload } from "../../comparison/consistency-level.ts";
 import { prepare } from "../../engine/runner/prepare.ts";
@@ -122,7 +123,12 @@ function createCase(
     column: { name: file.heading, ...(level && { level }) },
     system,
     ...(client && { client }),
-    ...(level && { workload: adaptWorkload(workload, level, getSystemDriver(system)) }),
+    ...((level ?? file.table) && {
+      workload: withDefaultTable(
+        adaptWorkload(workload, level ?? {}, getSystemDriver(system)),
+        file.table,
+      ),
+    }),
     expect: expectations.map(
       ({ forSystem, entry, name }) =>
         forSystem(system) ??

@@ -2,7 +2,7 @@
 
 import type { SystemUnderTest } from "../../../properties/system-checks.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
-import { getComparisonProfile } from "../../systems/comparison-profiles.ts";
+import { defaultTable, getComparisonProfile } from "../../systems/comparison-profiles.ts";
 import { findListedSystem, type ListedSystem, systemNames } from "../../systems/databases.ts";
 import { isObject } from "../parsing.ts";
 import { type Entry, suggest } from "./entry.ts";
@@ -19,6 +19,8 @@ export interface FileSystem {
   readonly caseName: string | undefined;
   readonly listed: ListedSystem;
   readonly system: SystemUnderTest;
+  /** The table that requests must name. Omitted if the system needs none. */
+  readonly table?: string;
   readonly level: FileLevel | undefined;
   readonly settings?: Entry | undefined;
   readonly client?: Entry | undefined;
@@ -66,14 +68,15 @@ async function readSystem(entry: Entry, { mix }: DrawnWorkload): Promise<FileSys
   const title = levelText === undefined ? name : `${name}:${levelText}`;
   const details = [name === listed.name ? levelText : title, label].filter(Boolean);
   const { loadWithTable } = getComparisonProfile(listed);
-  const load = ((mix.transactGet || mix.transactWrite) && loadWithTable) || listed.load;
+  const needsTable = (mix.transactGet || mix.transactWrite) && loadWithTable !== undefined;
   return {
     entry,
     name,
     heading: label === undefined ? title : `${title} (${label})`,
     caseName: details.length === 0 ? undefined : details.join(", "),
     listed,
-    system: await load([]),
+    system: await (needsTable ? loadWithTable(defaultTable, []) : listed.load([])),
+    ...(needsTable && { table: defaultTable }),
     level,
     settings,
     client,

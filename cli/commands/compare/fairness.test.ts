@@ -1,0 +1,225 @@
+/** Checks that every column of a comparison gets the same experiment and runs what it says. */
+
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { createTestCli } from "../../commands.test-helper.ts";
+
+const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+
+/** Runs `quorate compare` with seed 7, after writing the given files. */
+function runCompare(t: ExecutionContext, words: string, files: Record<string, unknown> = {}) {
+  const cli = createTestCli(t).with({ scenarios });
+  for (const [name, data] of Object.entries(files))
+    writeFileSync(join(cli.directory, name), JSON.stringify(data));
+  return cli.type("compare", ...words.split(" "), "--seed", "7", "--no-report");
+}
+
+async function compareAsJson(t: ExecutionContext, words: string, files?: Record<string, unknown>) {
+  const { code, out, err } = await runCompare(t, `${words} --json`, files);
+  t.is(code, 0, err || out);
+  return JSON.parse(out);
+}
+
+test("a partition outlasts every failover, so weak levels lose acknowledged writes [long]", async (t) => {
+  const { systems, faults, notes } = await compareAsJson(
+    t,
+    "minority-cut --systems mongodb,relational",
+  );
+  t.like(faults, [{ from: 5e6, until: 65e6 }]);
+  t.regex(notes[0], /lasts 60\ss instead of 10\ss/);
+  for (const name of ["mongodb:w:1+local", "relational:local"]) {
+    const { results, acknowledgedRolledBack, lost, brokenBy } = systems[name];
+    t.is(results.linearizable.result, "violated", name);
+    t.is(results["acknowledged-writes-survive"].result, "violated", name);
+    // Later writes to the same keys hide most of the loss from the final reads.
+    t.true(acknowledgedRolledBack > 50 && lost < acknowledgedRolledBack / 2, name);
+    // The counterexample includes the write whose value the last read returned.
+    const read = brokenBy.at(-1);
+    t.true(
+      read.value === null ||
+        brokenBy.some((each: typeof read) => each.kind === "put" && each.value === read.value),
+    );
+  }
+  for (const name of ["mongodb:majority+linearizable", "relational:on"]) {
+    t.like(systems[name], { lost: 0, acknowledgedRolledBack: 0 });
+    t.is(systems[name].results.linearizable.result, "guaranteed", name);
+  }
+  for (const name of Object.keys(systems)) {
+    const { leadership, availabilityMajorityAfterFailover } = systems[name];
+    t.deepEqual(leadership.first, ["storage-a-1"]);
+    t.true(leadership.takeovers[0].at > 5e6 && leadership.takeovers[0].at < 45e6, name);
+    t.true(availabilityMajorityAfterFailover > 0.95, name);
+  }
+});
+
+test("the assumed clock error that decides Cassandra's verdict has a control run [long]", async (t) => {
+  const words = "minority-cut --length 3s --rate 200/s --systems cassandra:QUORUM";
+  const { linearizable, staleReads, control } = (await compareAsJson(t, words)).systems[
+    "cassandra:QUORUM"
+  ];
+  t.is(linearizable, "broken");
+  t.true(staleReads > 0);
+  t.like(control, { setting: "clockError", assumed: "10ms", figures: { staleReads: 0, lost: 0 } });
+  t.true(control.decides.includes("linearizable"));
+  const { out } = await runCompare(t, words);
+  t.regex(out, /^linearizable +✖ violated\*/m);
+  t.regex(out, /\* assumes clockError=10ms; a control run with 0s does not violate/);
+});
+
+test("a column does not depend on the other columns, and all leaders start in one zone [long]", async (t) => {
+  const words = "a-cut-at-each-level --rate 10/s --systems dynamodb";
+  const alone = await compareAsJson(t, words);
+  const together = await compareAsJson(t, `${words},mongodb:majority,postgres:on`);
+  t.deepEqual(together.systems.dynamodb, alone.systems.dynamodb);
+  for (const name of Object.keys(together.systems)) {
+    t.regex(together.systems[name].leadership.first.join(), /^storage-a(-1)?$/);
+    t.true(together.systems[name].availabilityMajorityAfterFailover > 0.9, name);
+  }
+});
+
+test("the settings of a built-in scenario's case do not reach a column [long]", async (t) => {
+  const { systems, notes } = await compareAsJson(
+    t,
+    "commits-lost-at-a-standby --rate 30/s --systems relational",
+  );
+  t.like(systems["relational:on"], { lost: 0, acknowledgedRolledBack: 0 });
+  t.deepEqual(systems["relational:on"].setup.settings, {});
+  t.true(systems["relational:local"].acknowledgedRolledBack > 0);
+  t.regex(notes.join(), /own settings for relational are not used: .*lockLasts=5s/);
+});
+
+test("a weak level that passes is not seen, and a strong one is guaranteed", async (t) => {
+  const { out } = await runCompare(
+    t,
+    "leader-crash --length 1s --rate 20/s --systems postgres:local,postgres:on,mysql:on",
+  );
+  t.regex(out, /^linearizable +○ not seen +✔ guaranteed +○ not seen/m);
+  t.regex(out, /^mysql:on\n +3 nodes \(a: 1, b: 1, c: 1\); writes at on; settings engine=mysql/m);
+});
+
+test("write and read levels apply separately [long]", async (t) => {
+  const { systems } = await compareAsJson(
+    t,
+    "leader-crash --length 2s --systems cassandra:ALL+ONE,cassandra:ONE,mongodb:w:1+majority,mongodb:majority",
+  );
+  const { "cassandra:ALL+ONE": all, "cassandra:ONE": one } = systems;
+  t.true(all.writeLatencyP50 > 2 * one.writeLatencyP50);
+  t.true(all.readLatencyP50 < 1.2 * one.readLatencyP50);
+  t.true(
+    systems["mongodb:w:1+majority"].writeLatencyP50 <
+      0.7 * systems["mongodb:majority"].writeLatencyP50,
+  );
+});
+
+test("a level reaches transactions and the later steps of a request [long]", async (t) => {
+  const { systems } = await compareAsJson(
+    t,
+    "healthy-day --requests transact-put --length 1s --rate 50/s --systems dynamodb,dynamo,relational:off,relational:on",
+  );
+  t.true(
+    systems["relational:off"].writeLatencyP50 < 0.7 * systems["relational:on"].writeLatencyP50,
+  );
+  t.is(systems.dynamodb.results["transactions-serializable"].result, "guaranteed");
+  t.is(systems.dynamo.notComparable, "it does not support transact-write");
+  const transfers = await compareAsJson(
+    t,
+    "money-moves-once --length 2s --systems mongodb:w:1+local,mongodb:w:3+linearizable,dynamo",
+  );
+  const { "mongodb:w:1+local": weak, "mongodb:w:3+linearizable": strong } = transfers.systems;
+  t.true(weak.writeLatencyP50 < 0.7 * strong.writeLatencyP50);
+  t.true(weak.readLatencyP50 < 0.7 * strong.readLatencyP50);
+  t.false("availability" in transfers.systems.dynamo);
+});
+
+test("a system without interactive transactions gets dashes and a reason [long]", async (t) => {
+  const { out } = await runCompare(t, "write-skew --length 2s --systems dynamodb,postgres:on");
+  t.regex(out, /^transactions serializable +– +✖ violated/m);
+  t.regex(out, /^served overall +– +\d/m);
+  t.regex(out, /not compared, because it has no interactive transactions/);
+  t.notRegex(out, /realtime/);
+});
+
+test("a replica set has the scenario's three members, so w:3 fails when one is down [long]", async (t) => {
+  const { systems } = await compareAsJson(t, "an-arbiter-in-place-of-a-copy --systems mongodb:w:3");
+  t.deepEqual(systems["mongodb:w:3"].setup.machines, { a: 1, b: 1, c: 1 });
+  t.is(systems["mongodb:w:3"].availabilityDuringFaults, 0);
+});
+
+test("the user's faults run as written, with a lower bound and a note if they are too short [long]", async (t) => {
+  const files = { "faults.json": [{ at: "2s", crash: "leader", for: "4s" }] };
+  const words =
+    "leader-crash --faults faults.json --length 8s --rate 20/s --systems dynamodb,mongodb:majority --set mongodb.electionTimeout=20s";
+  const { systems, faults, extendedBy, replay } = await compareAsJson(t, words, files);
+  t.like(faults, [{ from: 2e6, until: 6e6 }]);
+  t.is(extendedBy, undefined);
+  t.is(systems.dynamodb.atLeast, undefined);
+  t.deepEqual(systems["mongodb:majority"].atLeast, ["longestOutage"]);
+  t.regex(systems["mongodb:majority"].setup.notes.join(), /ended after 4\ss, before a failover/);
+  t.regex(replay, /--faults faults\.json --set mongodb\.electionTimeout=20s .*--length 8s/);
+});
+
+test("increments that a client resends are counted if they apply twice [long]", async (t) => {
+  const files = { "faults.json": [{ at: "1s", pause: ["follower", "follower-2"], for: "3s" }] };
+  const words =
+    "leader-crash --faults faults.json --requests add-one --keys 1 --rate 10/s --length 8s --systems";
+  const { systems } = await compareAsJson(t, `${words} mongodb:majority,postgres:on`, files);
+  t.is(systems["mongodb:majority"].appliedTwice, 0);
+  t.is(systems["postgres:on"].appliedTwice, 0);
+  const retrying = await compareAsJson(
+    t,
+    `${words} postgres:on --set client.timeout=1s --set client.retryUnknown=all`,
+    files,
+  );
+  t.true(retrying.systems["postgres:on"].appliedTwice > 5);
+});
+
+test("a PACELC class does not depend on the other systems [long]", async (t) => {
+  const words = "--pacelc --rate 100/s --systems relational:on";
+  const { systems } = await compareAsJson(t, words);
+  t.like(systems["relational:on"], { givesUpInCut: "availability", givesUpOtherwise: "latency" });
+  const { out } = await runCompare(t, `${words},relational:local`);
+  t.regex(out, /minority +minority +majority/);
+  t.regex(out, /^relational +availability .* latency /m);
+});
+
+test("--set goes to one database by prefix, or to all that have the setting", async (t) => {
+  const { systems } = await compareAsJson(
+    t,
+    "leader-crash --length 1s --rate 10/s --systems dynamo,cassandra:ONE,postgres:on --set cassandra.gc_grace_seconds=60 --set gossipEvery=2s --set dynamo.gossipEvery=3s",
+  );
+  t.deepEqual(systems.dynamo.setup.settings, { gossipEvery: "3s" });
+  t.like(systems["cassandra:ONE"].setup.settings, { gossipEvery: "2s" });
+  t.regex(systems["cassandra:ONE"].setup.settings.gcGrace, /^(60s|1m(in)?)$/);
+  t.deepEqual(systems["postgres:on"].setup.settings, {});
+});
+
+test("a setting that reaches no column, or contradicts one, is rejected", async (t) => {
+  const cases = [
+    ["hintz=off", /no compared system has the setting "hintz": did you mean hints\?/],
+    ["cassandra.lockLasts=5s", /cassandra has no setting "lockLasts"/],
+    ["casandra.hints=off", /unknown system "casandra" .* did you mean cassandra\?/],
+    ["mysql.lockLasts=5s", /refers to mysql, which is not being compared/],
+    ["writes=ALL", /conflicts with the column cassandra:ONE/],
+    ["engine=mysql", /conflicts with the column postgres:on/],
+    ["hints=maybe", /cassandra:ONE: invalid value "maybe" for setting hints/],
+  ] as const;
+  for (const [change, message] of cases) {
+    const words = `leader-crash --systems cassandra:ONE,postgres:on --set ${change}`;
+    const { code, err } = await runCompare(t, words);
+    t.is(code, 254, change);
+    t.regex(err, message);
+  }
+});
+
+test("the columns of a scenario file are its systems, each at its own level", async (t) => {
+  const file = {
+    systems: ["cassandra:ALL", "cassandra:ONE", "dynamodb"],
+    workload: { requests: "transact-put", rate: "20/s" },
+    duration: "1s",
+  };
+  const { systems } = await compareAsJson(t, "mine.json", { "mine.json": file });
+  t.deepEqual(Object.keys(systems), file.systems);
+  t.true(systems["cassandra:ALL"].writeLatencyP50 > systems["cassandra:ONE"].writeLatencyP50);
+  t.is(systems.dynamodb.lost, 0);
+});

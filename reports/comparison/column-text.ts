@@ -37,16 +37,20 @@ export function describeSetup({
   return [parts.join("; "), ...notes];
 }
 
-/** Describes the machines that the faults hit, the failovers and the control run. */
+/** Describes the machines that the faults hit, the failovers, the control run and missing guarantees. */
 export function describeEvents(
-  { setup, leadership, control, notComparable }: ComparedSystem,
+  { setup, leadership, control, notComparable, linearizable, checks }: ComparedSystem,
   { faults }: Pick<Comparison, "faults">,
 ): readonly string[] {
   if (notComparable !== undefined) return [];
+  const reasons = [linearizable, ...checks].flatMap(({ result, notGuaranteed }) =>
+    result === "not-seen" && notGuaranteed !== undefined ? [notGuaranteed] : [],
+  );
   return [
     ...describeOwnFaults(setup?.faults ?? [], faults),
     ...(leadership === undefined ? [] : [describeLeadership(leadership, faults.length > 0)]),
     ...(control === undefined ? [] : [describeControl(control)]),
+    ...(reasons.length === 0 ? [] : [`not guaranteed: ${[...new Set(reasons)].join("; ")}`]),
   ];
 }
 

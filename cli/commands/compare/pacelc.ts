@@ -147,7 +147,7 @@ function listColumnNotes({ inCut, otherwise }: TradeOff) {
   return [
     ...describeSetup(inCut),
     ...controls.flatMap(([run, control]) =>
-      control?.decides.includes("linearizable") ? [`${describeControl(control)}, ${run}`] : [],
+      control?.decides.includes("linearizable") ? [`${run}: ${describeControl(control)}`] : [],
     ),
   ];
 }

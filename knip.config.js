@@ -8,6 +8,7 @@ export default {
     "cli/commands/site/playground-worker.ts",
     "cli/commands/sweep/worker.ts",
     "cli/fixtures/*.ts",
+    "scripts/measure-mongodb.ts",
     "scripts/{ava-setup,check-programs,declare-tests,import-compiled,loader-hooks,register}.js",
     "docs/your-own-code/*.js",
     ".ci/{own-code,released-names}.js",

@@ -31,7 +31,7 @@ export default scenario({
   topic: "failover",
   question: "Can a MongoDB replica set with an arbiter keep accepting writes when a member fails?",
   answer: ({ figure }) => [
-    `Not with majority write concern if a data-bearing member fails. Only ${figure("writesServed", "an arbiter, and writes wait for a majority")} of writes succeeded, compared with ${figure("writesServed", "three copies")} with three data-bearing members.`,
+    `Not with majority write concern if a data-bearing member fails. Writes stopped for ${figure("longestOutage", "an arbiter, and writes wait for a majority")}, compared with ${figure("longestOutage", "three copies")} with three data-bearing members.`,
     "An arbiter votes in elections but stores no data, so it cannot acknowledge a write.",
   ],
   source: "MongoDB's manual, replica set arbiter and primary-secondary-arbiter sets",

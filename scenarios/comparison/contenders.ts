@@ -123,9 +123,10 @@ async function loadSystem(scenario: Scenario, listed: ListedSystem): Promise<Con
       (product === undefined || getSettingValues(each.system)[productSetting] === product),
   );
   if (ownCase !== undefined) return fromCase(name, ownCase);
-  const needsTable = indexes.length > 0 || usesTransactions(scenario);
+  const namedTable = listWorkloads(scenario)[0]?.table;
+  const needsTable = namedTable !== undefined || indexes.length > 0 || usesTransactions(scenario);
   if (!needsTable || loadWithTable === undefined) return { name, system };
-  const table = listWorkloads(scenario)[0]?.table ?? defaultTable;
+  const table = namedTable ?? defaultTable;
   return { name, system: await loadWithTable(table, indexes), table };
 }
 

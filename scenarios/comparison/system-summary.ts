@@ -40,10 +40,12 @@ export function summarizeSystemRun(
   const { history, leadership } = observations;
   const load = history.operations.filter(({ phase }) => phase === "load");
   const requests = groupIntoRequests(load);
+  const unsupported = listUnsupportedKinds(requests);
+  // Only invariants are meaningful for a workload that the system cannot run.
   const broken = result.properties
+    .filter(({ kind }) => unsupported.length === 0 || kind === "invariant")
     .filter(({ verdict }) => verdict === "broken")
     .map(({ name: checkName, reason }) => `${checkName}: ${reason}`);
-  const unsupported = listUnsupportedKinds(requests);
   if (unsupported.length > 0) {
     const reason = `it does not support ${unsupported.join(", ")}`;
     return { ...createEmptySummary(name, reason), unsupported, broken };

@@ -18,9 +18,9 @@ import { getSettingValues, getSystemDriver } from "../../properties/system-check
 import { type History, isWeak, isWrite, type Operation } from "../../sim/client/history.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { counted } from "../../sim/parts/counted.ts";
-import { getComparisonProfile } from "../systems/comparison-profiles.ts";
 import { checkLinearizable } from "./consistency.ts";
 import type { SharedWorld } from "./shared-world.ts";
+import { getComparisonProfile } from "./system-profiles.ts";
 import { hasWritten, isChange } from "./write-outage.ts";
 
 interface ColumnRun {

@@ -9,12 +9,12 @@ import { isRecorded, type Workload, withDefaultTable } from "../../sim/client/wo
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { System, Zone } from "../../sim/kernel/system.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { getComparisonProfile } from "../systems/comparison-profiles.ts";
 import { findBaseCase, findLeaderZone, isBuiltIn, listWorkloads } from "./base-case.ts";
 import { adaptWorkload, type ConsistencyLevel } from "./consistency-level.ts";
 import type { Contender } from "./contenders.ts";
 import { type TranslatedFaults, translateFaults } from "./fault-translation.ts";
 import { findCaseForSystem } from "./shared-world.ts";
+import { getComparisonProfile } from "./system-profiles.ts";
 
 export interface Column {
   /** The system with its final settings. */

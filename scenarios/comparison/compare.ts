@@ -26,7 +26,6 @@ import { prepare } from "../engine/runner/prepare.ts";
 import { tool, version } from "../engine/runner/version.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
-import { getComparisonProfile } from "../systems/comparison-profiles.ts";
 import {
   computeSettleTime,
   describeIgnoredCases,
@@ -40,6 +39,7 @@ import type { Contender } from "./contenders.ts";
 import { describeShortFault, extendLeaderFault } from "./fault-duration.ts";
 import { createRunMonitor, withRunMonitor } from "./run-monitor.ts";
 import { buildSharedWorld, type SharedWorld } from "./shared-world.ts";
+import { getComparisonProfile } from "./system-profiles.ts";
 import { createEmptySummary, summarizeSystemRun } from "./system-summary.ts";
 import { findZonePartitions } from "./zone-partitions.ts";
 

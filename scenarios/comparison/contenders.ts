@@ -12,7 +12,6 @@ import type { System } from "../../sim/kernel/system.ts";
 import { didYouMean } from "../../sim/parts/nearest.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { defaultTable, getComparisonProfile } from "../systems/comparison-profiles.ts";
 import {
   findListedSystem,
   type ListedSystem,
@@ -26,6 +25,7 @@ import {
   listConsistencyLevels,
   parseConsistencyLevel,
 } from "./consistency-level.ts";
+import { defaultTable, getComparisonProfile } from "./system-profiles.ts";
 
 /** A system that takes part in a comparison. */
 export interface Contender {

@@ -3,9 +3,9 @@
 import { getSettingValues } from "../../properties/system-checks.ts";
 import { didYouMean } from "../../sim/parts/nearest.ts";
 import { describeClientSettings, resolveClientSettings } from "../engine/runner/client-settings.ts";
-import { getComparisonProfile } from "../systems/comparison-profiles.ts";
 import { listedSystems, systemNames } from "../systems/databases.ts";
 import type { Contender } from "./contenders.ts";
+import { getComparisonProfile } from "./system-profiles.ts";
 
 /**
  * Adds each change to the contenders that it names. "cassandra.hints" goes to one database, and

@@ -7,7 +7,6 @@ import type { Measure, Measures } from "../../properties/property.ts";
 import type { CaseResult } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { toFaultBands } from "../engine/runner/fault-bands.ts";
-import { getComparisonProfile } from "../systems/comparison-profiles.ts";
 import { computeAvailability } from "./availability.ts";
 import { buildAvailabilityTimeline } from "./availability-timeline.ts";
 import { runComparedChecks } from "./check-results.ts";
@@ -16,6 +15,7 @@ import { countRepeatedIncrements } from "./counters.ts";
 import { groupIntoRequests, isUnsupported, type LogicalRequest } from "./requests.ts";
 import type { RunObservations } from "./run-monitor.ts";
 import type { SharedWorld } from "./shared-world.ts";
+import { getComparisonProfile } from "./system-profiles.ts";
 import {
   endsDuringOutage,
   hasOnlyWrites,

@@ -8,7 +8,7 @@ import {
   listConsistencyLevels,
   parseConsistencyLevel,
 } from "../../comparison/consistency-level.ts";
-import { getComparisonProfile } from "../../systems/comparison-profiles.ts";
+import { getComparisonProfile } from "../../comparison/system-profiles.ts";
 import { type Entry, suggest } from "./entry.ts";
 import type { FileSystem } from "./systems.ts";
 

@@ -8,9 +8,9 @@ import {
 import { withDefaultTable } from "../../../sim/client/workload/workload.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { adaptWorkload } from "../../comparison/consistency-level.ts";
+import { getComparisonProfile } from "../../comparison/system-profiles.ts";
 import { prepare } from "../../engine/runner/prepare.ts";
 import { type Case, defaultSettle, type Scenario, scenario } from "../../engine/scenario.ts";
-import { getComparisonProfile } from "../../systems/comparison-profiles.ts";
 import { isObject } from "../parsing.ts";
 import { answerMetrics, createAnswer } from "./answer.ts";
 import { assignSettings } from "./assignments.ts";

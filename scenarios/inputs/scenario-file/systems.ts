@@ -2,7 +2,7 @@
 
 import type { SystemUnderTest } from "../../../properties/system-checks.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
-import { defaultTable, getComparisonProfile } from "../../systems/comparison-profiles.ts";
+import { defaultTable, getComparisonProfile } from "../../comparison/system-profiles.ts";
 import { findListedSystem, type ListedSystem, systemNames } from "../../systems/databases.ts";
 import { isObject } from "../parsing.ts";
 import { type Entry, suggest } from "./entry.ts";

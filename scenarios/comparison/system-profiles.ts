@@ -3,7 +3,7 @@
 import type { SettingValues } from "../../properties/guarantee.ts";
 import type { SystemUnderTest } from "../../properties/system-checks.ts";
 import type { Zone } from "../../sim/kernel/system.ts";
-import type { QueriedIndex } from "./databases.ts";
+import type { QueriedIndex } from "../systems/databases.ts";
 
 export interface ComparisonProfile {
   /**
@@ -47,7 +47,7 @@ const resizeZones = (zones: readonly Zone[], resize: (machines: number) => numbe
 const profiles: Readonly<Record<string, ComparisonProfile>> = {
   dynamodb: {
     async loadWithTable(name, indexes) {
-      const { fleet } = await import("./dynamodb.ts");
+      const { fleet } = await import("../systems/dynamodb.ts");
       const table = {
         name,
         capacity: { mode: "on-demand" },

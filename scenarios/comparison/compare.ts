@@ -192,7 +192,15 @@ function runColumn(
   const cuts = findZonePartitions(schedule, world.scenario.topology.zones);
   const result = recording.result.cases[0]!;
   const summary = summarizeSystemRun(name, { ...world, assembled, cuts }, monitor.seen(), result);
-  const notes = [...column.notes, ...describeShortFault(assembled, summary.leadership)];
+  const limit = getComparisonProfile(system).describeFailoverLimit?.(
+    getSettingValues(system),
+    schedule,
+  );
+  const notes = [
+    ...column.notes,
+    ...describeShortFault(assembled, summary.leadership),
+    ...(limit !== undefined && (summary.leadership?.takeovers.length ?? 0) > 0 ? [limit] : []),
+  ];
   return {
     ...summary,
     setup: { ...describeSetup(assembled), ...column.level, notes },

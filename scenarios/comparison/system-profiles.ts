@@ -2,6 +2,7 @@
 
 import type { SettingValues } from "../../properties/guarantee.ts";
 import type { SystemUnderTest } from "../../properties/system-checks.ts";
+import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { Zone } from "../../sim/kernel/system.ts";
 import type { QueriedIndex } from "../systems/databases.ts";
 
@@ -27,6 +28,8 @@ export interface ComparisonProfile {
   readonly rolledBackMetric?: string;
   /** An assumed setting that can decide a verdict, and the value that removes its effect. */
   readonly assumption?: { readonly setting: string; readonly control: string };
+  /** Names an assumption that makes a failover under these faults faster than the real one. */
+  describeFailoverLimit?(settings: SettingValues, faults: readonly FaultSpec[]): string | undefined;
   /** Adapts the machines of a built-in scenario, which was written for another configuration. */
   fitZones?(zones: readonly Zone[], settings: SettingValues): FittedZones | undefined;
   /** Loads the deployment that has transactions and indexes, if the default one lacks them. */
@@ -80,6 +83,10 @@ const profiles: Readonly<Record<string, ComparisonProfile>> = {
     resolveWriteLevel: ({ writes = "", arbiters = "" }) =>
       writes !== "implicit" ? writes : ["", "none"].includes(arbiters) ? "majority" : "w:1",
     rolledBackMetric: "acknowledgedRolledBack",
+    describeFailoverLimit: ({ silentFailures, heartbeatTimeout }, faults) =>
+      silentFailures === "off" && faults.some(({ kind }) => kind !== "crash" && kind !== "restart")
+        ? `a real failover can take up to ${heartbeatTimeout} longer if the old primary is silent instead of refusing connections (silentFailures=on)`
+        : undefined,
     fitZones(zones, { shards }) {
       const members = zones.reduce((sum, { machines }) => sum + machines, 0);
       const isUsual = members <= 7 && members % 2 === 1;

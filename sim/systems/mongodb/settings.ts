@@ -156,7 +156,7 @@ export const settings = {
   silentFailures: onOff({
     default: false,
     meaning:
-      "Whether an unreachable member is silent, as in a pause or partition, instead of refusing connections like a killed process. A new primary then waits up to heartbeatTimeout for it before it accepts writes.",
+      "Whether an unreachable member is silent, as in a pause or partition, instead of refusing connections as it does after a kill. A new primary then waits up to heartbeatTimeout for it before it accepts writes.",
     source:
       "measured on MongoDB 8.3; a setting because the simulated network does not report refused connections",
   }),

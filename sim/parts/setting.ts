@@ -61,16 +61,20 @@ export const duration = ({
   least: min,
   most: max = maxDuration,
   orNever = false,
+  unlimited,
   ...definition
 }: SettingDefinition<Duration> &
   Bounds<Duration> & {
     /** Also accepts 0, meaning "never", regardless of the minimum. */
     readonly orNever?: boolean;
+    /** The value that "-1" stands for, if the real system accepts that for "no limit". */
+    readonly unlimited?: Duration;
   }): Setting<Duration> => ({
   ...definition,
   unit: "time",
   format: formatDuration,
   parse(input) {
+    if (input === "-1" && unlimited !== undefined) return { value: unlimited };
     const value = parseDuration(input);
     if (value === undefined) return { expected: "a duration such as 2s, 150ms or 20us" };
     if (min !== undefined && value < min && !(orNever && value === 0)) {

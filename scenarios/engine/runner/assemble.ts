@@ -11,7 +11,7 @@ import {
   type Workload,
   withDefaultTable,
 } from "../../../sim/client/workload/workload.ts";
-import { createFault, type FaultSpec } from "../../../sim/faults/schedule.ts";
+import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Fault } from "../../../sim/kernel/fault.ts";
 import type { Deployment, System } from "../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
@@ -31,7 +31,7 @@ import {
   createClientMachines,
   placeClients,
 } from "./client-placement.ts";
-import { resolveFaultTargets } from "./fault-roles.ts";
+import { createRunFault, resolveFaultTargets } from "./fault-roles.ts";
 import type { Phases } from "./phases.ts";
 import { drawRandomFaults } from "./random-faults.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
@@ -175,7 +175,7 @@ export function assemble(
     draws,
     schedule,
     ...(wantsRandomFaults && { randomFaults: drawn.length + (scenario.guidedFaults ?? 0) }),
-    faults: schedule.map(createFault),
+    faults: schedule.map(createRunFault),
     phases,
   };
 }

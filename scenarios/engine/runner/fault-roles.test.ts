@@ -69,10 +69,32 @@ test("the leader of a leaderless system is its first running node", (t) => {
 for (const [target, message] of [
   ["leeder", /unknown machine "leeder"; the nearest is "leader"/],
   ["follower-3", /"follower-3"; the number of followers is 2/],
-  ["followers", /unknown machine "followers"/],
+  ["followers", /a list such as \[follower-1, follower-2\]/],
   ["a", /refers to the zone "a"; expected a machine, or the fault "zone-outage"/],
 ] as const) {
   test(`rejects a crash of ${target}`, (t) => {
     t.throws(() => resolve([{ at: "1s", crash: target }]), { instanceOf: RangeError, message });
   });
 }
+
+const measureWithClientSkew = (system: Case["system"], by: string | undefined) =>
+  runScenario(
+    {
+      ...build(by === undefined ? [] : [{ at: "500ms", "clock-offset": "clients-b", by }], system),
+      duration: seconds(2),
+      settle: seconds(1),
+    },
+    { seed: 1, changes: {}, mode: "fast", record: false },
+  ).recording.result.cases[0]!.measures;
+
+test("a wrong client clock does not change the workload", (t) => {
+  const { requests } = measureWithClientSkew(dynamodb(), undefined);
+  t.true(requests!.value > 100);
+  t.deepEqual(measureWithClientSkew(dynamodb(), "30s").requests, requests);
+});
+
+test("a client clock that runs ahead hides later writes in Cassandra", (t) => {
+  const system = cassandra({ clockError: seconds(0) });
+  t.is(measureWithClientSkew(system, undefined).lost!.value, 0);
+  t.true(measureWithClientSkew(system, "30s").lost!.value > 0);
+});

@@ -39,7 +39,7 @@ export function resolveFaultTargets(
     parseFaultKind(spec?.kind, `Fault ${index + 1}`);
     const bounded =
       "until" in spec && spec.until === endOfWorkload ? { ...spec, until: loadEnds } : spec;
-    if (isConcrete(bounded)) return bounded;
+    if (isConcrete(bounded)) return moveToDriverClock(bounded, places);
     return renameFaultTargets(bounded, (name) => findMachineAlias(name, places) ?? name);
   });
   const withRoles = specs.filter((spec) => !isConcrete(spec));
@@ -63,13 +63,34 @@ export function resolveFaultTargets(
   const probe: RoleProbe = new RoleProbe(
     context,
     specs.map((spec, index) =>
-      pending.has(index) ? deferFault(spec, () => resolveAt(index)) : createFault(spec),
+      pending.has(index) ? deferFault(spec, () => resolveAt(index)) : createRunFault(spec),
     ),
   );
   probe.runUntil(Math.min(loadEnds, Math.max(...withRoles.map(({ from }) => from))));
   // The run ended before these faults started.
   for (const index of [...pending]) resolveAt(index);
   return resolved;
+}
+
+const isClientClockFault = (spec: FaultSpec): spec is FaultSpec & { readonly machine: string } =>
+  spec.kind.startsWith("clock-") && "machine" in spec && spec.machine.startsWith("clients-");
+
+/** A zone's driver machine models its clients' database drivers, including their clocks. */
+function moveToDriverClock(spec: FaultSpec, places: ReadonlySet<string>): FaultSpec {
+  if (!isClientClockFault(spec)) return spec;
+  const machine = spec.machine.replace("clients-", "driver-");
+  return places.has(machine) ? { ...spec, machine } : spec;
+}
+
+/**
+ * Creates a fault for a run. The clock of a client machine only paces the workload, which must be
+ * the same under every fault, so a clock fault leaves it alone.
+ */
+export function createRunFault(spec: FaultSpec): Fault {
+  const fault = createFault(spec);
+  if (!isClientClockFault(spec)) return fault;
+  const { begin: _, end: __, ...withoutEffect } = fault;
+  return withoutEffect;
 }
 
 /** Systems name a zone's first storage machine either `storage-a` or `storage-a-1`. */

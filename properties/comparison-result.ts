@@ -66,6 +66,8 @@ export interface ComparedSystem {
   readonly notComparable?: string;
   /** The names of the metrics whose true value may be higher. */
   readonly atLeast?: readonly string[];
+  /** For each share that rests on fewer than 30 requests, the number of those requests. */
+  readonly smallSamples?: Readonly<Record<string, number>>;
   /** Absent for a leaderless system. */
   readonly leadership?: Leadership;
   /** Present if a check failed and the system has an assumption that could be the cause. */
@@ -203,6 +205,8 @@ export interface Interval {
 /** The results of the same requests with one zone isolated and with no faults. */
 export interface TradeOffs
   extends Pick<Comparison, "tool" | "version" | "scenario" | "seed" | "requests" | "deadline"> {
+  /** The number of requests in the run with the network partition. */
+  readonly requestsInCut?: number;
   /** The network partition that isolates the zone. */
   readonly cut: FaultBand;
   /** The latencies of one unreplicated server under the same requests, without faults. */

@@ -108,3 +108,11 @@ test("keys without a successful final read are not checked", (t) => {
   t.is(verdict, "unknown");
   t.is(checked, 0);
 });
+
+test("the reason names no particular increment, because a sum does not show which is lost", (t) => {
+  const adds = ["client-1 add 1 to k -> 1 0..1 ok", "client-1 add 1 to k -> 1 2..3 ok"];
+  t.is(
+    acknowledgedWritesSurvive.judge(historyOf(...adds, "audit get k -> 1 90..91 ok")).reason,
+    "lost 1 of 2 acknowledged writes; the final value of k lacks updates, but does not show which ones",
+  );
+});

@@ -56,10 +56,13 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
       const reason = `${counted(acknowledged, "acknowledged write")} to ${counted(keys, "key")}, none lost${uncheckedNote}`;
       return { verdict: "holds", checked: acknowledged, reason };
     }
+    const evidence = first.isCounter
+      ? `the final value of ${first.key} lacks updates, but does not show which ones`
+      : `the first was r${first.request} to ${first.key}, acknowledged at ${toSeconds(first.completed ?? first.invoked)} s`;
     return {
       verdict: "broken",
       checked: acknowledged,
-      reason: `lost ${lost.length} of ${counted(acknowledged, "acknowledged write")}; the first was r${first.request} to ${first.key}, acknowledged at ${toSeconds(first.completed ?? first.invoked)} s`,
+      reason: `lost ${lost.length} of ${counted(acknowledged, "acknowledged write")}; ${evidence}`,
       ...(first.completed === undefined ? {} : { at: first.completed }),
       operations: lost.slice(0, 10).map(({ request }) => request),
     };
@@ -70,7 +73,10 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
 export const findLostWrites = (history: History): Operation[] =>
   [...collectLostWrites(history)].sort(byInvocation);
 
-type LostWrite = Pick<Operation, "request" | "key" | "invoked" | "completed">;
+type LostWrite = Pick<Operation, "request" | "key" | "invoked" | "completed"> & {
+  /** The item is checked by its sum, so this write only stands in for one that is missing. */
+  readonly isCounter: boolean;
+};
 
 /**
  * Like `findLostWrites`, but returns only summaries, because holding the operations would keep each
@@ -79,14 +85,18 @@ type LostWrite = Pick<Operation, "request" | "key" | "invoked" | "completed">;
 export function summarizeLostWrites(history: History): readonly LostWrite[] {
   const lost: LostWrite[] = [];
   for (const part of splitHistoryByItem(history)) {
-    for (const { request, key, invoked, completed } of collectLostWrites(part)) {
-      lost.push({ request, key, invoked, completed });
+    const writes = collectLostWrites(part);
+    if (writes.size === 0) continue;
+    const updates = splitTransactions(part.operations).filter(({ kind }) => kind === "update");
+    const counters = new Set(updates.map(({ key }) => key));
+    for (const { request, key, invoked, completed } of writes) {
+      lost.push({ request, key, invoked, completed, isCounter: counters.has(key) });
     }
   }
   return lost.sort(byInvocation);
 }
 
-const byInvocation = (one: LostWrite, two: LostWrite): number =>
+const byInvocation = (one: Omit<LostWrite, "isCounter">, two: typeof one): number =>
   one.invoked - two.invoked || one.request - two.request;
 
 const collectLostWrites = (history: History): ReadonlySet<Operation> =>

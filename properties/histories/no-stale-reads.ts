@@ -23,9 +23,7 @@ export const noStaleReads: HistoryProperty = {
   source: "claims R1, R3; developer guide, read consistency",
 
   judge({ operations }) {
-    const reads = operations.filter(
-      ({ kind, outcome, phase }) => kind === "get" && outcome === "ok" && phase === "load",
-    );
+    const reads = operations.filter(isCheckedRead);
     if (reads.length === 0) return { verdict: "unknown", checked: 0, reason: "no read succeeded" };
     const results = reads.map(createFreshnessClassifier(operations));
     const stale = reads.filter((_, index) => results[index] === "stale");
@@ -48,6 +46,15 @@ export const noStaleReads: HistoryProperty = {
     };
   },
 };
+
+const isCheckedRead = ({ kind, outcome, phase }: Operation): boolean =>
+  kind === "get" && outcome === "ok" && phase === "load";
+
+/** Finds the reads whose freshness depends on an order of writes that the responses do not give. */
+export function findUndecidedReads(operations: readonly Operation[]): ReadonlySet<Operation> {
+  const classify = createFreshnessClassifier(operations);
+  return new Set(operations.filter((each) => isCheckedRead(each) && classify(each) === "unknown"));
+}
 
 /**
  * Classifies reads by the log positions of an item's writes, or by their values if there are no

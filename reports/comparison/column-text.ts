@@ -37,7 +37,7 @@ export function describeSetup({
   return [parts.join("; "), ...notes];
 }
 
-/** Describes the machines that the faults hit, the failovers, the control run and missing guarantees. */
+/** Describes the machines that the faults hit, failovers, the control run and inconclusive checks. */
 export function describeEvents(
   { setup, leadership, control, notComparable, linearizable, checks }: ComparedSystem,
   { faults }: Pick<Comparison, "faults">,
@@ -46,11 +46,15 @@ export function describeEvents(
   const reasons = [linearizable, ...checks].flatMap(({ result, notGuaranteed }) =>
     result === "not-seen" && notGuaranteed !== undefined ? [notGuaranteed] : [],
   );
+  const unknown = [{ ...linearizable, name: "linearizable" }, ...checks]
+    .filter(({ verdict }) => verdict === "unknown")
+    .map(({ name, reason }) => `"${name.replaceAll("-", " ")}" is unknown: ${reason}`);
   return [
     ...describeOwnFaults(setup?.faults ?? [], faults),
     ...(leadership === undefined ? [] : [describeLeadership(leadership, faults.length > 0)]),
     ...(control === undefined ? [] : [describeControl(control)]),
     ...(reasons.length === 0 ? [] : [`not guaranteed: ${[...new Set(reasons)].join("; ")}`]),
+    ...unknown,
   ];
 }
 

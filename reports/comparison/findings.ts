@@ -1,9 +1,10 @@
 /** Summarizes a comparison in one sentence per distinct behavior. */
 
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
-import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
+import { countOf, lengthText } from "../../properties/number-text.ts";
 import type { Measure } from "../../properties/property.ts";
 import { getCheckResult, listCheckNames } from "./check-names.ts";
+import { formatSystemMetric } from "./metric-labels.ts";
 
 /**
  * Returns one sentence for each of the scenario's checks, followed by one sentence for each
@@ -89,10 +90,11 @@ function describePartitionWrites(figures: ComparedSystem["figures"]): string | u
     : "accepted almost no writes on either side of the network partition";
 }
 
-function describeAvailability({ figures, atLeast = [] }: ComparedSystem): string {
+function describeAvailability(system: ComparedSystem): string {
+  const { figures, atLeast = [] } = system;
   const { availabilityDuringFaults: share, longestOutage: outage } = figures;
   if (share === undefined) return "served requests throughout";
-  if (outage === undefined) return `served ${shareText(share.value)} of requests during the faults`;
+  if (outage === undefined) return `served ${formatPart(system, "availabilityDuringFaults")} requests during the faults`;
   if (atLeast.includes("longestOutage"))
     return `had a write outage of at least ${lengthText(outage.value * 1_000)}`;
   // Round to one significant digit, so that similar databases share a sentence.
@@ -100,7 +102,12 @@ function describeAvailability({ figures, atLeast = [] }: ComparedSystem): string
   return `had a write outage of about ${lengthText(rounded)}`;
 }
 
-function describeConsistency({ figures, linearizable }: ComparedSystem): string {
+/** Formats a share before a noun: "12 % of", or "3 of 7" for a small sample. */
+const formatPart = (system: ComparedSystem, name: string): string =>
+  `${formatSystemMetric(system, name)}${system.smallSamples?.[name] === undefined ? " of" : ""}`;
+
+function describeConsistency(system: ComparedSystem): string {
+  const { figures, linearizable } = system;
   const { divergentKeys, staleReads } = figures;
   if (linearizable.verdict === "holds") {
     const isGuaranteed = getCheckResult(linearizable) === "guaranteed";
@@ -111,7 +118,7 @@ function describeConsistency({ figures, linearizable }: ComparedSystem): string 
     return `${countOf(divergentKeys.value, "key")} diverged`;
   }
   if (staleReads !== undefined && staleReads.value > 0) {
-    return `${shareText(staleReads.value)} of reads were stale`;
+    return `${formatPart(system, "staleReads")} reads were stale`;
   }
   return "the history was not linearizable";
 }

@@ -23,12 +23,12 @@ export interface AvailabilityContext {
 /**
  * Computes the fraction of requests served in each period. A request sent less than one deadline
  * before a partition ends counts as neither during nor after it. Categories with no requests are
- * omitted.
+ * omitted. `samples` has the number of requests behind each fraction.
  */
 export function computeAvailability(
   requests: readonly LogicalRequest[],
   context: AvailabilityContext,
-): Measures {
+): { readonly shares: Measures; readonly samples: Readonly<Record<string, number>> } {
   const { cuts, faults, zoneOf, deadline, takeovers = [] } = context;
   const tally = createTally();
   const healedAt = Math.max(0, ...faults.map(({ until }) => until));
@@ -57,7 +57,7 @@ export function computeAvailability(
     if (side === "majority" && takeovers.some((at) => at > partition!.from && at <= invoked))
       tally.add("availabilityMajorityAfterFailover", served);
   }
-  return tally.shares();
+  return { shares: tally.shares(), samples: tally.samples() };
 }
 
 const metricNames = { minority: "availabilityMinority", majority: "availabilityMajority" };
@@ -78,6 +78,7 @@ function createTally() {
       count.asked += 1;
       if (isServed) count.served += 1;
     },
+    samples: () => Object.fromEntries([...counts].map(([name, { asked }]) => [name, asked])),
     shares: (): Measures =>
       Object.fromEntries(
         [...counts].map(([name, { served, asked: requested }]): [string, Measure] => [

@@ -35,7 +35,7 @@ export interface Column {
 /** @throws RangeError with a user-facing message for an invalid setting */
 export function setUpColumn(scenario: Scenario, contender: Contender): Column {
   const { level = {}, changes = {} } = contender;
-  const ownCase = contender.ownCase ?? findDefaultsReplacement(scenario, contender.system);
+  const ownCase = contender.ownCase ?? (contender.unlisted ? undefined : findDefaultsReplacement(scenario, contender.system));
   const workloads = listWorkloads(scenario);
   const entries = Object.entries(changes);
   const isClientSetting = ([name]: readonly [string, string]) => name.startsWith("client.");
@@ -60,6 +60,9 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
     table: contender.table,
     notes: [
       ...(contender.table === undefined ? [] : ["one on-demand table, with transactions"]),
+      ...(contender.unlisted?.lacksSettings
+        ? ["the file's settings are not applied, because it does not list this system"]
+        : []),
       ...(fitted === undefined ? [] : [fitted.reason]),
       ...new Set(workloads.flatMap((each) => describeReplacedLevels(each, system, level))),
     ],

@@ -3,6 +3,7 @@
 import type { AnyCall } from "../../sim/client/call.ts";
 import type { Driver } from "../../sim/client/driver.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
+import { findNearestName } from "../../sim/parts/nearest.ts";
 import type { Script } from "../engine/shrinking/script.ts";
 
 /** Consistency levels for reads and writes. An omitted level defaults to the scenario's. */
@@ -49,6 +50,18 @@ export function parseConsistencyLevel(
   throw new RangeError(
     `invalid consistency level "${text}": expected one level, or a write level and a read level joined by +`,
   );
+}
+
+/** Ends an error about an unknown level. Another number is another level, so it is no suggestion. */
+export function suggestLevel(input: string, known: readonly string[]): string {
+  const getDigits = (name: string) => name.replace(/\D/g, "");
+  const nearest = findNearestName(
+    input,
+    known.filter((name) => getDigits(name) === getDigits(input)),
+  );
+  return nearest === undefined
+    ? `: expected one of ${known.join(", ")}`
+    : `: did you mean ${nearest}?`;
 }
 
 const findLevelName = (

@@ -24,6 +24,7 @@ import {
   type ConsistencyLevel,
   listConsistencyLevels,
   parseConsistencyLevel,
+  suggestLevel,
 } from "./consistency-level.ts";
 import { defaultTable, getComparisonProfile } from "./system-profiles.ts";
 
@@ -44,11 +45,28 @@ export interface Contender {
   readonly ownCase?: Case;
   /** The table for requests that name none, if the system requires one. */
   readonly table?: string;
+  /** Set if the scenario is a file that does not list this system. */
+  readonly unlisted?: { readonly lacksSettings: boolean };
 }
+
+/** The column of a scenario file's case, with what the file means for systems that it does not list. */
+export type FileColumn = NonNullable<Case["column"]> & {
+  readonly forOthers: {
+    /** The settings that the file's topology stands for. */
+    readonly layout: readonly {
+      readonly systems: readonly string[];
+      readonly name: string;
+      readonly value: string;
+    }[];
+    /** The file has shared settings, which apply only to the systems that it lists. */
+    readonly hasSettings: boolean;
+  };
+};
 
 /**
  * Loads the contenders for a list of `NAME` or `NAME:LEVEL`. Without a list, they are the cases of
- * a user's scenario that has several, and otherwise all databases and the scenario's own systems.
+ * a scenario file or of a user's scenario that has several, and otherwise
+ * all databases and the scenario's own systems.
  *
  * @param defaultLevels returns the levels for a system that was named without one
  * @throws RangeError with the nearest name for an unknown system or level
@@ -74,8 +92,11 @@ export async function loadContenders(
   return contenders;
 }
 
-export const comparesOwnCases = (scenario: Scenario): boolean =>
-  !isBuiltIn(scenario) && scenario.compared === undefined && listOwnCases(scenario).length > 1;
+function comparesOwnCases(scenario: Scenario): boolean {
+  if (isBuiltIn(scenario) || scenario.compared !== undefined) return false;
+  const cases = listOwnCases(scenario);
+  return cases.length > 1 || cases[0]?.column !== undefined;
+}
 
 function findSystem(name: string, known: readonly ListedSystem[]): ListedSystem {
   const listed = known.find((each) => each.name.toLowerCase() === name.toLowerCase());
@@ -125,9 +146,24 @@ async function loadSystem(scenario: Scenario, listed: ListedSystem): Promise<Con
   if (ownCase !== undefined) return fromCase(name, ownCase);
   const namedTable = listWorkloads(scenario)[0]?.table;
   const needsTable = namedTable !== undefined || indexes.length > 0 || usesTransactions(scenario);
-  if (!needsTable || loadWithTable === undefined) return { name, system };
+  if (!needsTable || loadWithTable === undefined) return withFileLayout(scenario, { name, system });
   const table = namedTable ?? defaultTable;
-  return { name, system: await loadWithTable(table, indexes), table };
+  return withFileLayout(scenario, { name, system: await loadWithTable(table, indexes), table });
+}
+
+/** Gives a system the replication, leader and member options of a file that does not list it. */
+function withFileLayout({ cases }: Scenario, contender: Contender): Contender {
+  const { forOthers } = (cases[0]?.column ?? {}) as Partial<FileColumn>;
+  if (forOthers === undefined) return contender;
+  const { system } = contender;
+  const layout = forOthers.layout
+    .filter(({ systems }) => systems.includes(system.name))
+    .map(({ name, value }) => [name, value]);
+  return {
+    ...contender,
+    system: system.with(Object.fromEntries(layout)) as SystemUnderTest,
+    unlisted: { lacksSettings: forOthers.hasSettings },
+  };
 }
 
 const usesTransactions = (scenario: Scenario): boolean =>
@@ -165,5 +201,5 @@ function atLevel(contender: Contender, { settings = {} }: ListedSystem, text: st
   // A string result is the name of a level that the system does not have.
   if (typeof level !== "string") return { ...contender, name: `${name}:${text}`, level };
   const known = [...Object.keys(settings), ...listConsistencyLevels(driver)];
-  throw new RangeError(`${name} has no consistency level "${level}"${didYouMean(level, known)}`);
+  throw new RangeError(`${name} has no consistency level "${level}"${suggestLevel(level, known)}`);
 }

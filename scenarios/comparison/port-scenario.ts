@@ -4,7 +4,7 @@ import type { Case, Scenario } from "../engine/scenario.ts";
 import { computeSettleTime, findBaseCase, withoutColumnLevels } from "./base-case.ts";
 import { adaptColumnWorkload, setUpColumn, translateColumnFaults } from "./column.ts";
 import { explainNotComparable } from "./comparable.ts";
-import { loadContenders } from "./contenders.ts";
+import { type Contender, loadContenders } from "./contenders.ts";
 
 /**
  * Returns the scenario with a single case on the system `NAME[:LEVEL]`. The faults keep their times
@@ -43,7 +43,7 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
     ...(column.client && { client: column.client }),
     ...(isUsersCase && level === undefined
       ? { expect: base.expect }
-      : dropExpectations(base, translated.lacks)),
+      : dropExpectations(base, translated.lacks, contender)),
   };
   return {
     ...rest,
@@ -68,6 +68,7 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
 function dropExpectations(
   { expect, system }: Case,
   missingMachines: readonly string[],
+  { unlisted }: Contender,
 ): Pick<Case, "expect" | "modified"> {
   const dropped = [
     ...expect.map(({ property: { name } }) => ({
@@ -78,6 +79,9 @@ function dropExpectations(
       name: `faults on ${machine}`,
       reason: "this system has no such machine",
     })),
+    ...(unlisted?.lacksSettings
+      ? [{ name: "the file's settings", reason: "the file does not list this system" }]
+      : []),
   ];
   return { expect: [], modified: { dropped } };
 }

@@ -1,7 +1,7 @@
 /** Distributes `--set` values among the contenders of a comparison. */
 
 import { getSettingValues } from "../../properties/system-checks.ts";
-import { didYouMean } from "../../sim/parts/nearest.ts";
+import { didYouMean, findNearestName } from "../../sim/parts/nearest.ts";
 import { describeClientSettings, resolveClientSettings } from "../engine/runner/client-settings.ts";
 import { listedSystems, systemNames } from "../systems/databases.ts";
 import type { Contender } from "./contenders.ts";
@@ -74,6 +74,9 @@ function mapSettingNames({ system }: Contender): ReadonlyMap<string, string> {
   ]);
 }
 
+/** Ends the error for an unknown setting that resembles no known one. */
+export const notModeledHint = ": it is not modeled; docs/settings.md lists the settings that are";
+
 function createUnknownSettingError(
   text: string,
   prefix: string | undefined,
@@ -86,7 +89,8 @@ function createUnknownSettingError(
     return new RangeError(`unknown system "${head}" in --set ${text}${didYouMean(head, prefixes)}`);
   const name = prefix === undefined ? text : text.slice(prefix.length + 1);
   const subject = prefix === undefined ? "no compared system has the" : `${prefix} has no`;
-  return new RangeError(`${subject} setting "${name}"${didYouMean(name, names)}`);
+  const hint = findNearestName(name, names) ? didYouMean(name, names) : notModeledHint;
+  return new RangeError(`${subject} setting "${name}"${hint}`);
 }
 
 /** A column must run the level and the product that its heading names. */

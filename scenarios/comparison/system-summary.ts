@@ -24,6 +24,9 @@ import {
   measureWriteOutage,
 } from "./write-outage.ts";
 
+/** A share of fewer requests than this is shown as a count. */
+const minSample = 30;
+
 /**
  * Builds the summary: the metrics (`figures`), the failed checks (`broken`) and the availability
  * timeline (`course`). A system that lacks one of the request types has no metrics, because they
@@ -55,14 +58,15 @@ export function summarizeSystemRun(
   const { measures } = result;
   const stale = findStaleReads(load);
   const readsAreFirstSteps = hasOnlyWrites(world.script);
-  const figures: Measures = {
-    ...computeAvailability(requests, {
+  const { shares, samples } = computeAvailability(requests, {
       cuts,
       zoneOf,
       deadline,
       faults: toFaultBands(assembled.faults, loadEnds),
       takeovers: leadership?.takeovers.map(({ at }) => at) ?? [],
-    }),
+    });
+  const figures: Measures = {
+    ...shares,
     ...measureWriteOutage(load, loadEnds, readsAreFirstSteps),
     ...(hasWritten(load) ? computeWriteMetrics(load, stale, world, observations, measures) : {}),
     ...latencyOf("write", load.filter(isChange)),
@@ -77,6 +81,10 @@ export function summarizeSystemRun(
     ...(endsDuringOutage(load, loadEnds, readsAreFirstSteps, deadline) ? ["longestOutage"] : []),
     ...((figures.appliedTwice?.value ?? 0) > 0 ? ["appliedTwice"] : []),
   ].filter((metric) => metric in figures);
+  const smallSamples = Object.entries({
+    ...samples,
+    staleReads: load.filter(isAnsweredRead).length,
+  }).filter(([metric, count]) => metric in figures && count < minSample);
   return {
     name,
     figures,
@@ -93,6 +101,7 @@ export function summarizeSystemRun(
       window,
     }),
     ...(atLeast.length === 0 ? {} : { atLeast }),
+    ...(smallSamples.length > 0 && { smallSamples: Object.fromEntries(smallSamples) }),
     ...(leadership && { leadership }),
   };
 }

@@ -13,14 +13,16 @@ import { findLeaderZone, mapBaseCase, withoutColumnLevels } from "./base-case.ts
 import { setUpColumn } from "./column.ts";
 import { type CompareOptions, type Contender, compare, listTimedSystems } from "./compare.ts";
 import { computeFaultDuration } from "./fault-duration.ts";
-import { buildSharedWorld } from "./shared-world.ts";
+import { buildSharedWorld, type SharedWorld } from "./shared-world.ts";
 
 /** The time before and after the network partition. */
 const margin = seconds(15);
 const minPartitionDuration = seconds(30);
+/** Gives each side of the partition a few hundred reads and writes. */
+const enoughRequests = 2_500;
 
 /**
- * Runs the same requests twice: once at their original pace without faults, and once spread over a
+ * Runs the same workload twice: once at its original pace without faults, and once spread over a
  * longer run in which the leader's zone is isolated until every system has failed over.
  *
  * @throws RangeError with a user-facing message if the scenario has no zone that can be isolated
@@ -51,6 +53,7 @@ export function measureTradeOffs(
     scenario: scenario.name,
     seed,
     requests,
+    requestsInCut: duringPartition.requests.count,
     deadline,
     cut: duringPartition.faults[0]!,
     baseline: server!.figures,
@@ -88,10 +91,25 @@ function isolateOneZone(scenario: Scenario, duration: Duration): Cut {
   });
 }
 
+/** Lets a small workload continue at its own rate, until it has enough requests or fills the run. */
+function recordEnoughRequests(scenario: Scenario, seed: number, length: Duration): SharedWorld {
+  const world = buildSharedWorld(scenario, seed);
+  const { operations, length: ownLength } = world.script;
+  const needed = Math.ceil((ownLength * enoughRequests) / operations.length);
+  const duration = Math.min(length, needed) as Duration;
+  if (duration <= ownLength) return world;
+  const longer = buildSharedWorld(
+    mapBaseCase(scenario, (base) => ({ ...base, duration })),
+    seed,
+  );
+  // A recorded workload, or one with phases, may end by itself and leave the rest of the run empty.
+  return longer.script.operations.some(({ at }) => at > 0.9 * duration) ? longer : world;
+}
+
 /** Stretches the scenario's request times to fill the longer run, and adds the partition. */
 function stretchScenario(scenario: Scenario, seed: number, partition: Cut): Scenario {
-  const { script, like: baseCase } = buildSharedWorld(scenario, seed);
   const length = (partition.until + margin) as Duration;
+  const { script, like: baseCase } = recordEnoughRequests(scenario, seed, length);
   const operations = script.operations.map((operation) => ({
     ...operation,
     at: Math.round((operation.at * length) / script.length),

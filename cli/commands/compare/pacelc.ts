@@ -74,7 +74,7 @@ type Column = readonly [head: string, text: (system: TradeOff) => Cell["text"]];
 function renderText(
   io: Io,
   { flags }: CompareRequest,
-  { scenario, requests, cut, baseline, systems }: TradeOffs,
+  { scenario, requests, requestsInCut = requests.count, cut, baseline, systems }: TradeOffs,
   replay: string,
 ): string {
   const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
@@ -115,7 +115,7 @@ function renderText(
         ],
         [
           "partition",
-          `${cut.about} for ${lengthText(cut.until - cut.from)}; "normally" is the same run without the network partition`,
+          `${cut.about} for ${lengthText(cut.until - cut.from)}, in a longer run with ${countOf(requestsInCut, "request")}; "normally" is the run without faults`,
         ],
         ...describeBaseline(baseline),
       ],

@@ -33,12 +33,8 @@ export function satisfiesWriteConcern({
       return isWriteMajority(journals, members);
     case "journaled":
       return isOnPrimarysDisk;
-    case "w:3":
-      return copies >= 3;
-    case "w:2":
-      return copies >= 2;
     default:
-      return true;
+      return copies >= Number(concern.replace("w:", ""));
   }
 }
 

@@ -1,6 +1,7 @@
 /** The answer of a run from a scenario file: availability, outage and lost writes. */
 
 import type { Figures, ScenarioAnswer } from "../../engine/runner/answer.ts";
+import { describeCommonestError, failureMetrics } from "./unserved.ts";
 
 interface AnsweredCase {
   /** The case's name in the run's result. */
@@ -24,13 +25,28 @@ export const answerMetrics = [
 export const createAnswer =
   (cases: readonly AnsweredCase[], duration: number) =>
   (figures: Figures): ScenarioAnswer => [
-    cases.map((each) => describeCase(each, figures, duration)).join(" "),
+    cases
+      .map((each) => describeCase(each, figures, duration) + describeFailures(each, figures))
+      .join(" "),
     "A request counts as served if it succeeded in the end, after its driver's waits and retries.",
   ];
 
+/** Names the most common error if fewer than half of the requests were served. */
+function describeFailures({ name }: AnsweredCase, figures: Figures): string {
+  const value = (metric: string) => figures.value(metric, name);
+  if ((value("requestsServed") ?? 1) >= 0.5) return "";
+  const counts = failureMetrics.map((metric) => value(metric) ?? 0);
+  const failed = (value("requestsRefused") ?? 0) + (value("requestsUnanswered") ?? 0);
+  const unlisted = counts.reduce((rest, count) => rest - count, failed);
+  const error = describeCommonestError(failureMetrics, value);
+  return error === undefined || unlisted > Math.max(...counts) ? "" : ` Its failed requests were ${error}.`;
+}
+
 function describeCase({ name, heading }: AnsweredCase, figures: Figures, duration: number): string {
   const value = (metric: string) => figures.value(metric, name);
-  const served = `${heading} served ${figures.figure("requestsServed", name)} of requests`;
+  const share = value("requestsServed");
+  const amount = share === 0 ? "no" : `${figures.figure("requestsServed", name)} of`;
+  const served = `${heading} served ${amount} requests`;
   if (value("writeAttempts") === undefined) return `${served}.`;
   if (value("acknowledged") === 0) return `${served} and acknowledged no write.`;
   const outageEnds = (value("outageBegins") ?? 0) * 1e6 + (value("longestOutage") ?? 0) * 1e3;

@@ -1,5 +1,7 @@
 /** Decides which of the file's settings go to which system. */
 
+import { findNearestName } from "../../../sim/parts/nearest.ts";
+import { notModeledHint } from "../../comparison/setting-changes.ts";
 import {
   describeClientSettings,
   resolveClientSettings,
@@ -90,7 +92,9 @@ function rejectUnknownNames(sections: SettingSections, systems: readonly FileSys
       : known;
     const hint = known.includes(other)
       ? `: it belongs under ${isClient ? "settings" : "client"}`
-      : suggest(entry.key, valid);
+      : isClient || findNearestName(entry.key, valid) !== undefined
+        ? suggest(entry.key, valid)
+        : notModeledHint;
     entry.fail(
       `unknown ${isClient ? "client " : ""}setting "${entry.key}" for ${owners}${hint}`,
       "key",

@@ -5,7 +5,6 @@ import { allServed } from "../../../properties/histories/all-served.ts";
 import { onRewrittenHistory } from "../../../properties/histories/history-rewrite.ts";
 import { linearizable } from "../../../properties/histories/linearizable.ts";
 import { noLostUpdates } from "../../../properties/histories/no-lost-updates.ts";
-import { noStaleReads } from "../../../properties/histories/no-stale-reads.ts";
 import { outageAtMost } from "../../../properties/histories/outage-at-most.ts";
 import { recoversAfterHealing } from "../../../properties/histories/recovers-after-healing.ts";
 import { transactionsSerializable } from "../../../properties/histories/transactions-serializable.ts";
@@ -20,12 +19,15 @@ import { parseShare } from "../workload/quantities.ts";
 import { type Entry, suggest } from "./entry.ts";
 import { type BoundedMetric, boundedMetrics } from "./metrics.ts";
 import { boundsSchema, expectSchema, maxChecks, metricsSchema } from "./schema.ts";
+import { noObservableStaleReads } from "./stale-reads.ts";
 
 /** One expectation of the file, which some systems may lack. */
 export interface FileExpectation {
   readonly entry: Entry;
   /** A system's own `expect` replaces the shared expectation with the same name. */
   readonly name: string;
+  /** True if the file expects requests to fail, so a run may serve none. */
+  readonly expectsFailures?: boolean;
   /** Returns undefined if the system has no such check or metric. */
   forSystem(system: System): Expectation | undefined;
 }
@@ -39,7 +41,7 @@ const commonChecks: readonly Property[] = [
       "All reads and writes of a key, at any consistency level, appear to take effect one at a time, each between its request and its response.",
   },
   acknowledgedWritesSurvive,
-  noStaleReads,
+  noObservableStaleReads,
   noLostUpdates,
   transactionsSerializable,
   recoversAfterHealing,
@@ -65,6 +67,7 @@ export function readExpectations(
       return {
         entry: item,
         name,
+        expectsFailures: list === violated && name === allServed.name,
         forSystem(system) {
           const check = listChecks(system).find((each) => each.name === name);
           return check && expect(check);
@@ -91,6 +94,8 @@ function readMaxOutage(entry: Entry): FileExpectation {
   const expectation = holds(outageAtMost(entry.duration()));
   return { entry, name: entry.key, forSystem: () => expectation };
 }
+
+const serviceMetrics = ["requestsServed", "writesServed", "acknowledged"];
 
 function readBounds(entry: Entry): FileExpectation {
   const name = entry.key;
@@ -123,6 +128,8 @@ function readBounds(entry: Entry): FileExpectation {
   return {
     entry,
     name,
+    expectsFailures:
+      name === "longestOutage" ? min !== undefined : serviceMetrics.includes(name) && !!max,
     forSystem: (system) => (systems?.includes(system.name) === false ? undefined : holds(check)),
   };
 }

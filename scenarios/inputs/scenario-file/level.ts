@@ -7,9 +7,10 @@ import {
   type ConsistencyLevel,
   listConsistencyLevels,
   parseConsistencyLevel,
+  suggestLevel,
 } from "../../comparison/consistency-level.ts";
 import { getComparisonProfile } from "../../comparison/system-profiles.ts";
-import { type Entry, suggest } from "./entry.ts";
+import type { Entry } from "./entry.ts";
 import type { FileSystem } from "./systems.ts";
 
 export function applyLevel(
@@ -30,7 +31,7 @@ export function applyLevel(
     if (known.length === 0) part.fail(`${name} has no levels for ${part.key}`, "key");
     return (
       findName(known, wanted) ??
-      part.fail(`${name} has no level "${wanted}" for ${part.key}${suggest(wanted, known)}`)
+      part.fail(`${name} has no level "${wanted}" for ${part.key}${suggestLevel(wanted, known)}`)
     );
   };
   const level =
@@ -42,7 +43,7 @@ export function applyLevel(
         };
   if (typeof level === "string") {
     const known = [...Object.keys(presets), ...listConsistencyLevels(driver)];
-    return entry.fail(`${name} has no consistency level "${level}"${suggest(level, known)}`);
+    return entry.fail(`${name} has no consistency level "${level}"${suggestLevel(level, known)}`);
   }
   const hasSteps = hasReadSteps(workload);
   const { reads = "strong" } = level;

@@ -25,20 +25,19 @@ export const boundedMetrics: Readonly<Record<string, BoundedMetric>> = {
   },
   failovers: {
     unit: "count",
-    meaning: "Elections won or standbys promoted.",
-    measures: ["elections", "promotions"],
+    meaning: "Times that another node became the leader or primary.",
     systems: ["dynamodb", "mongodb", "relational"],
   },
-  retries: { unit: "count", meaning: "Attempts after the first." },
+  retries: { unit: "count", meaning: "Attempts after the first, except inside MongoDB's driver." },
   longestOutage: { unit: "time", meaning: "Longest time without an acknowledged write." },
   ...Object.fromEntries(
     latencies.flatMap(([suffix, words]): [string, BoundedMetric][] => [
-      [`writeLatency${suffix}`, { unit: "time", meaning: `${words} write latency.` }],
+      [`writeLatency${suffix}`, { unit: "time", meaning: `${words} latency of successful writes.` }],
       [
         `readLatency${suffix}`,
         {
           unit: "time",
-          meaning: `${words} read latency.`,
+          meaning: `${words} latency of successful reads, for the slower of strong and eventual reads.`,
           measures: [`strongReadLatency${suffix}`, `eventualReadLatency${suffix}`],
         },
       ],

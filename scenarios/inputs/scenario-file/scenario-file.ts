@@ -8,9 +8,10 @@ import {
 import { withDefaultTable } from "../../../sim/client/workload/workload.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { adaptWorkload } from "../../comparison/consistency-level.ts";
+import type { FileColumn } from "../../comparison/contenders.ts";
 import { getComparisonProfile } from "../../comparison/system-profiles.ts";
 import { prepare } from "../../engine/runner/prepare.ts";
-import { type Case, defaultSettle, type Scenario, scenario } from "../../engine/scenario.ts";
+import { type Case, defaultSettle, holds, type Scenario, scenario } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
 import { answerMetrics, createAnswer } from "./answer.ts";
 import { assignSettings } from "./assignments.ts";
@@ -30,6 +31,7 @@ import { limits } from "./limits.ts";
 import { scenarioFileSchema, seedCountSchema, seedRangePattern } from "./schema.ts";
 import { readSystems } from "./systems.ts";
 import { readTopology } from "./topology.ts";
+import { servesRequests } from "./unserved.ts";
 import { reportUnusedKeys } from "./unused-keys.ts";
 import { type FileWorkload, readWorkload } from "./workload.ts";
 
@@ -67,14 +69,19 @@ export async function parseScenario(
   const layout = readTopology(fields.topology);
   const { topology } = layout;
   const context = { zones: topology.zones, topology: fields.topology, workload };
-  const systems = assignSettings(listed, fields, listLayoutSettings(layout)).map((each, index) =>
+  const layoutSettings = listLayoutSettings(layout);
+  const systems = assignSettings(listed, fields, layoutSettings).map((each, index) =>
     configureSystem(listed[index]!, each, context),
   );
   const expectations = readExpectations(
     fields.expect,
     systems.map(({ system }) => system),
   );
-  const cases = systems.map((each) => createCase(each, load, expectations));
+  const forOthers = {
+    layout: layoutSettings.map(({ entry: _, ...setting }) => setting),
+    hasSettings: fields.settings !== undefined,
+  };
+  const cases = systems.map((each) => createCase(each, load, expectations, forOthers));
   const notes = [
     ...reportUnusedKeys(systems, layout, load),
     ...systems.flatMap((each, index) => describeAssumption(each, cases[index]!)),
@@ -112,7 +119,9 @@ function createCase(
   { file, system, client, level }: ConfiguredSystem,
   { workload }: FileWorkload,
   shared: readonly FileExpectation[],
+  forOthers: FileColumn["forOthers"],
 ): Case {
+  const column: FileColumn = { name: file.heading, ...(level && { level }), forOthers };
   const own = readExpectations(file.expect, [system]);
   const expectations = [
     ...shared.filter(({ name }) => !own.some((each) => each.name === name)),
@@ -120,7 +129,7 @@ function createCase(
   ];
   return {
     ...(file.caseName !== undefined && { name: file.caseName }),
-    column: { name: file.heading, ...(level && { level }) },
+    column,
     system,
     ...(client && { client }),
     ...((level ?? file.table) && {
@@ -129,13 +138,13 @@ function createCase(
         file.table,
       ),
     }),
-    expect: expectations.map(
+    expect: [...expectations.map(
       ({ forSystem, entry, name }) =>
         forSystem(system) ??
         entry.fail(
           `${name} does not apply to ${file.heading}: expected it only in the expect of a system that has it`,
         ),
-    ),
+    ), ...(expectations.some((each) => each.expectsFailures) ? [] : [holds(servesRequests)])],
   };
 }
 

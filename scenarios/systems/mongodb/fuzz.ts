@@ -24,9 +24,9 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
   const electionMs = isSharded ? 300 : pick(random, [150, 200, 250]);
   const layout = isSharded ? drawCluster(random) : drawReplicaSet(random, zones);
   const { shards = 1, shardMembers = zones.length, arbiters = [] } = layout;
-  // Leave out any "w:N" that needs more data-bearing members than exist.
+  // Leave out any "w:N" that needs more data-bearing members than exist, or more than three.
   const satisfiableConcerns = writeConcerns.filter(
-    (each) => !(Number(each.slice(2)) > shardMembers - arbiters.length),
+    (each) => !(Number(each.slice(2)) > Math.min(3, shardMembers - arbiters.length)),
   );
   const hasSuccessor = isSharded
     ? Math.min(shardMembers, zones.length) === 3

@@ -121,3 +121,14 @@ for (const [writes, isAcknowledged] of [
     for (const response of responses) t.is(response()?.kind === "done", isAcknowledged);
   });
 }
+
+test("w:5 waits for the fifth member, and w:4 does not", (t) => {
+  const set = replicaSet({ a: {}, b: {}, c: {}, d: {}, e: {} });
+  set.run(3);
+  set.crash("e");
+  const [four, five] = ["w:4", "w:5"].map((consistency) =>
+    set.ask("a", { kind: "put", value: 1, consistency }),
+  );
+  set.run(1);
+  t.deepEqual([four!()?.kind, five!()?.kind], ["done", undefined]);
+});

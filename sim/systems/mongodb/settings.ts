@@ -140,6 +140,7 @@ export const settings = {
   catchUpTimeout: duration({
     default: minutes(1_440),
     native: "catchUpTimeoutMillis",
+    unlimited: minutes(1_440),
     bareUnit: "ms",
     meaning:
       "catchUpTimeoutMillis: how long a new primary may spend fetching newer writes from other members.",
@@ -148,6 +149,7 @@ export const settings = {
   catchUpTakeover: duration({
     default: seconds(30),
     native: "catchUpTakeoverDelayMillis",
+    unlimited: minutes(1_440),
     bareUnit: "ms",
     meaning:
       "catchUpTakeoverDelayMillis: how long a secondary that is ahead of a new primary waits for it to catch up before taking over.",

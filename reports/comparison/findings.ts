@@ -94,7 +94,8 @@ function describeAvailability(system: ComparedSystem): string {
   const { figures, atLeast = [] } = system;
   const { availabilityDuringFaults: share, longestOutage: outage } = figures;
   if (share === undefined) return "served requests throughout";
-  if (outage === undefined) return `served ${formatPart(system, "availabilityDuringFaults")} requests during the faults`;
+  if (outage === undefined)
+    return `served ${formatPart(system, "availabilityDuringFaults")} requests during the faults`;
   if (atLeast.includes("longestOutage"))
     return `had a write outage of at least ${lengthText(outage.value * 1_000)}`;
   // Round to one significant digit, so that similar databases share a sentence.

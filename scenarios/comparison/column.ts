@@ -35,7 +35,9 @@ export interface Column {
 /** @throws RangeError with a user-facing message for an invalid setting */
 export function setUpColumn(scenario: Scenario, contender: Contender): Column {
   const { level = {}, changes = {} } = contender;
-  const ownCase = contender.ownCase ?? (contender.unlisted ? undefined : findDefaultsReplacement(scenario, contender.system));
+  const ownCase =
+    contender.ownCase ??
+    (contender.unlisted ? undefined : findDefaultsReplacement(scenario, contender.system));
   const workloads = listWorkloads(scenario);
   const entries = Object.entries(changes);
   const isClientSetting = ([name]: readonly [string, string]) => name.startsWith("client.");

@@ -59,12 +59,12 @@ export function summarizeSystemRun(
   const stale = findStaleReads(load);
   const readsAreFirstSteps = hasOnlyWrites(world.script);
   const { shares, samples } = computeAvailability(requests, {
-      cuts,
-      zoneOf,
-      deadline,
-      faults: toFaultBands(assembled.faults, loadEnds),
-      takeovers: leadership?.takeovers.map(({ at }) => at) ?? [],
-    });
+    cuts,
+    zoneOf,
+    deadline,
+    faults: toFaultBands(assembled.faults, loadEnds),
+    takeovers: leadership?.takeovers.map(({ at }) => at) ?? [],
+  });
   const figures: Measures = {
     ...shares,
     ...measureWriteOutage(load, loadEnds, readsAreFirstSteps),

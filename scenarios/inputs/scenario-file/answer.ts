@@ -39,7 +39,9 @@ function describeFailures({ name }: AnsweredCase, figures: Figures): string {
   const failed = (value("requestsRefused") ?? 0) + (value("requestsUnanswered") ?? 0);
   const unlisted = counts.reduce((rest, count) => rest - count, failed);
   const error = describeCommonestError(failureMetrics, value);
-  return error === undefined || unlisted > Math.max(...counts) ? "" : ` Its failed requests were ${error}.`;
+  return error === undefined || unlisted > Math.max(...counts)
+    ? ""
+    : ` Its failed requests were ${error}.`;
 }
 
 function describeCase({ name, heading }: AnsweredCase, figures: Figures, duration: number): string {

@@ -6,8 +6,8 @@ import {
   type SystemUnderTest,
   underTest,
 } from "../../../properties/system-checks.ts";
-import type { Zone } from "../../../sim/kernel/system.ts";
 import type { AnyRole } from "../../../sim/kernel/role.ts";
+import type { Zone } from "../../../sim/kernel/system.ts";
 import { boundedMetrics } from "./metrics.ts";
 
 export function withFailoverCount(

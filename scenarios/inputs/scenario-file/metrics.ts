@@ -32,7 +32,10 @@ export const boundedMetrics: Readonly<Record<string, BoundedMetric>> = {
   longestOutage: { unit: "time", meaning: "Longest time without an acknowledged write." },
   ...Object.fromEntries(
     latencies.flatMap(([suffix, words]): [string, BoundedMetric][] => [
-      [`writeLatency${suffix}`, { unit: "time", meaning: `${words} latency of successful writes.` }],
+      [
+        `writeLatency${suffix}`,
+        { unit: "time", meaning: `${words} latency of successful writes.` },
+      ],
       [
         `readLatency${suffix}`,
         {

@@ -138,13 +138,16 @@ function createCase(
         file.table,
       ),
     }),
-    expect: [...expectations.map(
-      ({ forSystem, entry, name }) =>
-        forSystem(system) ??
-        entry.fail(
-          `${name} does not apply to ${file.heading}: expected it only in the expect of a system that has it`,
-        ),
-    ), ...(expectations.some((each) => each.expectsFailures) ? [] : [holds(servesRequests)])],
+    expect: [
+      ...expectations.map(
+        ({ forSystem, entry, name }) =>
+          forSystem(system) ??
+          entry.fail(
+            `${name} does not apply to ${file.heading}: expected it only in the expect of a system that has it`,
+          ),
+      ),
+      ...(expectations.some((each) => each.expectsFailures) ? [] : [holds(servesRequests)]),
+    ],
   };
 }
 

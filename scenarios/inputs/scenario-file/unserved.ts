@@ -40,6 +40,9 @@ export const servesRequests: Figure = {
 
 /** The reason metrics of the listed systems, for an answer, which can only look metrics up by name. */
 export const failureMetrics = `TimeOut NoAnswer NoLeader LeaderChanged TooFewReplicas Unsupported
-  TransactionCanceled InProgress Throttled `
+  TransactionCanceled InProgress Throttled Unavailable NoHostAvailable ReadTimeout WriteTimeout
+  ReadFailure NetworkError NoPrimary PrimarySteppedDown PrimaryDemoted WriteConflict
+  WriteConcernTimeout UnsatisfiableWriteConcern NoSuchTransaction SerializationFailure Deadlock
+  LockTimeout QueryCanceled ConflictWithRecovery TransactionAborted RolledBack`
   .split(/\s+/)
   .flatMap((reason) => [`refused${reason}`, `unanswered${reason}`]);

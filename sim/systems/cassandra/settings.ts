@@ -134,17 +134,19 @@ export const settings = {
     meaning: "Whether a read that finds inconsistent replicas repairs them before it returns.",
     source: "table option read_repair",
   }),
-  speculativeRetry: { ...onOff({
-    native: "speculative_retry",
-    default: true,
-    meaning: "Whether a read contacts one more replica once it exceeds the p99 read latency.",
-    source: "table option speculative_retry, 99p",
-  }),
-  parse(input: string) {
-    if (/^(on|true|99(\.0)?p(ercentile)?)$/i.test(input)) return { value: true };
-    if (/^(off|false|none|never)$/i.test(input)) return { value: false };
-    return { expected: "on (99p) or off (NEVER), because other policies are not modeled" };
-  }},
+  speculativeRetry: {
+    ...onOff({
+      native: "speculative_retry",
+      default: true,
+      meaning: "Whether a read contacts one more replica once it exceeds the p99 read latency.",
+      source: "table option speculative_retry, 99p",
+    }),
+    parse(input: string) {
+      if (/^(on|true|99(\.0)?p(ercentile)?)$/i.test(input)) return { value: true };
+      if (/^(off|false|none|never)$/i.test(input)) return { value: false };
+      return { expected: "on (99p) or off (NEVER), because other policies are not modeled" };
+    },
+  },
   writeTimeout: duration({
     native: ["write_request_timeout", "write_request_timeout_in_ms"],
     bareUnit: "ms",

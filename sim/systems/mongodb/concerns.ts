@@ -5,7 +5,18 @@
 
 import { majority } from "../../parts/quorum.ts";
 
-export const writeConcerns = ["w:0", "w:1", "w:2", "w:3", "w:4", "w:5", "w:6", "w:7", "journaled", "majority"] as const;
+export const writeConcerns = [
+  "w:0",
+  "w:1",
+  "w:2",
+  "w:3",
+  "w:4",
+  "w:5",
+  "w:6",
+  "w:7",
+  "journaled",
+  "majority",
+] as const;
 export const readConcerns = ["local", "available", "majority", "snapshot", "linearizable"] as const;
 
 export type WriteConcern = (typeof writeConcerns)[number];

@@ -111,7 +111,8 @@ export function nameText(name: string): string {
     .replace(".", ": ")
     .replace(/([a-z0-9])([A-Z])/g, "$1 $2")
     .replace(/[-_]/g, " ")
-    .toLowerCase();
+    .toLowerCase()
+    .replace("thrown away", "rolled back");
 }
 
 const byteUnits = ["B", "KB", "MB", "GB", "TB"] as const;

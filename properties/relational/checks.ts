@@ -39,14 +39,15 @@ export const relationalChecks: SystemChecks = {
   headline: {
     usual: ["promotions"],
     names: {
-      commitsThrownAway: "commits lost in failover",
-      acknowledgedThrownAway: "acknowledged commits lost in failover",
+      commitsThrownAway: "commits rolled back",
+      acknowledgedThrownAway: "acknowledged commits rolled back",
     },
     sentence: ({ promotions, acknowledgedThrownAway, deadlocks }) => [
-      `${promotions?.value ?? 0} ${promotions?.value === 1 ? "promotion" : "promotions"}`,
+      // The metric also counts the start of the first primary.
+      counted(Math.max(0, (promotions?.value ?? 0) - 1), "failover"),
       ...((acknowledgedThrownAway?.value ?? 0) === 0
         ? []
-        : [`${acknowledgedThrownAway!.value} acknowledged commits lost`]),
+        : [`${acknowledgedThrownAway!.value} acknowledged commits rolled back`]),
       ...((deadlocks?.value ?? 0) === 0 ? [] : [counted(deadlocks!.value, "deadlock")]),
     ],
   },

@@ -11,6 +11,9 @@ import type { Highlight, RoleStatus } from "../system-checks.ts";
 export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
   if (role !== server) return undefined;
   const { timeline, ...rest } = state as ServerState;
+  // A member of a dedicated lock service is not a database server, so it is never a follower.
+  if (rest.setup.servers.some(({ address, isLockServer }) => isLockServer && address === rest.self))
+    return undefined;
   return {
     ...describeServer(rest),
     epoch: { name: "timeline", number: timeline, text: String(timeline) },

@@ -122,8 +122,11 @@ function explainWeakWrites(system: System, load: readonly Operation[]): string |
   for (const operation of load.filter(isChange)) {
     if (hasSerialConditions && operation.condition !== undefined) continue;
     const level = (isWrite(operation) && operation.consistency) || defaultLevel;
-    if (level !== undefined && writes[level] === "weaker")
-      return `a write at level ${level} can be lost or reordered at these settings`;
+    if (level === undefined || writes[level] !== "weaker") continue;
+    const cause = getComparisonProfile(system).explainWeakWrite?.(level, settings);
+    return cause === undefined
+      ? `a write at level ${level} can be lost or reordered at these settings`
+      : `a write at level ${level} can be lost, because ${cause}`;
   }
   return undefined;
 }

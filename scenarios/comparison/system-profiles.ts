@@ -16,6 +16,8 @@ export interface ComparisonProfile {
   supportWriteLevel?(level: string, settings: SettingValues): SettingValues;
   /** Returns the level of a write that specifies none. Defaults to `writeLevelSetting`'s value. */
   resolveWriteLevel?(settings: SettingValues): string;
+  /** Names the cause if a write level is weaker than its name suggests. */
+  explainWeakWrite?(level: string, settings: SettingValues): string | undefined;
   /** The setting that maps a "strong" read, such as that of a read-modify-write, to a level. */
   readonly readLevelSetting?: string;
   /** Conditional writes are linearizable whatever their write level. */
@@ -104,6 +106,11 @@ const profiles: Readonly<Record<string, ComparisonProfile>> = {
       const waitsForStandby = level !== "off" && level !== "local";
       if (waitsForStandby) return synchronousStandbys === "0" ? { synchronousStandbys: "1" } : {};
       return synchronousStandbys === "1" ? { synchronousStandbys: "0" } : {};
+    },
+    explainWeakWrite(level, { engine, synchronousStandbys, semiSyncTimeout }) {
+      if (engine !== "mysql" || synchronousStandbys === "0" || level === "off" || level === "local")
+        return undefined;
+      return `semisynchronous replication falls back to asynchronous after its timeout of ${semiSyncTimeout}`;
     },
     productSetting: "engine",
     rolledBackMetric: "acknowledgedThrownAway",

@@ -22,6 +22,8 @@ export interface ListedSystem {
   readonly settings?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** Other names for the system, each with the settings that it selects. */
   readonly aliases?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** Settings that every alias starts with. Unlike those in `aliases`, users may replace them. */
+  readonly aliasDefaults?: Readonly<Record<string, string>>;
   /** The published PACELC class and its source. Omitted if none is known. */
   readonly classified?: string;
   /**
@@ -66,6 +68,7 @@ const databases = [
       postgresql: { engine: "postgresql" },
       mysql: { engine: "mysql" },
     },
+    aliasDefaults: { lockService: "dedicated" },
     load: (indexes) => import("./relational.ts").then(({ relational }) => relational({ indexes })),
   },
 ] as const satisfies readonly ListedSystem[];
@@ -88,7 +91,7 @@ export function findListedSystem(name: string): ListedSystem | undefined {
   for (const listed of listedSystems) {
     if (listed.name === name) return listed;
     if (!Object.hasOwn(listed.aliases ?? {}, name)) continue;
-    const settings = listed.aliases![name]!;
+    const settings = { ...listed.aliasDefaults, ...listed.aliases![name]! };
     return {
       ...listed,
       load: async (indexes) => (await listed.load(indexes)).with(settings) as SystemUnderTest,

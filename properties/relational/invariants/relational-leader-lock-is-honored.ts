@@ -68,10 +68,16 @@ export const relationalLeaderLockIsHonored: Invariant = {
       const { lockedUntil, isOpen } = state.leading;
       if (!isOpen || !config.fencing) return undefined;
       count();
-      // The primary counts as one supporter.
-      const supporters =
-        1 + [...times.values()].filter((at) => at + config.lockLasts > lockedUntil).length;
-      return 2 * supporters > servers.length
+      // The primary supports itself, unless the lock service has its own machines.
+      const members = servers.filter(
+        (each) => config.lockService === "shared" || each.isLockServer,
+      );
+      const supporters = members.filter(
+        ({ address: member }) =>
+          member === address ||
+          (times.has(member) && times.get(member)! + config.lockLasts > lockedUntil),
+      );
+      return 2 * supporters.length > members.length
         ? undefined
         : `${address} relies on its leader lock for longer than a majority has granted it`;
     });

@@ -77,8 +77,10 @@ function checkPromotion(
   const { isWitness, isNeverPromoted } = servers.find(({ address }) => address === self)!;
   if (isWitness || isNeverPromoted)
     return `${self} was promoted, although it must never be the primary`;
-  if (2 * voters.size <= servers.length) {
-    return `${self} was promoted in timeline ${timeline} with the stored votes of ${voters.size} of ${counted(servers.length, "server")}`;
+  const members = servers.filter((each) => config.lockService === "shared" || each.isLockServer);
+  const votes = members.filter(({ address }) => voters.has(address)).length;
+  if (2 * votes <= members.length) {
+    return `${self} was promoted in timeline ${timeline} with the stored votes of ${votes} of ${counted(members.length, "server")}`;
   }
   const absent = servers.filter((each) => !each.isWitness && !voters.has(each.address));
   const { synchronousMode, synchronousStandbys } = config;

@@ -13,13 +13,14 @@ export interface LayoutSetting {
   readonly isImplied?: true;
 }
 
-export function listLayoutSettings(topology: FileTopology): readonly LayoutSetting[] {
+export function listLayoutSettings(topology: FileTopology, file: Entry): readonly LayoutSetting[] {
   const { zones, leader } = topology;
   const members = zones.flatMap((zone) => zone.members);
   const ranked = members.filter(({ priority, arbiter }) => priority && !arbiter?.value);
   const arbiters = members.filter(({ arbiter }) => arbiter?.value);
   return [
     ...listReplicationSettings(topology),
+    ...listRelationalSettings(topology, file),
     ...define(leader, ["dynamodb", "mongodb", "relational"], "firstLeader", `${leader?.value}`),
     ...define(
       ranked[0]?.priority,
@@ -42,6 +43,15 @@ const define = (
   name: string,
   value: string,
 ): readonly LayoutSetting[] => (entry === undefined ? [] : [{ entry, systems, name, value }]);
+
+function listRelationalSettings({ zones }: FileTopology, entry: Entry): readonly LayoutSetting[] {
+  const implied = { entry, systems: ["relational"], isImplied: true } as const;
+  const hasLargeZone = zones.some(({ machines }) => machines > 1);
+  return [
+    { ...implied, name: "lockService", value: "dedicated" },
+    ...(hasLargeZone ? [{ ...implied, name: "serversPerZone", value: "all" }] : []),
+  ];
+}
 
 function listReplicationSettings({
   zones,

@@ -113,7 +113,8 @@ test("JSON, a BOM, CRLF, no-break spaces and anchors give the same run as plain 
 
 test("a node count that only some systems follow is reported", async (t) => {
   const notes: string[] = [];
-  const text = "systems: [cassandra, postgres]\ntopology: {zones: {a: 2, b: 1, c: 1}}";
+  const text =
+    "systems: [cassandra, postgres]\ntopology: {zones: {a: 2, b: 1, c: 1}}\nsettings: {serversPerZone: one}";
   await parseScenario(text, { onNote: (note) => notes.push(note) });
   t.deepEqual(notes, ["scenario.yaml:2:23: a has 2 nodes, but postgres uses 1"]);
 });

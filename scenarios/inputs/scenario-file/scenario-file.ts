@@ -69,7 +69,7 @@ export async function parseScenario(
   const layout = readTopology(fields.topology);
   const { topology } = layout;
   const context = { zones: topology.zones, topology: fields.topology, workload };
-  const layoutSettings = listLayoutSettings(layout);
+  const layoutSettings = listLayoutSettings(layout, file);
   const systems = assignSettings(listed, fields, layoutSettings).map((each, index) =>
     configureSystem(listed[index]!, each, context),
   );

@@ -1,6 +1,7 @@
 /** Finds keys that have no effect, so that the file never appears to say more than the run does. */
 
 import type { ConfiguredSystem } from "./configure-system.ts";
+import type { Entry } from "./entry.ts";
 import type { FileTopology } from "./topology.ts";
 import type { FileWorkload } from "./workload.ts";
 
@@ -28,9 +29,19 @@ export function reportUnusedKeys(
   for (const { file, system, assignments } of systems) {
     for (const { entry, name, setting, isImplied } of assignments) {
       const reason = system.settings.find((each) => each.name === setting)?.unused;
-      if (reason !== undefined && !isImplied)
-        notes.push(entry.describe(`${name} has no effect on ${file.heading}: ${reason}`, "key"));
+      if (reason === undefined || isImplied) continue;
+      const message = `${name} has no effect on ${file.heading}: ${reason}`;
+      if (!systems.some((each) => usesKey(each, entry))) entry.fail(message, "key");
+      notes.push(entry.describe(message, "key"));
     }
   }
   return notes;
 }
+
+/** Each system reads a shared key through its own `Entry`, so keys are compared by position. */
+const usesKey = ({ system, assignments }: ConfiguredSystem, key: Entry): boolean =>
+  assignments.some(
+    ({ entry, setting }) =>
+      entry.describe("", "key") === key.describe("", "key") &&
+      system.settings.find(({ name }) => name === setting)?.unused === undefined,
+  );

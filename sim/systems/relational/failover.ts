@@ -16,12 +16,26 @@ import type { Lsn } from "../../parts/replicated-log.ts";
 import { createConfirmationLookup } from "./commits.ts";
 import { createDatabase } from "./database.ts";
 import { applyWal, flushWal, rebuildRows } from "./disk.ts";
-import { holdLockFor, recordLockGrant, renewLock, retryInterval } from "./leader-lock.ts";
-import { addRecord, getWalEnd, type WalPosition } from "./log.ts";
+import {
+  holdLockFor,
+  isAheadOfCandidate,
+  isWaitingForPeers,
+  recordLockGrant,
+  renewLock,
+  retryInterval,
+  waitForPeers,
+} from "./leader-lock.ts";
+import { addRecord, getWalEnd, isBehind } from "./log.ts";
 import type { Renew, Renewed, RequestVote, ServerEffects, Vote } from "./messages.ts";
 import { createStandbyStates, requestLog } from "./replication.ts";
 import { cancelScans } from "./scans.ts";
-import { buggy, listOtherServers, type ServerSetup, type ServerState } from "./state.ts";
+import {
+  buggy,
+  listLockMembers,
+  listOtherServers,
+  type ServerSetup,
+  type ServerState,
+} from "./state.ts";
 
 export function onFailoverLoop(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   if (state.leading === undefined) startTrialIfLockFree(state, at, effects);
@@ -112,6 +126,7 @@ export function startTrialIfLockFree(
   while (timeline % length !== serverIndex) timeline += 1;
   state.trial = { timeline, votes: new Set([self]) };
   requestVotes(state, timeline, true, effects);
+  waitForPeers(state, effects);
   startElectionIfTrialWon(state, effects);
 }
 
@@ -137,9 +152,14 @@ function requestVotes(
   }
 }
 
+export function onPeerTimeout(state: ServerState, _at: LocalTime, effects: ServerEffects): void {
+  if (state.trial !== undefined) state.trial.hasWaited = true;
+  startElectionIfTrialWon(state, effects);
+}
+
 function startElectionIfTrialWon(state: ServerState, effects: ServerEffects): void {
   const { trial, self, setup, leading } = state;
-  if (trial === undefined || !isElected(setup, trial.votes)) return;
+  if (trial === undefined || !isElected(setup, trial.votes) || isWaitingForPeers(state)) return;
   const { timeline } = trial;
   state.trial = undefined;
   if (leading !== undefined || timeline <= state.timeline) return;
@@ -168,6 +188,7 @@ export function onRequestVote(
       kind: "vote",
       timeline: state.timeline,
       isGranted: false,
+      ...(isAheadOfCandidate(state, end) && { isAhead: true }),
       isTrial,
     });
   }
@@ -178,9 +199,6 @@ export function onRequestVote(
   state.standing = undefined;
   effects.persist({ kind: "voted", timeline, for: from });
 }
-
-const isBehind = (one: WalPosition, other: WalPosition): boolean =>
-  one.timeline < other.timeline || (one.timeline === other.timeline && one.lsn < other.lsn);
 
 /** A vote counts only once it is on disk. */
 export function onVotePersisted(
@@ -200,10 +218,11 @@ export function onVotePersisted(
 export function onVote(
   state: ServerState,
   from: Address,
-  { timeline, isGranted, isTrial }: Vote,
+  { timeline, isGranted, isTrial, isAhead }: Vote,
   at: LocalTime,
   effects: ServerEffects,
 ): void {
+  if (isAhead) state.trial = undefined;
   if (isGranted && isTrial) {
     if (timeline === state.trial?.timeline) state.trial.votes.add(from);
     return startElectionIfTrialWon(state, effects);
@@ -227,8 +246,11 @@ function countVote(
   if (isElected(setup, standing.votes)) promote(state, at, effects);
 }
 
-function isElected({ servers, config }: ServerSetup, votes: ReadonlySet<Address>): boolean {
-  if (votes.size < majority(servers.length)) return false;
+function isElected(setup: ServerSetup, votes: ReadonlySet<Address>): boolean {
+  const { servers, config } = setup;
+  const members = listLockMembers(setup);
+  const lockVoters = members.filter(({ address }) => votes.has(address)).length;
+  if (lockVoters < majority(members.length)) return false;
   if (!config.synchronousMode || config.synchronousStandbys === 0) return true;
   const withData = servers.filter(({ isWitness }) => !isWitness);
   const dataVoters = withData.filter(({ address }) => votes.has(address)).length;

@@ -3,11 +3,12 @@
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
 import { majority } from "../../parts/quorum.ts";
+import { getWalEnd, isBehind, type WalPosition } from "./log.ts";
 import type { ServerEffects } from "./messages.ts";
-import { listOtherServers, type ServerState } from "./state.ts";
+import { hasDedicatedLock, listLockMembers, listOtherServers, type ServerState } from "./state.ts";
 
 /** Assumed clock drift over the lifetime of a lock, as a fraction. */
-const clockMargin = 0.05;
+export const clockMargin = 0.05;
 
 export function renewLock(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   const { timeline, self } = state;
@@ -45,10 +46,11 @@ export function holdLockFor(
 export function recordLockGrant(state: ServerState, from: Address, sentAt: LocalTime): void {
   const { leading, setup } = state;
   const { granted } = leading!;
+  const members = listLockMembers(setup);
+  if (!members.some(({ address }) => address === from)) return;
   granted.set(from, Math.max(sentAt, granted.get(from) ?? 0) as LocalTime);
-  const { length } = setup.servers;
   const times = [...granted.values()].sort((one, other) => other - one);
-  const since = times[majority(length) - 1];
+  const since = times[majority(members.length) - 1];
   if (since === undefined) return;
   if (since >= (leading!.unconfirmedSince ?? 0)) leading!.unconfirmedSince = undefined;
   // Patroni demotes a primary once the next renewal has failed for `retry_timeout`, which is
@@ -56,4 +58,31 @@ export function recordLockGrant(state: ServerState, from: Address, sentAt: Local
   const { lockLasts, renewEvery, retryTimeout } = setup.config;
   const lifetime = Math.min(Math.floor(lockLasts * (1 - clockMargin)), renewEvery + retryTimeout);
   leading!.lockedUntil = after(since, lifetime as Duration);
+}
+
+/**
+ * A dedicated lock service has no log to compare with a candidate's. As in Patroni, a candidate
+ * consults the database servers that it can reach before it takes the lock, and yields to one that
+ * is ahead. Assumption: it waits 500 ms for a silent server, or half of a shorter `loop_wait`.
+ */
+export function waitForPeers({ setup }: ServerState, effects: ServerEffects): void {
+  if (!hasDedicatedLock(setup)) return;
+  const wait = Math.ceil(Math.min(setup.config.renewEvery, retryInterval) / 2) as Duration;
+  effects.setTimer("peers", wait, wait);
+}
+
+/** The last holder of the lock is not awaited, because it has usually failed. */
+export function isWaitingForPeers(state: ServerState): boolean {
+  const { setup, trial, lock } = state;
+  if (!hasDedicatedLock(setup) || trial === undefined || trial.hasWaited) return false;
+  return listOtherServers(state).some(
+    ({ address, isWitness }) => !isWitness && address !== lock.holder && !trial.votes.has(address),
+  );
+}
+
+export function isAheadOfCandidate(state: ServerState, candidateEnd: WalPosition): boolean {
+  const { setup, self, wal, isWhole, isStopping } = state;
+  if (!hasDedicatedLock(setup) || !isWhole || isStopping) return false;
+  const { isNeverPromoted } = setup.servers.find(({ address }) => address === self)!;
+  return !isNeverPromoted && isBehind(candidateEnd, getWalEnd(wal));
 }

@@ -119,3 +119,6 @@ export const computeWalBytes = (records: readonly WalRecord[]): number => {
 
 /** Assumed size of the record and commit headers. */
 const overhead = 60;
+
+export const isBehind = (one: WalPosition, other: WalPosition): boolean =>
+  one.timeline < other.timeline || (one.timeline === other.timeline && one.lsn < other.lsn);

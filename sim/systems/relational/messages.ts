@@ -131,6 +131,8 @@ export interface Vote {
   readonly kind: "vote";
   readonly timeline: number;
   readonly isGranted: boolean;
+  /** The voter has a longer log and can be promoted itself. Only with a dedicated lock service. */
+  readonly isAhead?: true;
   readonly isTrial: boolean;
 }
 

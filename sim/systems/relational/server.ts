@@ -20,6 +20,7 @@ import {
   adoptTimeline,
   demote,
   onFailoverLoop,
+  onPeerTimeout,
   onRenew,
   onRenewed,
   onRequestVote,
@@ -99,6 +100,7 @@ const timerHandlers: Readonly<
   Record<string, (state: ServerState, at: LocalTime, effects: ServerEffects) => void>
 > = {
   loop: onFailoverLoop,
+  peers: onPeerTimeout,
   "renew-again": retryRenewal,
   [shutdownSignal]: beginShutdown,
   release: releaseLock,

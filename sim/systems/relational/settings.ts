@@ -7,6 +7,7 @@ import {
   defaults,
   duration,
   onOff,
+  type Setting,
   text,
   type Values,
 } from "../../parts/setting.ts";
@@ -46,9 +47,22 @@ export const settings = {
     native: "synchronous_mode",
     default: true,
     meaning:
-      "synchronous_mode: whether to promote only a standby that is guaranteed to have all synchronously replicated commits.",
+      "synchronous_mode: whether to promote only a standby that is guaranteed to have all synchronously replicated commits. It runs in strict mode (see synchronousModeStrict).",
     source: "Patroni, replication modes; off by default in Patroni",
   }),
+  synchronousModeStrict: {
+    ...onOff({
+      native: "synchronous_mode_strict",
+      default: true,
+      meaning:
+        "synchronous_mode_strict: a PostgreSQL primary keeps waiting for missing synchronous standbys. Only strict mode is modeled, so this cannot be turned off.",
+      source: "Patroni, replication modes; off by default in Patroni",
+    }),
+    parse: (input: string) =>
+      input === "on" || input === "true"
+        ? { value: true }
+        : { expected: "on, because only Patroni's strict mode is modeled" },
+  } satisfies Setting<boolean> as Setting<boolean>,
   maximumLagOnFailover: count({
     native: "maximum_lag_on_failover",
     default: 1_048_576,
@@ -91,8 +105,9 @@ export const settings = {
     native: "max_standby_streaming_delay",
     bareUnit: "ms",
     default: seconds(30),
+    unlimited: minutes(365 * 24 * 60),
     meaning:
-      "max_standby_streaming_delay: how long a PostgreSQL standby delays commits that remove row versions needed by a scan, before it cancels the scan.",
+      "max_standby_streaming_delay: how long a PostgreSQL standby delays commits that remove row versions needed by a scan, before it cancels the scan. -1 means no limit, which is simulated as one year.",
     source: "PostgreSQL manual, hot standby, handling query conflicts",
   }),
   standbyFeedback: onOff({
@@ -115,6 +130,20 @@ export const settings = {
     meaning:
       "Whether a primary stops serving when it cannot renew its leader lock, which prevents split brain.",
     source: "Patroni, how it works",
+  }),
+  lockService: choice<"shared" | "dedicated">({
+    default: "shared",
+    words: ["shared", "dedicated"],
+    meaning:
+      "Whether the lock service (etcd) shares the database machines and fails with them, or has its own machine in each zone. The names postgres and mysql, and scenario files, default to dedicated.",
+    source: "assumption: both layouts are common",
+  }),
+  serversPerZone: choice<"one" | "all">({
+    default: "one",
+    words: ["one", "all"],
+    meaning:
+      "Whether one or all of a zone's machines run a database server. Scenario files use all.",
+    source: "chosen by the scenario",
   }),
   lockLasts: duration({
     native: "ttl",

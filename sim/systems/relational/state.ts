@@ -17,6 +17,8 @@ export interface ServerSpec {
   readonly isWitness: boolean;
   /** The server replicates but is never promoted. */
   readonly isNeverPromoted: boolean;
+  /** A member of a dedicated lock service. It is also a witness. */
+  readonly isLockServer?: true;
 }
 
 /** A statement that the primary runs on a schedule. */
@@ -135,7 +137,7 @@ export interface ServerState {
   /** Set only while this server is the primary. */
   leading: PrimaryState | undefined;
   /** The votes collected in the trial election (pre-vote), which precedes the real election. */
-  trial: { readonly timeline: number; readonly votes: Set<Address> } | undefined;
+  trial: { readonly timeline: number; readonly votes: Set<Address>; hasWaited?: true } | undefined;
   /** The votes collected in the real election, while this server is a candidate. */
   standing: { readonly timeline: number; readonly votes: Set<Address> } | undefined;
   /** The number of job runs so far. */
@@ -157,6 +159,13 @@ export interface ServerState {
 }
 
 export const buggy = ({ setup }: ServerState, bug: Bug): boolean => setup.config.bugs.includes(bug);
+
+export const hasDedicatedLock = ({ config }: ServerSetup): boolean =>
+  config.lockService === "dedicated";
+
+/** Lists the servers of which a majority grants the leader lock. */
+export const listLockMembers = (setup: ServerSetup): readonly ServerSpec[] =>
+  hasDedicatedLock(setup) ? setup.servers.filter((each) => each.isLockServer) : setup.servers;
 
 export const listOtherServers = ({ setup, self }: ServerState): readonly ServerSpec[] =>
   setup.servers.filter(({ address }) => address !== self);

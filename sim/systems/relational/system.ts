@@ -1,6 +1,6 @@
 /**
- * Lays out the relational database: one server per zone, one of which is the primary, and a proxy
- * for each zone's clients.
+ * Lays out the relational database: its servers, one of which is the primary, the lock service, and
+ * a proxy for each zone's clients.
  */
 
 import { lognormal } from "../../kernel/random/distribution.ts";
@@ -15,8 +15,14 @@ import type { IndexSpec } from "./indexes.ts";
 import { resolveIsolation } from "./isolation.ts";
 import { proxy } from "./proxy.ts";
 import { server } from "./server.ts";
+import {
+  listWarnings,
+  markIfUnused,
+  validateSettings,
+  validateStandbyCount,
+} from "./setting-checks.ts";
 import { type Config, configure, settings } from "./settings.ts";
-import type { Job } from "./state.ts";
+import type { Job, ServerSpec } from "./state.ts";
 
 export interface Layout {
   /** An older name for the setting `firstLeader`. */
@@ -38,7 +44,10 @@ const { shown, changed } = settingTexts<Config>(settings, bugs);
 const flushLatency = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
 /** Throws a RangeError if the layout has no valid primary. */
-export function relational(options: Options = {}): System {
+export const relational = (options: Options = {}): System => createSystem(options, []);
+
+/** `given` lists the names of the settings that were given as text. */
+function createSystem(options: Options, given: readonly string[]): System {
   const {
     firstPrimary = settings.firstLeader.default,
     witnesses: _witnesses,
@@ -49,23 +58,33 @@ export function relational(options: Options = {}): System {
   } = options;
   const config = configure({ firstLeader: firstPrimary, ...changes });
   for (const { isolation } of options.jobs ?? []) resolveIsolation(config.engine, isolation);
+  validateSettings(config, given);
+  const warnings = listWarnings(config, given);
   return {
     name: "relational",
-    settings: shown(config),
-    deploy: (plan) => deploy(plan, config, options),
-    with: (texts) => relational({ ...options, ...changed(config, texts) }),
+    settings: shown(config).map((setting) => markIfUnused(setting, config.engine)),
+    ...(warnings.length > 0 && { warnings }),
+    deploy: (plan) => deploy(plan, config, options, given),
+    with: (texts) =>
+      createSystem({ ...options, ...changed(config, texts) }, [...given, ...Object.keys(texts)]),
   };
 }
 
 /**
- * Each zone gets one server regardless of its machine count, because there is only one primary and
- * more copies would not make it faster.
+ * By default, each zone gets one server regardless of its machine count, because there is only one
+ * primary and more copies would not make it faster.
  */
-function deploy({ zones }: Plan, config: Config, layout: Layout): Deployment {
+function deploy(
+  { zones }: Plan,
+  config: Config,
+  layout: Layout,
+  given: readonly string[],
+): Deployment {
   const { firstPrimary, witnesses = [], neverPromoted = [], indexes = [], jobs = [] } = layout;
-  const storage = zones
-    .filter(({ machines }) => machines > 0)
-    .map(({ name: zone }) => ({ zone, name: `storage-${zone}-1` as Address, flush: flushLatency }));
+  const serverZones = zones.filter(({ machines }) => machines > 0);
+  const storage = serverZones.flatMap(({ name, machines }) =>
+    createMachines("storage", name, config.serversPerZone === "all" ? machines : 1),
+  );
   const servers = storage.map(({ name: address, zone }) => ({
     address,
     isWitness: witnesses.includes(zone),
@@ -77,7 +96,7 @@ function deploy({ zones }: Plan, config: Config, layout: Layout): Deployment {
   // The released option `firstPrimary` may name a zone that a changed topology lacks.
   const mustExist = firstLeader !== settings.firstLeader.default && firstLeader !== firstPrimary;
   if (requestedPrimary === undefined && mustExist) {
-    const names = storage.map(({ zone }) => zone);
+    const names = serverZones.map(({ name }) => name);
     throw new RangeError(
       `invalid value "${firstLeader}" for setting firstLeader${didYouMean(firstLeader, names)}`,
     );
@@ -91,12 +110,26 @@ function deploy({ zones }: Plan, config: Config, layout: Layout): Deployment {
       "no valid first primary: its zone must have a server that is neither a witness nor excluded from promotion",
     );
   }
-  const setup = { servers, first, indexes, jobs, config };
+  validateStandbyCount(config, given, dataServers.length - 1);
+  // etcd needs an odd number of members, so the first primary's zone may get a second one.
+  const firstZone = storage.find(({ name }) => name === first)!.zone;
+  const lockMachines = (config.lockService === "dedicated" ? serverZones : []).flatMap(({ name }) =>
+    createMachines("lock", name, name === firstZone && serverZones.length % 2 === 0 ? 2 : 1),
+  );
+  const lockServers = lockMachines.map(
+    ({ name: address }): ServerSpec => ({
+      address,
+      isWitness: true,
+      isNeverPromoted: true,
+      isLockServer: true,
+    }),
+  );
+  const setup = { servers: [...servers, ...lockServers], first, indexes, jobs, config };
   const proxies = zones.map(({ name: zone }) => ({ zone, name: `proxy-${zone}` as Address }));
   return {
-    machines: [...storage, ...proxies],
+    machines: [...storage, ...lockMachines, ...proxies],
     placements: [
-      ...storage.map(({ name: address }) =>
+      ...[...storage, ...lockMachines].map(({ name: address }) =>
         place({ address, machine: address, role: server, setup }),
       ),
       ...proxies.map(({ name: address, zone }) => {
@@ -110,3 +143,10 @@ function deploy({ zones }: Plan, config: Config, layout: Layout): Deployment {
     entry: Object.fromEntries(proxies.map(({ zone, name }) => [zone, name])),
   };
 }
+
+const createMachines = (prefix: string, zone: string, length: number) =>
+  Array.from({ length }, (_, index) => ({
+    zone,
+    name: `${prefix}-${zone}-${index + 1}` as Address,
+    flush: flushLatency,
+  }));

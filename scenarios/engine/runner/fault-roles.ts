@@ -72,7 +72,9 @@ export function resolveFaultTargets(
   return resolved;
 }
 
-const isClientClockFault = (spec: FaultSpec): spec is FaultSpec & { readonly machine: string } =>
+const isClientClockFault = (
+  spec: FaultSpec,
+): spec is Extract<FaultSpec, { kind: `clock-${string}` }> =>
   spec.kind.startsWith("clock-") && "machine" in spec && spec.machine.startsWith("clients-");
 
 /** A zone's driver machine models its clients' database drivers, including their clocks. */

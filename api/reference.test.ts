@@ -12,7 +12,7 @@ test("the API reference matches the source", (t) => {
 test("the API reference declares every value of the main entry point", async (t) => {
   const page = formatApiReference();
   const isDeclared = (name: string) =>
-    new RegExp(`^(const|function|class|//) ${name}\\b`, "m").test(page);
+    new RegExp(`^(const|(async )?function|class|//) ${name}\\b`, "m").test(page);
   t.deepEqual(
     Object.keys(await import("./index.ts")).filter((name) => !isDeclared(name)),
     [],

@@ -4,7 +4,10 @@ systems:
   - mongodb
   - system: mongodb
     label: tuned
-    settings: { electionTimeoutMillis: 3000, heartbeatIntervalMillis: 1000, heartbeatTimeoutSecs: 3 }
+    settings:
+      electionTimeoutMillis: 3000
+      heartbeatIntervalMillis: 1000
+      heartbeatTimeoutSecs: 3
     expect: { maxOutage: 6s }
   - postgres
   - system: postgres

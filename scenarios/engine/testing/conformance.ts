@@ -168,7 +168,7 @@ function checkResponds({ run, system, options: { table } }: Runner): Conformance
   // The outcome "info" means that the attempt got no definite response.
   const settled = new Set(
     asked
-      .filter(({ outcome }) => outcome !== "info")
+      .filter((attempt) => attempt.outcome !== "info" || isUnsatisfiable(attempt))
       .map(({ request, retryOf }) => retryOf ?? request),
   );
   const unanswered = asked.filter(
@@ -190,6 +190,10 @@ function checkResponds({ run, system, options: { table } }: Runner): Conformance
     reason: passes ? `${counted(settled.size, "request")} served or rejected` : failure,
   };
 }
+
+/** The write level needs more replicas than the test's topology has, and the system said so. */
+const isUnsatisfiable = ({ error }: { readonly error: string | undefined }): boolean =>
+  error?.startsWith("unsatisfiable") === true;
 
 /**
  * The same seed must give the same events. Check mode also handles every event twice, on frozen

@@ -10,6 +10,17 @@ export interface DescribedTable {
   readonly indexes: readonly DescribedIndex[];
   /** Size of the table when the workload starts. */
   readonly bytes?: number;
+  /** The number of items when the workload starts. With `bytes`, it gives the default item size. */
+  readonly itemCount?: number;
+  /** Omitted for the Standard table class. */
+  readonly tableClass?: "standard-ia";
+  /**
+   * How the workload finds the table: "new" at its minimum capacity and without burst capacity, or
+   * "in-service" with the capacity and burst capacity that its first rate would have left.
+   */
+  readonly start?: "new" | "in-service";
+  /** Sentences about the parts of the definition that were ignored or assumed. */
+  readonly notes?: readonly string[];
   readonly stream?: StreamView;
   /** Settings of the stream consumer, if the user gives any. */
   readonly reader?: DescribedReader;
@@ -75,6 +86,10 @@ export interface DescribedIndex {
   readonly projection: "all" | "keys-only" | readonly string[];
   /** A GSI's own capacity. Its mode is the same as the table's. */
   readonly capacity?: DescribedCapacity;
+  /** Size of the index when the workload starts. */
+  readonly bytes?: number;
+  /** The fraction of items that have the index's key attributes. Defaults to 1. */
+  readonly coverage?: number;
 }
 
 /** Mirrors the settings of a Lambda event source mapping. */

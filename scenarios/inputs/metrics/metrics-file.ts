@@ -20,9 +20,15 @@ export interface Consumption {
 export interface Metrics {
   readonly read: readonly Consumption[];
   readonly write: readonly Consumption[];
+  /** The length of one data point in µs, if the file states it. */
+  readonly period?: number;
+  /** Throttle events per data point, in `units`. Each is a request that was not served. */
+  readonly throttled?: { readonly read: readonly Consumption[]; readonly write: readonly Consumption[] };
+  /** Sentences about the columns that were ignored and the assumptions that were made. */
+  readonly remarks?: readonly string[];
 }
 
-type Direction = keyof Metrics;
+type Direction = "read" | "write";
 
 export const looksLikeMetrics = (beginning: string): boolean =>
   /^\s*[{[]/.test(beginning)

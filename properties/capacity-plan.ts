@@ -1,0 +1,120 @@
+/** The result of `quorate plan`, as plain data. Times are in µs from the start of the workload. */
+
+import type { MonthlyBill, Usage } from "./bills.ts";
+
+export interface CapacityPlan {
+  readonly table: string;
+  readonly mode: "on-demand" | "provisioned";
+  readonly seed: number;
+  readonly length: number;
+  /** The requests that the application sent, without retries. */
+  readonly requests: number;
+  /** The requests that were still throttled after their last retry. */
+  readonly throttledRequests: number;
+  /** `throttledRequests` as a fraction of `requests`, or 0 if there were none. */
+  readonly throttledShare: number;
+  /** All throttled attempts, including those whose retry succeeded. */
+  readonly throttledAttempts: number;
+  /** Dollars per month in the table's own capacity mode. */
+  readonly monthlyCost: number;
+  /** The limits that were reached, with the one that throttled the most attempts first. */
+  readonly limits: readonly ReachedLimit[];
+  /** The length of one point of every time series. */
+  readonly window: number;
+  /** The table, followed by its GSIs. */
+  readonly resources: readonly PlannedResource[];
+  /** The busiest partition keys, with the highest utilization first. */
+  readonly hotKeys: readonly HotKey[];
+  /** Absent if the table has no stream consumer. */
+  readonly stream?: StreamBacklog;
+  readonly storedBytes: { readonly start: number; readonly end: number };
+  readonly usage: Usage;
+  readonly bill: MonthlyBill;
+  readonly worstMoment: WorstMoment;
+  readonly assumptions: readonly Assumption[];
+  /** Sentences that say where this plan may disagree with the event simulation. */
+  readonly caveats: readonly string[];
+}
+
+export interface ReachedLimit {
+  /** DynamoDB's throttling reason, such as "TableWriteProvisionedThroughputExceeded". */
+  readonly reason: string;
+  /** The name of the table or GSI. */
+  readonly resource: string;
+  readonly resourceKind: "table" | "gsi";
+  readonly direction: "read" | "write";
+  readonly kind: "provisioned" | "partition" | "previous-peak" | "maximum" | "quota";
+  /** The partition key, if one key causes most of the load on a throttled partition. */
+  readonly key?: string;
+  /** The limit and the demand on it, in units per second, when throttling starts. */
+  readonly limit: number;
+  readonly demand: number;
+  readonly from: number;
+  readonly until: number;
+  readonly throttledAttempts: number;
+}
+
+export interface PlannedResource {
+  readonly name: string;
+  readonly kind: "table" | "gsi";
+  readonly partitions: { readonly start: number; readonly end: number };
+  readonly read: CapacitySeries;
+  readonly write: CapacitySeries;
+}
+
+/** Each list has one value per window. Capacity is the mean in units per second. */
+export interface CapacitySeries {
+  readonly requested: readonly number[];
+  readonly consumed: readonly number[];
+  /** Absent in on-demand mode. */
+  readonly provisioned?: readonly number[];
+  /** The most that an on-demand table or GSI can serve. Absent in provisioned mode. */
+  readonly ceiling?: readonly number[];
+  /** The number of throttled attempts. */
+  readonly throttleEvents: readonly number[];
+  /** Totals in units, and the highest demand of any minute in units per second. */
+  readonly requestedUnits: number;
+  readonly consumedUnits: number;
+  readonly peakRequested: number;
+}
+
+export interface HotKey {
+  readonly resource: string;
+  readonly key: string;
+  readonly direction: "read" | "write";
+  /** The key's fraction of the resource's demand. */
+  readonly share: number;
+  /** The key's highest demand and the partition limit, in units per second. */
+  readonly peak: number;
+  readonly limit: number;
+}
+
+export interface StreamBacklog {
+  readonly records: number;
+  /** The unprocessed records at the end of each window. */
+  readonly backlog: readonly number[];
+  /** The highest age of an unprocessed record (Lambda's `IteratorAge`). */
+  readonly maxAge: number;
+  /** The records that passed the stream's retention period before they were processed. */
+  readonly expired: number;
+  /** When the consumer starts to fall behind for good. Absent if it keeps up. */
+  readonly fallsBehindAt?: number;
+}
+
+/** The time with the most throttling, or else the highest utilization. */
+export interface WorstMoment {
+  readonly at: number;
+  /**
+   * The table and workload flags with which `run my-table` reproduces that moment in a few seconds.
+   * They replace all of the plan's own flags and its workload file, but not its table file.
+   */
+  readonly load: Readonly<Record<string, string>>;
+  /** Settings to add to the plan's own. */
+  readonly changes: Readonly<Record<string, string>>;
+}
+
+export interface Assumption {
+  readonly text: string;
+  /** The flag that changes it, such as "--item-bytes". */
+  readonly flag: string;
+}

@@ -1,0 +1,149 @@
+/** Answers "can my table serve my workload?" in one paragraph: yes or no, the limit, and the cost. */
+
+import type { CapacityPlan, ReachedLimit } from "./capacity-plan.ts";
+import { countOf, countText, dollarText, plainText, shareText } from "./number-text.ts";
+
+export interface CapacityAnswer {
+  readonly isYes: boolean;
+  /** Starts with "Yes." or "No.". */
+  readonly sentence: string;
+}
+
+/** The limits that a user accepts. Without `maxThrottled`, no request may be throttled. */
+export interface CapacityTargets {
+  /** The fraction of requests that may still be throttled after their retries. */
+  readonly maxThrottled?: number | undefined;
+  /** Dollars per month. */
+  readonly maxCost?: number | undefined;
+}
+
+/** What happened to the requests of an event simulation. */
+export interface RunOutcome {
+  readonly length: number;
+  readonly requests: number;
+  readonly throttled: number;
+  /** The requests that failed for another reason. */
+  readonly failed: number;
+  /** The most common reason for throttling, and for another failure. */
+  readonly throttlingReason?: string | undefined;
+  readonly failureReason?: string | undefined;
+}
+
+export function formatPlanAnswer(
+  plan: CapacityPlan,
+  targets: CapacityTargets = {},
+): CapacityAnswer {
+  const { requests, throttledShare, length, limits } = plan;
+  const [limit] = limits;
+  const total = `${countOf(Math.round(requests), "request")} in ${formatLongTime(length)}`;
+  let outcome = `The table serves all ${total}.`;
+  if (isThrottled(plan, 0)) {
+    outcome = `${shareText(throttledShare)} of ${total} are throttled${limit ? `, ${describeLimit(limit)}` : ""}.`;
+  } else if (limit !== undefined && plan.throttledAttempts >= 0.5) {
+    outcome += ` Some need a retry, ${describeLimit(limit)}.`;
+  }
+  const isServed = !isThrottled(plan, targets.maxThrottled ?? 0);
+  return conclude(isServed, [outcome], plan, targets);
+}
+
+/**
+ * @param plan the same workload in the count-based model. If it is longer than the run, it shows
+ * whether the load can last.
+ */
+export function formatRunAnswer(
+  run: RunOutcome,
+  plan: CapacityPlan | undefined,
+  targets: CapacityTargets = {},
+): CapacityAnswer {
+  const { requests, throttled, failed, throttlingReason, failureReason } = run;
+  const { maxThrottled = 0 } = targets;
+  const limit = plan?.limits[0];
+  const isExplained = limit !== undefined && limit.from <= run.length;
+  const ofAll = `of ${countOf(requests, "request")}`;
+  const sentences: string[] = [];
+  if (throttled > 0) {
+    const cause = isExplained ? `, ${describeLimit(limit)}` : ` with ${throttlingReason}`;
+    sentences.push(`${countText(throttled)} ${ofAll} were throttled${cause}.`);
+  }
+  if (failed > 0) sentences.push(`${countText(failed)} ${ofAll} failed with ${failureReason}.`);
+  if (sentences.length === 0)
+    sentences.push(`The table served all ${countOf(requests, "request")} of this run.`);
+  const continued = plan !== undefined && plan.length > run.length ? plan : undefined;
+  if (continued !== undefined && isThrottled(continued, 0)) {
+    const share = `${shareText(continued.throttledShare)} of requests are throttled in ${formatLongTime(continued.length)}`;
+    sentences.push(
+      throttled > 0 && isExplained
+        ? `If the load continues, ${share}.`
+        : `This load cannot last: ${share}${limit ? `, ${describeLimit(limit)}` : ""}.`,
+    );
+  }
+  const isServed =
+    failed === 0 &&
+    throttled <= maxThrottled * requests &&
+    !(continued !== undefined && isThrottled(continued, maxThrottled));
+  return conclude(isServed, sentences, plan, targets);
+}
+
+/** The model counts fractions of requests, so less than half of one is none. */
+export const isThrottled = (plan: CapacityPlan, maxShare: number): boolean =>
+  plan.throttledRequests >= 0.5 && plan.throttledShare > maxShare;
+
+function conclude(
+  isServed: boolean,
+  sentences: readonly string[],
+  plan: CapacityPlan | undefined,
+  { maxCost = Number.POSITIVE_INFINITY }: CapacityTargets,
+): CapacityAnswer {
+  const behindAt = plan?.stream?.fallsBehindAt;
+  const isTooExpensive = plan !== undefined && plan.monthlyCost > maxCost;
+  const isYes = isServed && behindAt === undefined && !isTooExpensive;
+  const parts = [isYes ? "Yes." : "No.", ...sentences];
+  if (behindAt !== undefined) {
+    parts.push(`The stream consumer falls behind ${formatStart(behindAt)} and does not catch up.`);
+  }
+  if (plan !== undefined) {
+    const budget = isTooExpensive ? `, above the limit of ${dollarText(maxCost)}` : "";
+    parts.push(`It costs ${dollarText(plan.monthlyCost)} per month in ${plan.mode} mode${budget}.`);
+  }
+  return { isYes, sentence: parts.join(" ") };
+}
+
+/** For example: "starting after 5 min: table orders needs 120 WCU and has 100 provisioned". */
+const describeLimit = (limit: ReachedLimit): string =>
+  `starting ${formatStart(limit.from)}: ${describeShortfall(limit)}`;
+
+export function describeShortfall(reached: ReachedLimit): string {
+  const { resource, resourceKind, direction, kind, key } = reached;
+  const name = `${resourceKind === "gsi" ? "GSI" : "table"} ${resource}`;
+  const needs = `needs ${plainText(reached.demand)} ${direction === "read" ? "RCU" : "WCU"}`;
+  const limit = plainText(reached.limit);
+  switch (kind) {
+    case "provisioned":
+      return `${name} ${needs} and has ${limit} provisioned`;
+    case "partition":
+      return `${key === undefined ? "one partition" : `the partition of key ${key}`} in ${name} ${needs}, and a partition serves ${limit}`;
+    case "previous-peak":
+      return `${name} ${needs}, and its warm throughput is ${limit}`;
+    case "maximum":
+      return `${name} ${needs}, and its on-demand maximum is ${limit}`;
+    case "quota":
+      return `${name} ${needs}, and the per-table quota is ${limit}`;
+  }
+}
+
+const formatStart = (at: number): string =>
+  at < 1_000_000 ? "at once" : `after ${formatLongTime(at)}`;
+
+const timeUnits = [
+  ["day", "days", 86_400e6, 1],
+  ["h", "h", 3_600e6, 1],
+  ["min", "min", 60e6, 2],
+  ["s", "s", 1e6, 0],
+] as const;
+
+/** Formats µs in seconds, minutes, hours or days: 100 s, 12.5 min, 1 day. */
+export function formatLongTime(micros: number): string {
+  const [singular, plural, size] = timeUnits.find(([, , unit, min]) => micros >= unit * min)!;
+  const amount = Number((micros / size).toPrecision(3));
+  return `${amount}\u00a0${amount === 1 ? singular : plural}`;
+}

@@ -1,8 +1,13 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
+import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
 import { detectFileKind, type FileKind } from "../../scenarios/inputs/file-kind.ts";
 import { metricsAsLog } from "../../scenarios/inputs/metrics/metrics-as-log.ts";
-import { looksLikeMetrics, readMetrics } from "../../scenarios/inputs/metrics/metrics-file.ts";
+import {
+  looksLikeMetrics,
+  type Metrics,
+  readMetrics,
+} from "../../scenarios/inputs/metrics/metrics-file.ts";
 import { readLogText } from "../../scenarios/inputs/request-log/read-log.ts";
 import {
   parseWorkloadFlags,
@@ -46,8 +51,21 @@ const presetPrefix = "preset:";
 /** With a larger scale, a run would take days. */
 const maxScale = 1_000;
 
+/** CloudWatch metrics from `--workload`, not converted to requests. */
+export interface MetricsInput {
+  readonly source: WorkloadSource;
+  readonly metrics: Metrics;
+}
+
+export interface WorkloadFileOptions {
+  readonly scale?: number;
+  readonly flags?: WorkloadFlagValues;
+  /** The table from `--table`, whose name and key schema select the data to read. */
+  readonly table?: Partial<DescribedTable> | undefined;
+}
+
 /**
- * Loads a built-in workload, such as "preset:ycsb-a", or a request log file.
+ * Loads the value of `--workload` for the event simulation, which needs individual requests.
  *
  * @throws UsageError for an unknown preset or a file without requests
  */
@@ -57,7 +75,38 @@ export function chooseWorkload(
   scale: number,
   flags: WorkloadFlagValues = {},
 ): WorkloadInput {
-  if (!from.startsWith(presetPrefix)) return readWorkload(io, from, scale, flags);
+  const input = readWorkloadFile(io, from, { scale, flags });
+  if (!("metrics" in input)) return input;
+  const { metrics, source } = input;
+  const log = withFileErrors(from, () => {
+    const { pieces, remark } = metricsAsLog(metrics, parseLoad(flags));
+    const converted = readLogText(pieces, { scratch: scratchFile() });
+    return { ...converted, remarks: [...(metrics.remarks ?? []), remark] };
+  });
+  return toWorkloadInput(log, source);
+}
+
+/**
+ * Loads a built-in workload such as "preset:ycsb-a", a request log, or CloudWatch metrics.
+ *
+ * @throws UsageError for an unknown preset or a file that cannot be read
+ */
+export function readWorkloadFile(
+  io: Io,
+  from: string,
+  options: WorkloadFileOptions = {},
+): WorkloadInput | MetricsInput {
+  const { scale = 1, flags = {} } = options;
+  if (from.startsWith(presetPrefix)) return choosePreset(from, scale, flags);
+  const hash = createHash("sha256");
+  const content = withFileErrors(from, () =>
+    readContent(io, from, options, (bytes) => hash.update(bytes)),
+  );
+  const source = { from, sha256: hash.digest("hex"), scale };
+  return "times" in content ? toWorkloadInput(content, source) : { source, metrics: content };
+}
+
+function choosePreset(from: string, scale: number, flags: WorkloadFlagValues): WorkloadInput {
   rejectWorkloadFlags(flags, `${from} defines its own keys and item sizes`);
   const name = from.slice(presetPrefix.length);
   if (scale > maxScale) {
@@ -72,16 +121,9 @@ export function chooseWorkload(
   throw new UsageError(`unknown workload preset "${name}"${didYouMean(name, names)}`);
 }
 
-function readWorkload(
-  io: Io,
-  from: string,
-  scale: number,
-  flags: WorkloadFlagValues,
-): WorkloadInput {
-  const hash = createHash("sha256");
-  const { log, kind } = readLog(io, from, flags, (bytes) => hash.update(bytes));
+function toWorkloadInput(log: RecordedLog, source: WorkloadSource): WorkloadInput {
+  const { from, scale } = source;
   if (log.times.length === 0) {
-    if (kind !== undefined) throw new UsageError(`${from} is ${kind.is}: expected ${kind.instead}`);
     const [firstRejectedLine] = log.rejected;
     const emptyReason = log.columns?.length
       ? "the file contains only a header"
@@ -93,7 +135,6 @@ function readWorkload(
     throw new UsageError(`${from} contains no valid requests: ${reason}`);
   }
   rejectLongLog(log, from, scale);
-  const source = { from, sha256: hash.digest("hex"), scale };
   return { source, workload: recorded({ log, scale, reads: "eventual" }), log };
 }
 
@@ -127,62 +168,61 @@ export const getLogParseStats = ({ log }: WorkloadInput): LogParseStats | undefi
  * only for CloudWatch metrics, which lack keys and item sizes.
  */
 function rejectWorkloadFlags(flags: WorkloadFlagValues, why: string): void {
-  const [name] = Object.keys(withUsageErrors(() => parseWorkloadFlags(flags)).load);
+  const [name] = Object.keys(parseLoad(flags));
   if (name === undefined) return;
   throw new UsageError(
     `${toFlagName(name)} can be combined with --workload only for CloudWatch metrics; ${why}`,
   );
 }
 
-interface ParsedLog {
-  readonly log: RecordedLog;
-  /**
-   * The detected file type, if the file looks like something other than a log. `is` describes the
-   * file, and `instead` describes what was expected.
-   */
-  readonly kind: FileKind | undefined;
-}
+const parseLoad = (flags: WorkloadFlagValues) =>
+  withUsageErrors(() => parseWorkloadFlags(flags)).load;
 
-function readLog(
+function readContent(
   io: Io,
   from: string,
-  flags: WorkloadFlagValues,
+  { flags = {} }: WorkloadFileOptions,
   onBytes: (bytes: Uint8Array) => void,
-): ParsedLog {
+): RecordedLog | Metrics {
   const remarks: string[] = [];
-  const onRemark = (sentence: string): number => remarks.push(sentence);
+  const text = readInDetectedMode(
+    resolve(io.directory, from),
+    { isForPieces: (beginning) => !looksLikeMetrics(beginning) },
+    { onBytes, onRemark: (sentence) => remarks.push(sentence) },
+  );
+  if (typeof text === "string" && looksLikeMetrics(text)) {
+    const metrics = readMetrics(text);
+    return { ...metrics, remarks: [...remarks, ...(metrics.remarks ?? [])] };
+  }
+  rejectWorkloadFlags(flags, `${from} defines its own keys and item sizes`);
   let kind: FileKind | undefined;
+  const rejectOtherKind = (): void => {
+    // The log reader reports its own errors for the types of file that `--workload` accepts.
+    if (kind === undefined || kind.flag === "--workload") return;
+    throw new UsageError(`${from} is ${kind.is}: expected ${kind.instead}`);
+  };
+  const pieces = peekFirstChunk(
+    typeof text === "string" ? [text] : (text as Iterable<string>),
+    (beginning) => {
+      kind = detectFileKind(beginning);
+    },
+  );
   try {
-    const text = readInDetectedMode(
-      resolve(io.directory, from),
-      { isForPieces: (beginning) => !looksLikeMetrics(beginning) },
-      { onBytes, onRemark },
-    );
-    let pieces = typeof text === "string" ? [text] : (text as Iterable<string>);
-    if (typeof text === "string" && looksLikeMetrics(text)) {
-      const metrics = metricsAsLog(
-        readMetrics(text),
-        withUsageErrors(() => parseWorkloadFlags(flags)).load,
-      );
-      remarks.push(metrics.remark);
-      pieces = metrics.pieces;
-    } else rejectWorkloadFlags(flags, `${from} defines its own keys and item sizes`);
-    const log = readLogText(
-      peekFirstChunk(pieces, (beginning) => {
-        const detectedKind = detectFileKind(beginning);
-        // The detected type is kept only for files that `--workload` does not accept. The log
-        // reader reports its own errors for the other files.
-        if (detectedKind?.flag !== "--workload") kind = detectedKind;
-      }),
-      { scratch: scratchFile() },
-    );
-    return { log: { ...log, remarks: [...remarks, ...(log.remarks ?? [])] }, kind };
+    const log = readLogText(pieces, { scratch: scratchFile() });
+    if (log.times.length === 0) rejectOtherKind();
+    return { ...log, remarks: [...remarks, ...(log.remarks ?? [])] };
+  } catch (error) {
+    if (error instanceof RangeError) rejectOtherKind();
+    throw error;
+  }
+}
+
+/** Reports a reader's RangeError, or an error of the file system, as a UsageError. */
+function withFileErrors<Result>(from: string, read: () => Result): Result {
+  try {
+    return read();
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    if (error instanceof RangeError && kind !== undefined) {
-      throw new UsageError(`${from} is ${kind.is}: expected ${kind.instead}`);
-    }
-    // A RangeError is the log reader's description of an invalid header.
     if (error instanceof RangeError || (error instanceof Error && "code" in error)) {
       throw new UsageError(`cannot read the workload ${from}: ${describeSystemError(error)}`);
     }

@@ -1,0 +1,38 @@
+/** `--max-throttled` and `--max-cost`, which turn a capacity answer into an exit code for CI. */
+
+import { Option } from "commander";
+import type { CapacityTargets } from "../../properties/capacity-answer.ts";
+import { parseAmount, parseShare } from "../../scenarios/inputs/workload/quantities.ts";
+import { UsageError } from "../usage-error.ts";
+
+export interface TargetFlags {
+  readonly maxThrottled?: string;
+  readonly maxCost?: string;
+}
+
+export const maxThrottledOption = (): Option =>
+  new Option(
+    "--max-throttled <share>",
+    "exit with 1 if more requests than this are throttled after retries, such as 0.1%",
+  );
+
+export const maxCostOption = (): Option =>
+  new Option("--max-cost <dollars>", "exit with 1 if the table costs more than this per month");
+
+/** @throws UsageError for an invalid value */
+export function readTargets({ maxThrottled, maxCost }: TargetFlags): CapacityTargets {
+  const share = maxThrottled === undefined ? undefined : parseShare(maxThrottled);
+  // A plain 1 would allow every request to be throttled, which is almost certainly not intended.
+  if (maxThrottled !== undefined && (share === undefined || maxThrottled.trim() === "1")) {
+    throw new UsageError(
+      `invalid --max-throttled "${maxThrottled}": expected a percentage such as 0.1%, or a fraction below 1`,
+    );
+  }
+  const dollars = maxCost === undefined ? undefined : parseAmount(maxCost.replace(/^\$/, ""));
+  if (maxCost !== undefined && dollars === undefined) {
+    throw new UsageError(
+      `invalid --max-cost "${maxCost}": expected dollars per month, such as 500`,
+    );
+  }
+  return { maxThrottled: share, maxCost: dollars };
+}

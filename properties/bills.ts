@@ -43,6 +43,17 @@ export interface MonthlyBill {
    * which both modes cost the same.
    */
   readonly use: { readonly now: number; readonly breakEven: number };
+  /** Absent for the Standard table class. */
+  readonly tableClass?: "standard-ia";
+  /**
+   * The monthly cost in dollars of the provisioned capacity that the free tier can cover. It is not
+   * deducted, because other tables may use it. Absent for Standard-IA, which has no free tier.
+   */
+  readonly freeCapacity?: number;
+  /** The GB stored at the start and at the end of the month. Absent if storage does not grow. */
+  readonly growth?: { readonly from: number; readonly to: number };
+  /** Set if the month follows the configured request rates instead of the requests of the run. */
+  readonly atConfiguredRates?: true;
 }
 
 /** The monthly cost in dollars under a commitment, such as a savings plan or reserved capacity. */
@@ -67,7 +78,7 @@ export interface MonthlyLine extends CostByMode {
   readonly unit: "write units" | "read units" | "GB" | "calls";
   /** The units consumed in the run. For storage, the size at the end of the run. */
   readonly run: number;
-  /** The amount in `run`, extrapolated to a month. Storage is not scaled. */
+  /** The amount in `run`, extrapolated to a month. For storage, the mean size in the month. */
   readonly month: number;
   /** The names of the prices that the line uses. */
   readonly pricedBy: readonly Chargeable[];
@@ -84,8 +95,16 @@ export interface Usage {
   readonly units: readonly UsedUnits[];
   /** Billable storage at the end of the run, across all Regions and including index entries. */
   readonly storedBytes: number;
+  /** Absent if the table stays at `storedBytes` for the whole month. */
+  readonly storageGrowth?: StorageGrowth;
+  /** The number of Regions that share the storage equally. Each has a free tier. Defaults to 1. */
+  readonly regions?: number;
+  /** Absent for the Standard table class. */
+  readonly tableClass?: "standard-ia";
   /** The number of read requests to streams. */
   readonly streamReads: number;
+  /** Set if the stream consumer is a Lambda function, whose reads are free. */
+  readonly streamReader?: "lambda";
   readonly capacity: BilledCapacity;
   /**
    * Units per second in the busiest minute, for each table and index that received requests. `of`
@@ -103,12 +122,26 @@ export interface Usage {
   readonly untold: readonly string[];
 }
 
+/** Billable storage over the month, in bytes, across all Regions and including index entries. */
+export interface StorageGrowth {
+  /** The size at the start of the month. */
+  readonly start: number;
+  readonly perSecond: number;
+  /** The size at which growth stops, because every key exists or because items expire. */
+  readonly limit?: number;
+}
+
 export interface UsedUnits {
   readonly what: UsageCategory;
   /** The index that consumed the units. Omitted for a table or for several indexes. */
   readonly of?: string;
   readonly kind: "read" | "write";
   readonly units: number;
+  /**
+   * The units that the configured request rates consume on average in the same time. If present,
+   * the month is extrapolated from this value, which does not depend on the requests drawn.
+   */
+  readonly expected?: number;
 }
 
 export type UsageCategory =

@@ -71,6 +71,39 @@ export const northVirginia: PriceList = {
   "change-data-capture-unit": price(100, "2023", page2023Source),
 };
 
+/**
+ * Standard-IA prices for us-east-1 in nanodollars, from the AWS price list of 2026-09-11 as quoted
+ * in public repositories. Streams and backups cost the same in both table classes.
+ */
+const infrequentAccess: { readonly [Name in Chargeable]?: number } = {
+  "on-demand-write-unit": 780,
+  "on-demand-read-unit": 155,
+  "replicated-write-unit": 780,
+  "provisioned-write-unit-hour": 810_000,
+  "provisioned-read-unit-hour": 160_000,
+  "storage-gigabyte-month": 100_000_000,
+};
+
+/**
+ * Converts Standard prices to the Standard-IA table class, which has no free storage. Other Regions
+ * are assumed to have the same ratio between the two classes as us-east-1.
+ */
+export function toInfrequentAccessPrices(standard: PriceList): PriceList {
+  const prices = { ...standard };
+  for (const name of Object.keys(infrequentAccess) as Chargeable[]) {
+    const nanodollars =
+      (standard[name].nanodollars * infrequentAccess[name]!) / northVirginia[name].nanodollars;
+    prices[name] = { ...standard[name], nanodollars, free: 0 };
+  }
+  return prices;
+}
+
+/**
+ * The provisioned WCU, and the RCU, that the free tier covers for Standard tables in each Region
+ * (aws.amazon.com/dynamodb/pricing). All tables of an account share them.
+ */
+export const freeCapacityUnits = 25;
+
 /** A discount in exchange for a usage commitment. */
 export interface Commitment {
   readonly name: string;

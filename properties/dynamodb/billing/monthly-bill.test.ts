@@ -86,8 +86,42 @@ test("the monthly free tier is deducted once: 25 GB and 2.5 million stream reads
   ]);
 });
 
-test("a run with no usage has no bill", (t) => {
-  t.is(monthlyBill(used({ storedBytes: gigabyte }), northVirginia), undefined);
+test("a run without requests pays for its storage and provisioned capacity, or has no bill", (t) => {
+  t.is(monthlyBill(used({}), northVirginia), undefined);
+  t.is(billed({ storedBytes: 29 * gigabyte }).month.onDemand, 1);
+  const { month, use } = billed({ capacity: { read: 80, write: 80, basis: "bought" } });
+  t.true(near(month.provisioned, 45.552));
+  t.is(Math.round(use.breakEven * 1_000), 289);
+});
+
+test("each Region has its own free storage", (t) => {
+  t.is(billed({ storedBytes: 54 * gigabyte, regions: 2 }).month.onDemand, 1);
+});
+
+test("growing storage is billed by its mean size in the month, up to its limit", (t) => {
+  const growth = { start: 25 * gigabyte, perSecond: (1_000 * gigabyte) / (730 * 3_600) };
+  const unlimited = billed({ storedBytes: growth.start, storageGrowth: growth });
+  t.true(near(unlimited.month.onDemand, 500 * 0.25));
+  t.true(near(unlimited.growth!.to, 1_025));
+  // It grows for a tenth of the month.
+  const storageGrowth = { ...growth, limit: 125 * gigabyte };
+  t.true(near(billed({ storedBytes: growth.start, storageGrowth }).month.onDemand, 95 * 0.25));
+});
+
+test("Standard-IA has higher throughput prices, lower storage prices, and no free tier or reserved capacity", (t) => {
+  const { lines, freeCapacity, committed } = billed({
+    tableClass: "standard-ia",
+    units: [{ what: "writes", kind: "write", units: 1e6 }],
+    capacity: { read: 1, write: 400, basis: "bought" },
+    storedBytes: 200 * gigabyte,
+  });
+  t.true(near(lines[0]!.onDemand, 730 * 0.78));
+  t.is(lines[1]!.onDemand, 20);
+  t.is(freeCapacity, undefined);
+  t.deepEqual(
+    committed.map(({ what }) => what),
+    ["a savings plan, 1 year"],
+  );
 });
 
 test("reserved capacity is bought in blocks of 100 where that saves money, and a savings plan covers all throughput", (t) => {

@@ -4,9 +4,12 @@ import {
   type Chargeable,
   commitments,
   computeBill,
+  computeBreakEvenUtilization,
+  freeCapacityUnits,
   northVirginia,
   type PriceList,
   toBilledGigabytes,
+  toInfrequentAccessPrices,
 } from "../../../sim/parts/prices.ts";
 import type {
   Bills,
@@ -16,6 +19,7 @@ import type {
   MonthlyBill,
   MonthlyLine,
   RegionalPrices,
+  StorageGrowth,
   Usage,
 } from "../../bills.ts";
 
@@ -24,25 +28,35 @@ export const defaultPrices: RegionalPrices = { region: "us-east-1", list: northV
 /** The same value as in the AWS Pricing Calculator. */
 const hoursOfMonth = 730;
 
+/** Returns undefined if the run had no requests, no storage and no provisioned capacity. */
+export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | undefined {
+  const { length, units, storedBytes, capacity } = usage;
+  const isFree = units.length === 0 && storedBytes === 0 && capacity.basis === "needed";
+  return isFree || length <= 0 ? undefined : priceUsage(usage, prices);
+}
+
 /**
  * Computes the monthly bill. Fields named `run` hold amounts for the simulated run, and fields
- * named `month` hold the same amounts scaled to a month. Returns undefined if the run had no usage
- * to extrapolate.
+ * named `month` hold the same amounts scaled to a month.
+ *
+ * @param standard the prices of the Standard table class
  */
-export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | undefined {
-  const { length, units, capacity } = usage;
-  if (units.length === 0 || length <= 0) return undefined;
+export function priceUsage(usage: Usage, standard: PriceList): MonthlyBill {
+  const { length, units, capacity, tableClass, regions = 1 } = usage;
+  const prices = tableClass === undefined ? standard : toInfrequentAccessPrices(standard);
   const months = length / (secondsOfMonth * 1_000_000);
   const used = { read: 0, write: 0 };
-  for (const { kind, units: run } of units) used[kind] += run / months / secondsOfMonth;
-  const throughputLines = units.map(({ what, of, kind, units: run }): MonthlyLine => {
-    const month = run / months;
+  for (const { kind, units: run, expected = run } of units)
+    used[kind] += expected / months / secondsOfMonth;
+  const throughputLines = units.map(({ what, of, kind, units: run, expected }): MonthlyLine => {
+    const month = (expected ?? run) / months;
     const onDemandPrice: Chargeable =
       what === "other Regions" ? "replicated-write-unit" : `on-demand-${kind}-unit`;
     // `paid` is this line's units per second, scaled down if total usage exceeds the provisioned
     // capacity. Burst capacity lets a table briefly exceed its provisioned capacity at no extra
     // cost.
-    const paid = Math.min(1, capacity[kind] / used[kind]) * (month / secondsOfMonth);
+    const paid =
+      month === 0 ? 0 : Math.min(1, capacity[kind] / used[kind]) * (month / secondsOfMonth);
     return {
       what,
       ...(of === undefined ? {} : { of }),
@@ -62,6 +76,9 @@ export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | unde
     provisioned: provisionedAmount + sumCost(otherLines, "provisioned"),
   };
   const usedCapacityCost = provisionedCost(used, prices);
+  const onDemandCost = sumCost(throughputLines, "onDemand");
+  const freeUnits = (kind: "read" | "write"): number =>
+    Math.min(capacity[kind], freeCapacityUnits * regions);
   return {
     lines,
     committed: applyCommitments(usage, month, sumCost(otherLines, "onDemand"), prices),
@@ -71,8 +88,21 @@ export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | unde
     capacity,
     use: {
       now: usedCapacityCost / provisionedAmount,
-      breakEven: usedCapacityCost / sumCost(throughputLines, "onDemand"),
+      breakEven:
+        onDemandCost === 0
+          ? computeBreakEvenUtilization("write", prices)
+          : usedCapacityCost / onDemandCost,
     },
+    ...(tableClass === undefined
+      ? {
+          freeCapacity: provisionedCost(
+            { read: freeUnits("read"), write: freeUnits("write") },
+            prices,
+          ),
+        }
+      : { tableClass }),
+    ...describeGrowth(usage.storageGrowth),
+    ...(units.some(({ expected }) => expected !== undefined) && { atConfiguredRates: true }),
   };
 }
 
@@ -82,7 +112,7 @@ export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | unde
  * reserved. Storage and streams (`otherCosts`) are never discounted.
  */
 function applyCommitments(
-  { capacity, units }: Usage,
+  { capacity, units, tableClass }: Usage,
   month: CostByMode,
   otherCosts: number,
   prices: PriceList,
@@ -93,6 +123,8 @@ function applyCommitments(
     const onDemand = month.onDemand - off.onDemand * (month.onDemand - otherCosts);
     let provisioned = month.provisioned - off.provisioned * (month.provisioned - otherCosts);
     if (block !== undefined) {
+      // Reserved capacity is not available for Standard-IA (developer guide, reserved capacity).
+      if (tableClass !== undefined) return [];
       provisioned = month.provisioned;
       for (const kind of ["read", "write"] as const) {
         if (kind === "write" && isGlobal) continue;
@@ -141,29 +173,50 @@ const secondsOfMonth = hoursOfMonth * 3_600;
 
 /** Returns the lines for storage and stream reads, which cost the same in both capacity modes. */
 function listStorageAndStreamLines(
-  { storedBytes, streamReads }: Usage,
+  { storedBytes, storageGrowth, regions = 1, streamReads, streamReader }: Usage,
   months: number,
   prices: PriceList,
 ): readonly MonthlyLine[] {
-  const gigabytes = toBilledGigabytes(storedBytes);
   const line = (
     fields: Pick<MonthlyLine, "what" | "unit" | "run" | "month">,
     price: Chargeable,
-  ): readonly MonthlyLine[] => {
-    if (fields.run === 0) return [];
-    const { dollars } = computeBill({ [price]: fields.month }, prices);
-    return [{ ...fields, onDemand: dollars, provisioned: dollars, pricedBy: [price] }];
-  };
+    dollars: number,
+  ): readonly MonthlyLine[] =>
+    fields.run === 0 && fields.month === 0
+      ? []
+      : [{ ...fields, onDemand: dollars, provisioned: dollars, pricedBy: [price] }];
+  const stored = toBilledGigabytes(storageGrowth ? computeMeanBytes(storageGrowth) : storedBytes);
+  const calls = streamReads / months;
   return [
     ...line(
-      { what: "storage", unit: "GB", run: gigabytes, month: gigabytes },
+      { what: "storage", unit: "GB", run: toBilledGigabytes(storedBytes), month: stored },
       "storage-gigabyte-month",
+      regions * computeBill({ "storage-gigabyte-month": stored / regions }, prices).dollars,
     ),
     ...line(
-      { what: "stream reads", unit: "calls", run: streamReads, month: streamReads / months },
+      { what: "stream reads", unit: "calls", run: streamReads, month: calls },
       "streams-read",
+      streamReader === "lambda" ? 0 : computeBill({ "streams-read": calls }, prices).dollars,
     ),
   ];
+}
+
+const computeFinalBytes = ({ start, perSecond, limit = Infinity }: StorageGrowth): number =>
+  Math.max(start, Math.min(limit, start + perSecond * secondsOfMonth));
+
+/** Storage is billed by its mean size. It grows linearly and then stays at its limit. */
+function computeMeanBytes(growth: StorageGrowth): number {
+  const final = computeFinalBytes(growth);
+  const added = final - growth.start;
+  if (added === 0) return final;
+  const growingShare = added / growth.perSecond / secondsOfMonth;
+  return final - (added * growingShare) / 2;
+}
+
+function describeGrowth(growth: StorageGrowth | undefined): Pick<MonthlyBill, "growth"> {
+  if (growth === undefined) return {};
+  const [from, to] = [growth.start, computeFinalBytes(growth)];
+  return to > from ? { growth: { from: toBilledGigabytes(from), to: toBilledGigabytes(to) } } : {};
 }
 
 const sumCost = (lines: readonly CostByMode[], mode: keyof CostByMode): number =>
@@ -190,7 +243,10 @@ export function computeBills(
   const priceDates = [...used]
     .map((name) => list[name].asOf)
     .sort((one, other) => (one < other ? -1 : 1));
-  const free = [...used].filter((name) => list[name].free > 0);
+  const hasFreeStorage = cases.some(({ tableClass }) => tableClass === undefined);
+  const free = [...used].filter(
+    (name) => list[name].free > 0 && (hasFreeStorage || name !== "storage-gigabyte-month"),
+  );
   return {
     region,
     pricesFrom: priceDates[0] ?? "",

@@ -8,6 +8,7 @@ import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
 import { listOf, objectSchema, oneOfThese, positive, text } from "../reading/file-schemas.ts";
 
 const units = v.exactOptional(positive);
+const amount = v.exactOptional(v.pipe(v.number("a number"), v.minValue(0, "at least 0")));
 
 /**
  * An auto scaling policy: the min (`least`) and max (`most`) capacity, and the target utilization.
@@ -37,6 +38,10 @@ const index = objectSchema({
     "all, keys-only or a list of attributes",
   ),
   capacity: v.exactOptional(capacity),
+  bytes: amount,
+  coverage: v.exactOptional(
+    v.pipe(v.number("a number"), v.minValue(0, "at least 0"), v.maxValue(1, "at most 1")),
+  ),
 });
 
 const described = objectSchema({
@@ -45,7 +50,10 @@ const described = objectSchema({
   sortKey: v.exactOptional(text),
   capacity,
   indexes: listOf(index),
-  bytes: v.exactOptional(v.pipe(v.number("a number"), v.minValue(0, "at least 0"))),
+  bytes: amount,
+  itemCount: amount,
+  tableClass: v.exactOptional(oneOfThese(["standard-ia"])),
+  notes: v.exactOptional(listOf(text)),
   stream: v.exactOptional(
     oneOfThese(["keys-only", "new-image", "old-image", "new-and-old-images"]),
   ),

@@ -42,6 +42,13 @@ export interface DescribedTable {
   readonly strong?: { readonly witness?: string };
 }
 
+/** The mean item size that the table's size and item count imply, within DynamoDB's limits. */
+export const averageItemBytes = ({
+  bytes,
+  itemCount,
+}: Partial<DescribedTable>): number | undefined =>
+  bytes && itemCount ? Math.min(409_600, Math.max(1, Math.round(bytes / itemCount))) : undefined;
+
 /**
  * A switch to on-demand mode or to the given RCU and WCU, at time `at` from the start of the
  * workload.

@@ -18,6 +18,12 @@ export interface LoadFlags {
   readonly allRegions?: true;
   readonly indexWcu?: string;
   readonly indexRcu?: string;
+  readonly indexWarmWcu?: string;
+  readonly indexWarmRcu?: string;
+  readonly indexCoverage?: string;
+  readonly tableClass?: string;
+  readonly start?: string;
+  readonly index?: string;
   readonly projection?: string;
   readonly shards?: string;
   readonly maxWcu?: string;
@@ -48,7 +54,7 @@ export interface LoadFlags {
 const flagDefinitions: readonly (readonly [flags: string, meaning: string])[] = [
   ["--wcu <n>", "provisioned mode with this many WCU; a range such as 1..25 enables auto scaling"],
   ["--rcu <n>", "provisioned mode with this many RCU; a range such as 1..25 enables auto scaling"],
-  ["--on-demand", "on-demand mode, overriding the table file"],
+  ["--on-demand", "on-demand mode without a maximum throughput, overriding the table file"],
   [
     "--update-table <changes>",
     "change capacity during the run: 5min:on-demand, or 5min:100 for 100 WCU and RCU",
@@ -56,12 +62,20 @@ const flagDefinitions: readonly (readonly [flags: string, meaning: string])[] = 
   ["--all-regions", "send requests from every Region of a global table, not only the first"],
   ["--index-wcu <n>", "provisioned WCU of each GSI"],
   ["--index-rcu <n>", "provisioned RCU of each GSI"],
+  ["--index-warm-wcu <n>", "warm throughput of each GSI, in write units per second"],
+  ["--index-warm-rcu <n>", "warm throughput of each GSI, in read units per second"],
+  ["--index-coverage <share>", "the fraction of items that are in each index, such as 0.1"],
   ["--projection <what>", "the projection of every index: all or keys-only"],
   ["--max-wcu <n>", "on-demand mode; throttle above n write units per second"],
   ["--max-rcu <n>", "on-demand mode; throttle above n read units per second"],
   ["--warm-wcu <n>", "warm throughput, in write units per second"],
   ["--warm-rcu <n>", "warm throughput, in read units per second"],
   ["--stored <size>", "the initial size of the table, such as 25GB"],
+  ["--table-class <class>", "the table class: standard or standard-ia"],
+  [
+    "--start <state>",
+    "new (minimum capacity, no burst capacity) or in-service (already scaled to the first rate)",
+  ],
   [
     "--function <mapping>",
     "attach a Lambda function to the stream, such as batch=100,window=5s,parallel=10",
@@ -94,6 +108,7 @@ const flagDefinitions: readonly (readonly [flags: string, meaning: string])[] = 
   ["--sets <attributes>", "other attributes that add-one requests set"],
   ["--old-item", "return the item when a condition fails, and use it for the next attempt"],
   ["--batch <n>", "send n items per request, like BatchWriteItem and BatchGetItem"],
+  ["--index <name>", "send queries and scans to this index"],
   ["--filter <attribute>", "filter queries and scans on one value of this attribute"],
   ["--segments <n>", "the number of parallel scan segments"],
   ["--reads <consistency>", "the read consistency: strong or eventual"],
@@ -106,7 +121,7 @@ const flagDefinitions: readonly (readonly [flags: string, meaning: string])[] = 
  * keys, item sizes or table settings.
  */
 const isAllowedWithMetrics = (flags: string): boolean =>
-  /^--(?:keys|item-bytes|(?:max-|warm-|index-)?[wr]cu|projection|on-demand|update-table|stored)\b/.test(
+  /^--(?:keys|item-bytes|(?:max-|warm-|index-|index-warm-)?[wr]cu|index-coverage|projection|on-demand|update-table|stored|table-class|start)\b/.test(
     flags,
   );
 
@@ -115,7 +130,7 @@ export function withLoadFlags(command: Command): Command {
   command.optionsGroup("Table and workload options (override the scenario):");
   command.option(
     "--table <file>",
-    "your table: describe-table output, a CloudFormation template or a Terraform plan",
+    "your table: describe-table output, CloudFormation, serverless.yml or Terraform",
   );
   for (const [flags, description] of flagDefinitions) {
     const conflicting = isAllowedWithMetrics(flags) ? ["claims"] : ["claims", "workload"];

@@ -1,3 +1,4 @@
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import type {
   DescribedCapacity,
   DescribedIndex,
@@ -19,6 +20,15 @@ export interface TableOverrides {
   /** The provisioned capacity of each GSI. */
   readonly indexWcu?: DescribedScaling;
   readonly indexRcu?: DescribedScaling;
+  /** The warm throughput of each GSI. */
+  readonly indexWarmWcu?: number;
+  readonly indexWarmRcu?: number;
+  /** The fraction of items that are in each index. */
+  readonly indexCoverage?: number;
+  /** The index that the workload queries and scans. The table must have it. */
+  readonly queriedIndex?: string;
+  readonly tableClass?: "standard" | "standard-ia";
+  readonly start?: "new" | "in-service";
   readonly projection?: "all" | "keys-only";
   /** Whether clients run in all of the table's Regions. */
   readonly allRegions?: boolean;
@@ -43,7 +53,7 @@ export function applyTableOverrides<Table extends Partial<DescribedTable>>(
   table: Table,
   overrides: TableOverrides,
 ): Table {
-  const { stored, updateTable } = overrides;
+  const { stored, updateTable, start, warmWcu, warmRcu } = overrides;
   const mode = resolveCapacity(table.capacity, overrides);
   validateIndexFlags(table, mode ?? table.capacity, overrides);
   if (overrides.function !== undefined && table.regions !== undefined) {
@@ -51,58 +61,111 @@ export function applyTableOverrides<Table extends Partial<DescribedTable>>(
       "--function does not support global tables: expected a table in a single Region",
     );
   }
+  const growth = stored !== undefined && table.bytes ? stored / table.bytes : 1;
+  const { tableClass: currentClass, ...rest } = table;
+  const tableClass = overrides.tableClass ?? currentClass;
   return {
-    ...table,
+    ...(rest as Table),
+    ...(tableClass === "standard-ia" ? { tableClass } : {}),
+    ...(start === undefined ? {} : { start }),
     ...(stored === undefined ? {} : { bytes: stored }),
+    // The size of an item stays the same when --stored changes the size of the table.
+    ...(stored !== undefined && table.bytes && table.itemCount
+      ? { itemCount: Math.round(table.itemCount * growth) }
+      : {}),
     ...(overrides.function === undefined
       ? {}
       : { reader: overrides.function, stream: table.stream ?? "new-and-old-images" }),
     ...(overrides.allRegions ? { everywhere: true } : {}),
     ...(overrides.transactions === undefined ? {} : { transactions: overrides.transactions }),
     ...(updateTable === undefined ? {} : { updates: updateTable }),
-    ...(mode === undefined ? {} : { capacity: withWarmThroughput(mode, overrides) }),
+    ...(mode === undefined ? {} : { capacity: withWarmThroughput(mode, warmWcu, warmRcu) }),
     ...(table.indexes === undefined
       ? {}
-      : { indexes: table.indexes.map((index) => applyIndexOverrides(index, mode, overrides)) }),
+      : {
+          indexes: table.indexes.map((index) =>
+            applyIndexOverrides(scaleIndexSize(index, growth), mode, overrides),
+          ),
+        }),
   };
 }
 
-/**
- * Rejects index flags if the table has no index, and index capacity flags if it is not provisioned.
- */
+const scaleIndexSize = (index: DescribedIndex, factor: number): DescribedIndex =>
+  index.bytes === undefined ? index : { ...index, bytes: Math.round(index.bytes * factor) };
+
+/** Rejects index flags that the table's indexes or capacity mode would leave without effect. */
 function validateIndexFlags(
   { indexes = [] }: Partial<DescribedTable>,
   capacity: DescribedCapacity | undefined,
-  { indexWcu, indexRcu, projection }: TableOverrides,
+  overrides: TableOverrides,
 ): void {
-  const hasIndexCapacity = indexWcu !== undefined || indexRcu !== undefined;
-  if (!hasIndexCapacity && projection === undefined) return;
-  const flag = hasIndexCapacity ? "--index-wcu and --index-rcu require" : "--projection requires";
-  if (indexes.length === 0) {
-    throw new RangeError(`${flag} a table with an index: pass one with --table`);
+  const { indexWcu, indexRcu, queriedIndex } = overrides;
+  const requirements = [
+    [indexWcu ?? indexRcu, "--index-wcu and --index-rcu require", "global"],
+    [
+      overrides.indexWarmWcu ?? overrides.indexWarmRcu,
+      "--index-warm-wcu and --index-warm-rcu require",
+      "global",
+    ],
+    [overrides.projection, "--projection requires"],
+    [overrides.indexCoverage, "--index-coverage requires"],
+    [queriedIndex, "--index requires"],
+  ] as const;
+  for (const [value, flag, kind] of requirements) {
+    if (value === undefined) continue;
+    if (indexes.length === 0) {
+      throw new RangeError(`${flag} a table with an index: pass one with --table`);
+    }
+    if (kind !== undefined && !indexes.some((index) => index.kind === kind)) {
+      throw new RangeError(`${flag} a table with a GSI: an LSI uses the table's capacity`);
+    }
   }
-  if (!hasIndexCapacity || capacity?.mode === "provisioned") return;
-  throw new RangeError(`${flag} a provisioned table: add --wcu`);
+  const names = indexes.map(({ name }) => name);
+  if (queriedIndex !== undefined && !names.includes(queriedIndex)) {
+    throw new RangeError(
+      `the table has no index "${queriedIndex}"${didYouMean(queriedIndex, names)}`,
+    );
+  }
+  if ((indexWcu ?? indexRcu) !== undefined && capacity?.mode !== "provisioned") {
+    throw new RangeError("--index-wcu and --index-rcu require a provisioned table: add --wcu");
+  }
 }
 
 function applyIndexOverrides(
   index: DescribedIndex,
-  mode: DescribedCapacity | undefined,
-  { indexWcu, indexRcu, projection }: TableOverrides,
+  tableCapacity: DescribedCapacity | undefined,
+  overrides: TableOverrides,
 ): DescribedIndex {
-  const current = index.capacity;
-  const keepsOwnCapacity =
-    current === undefined || mode === undefined || current.mode === mode.mode;
-  const capacity = keepsOwnCapacity ? current : mode;
-  const hasCapacityFlags = indexWcu !== undefined || indexRcu !== undefined;
+  const { projection, indexCoverage } = overrides;
   return {
     ...index,
-    ...(capacity === undefined ? {} : { capacity }),
-    ...(hasCapacityFlags && capacity?.mode === "provisioned"
-      ? { capacity: buildProvisionedCapacity(capacity, indexWcu, indexRcu) }
-      : {}),
+    ...(index.capacity && {
+      capacity: withWarmThroughput(
+        resolveIndexCapacity(index.capacity, tableCapacity, overrides),
+        overrides.indexWarmWcu,
+        overrides.indexWarmRcu,
+      ),
+    }),
     ...(projection === undefined ? {} : { projection }),
+    ...(indexCoverage === undefined ? {} : { coverage: indexCoverage }),
   };
+}
+
+/** A GSI whose table changes mode takes the table's units or maximum, unless a flag gives its own. */
+function resolveIndexCapacity(
+  current: DescribedCapacity,
+  table: DescribedCapacity | undefined,
+  { onDemand, indexWcu, indexRcu }: TableOverrides,
+): DescribedCapacity {
+  let capacity = onDemand ? switchToOnDemand(current) : current;
+  if (table !== undefined && table.mode !== current.mode) {
+    const { warmRead: _read, warmWrite: _write, ...limits } = table;
+    const own = table.mode === "on-demand" ? switchToOnDemand(current) : current;
+    capacity = withWarmThroughput(limits, own.warmWrite, own.warmRead);
+  }
+  return (indexWcu ?? indexRcu) === undefined
+    ? capacity
+    : buildProvisionedCapacity(capacity, indexWcu, indexRcu);
 }
 
 /** Returns the capacity that the flags specify, or undefined if they specify none. */
@@ -113,7 +176,7 @@ function resolveCapacity(
   const { onDemand, wcu, rcu, maxWcu, maxRcu, warmWcu, warmRcu } = overrides;
   if (onDemand || maxWcu !== undefined || maxRcu !== undefined) {
     return {
-      ...(current?.mode === "on-demand" ? current : { mode: "on-demand" }),
+      ...(current?.mode === "on-demand" && !onDemand ? current : switchToOnDemand(current)),
       ...(maxWcu === undefined ? {} : { maxWrite: maxWcu }),
       ...(maxRcu === undefined ? {} : { maxRead: maxRcu }),
     };
@@ -123,13 +186,30 @@ function resolveCapacity(
   return isWarmed ? (current ?? { mode: "on-demand" }) : undefined;
 }
 
+/** What a new on-demand table can serve immediately, in units per second. */
+const newTableThroughput = { write: 4_000, read: 12_000 };
+
+/**
+ * Returns on-demand capacity without a maximum. A switched table can still serve what it was
+ * provisioned or warmed for (Developer Guide, "Considerations when switching capacity modes").
+ */
+function switchToOnDemand(current: DescribedCapacity | undefined): DescribedCapacity {
+  const { write = 0, read = 0, warmWrite, warmRead } = current ?? {};
+  return withWarmThroughput(
+    { mode: "on-demand" },
+    write > Math.max(warmWrite ?? 0, newTableThroughput.write) ? write : warmWrite,
+    read > Math.max(warmRead ?? 0, newTableThroughput.read) ? read : warmRead,
+  );
+}
+
 const withWarmThroughput = (
   capacity: DescribedCapacity,
-  { warmWcu, warmRcu }: TableOverrides,
+  warmWrite: number | undefined,
+  warmRead: number | undefined,
 ): DescribedCapacity => ({
   ...capacity,
-  ...(warmWcu === undefined ? {} : { warmWrite: warmWcu }),
-  ...(warmRcu === undefined ? {} : { warmRead: warmRcu }),
+  ...(warmWrite === undefined ? {} : { warmWrite }),
+  ...(warmRead === undefined ? {} : { warmRead }),
 });
 
 /**
@@ -142,7 +222,10 @@ function buildProvisionedCapacity(
   write: DescribedScaling | undefined,
   read: DescribedScaling | undefined,
 ): DescribedCapacity {
-  const base = current?.mode === "provisioned" ? current : { mode: "provisioned" as const };
+  const base =
+    current?.mode === "provisioned"
+      ? current
+      : withWarmThroughput({ mode: "provisioned" }, current?.warmWrite, current?.warmRead);
   const either = write ?? read;
   const writes = write ?? (base.write === undefined ? either : undefined);
   const reads = read ?? (base.read === undefined ? either : undefined);

@@ -56,6 +56,7 @@ export function parseWorkloadFlags(texts: WorkloadFlagValues): ParsedWorkloadFla
     parsed[name in tableReaders ? "table" : "load"][name] = value;
   }
   const { requests } = parsed.load as WorkloadOverrides;
+  if (parsed.load.index !== undefined) parsed.table.queriedIndex = parsed.load.index;
   if (requests?.transactions !== undefined) parsed.table.transactions = true;
   return parsed;
 }
@@ -77,12 +78,17 @@ const tableReaders = {
   allRegions: (text: string) => text === "" || undefined,
   indexWcu: readProvisioned,
   indexRcu: readProvisioned,
+  indexWarmWcu: readUnits,
+  indexWarmRcu: readUnits,
+  indexCoverage: parseShare,
   projection: (text: string) => (text === "all" || text === "keys-only" ? text : undefined),
   maxWcu: readUnits,
   maxRcu: readUnits,
   warmWcu: readUnits,
   warmRcu: readUnits,
   stored: parseBytes,
+  tableClass: (text: string) => (text === "standard" || text === "standard-ia" ? text : undefined),
+  start: (text: string) => (text === "new" || text === "in-service" ? text : undefined),
   function: readFunction,
 };
 
@@ -101,6 +107,7 @@ const readers = {
   sets: readNames,
   oldItem: (text: string) => text === "" || undefined,
   batch: (text: string) => within(parseCount(text), 1, 100),
+  index: (text: string) => text.trim() || undefined,
   filter: (text: string) => text.trim() || undefined,
   segments: (text: string) => within(parseCount(text), 1, 1_000),
   reads: (text: string) => (text === "strong" || text === "eventual" ? text : undefined),
@@ -118,6 +125,12 @@ const expected: Readonly<Record<FlagName, string>> = {
   allRegions: "no value",
   indexWcu: "the WCU of each GSI, such as 100 or 1..25",
   indexRcu: "the RCU of each GSI, such as 100 or 1..25",
+  indexWarmWcu: "write units per second, at least 1",
+  indexWarmRcu: "read units per second, at least 1",
+  indexCoverage: "the fraction of items that have the index's key, such as 0.1 or 10%",
+  tableClass: "standard or standard-ia",
+  start: "new or in-service",
+  index: "the name of an index",
   projection: "all or keys-only",
   updateTable:
     "a time and a new capacity, such as 5min:on-demand, 5min:100 or 5min:100/50 (WCU/RCU)",

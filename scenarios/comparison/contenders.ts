@@ -174,7 +174,7 @@ const usesTransactions = (scenario: Scenario): boolean =>
 const listQueriedIndexes = (scenario: Scenario): readonly QueriedIndex[] =>
   listWorkloads(scenario).flatMap((workload) => {
     const index = isRecorded(workload) ? undefined : workload.queries?.index;
-    if (index?.by === undefined) return [];
+    if (typeof index?.by !== "string") return [];
     const { table } = workload;
     return [{ name: index.name, key: index.by, ...(table === undefined ? {} : { table }) }];
   });

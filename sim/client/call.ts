@@ -146,7 +146,11 @@ export type PageCall = CallTarget &
         /** Also fetches attributes that the index does not project. */
         readonly fetches?: true;
       }
-    | { readonly kind: "scan"; readonly segment?: { readonly index: number; readonly of: number } }
+    | {
+        readonly kind: "scan";
+        readonly index?: string;
+        readonly segment?: { readonly index: number; readonly of: number };
+      }
   );
 
 /** A single-request transaction. `key` is empty, and `bytes` is the total size of its writes. */

@@ -5,6 +5,7 @@
 
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import { startRequest } from "./attempts.ts";
+import type { AnyCall } from "./call.ts";
 import type { ClientEffects, ClientState } from "./client-state.ts";
 import { createRandomSource, scheduleNextArrival, scheduleThinkTime } from "./pacing.ts";
 import {
@@ -13,6 +14,7 @@ import {
   getEntryTime,
   listClientEntries,
 } from "./request-log/recorded-load.ts";
+import { withAttributes } from "./workload/attributes.ts";
 import { nextRequest, splitIntoSegments } from "./workload/next-call.ts";
 import { isRecorded, type RecordedWorkload } from "./workload/workload.ts";
 
@@ -83,15 +85,23 @@ function onEntry(
     if (entry === undefined || getEntryTime(workload, entry) > at) break;
     state.position += 1;
     const worker = state.scriptedIds === undefined ? undefined : entry;
-    startRequest(
-      state,
-      entryToCall(workload, entry, createRandomSource(effects)),
-      worker,
-      at,
-      effects,
-    );
+    const u32 = createRandomSource(effects);
+    const call = withRecordedAttributes(entryToCall(workload, entry, u32), workload, u32, at);
+    startRequest(state, call, worker, at, effects);
   }
   scheduleNextEntry(state, workload, at, effects);
+}
+
+/** Adds the index keys to a recorded write, whose recorded size already includes them. */
+function withRecordedAttributes(
+  call: AnyCall,
+  { attributes, arrivals }: RecordedWorkload,
+  u32: () => number,
+  at: LocalTime,
+): AnyCall {
+  if (attributes === undefined || arrivals.log.calls !== undefined) return call;
+  if (call.kind !== "put" && call.kind !== "update") return call;
+  return { ...withAttributes(call, attributes, u32, at), bytes: call.bytes };
 }
 
 function scheduleNextEntry(

@@ -167,7 +167,12 @@ export type TransactAction = ItemAddress & { readonly condition: Condition | und
         readonly bytes: number;
         readonly attributes?: Attributes;
       }
-    | { readonly kind: "update"; readonly add: number; readonly bytes: number }
+    | {
+        readonly kind: "update";
+        readonly add: number;
+        readonly bytes: number;
+        readonly sets?: Attributes;
+      }
     | { readonly kind: "delete" }
     | { readonly kind: "condition-check" }
   );

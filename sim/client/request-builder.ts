@@ -84,7 +84,13 @@ function buildPageRequest(call: PageCall, id: RequestId): PageRequest {
     ...pickResultSelection(call),
   };
   if (call.kind === "scan") {
-    return { kind: "scan", ...page, ...(call.segment && { segment: call.segment }) };
+    const { segment, index } = call;
+    return {
+      kind: "scan",
+      ...page,
+      ...(segment && { segment }),
+      ...(index !== undefined && { index }),
+    };
   }
   const { wanted, backwards, index, fetches } = call;
   const query = { kind: "query", ...page, wanted, backwards } as const;

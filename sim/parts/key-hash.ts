@@ -21,6 +21,10 @@ export const keyHash = (key: string): string => murmur128(encodeUtf8(key), 0);
 /** A version of `keyHash` that caches recent keys. */
 export const getCachedKeyHash = memoizeRecent(1 << 16, keyHash);
 
+/** True for the given fraction of all keys, and always the same for one key. */
+export const isKeyInSample = (key: string, fraction: number): boolean =>
+  Number.parseInt(keyHash(key).slice(0, 8), 16) < fraction * 0x1_0000_0000;
+
 /**
  * Returns the MurmurHash3_x86_128 of the bytes (each 0 to 255) as four hex words, first word first.
  */

@@ -9,6 +9,7 @@
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import type { Value } from "../../../sim/parts/condition.ts";
 import { parseEntryKey } from "../../../sim/parts/primary-key.ts";
+import { preloadLsn } from "../../../sim/systems/dynamodb/deployment/preloaded-items.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import {
@@ -22,6 +23,7 @@ import {
   type LogCursors,
   readNewlyCommitted,
 } from "../recorders/committed-records.ts";
+import { readInitialItems } from "../recorders/initial-items.ts";
 import { computeExpectedEntry, type ExpectedEntry, formatEntryLocation } from "./expected-entry.ts";
 
 /** An index update that a committed write requires and that the index has not yet applied. */
@@ -70,6 +72,7 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
   /** The last write of each item, by table. Kept only if indexes can be created during the run. */
   const latest = new Map<string, Map<string, LogRecord>>();
   const knownIndexes = new Set<string>();
+  const initialized = new Set<string>();
 
   const expectUpdate = (
     name: string,
@@ -149,6 +152,20 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
     }
   };
 
+  /** Preloaded items already have their entries. */
+  const registerInitialEntries = (state: Readonly<ReplicaState>): void => {
+    const { table = "", derived } = state.setup;
+    for (const [name, item] of readInitialItems(initialized, state)) {
+      if (item.lsn > preloadLsn) continue;
+      const key = name.slice(table.length + 1);
+      for (const index of derived?.table.indexes?.filter(isGlobal) ?? []) {
+        const entry = computeExpectedEntry(index, key, item);
+        if (entry === undefined) continue;
+        currentEntries.set(`${indexTable(table, index.name)} ${key}`, entry);
+      }
+    }
+  };
+
   const onIndexRecord = (index: string, record: LogRecord): IndexStep => {
     const { partition, sort, of } = parseEntryKey(record.key);
     const place = formatEntryLocation(partition, sort, of);
@@ -178,6 +195,7 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
       const { table = "", derived, helpers } = state.setup;
       const isIndex = isIndexTable(table);
       if (!isIndex && derived?.table.indexes === undefined && helpers === undefined) return noSteps;
+      if (!isIndex && state.setup.born === preloadLsn) registerInitialEntries(state);
       const records = readNewlyCommitted(cursors, state);
       if (records.length === 0) return noSteps;
       const indexes = derived?.table.indexes?.filter(isGlobal) ?? [];

@@ -4,6 +4,7 @@
 
 import type { Attributes, SortKey } from "../../../sim/client/operation.ts";
 import type { Value } from "../../../sim/parts/condition.ts";
+import { isKeyInSample } from "../../../sim/parts/key-hash.ts";
 import { parseItemKey } from "../../../sim/parts/primary-key.ts";
 import type { Item } from "../../../sim/systems/dynamodb/messages/records.ts";
 import type { IndexSpec } from "../../../sim/systems/dynamodb/tables.ts";
@@ -24,10 +25,13 @@ export function computeExpectedEntry(
   if (value === undefined) return undefined;
   if (index.documents !== undefined)
     return computeExpectedDocumentEntry(index, index.documents, item, value);
+  const { name, coverage } = index;
+  if (coverage !== undefined && !isKeyInSample(`${name} ${item}`, coverage)) return undefined;
   const attributes = extras?.attributes ?? {};
+  const keys = index.tableKeys === undefined ? attributes : listKeyValues(index, item, attributes);
   const isLocal = index.kind === "local";
-  const partition = isLocal ? parseItemKey(item).partition : getKeyValue(index.key, attributes);
-  const sort = getKeyValue(index.sort, attributes);
+  const partition = isLocal ? parseItemKey(item).partition : getKeyValue(index.key, keys);
+  const sort = getKeyValue(index.sort, keys);
   if (partition === undefined || (index.sort !== undefined && sort === undefined)) return undefined;
   const place = formatEntryLocation(String(partition), sort, item);
   switch (index.projection ?? "all") {
@@ -42,6 +46,15 @@ export function computeExpectedEntry(
     default:
       return { place, shows: value, content: formatEntryValue(value) };
   }
+}
+
+/** Every item has the table's key attributes. Without a sort key, its partition key is both. */
+function listKeyValues({ tableKeys }: IndexSpec, item: string, attributes: Attributes): Attributes {
+  const { partition, sort } = parseItemKey(item);
+  const values: Record<string, SortKey> = { ...attributes };
+  if (tableKeys?.partition !== undefined) values[tableKeys.partition] = partition;
+  if (tableKeys?.sort !== undefined) values[tableKeys.sort] = sort ?? partition;
+  return values;
 }
 
 /** An item has a multi-attribute key only if it has all of the key's attributes. */

@@ -8,7 +8,7 @@ import { computeKeyAndValueSizes } from "../../../sim/client/workload/value-size
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
-import type { DescribedTable } from "../../engine/described-table.ts";
+import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
 import { holds, reached, type Scenario, scenario } from "../../engine/scenario.ts";
 import {
   buildItemAttributes,
@@ -16,6 +16,7 @@ import {
   buildTableTopology,
   createRegionalTenants,
   createStreamConsumers,
+  listIndexQueries,
   listTableChanges,
 } from "../../inputs/tables/dynamodb-table.ts";
 import { dynamodb, fleet } from "../../systems/dynamodb.ts";
@@ -52,12 +53,15 @@ function createScenario(overrides: Partial<DescribedTable>): Scenario {
   // Writes to a table with multi-Region strong consistency wait for another Region, so they need
   // longer timeouts.
   const timeouts = table.strong === undefined ? {} : crossRegionTimeouts;
-  const workload = openLoop({
-    ...defaultWorkload,
-    ...itemShape,
-    ...computeKeyAndValueSizes(itemBytes, itemShape),
-    table: name,
-  });
+  const workload = {
+    ...openLoop({
+      ...defaultWorkload,
+      ...itemShape,
+      ...computeKeyAndValueSizes(averageItemBytes(table) ?? itemBytes, itemShape),
+      table: name,
+    }),
+    ...(table.indexes.length > 0 && { indexes: listIndexQueries(table) }),
+  };
   const tenants = createRegionalTenants(table, workload);
   return scenario({
     name: "my-table",

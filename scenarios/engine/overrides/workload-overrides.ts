@@ -26,11 +26,12 @@ import {
   rejectUnusedConditions,
 } from "../runner/attribute-overrides.ts";
 import type { Case, Scenario } from "../scenario.ts";
+import { overrideQueriesAndScans, type PageOverrides } from "./page-overrides.ts";
 import { truncateFaults } from "./shorten-scenario.ts";
 import { prepareForOtherWorkload } from "./workload-replacement.ts";
 
 /** Workload parameters to override. Omitted fields keep the scenario's values. */
-export interface WorkloadOverrides extends AttributeOverrides {
+export interface WorkloadOverrides extends AttributeOverrides, PageOverrides {
   /** Consecutive segments of the request rate. */
   readonly rate?: readonly RateSegment[];
   /** The request mix, replacing the default gets and puts. */
@@ -47,10 +48,6 @@ export interface WorkloadOverrides extends AttributeOverrides {
   readonly sortKeys?: SortChoice;
   /** Items per batch request. The rate counts items, not batches. */
   readonly batch?: number;
-  /** Queries and scans filter on one value of this attribute. */
-  readonly filter?: string;
-  /** Number of segments in a parallel scan. */
-  readonly segments?: number;
   /** Read consistency level. */
   readonly reads?: Consistency;
   readonly clients?: number;
@@ -144,6 +141,7 @@ const tableOnlyOverrides: ReadonlySet<string> = new Set<keyof WorkloadOverrides>
   "batch",
   "filter",
   "segments",
+  "index",
 ]);
 
 /** Keeps only the overrides that apply to databases without DynamoDB's table features. */
@@ -206,31 +204,12 @@ function overrideWorkload(
     ...items,
     ...(reads === undefined ? {} : { reads }),
     ...(overrides.items === undefined ? {} : { finds: overrides.items }),
-    ...overrideQueriesAndScans(items, overrides),
+    ...overrideQueriesAndScans({ ...items, mix: finalMix, reads: reads ?? load.reads }, overrides),
     arrivals: scaleArrivals(itemsPerArrival / (batch ?? 1), arrivals),
     ...(batch === undefined ? {} : { batch }),
     mix: finalMix,
     ...(requests?.transactions === undefined ? {} : { transactions: requests.transactions }),
     ...(isResized ? computeKeyAndValueSizes(itemBytes ?? computeMaxItemSize(load), items) : {}),
-  };
-}
-
-/** Applies the filter and segment overrides to queries and scans. */
-function overrideQueriesAndScans(
-  { attributes = [], queries, scans }: DrawnWorkload,
-  { filter, segments }: WorkloadOverrides,
-): Pick<DrawnWorkload, "queries" | "scans"> {
-  if (filter === undefined && segments === undefined) return {};
-  const attributeNames = attributes.map(({ name }) => name);
-  if (filter !== undefined && !attributeNames.includes(filter)) {
-    const expected =
-      attributeNames.length === 0 ? "a table with an index" : `one of ${attributeNames.join(", ")}`;
-    throw new RangeError(`no item has the attribute "${filter}": expected ${expected}`);
-  }
-  const filtered = filter === undefined ? {} : { filterBy: filter };
-  return {
-    queries: { wants: { kind: "all" }, ...queries, ...filtered },
-    scans: { ...scans, ...filtered, ...(segments === undefined ? {} : { segments }) },
   };
 }
 

@@ -10,6 +10,7 @@ import {
   isRecorded,
   type Workload,
   withDefaultTable,
+  withIndexKeysOf,
 } from "../../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Fault } from "../../../sim/kernel/fault.ts";
@@ -108,7 +109,10 @@ export function assemble(
   const workload =
     changes.workload === undefined
       ? scenarioWorkload
-      : withDefaultTable(changes.workload, scenarioWorkload?.table);
+      : withIndexKeysOf(
+          scenarioWorkload,
+          withDefaultTable(changes.workload, scenarioWorkload?.table),
+        );
   const tenants = scenarioCase.tenants ?? scenario.tenants ?? [];
   rejectReplacementWithTenants(scenario, changes, tenants);
   const duration =

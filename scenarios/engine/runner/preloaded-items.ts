@@ -12,14 +12,22 @@ import { at, us } from "../../../sim/kernel/time.ts";
  */
 export function recordPreloadedItems(stored: readonly Stored[], { onNote }: Observer): void {
   const begin = at(us(0));
-  stored.forEach(({ key, sort, table, value, bytes }, index) => {
+  stored.forEach(({ key, sort, table, value, bytes, attributes }, index) => {
     // Number the puts from -2 downward. Client request IDs are never negative, and -1 is used for a
     // leader's own records.
     const request = (-2 - index) as RequestId;
     const item = toItemKey({ key, sort, table });
     const invoked: Invoked = {
       kind: "invoked",
-      request: { kind: "put", request, ...item, value, condition: undefined, bytes },
+      request: {
+        kind: "put",
+        request,
+        ...item,
+        value,
+        condition: undefined,
+        bytes,
+        ...(attributes && { attributes }),
+      },
       client: -1,
       attempt: 0,
       retryOf: undefined,

@@ -8,6 +8,7 @@ import type {
   RelativeTimeRange,
 } from "../../../sim/client/workload/attributes.ts";
 import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
+import type { IndexQueries } from "../../../sim/client/workload/page-choice.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import type { TableChange } from "../../../sim/systems/dynamodb/control-plane/table-changes.ts";
 import { createMultiRegionTopology, region } from "../../../sim/systems/dynamodb/hardware.ts";
@@ -39,7 +40,9 @@ export function buildTableSpec(table: DescribedTable): TableSpec {
     capacity: toCapacity(table.capacity),
     bytes,
     sorted: sortKey !== undefined,
-    ...(indexes.length === 0 ? {} : { indexes: indexes.map(buildIndexSpec) }),
+    ...(indexes.length === 0
+      ? {}
+      : { indexes: indexes.map((index) => buildIndexSpec(index, table)) }),
     ...(view === undefined ? {} : { stream: { view } }),
     ...(expiry === undefined ? {} : { expiry: { attribute: expiry } }),
     ...(strong === undefined
@@ -130,14 +133,16 @@ const zoneDefaults = { machines: 4, clients: 2 };
 const toCapacity = ({ mode, read = 1, write = 1, ...rest }: DescribedCapacity): Capacity =>
   mode === "provisioned" ? { mode, read, write, ...rest } : { mode, ...rest };
 
-function buildIndexSpec({
-  name,
-  kind,
-  partitionKey,
-  sortKey,
-  projection,
-  capacity,
-}: DescribedIndex): IndexSpec {
+function buildIndexSpec(index: DescribedIndex, table: DescribedTable): IndexSpec {
+  const { name, kind, partitionKey, sortKey, projection, capacity, coverage = 1, bytes } = index;
+  const keyNames = [kind === "local" ? undefined : partitionKey, sortKey].flatMap((key) =>
+    key === undefined ? [] : splitKeyAttributes(key),
+  );
+  const usesTableKey = keyNames.some((key) => key === table.partitionKey || key === table.sortKey);
+  const tableKeys = {
+    partition: table.partitionKey,
+    ...(table.sortKey !== undefined && { sort: table.sortKey }),
+  };
   return {
     name,
     kind,
@@ -146,8 +151,18 @@ function buildIndexSpec({
     projection:
       typeof projection === "string" ? projection : { bytes: projection.length * attributeBytes },
     ...(capacity === undefined ? {} : { capacity: toCapacity(capacity) }),
+    ...(usesTableKey && { tableKeys }),
+    ...(coverage < 1 && { coverage }),
+    ...(kind === "global" && bytes !== undefined && { bytes }),
   };
 }
+
+/** Describes how clients query each index of the table. */
+export const listIndexQueries = (table: DescribedTable): readonly IndexQueries[] =>
+  table.indexes.map((index) => {
+    const { name, key, tableKeys } = buildIndexSpec(index, table);
+    return { name, ...(key !== undefined && { by: key }), ...(tableKeys && { tableKeys }) };
+  });
 
 /** A multi-attribute key is written as "state+shard". */
 const splitKeyAttributes = (key: string): readonly string[] => key.split("+");
@@ -186,10 +201,17 @@ export function buildItemAttributes({
       name,
       values: prefixed({ prefix: `${name}-`, keys: uniformKeys({ keys: defaultCardinality }) }),
       stays: true,
+      onEveryItem: true,
     })),
     ...(expiry === undefined
       ? []
-      : [{ name: expiry, values: aDayFromNow, ...(names.has(expiry) ? {} : { unindexed: true }) }]),
+      : [
+          {
+            name: expiry,
+            values: aDayFromNow,
+            ...(names.has(expiry) ? { onEveryItem: true } : { unindexed: true }),
+          },
+        ]),
   ];
 }
 

@@ -1,8 +1,8 @@
 import type { Stored } from "../../kernel/system.ts";
-import type { LocalTime } from "../../kernel/time.ts";
 import { readUnits, writeUnits } from "../../parts/capacity-units.ts";
 import { sortKeyBytes } from "../item-key.ts";
-import { attributeBytes, drawAttributes } from "../workload/attributes.ts";
+import { attributeBytes, drawInitialAttributes } from "../workload/attributes.ts";
+import { listKnownKeys } from "../workload/keys.ts";
 import { isGeneratedSortKey } from "../workload/sort-keys.ts";
 import { listHottestKeys } from "../workload/transactions.ts";
 import {
@@ -20,6 +20,17 @@ import {
 export function listPreloadedItems(workload: Workload | undefined): readonly Stored[] {
   if (workload === undefined) return [];
   if (!isRecorded(workload)) return workload.finds ? listHottestItems(workload) : [];
+  const { attributes: choices, arrivals } = workload;
+  const items = listLoggedItems(workload);
+  if (choices === undefined || arrivals.log.calls !== undefined) return items;
+  // The logged size includes the attributes.
+  return items.map((item) => ({
+    ...item,
+    attributes: drawInitialAttributes(item, choices),
+  }));
+}
+
+function listLoggedItems(workload: RecordedWorkload): readonly Stored[] {
   const { log } = workload.arrivals;
   // A log of explicit calls was recorded from another workload (`original`), so use its items.
   if (log.calls !== undefined) return listPreloadedItems(workload.original);
@@ -52,8 +63,12 @@ function listHottestItems(workload: DrawnWorkload): readonly Stored[] {
   // The number of sort keys per partition key. "drawn" sort keys run from 0 to `of` - 1.
   const sorts = sort?.kind === "drawn" ? Math.min(sort.of, maxItems) : 0;
   const names = listHottestKeys(workload, Math.ceil(maxItems / Math.max(1, sorts)));
+  const counters = new Set(workload.indexes && listKnownKeys(workload.keys, true, names.length));
   return names.flatMap((key): readonly Stored[] => {
-    const item = { key, value: 0, bytes: (keyBytes ?? key.length) + valueBytes };
+    // The first put writes its request ID, 0. If that left the item unchanged, its indexes would
+    // not be written.
+    const value = workload.indexes !== undefined && !counters.has(key) ? -1 : 0;
+    const item = { key, value, bytes: (keyBytes ?? key.length) + valueBytes };
     const placed = table === undefined ? item : { ...item, table };
     if (sort === undefined) return [withAttributes(placed, workload)];
     return Array.from({ length: sorts }, (_, sortIndex) =>
@@ -65,15 +80,11 @@ function listHottestItems(workload: DrawnWorkload): readonly Stored[] {
   });
 }
 
-/**
- * Gives the item its unindexed attributes, as if it had been written at the start. It gets no index
- * keys.
- */
+/** Gives the item its attributes, as if it had been written at the start. */
 function withAttributes(item: Stored, { attributes = [] }: DrawnWorkload): Stored {
-  const unindexedChoices = attributes.filter(({ unindexed }) => unindexed === true);
-  if (unindexedChoices.length === 0) return item;
-  const choices = unindexedChoices.map((choice) => ({ ...choice, stays: true }));
-  const drawn = drawAttributes(item, choices, () => 0, 0 as LocalTime);
+  const choices = attributes.filter(({ unindexed, onEveryItem }) => unindexed || onEveryItem);
+  if (choices.length === 0) return item;
+  const drawn = drawInitialAttributes(item, choices);
   return { ...item, attributes: drawn, bytes: item.bytes + attributeBytes(drawn) };
 }
 

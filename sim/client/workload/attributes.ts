@@ -31,18 +31,48 @@ export interface AttributeChoice {
   readonly stays?: boolean;
   /** If true, the attribute is not an index key, so preloaded items may have it. Default false. */
   readonly unindexed?: boolean;
+  /**
+   * If true, every item has this index key from its creation, also if it is preloaded or an update
+   * creates it. By default only puts add it.
+   */
+  readonly onEveryItem?: boolean;
 }
 
-/** Adds random attributes to a put, and adds their size to the item's. */
+/** Adds attributes to a put or update, and adds their size to the item's. */
 export function withAttributes(
   call: Call,
   choices: readonly AttributeChoice[],
   u32: () => number,
   at: LocalTime,
 ): Call {
+  if (call.kind === "update") return withIndexKeys(call, choices);
   if (call.kind !== "put") return call;
   const attributes = drawAttributes(call, choices, u32, at);
   return { ...call, attributes, bytes: call.bytes + attributeBytes(attributes) };
+}
+
+/**
+ * Makes an update set the index keys that every item has, in case it creates the item. An existing
+ * item already has the same values.
+ */
+export function withIndexKeys<Update extends ItemKey & { bytes: number; sets?: Attributes }>(
+  update: Update,
+  choices: readonly AttributeChoice[],
+): Update {
+  const keys = choices.filter(({ onEveryItem }) => onEveryItem === true);
+  if (keys.length === 0) return update;
+  // A TTL attribute gets the value of a preloaded item, so that the update does not extend it.
+  const sets = { ...drawInitialAttributes(update, keys), ...update.sets };
+  return { ...update, sets, bytes: update.bytes + attributeBytes(sets) };
+}
+
+/** Returns attributes that depend only on the item's key. */
+export function drawInitialAttributes(
+  item: ItemKey,
+  choices: readonly AttributeChoice[],
+): Attributes {
+  const fixed = choices.map((choice) => ({ ...choice, stays: true }));
+  return drawAttributes(item, fixed, () => 0, 0 as LocalTime);
 }
 
 /** Draws the attributes of an item. */

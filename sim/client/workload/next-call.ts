@@ -214,17 +214,25 @@ function buildQuery(
 function buildIndexQuery(
   queries: Queries & { readonly index: IndexQueries },
   workload: DrawnWorkload,
-  { key: tableKey, table }: ItemKey,
+  { key: tableKey, sort, table }: ItemKey,
   u32: () => number,
   at: LocalTime,
 ): Call {
   const { attributes = [], keyBytes } = workload;
-  const { name, by, sortBy, fetches = false, reads = "eventual" } = queries.index;
+  const { name, by, sortBy, tableKeys, fetches = false, reads = "eventual" } = queries.index;
   const drawFor = (attribute: string | undefined): SortKey | undefined => {
+    if (attribute !== undefined && attribute === tableKeys?.partition) return tableKey;
+    if (attribute !== undefined && attribute === tableKeys?.sort) return sort;
     const choice = attributes.find((one) => one.name === attribute);
     return choice === undefined ? undefined : drawValue(choice, u32, at);
   };
-  const key = by === undefined ? tableKey : String(drawFor(by) ?? "");
+  const key =
+    by === undefined
+      ? tableKey
+      : [by]
+          .flat()
+          .map((name) => drawFor(name) ?? tableKey)
+          .join("\t");
   return {
     kind: "query",
     ...toItemKey({ key, table }),
@@ -240,12 +248,16 @@ function buildIndexQuery(
 
 function buildScan(workload: DrawnWorkload, u32: () => number, at: LocalTime): Call {
   const { scans = {}, reads, table } = workload;
-  const { limit, follow = true } = scans;
+  const { limit, follow = true, index } = scans;
   return {
     kind: "scan",
     key: "",
     ...(table === undefined ? {} : { table }),
-    consistency: drawReadConsistency(reads, u32),
+    ...(index === undefined ? {} : { index: index.name }),
+    consistency: drawReadConsistency(
+      index === undefined ? reads : (index.reads ?? "eventual"),
+      u32,
+    ),
     limit,
     follow,
     startAfter: undefined,

@@ -24,6 +24,8 @@ export interface Paging {
 export interface Scans extends Paging {
   /** Default 1. */
   readonly segments?: number;
+  /** Defaults to the base table. */
+  readonly index?: IndexQueries;
 }
 
 /**
@@ -53,12 +55,21 @@ export interface Queries extends Paging {
   readonly index?: IndexQueries;
 }
 
+/** The names of a table's key attributes. */
+export interface TableKeyNames {
+  readonly partition: string;
+  readonly sort?: string;
+}
+
 export interface IndexQueries {
   readonly name: string;
   /**
-   * The index's partition key attribute. Omitted for an LSI, which uses the table's partition key.
+   * The index's partition key attribute or attributes. Omitted for an LSI, which uses the table's
+   * partition key.
    */
-  readonly by?: string;
+  readonly by?: string | readonly string[];
+  /** Needed only if `by` includes one of the table's key attributes. */
+  readonly tableKeys?: TableKeyNames;
   /** The index's sort key attribute, for conditions that start from one of its values. */
   readonly sortBy?: string;
   /** Whether queries fetch attributes that an LSI does not project. Default false. */

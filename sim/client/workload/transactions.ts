@@ -6,7 +6,7 @@ import type { Call, InteractiveCall, InteractiveStep, TransactCall } from "../ca
 import { type ItemKey, itemName, toItemKey } from "../item-key.ts";
 import type { TransactAction } from "../operation.ts";
 import { readAccount } from "../transfer-steps.ts";
-import { attributeBytes, drawAttributes } from "./attributes.ts";
+import { attributeBytes, drawAttributes, withIndexKeys } from "./attributes.ts";
 import { chooseItem } from "./choose-item.ts";
 import { drawBelow, type KeyState, listKnownKeys } from "./keys.ts";
 import { computeCounterFraction } from "./mix.ts";
@@ -59,7 +59,11 @@ export function nextTransaction(
   const actions = items.map((item): Actions[number] => {
     const bytes = (workload.keyBytes ?? item.key.length) + workload.valueBytes;
     const plain = { ...item, condition: undefined, bytes };
-    if (usesCounters(writes)) return { kind: "update", add: 1, ...plain };
+    if (usesCounters(writes))
+      return withIndexKeys(
+        { kind: "update", add: 1, ...plain } as const,
+        workload.attributes ?? [],
+      );
     const put = { kind: "put", ...plain } as const;
     if (workload.attributes === undefined) return put;
     const attributes = drawAttributes(item, workload.attributes, u32, at);

@@ -4,7 +4,6 @@ import { sortKeyBytes } from "../item-key.ts";
 import type { AttributeChoice } from "./attributes.ts";
 import type { KeyChoice } from "./keys.ts";
 import type { SortChoice } from "./sort-keys.ts";
-import type { DrawnWorkload } from "./workload.ts";
 
 interface ItemExtras {
   readonly sort?: SortChoice;
@@ -19,7 +18,8 @@ export const computeMaxItemSize = ({
   keyBytes = defaultKeyBytes,
   valueBytes,
   ...load
-}: DrawnWorkload): number => keyBytes + valueBytes + computeExtraBytes(load);
+}: ItemExtras & { readonly keyBytes?: number; readonly valueBytes: number }): number =>
+  keyBytes + valueBytes + computeExtraBytes(load);
 
 /**
  * Returns key and value sizes for items of at most `itemBytes`. Shorter attribute values make some

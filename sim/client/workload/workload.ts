@@ -11,9 +11,10 @@ import { type ClosedArrivals, type OpenArrivals, workers } from "./arrivals.ts";
 import type { AttributeChoice } from "./attributes.ts";
 import type { KeyChoice } from "./keys.ts";
 import { createMix, getIncrementWeight, type Mix } from "./mix.ts";
-import type { Paging, Queries, Scans } from "./page-choice.ts";
+import type { IndexQueries, Paging, Queries, Scans } from "./page-choice.ts";
 import type { SortChoice } from "./sort-keys.ts";
 import type { TransactionChoice } from "./transaction-choice.ts";
+import { computeMaxItemSize } from "./value-size.ts";
 
 /** The consistency level of all reads, or the fraction that is strong, with the rest eventual. */
 export type Reads = Consistency | { readonly strong: number };
@@ -37,6 +38,8 @@ export interface DrawnWorkload {
   readonly queries?: Queries;
   /** Defaults to reading the whole table in full pages. */
   readonly scans?: Scans;
+  /** The table's indexes, to which `queries` and `scans` can be directed. Defaults to none. */
+  readonly indexes?: readonly IndexQueries[];
   /** Attributes that puts write in addition to the value. Defaults to none. */
   readonly attributes?: readonly AttributeChoice[];
   /** Each write has a condition that these attributes equal a random value. Defaults to none. */
@@ -76,6 +79,8 @@ export interface RecordedWorkload {
   readonly reads: Reads;
   /** The table of all keys in the log. Omitted if the system has only one table. */
   readonly table?: string;
+  /** The index keys of the items, which a log does not record. Their size is part of the item's. */
+  readonly attributes?: readonly AttributeChoice[];
   readonly retries: boolean;
 }
 
@@ -84,6 +89,16 @@ export type Workload = DrawnWorkload | RecordedWorkload;
 /** Assigns the workload to a table, unless it already names one. */
 export const withDefaultTable = (workload: Workload, table: string | undefined): Workload =>
   table === undefined || workload.table !== undefined ? workload : { ...workload, table };
+
+/** Gives the items of a request log or preset the index keys of the workload that it replaces. */
+export function withIndexKeysOf(replaced: Workload | undefined, workload: Workload): Workload {
+  const attributes = replaced?.attributes?.filter(({ onEveryItem }) => onEveryItem === true) ?? [];
+  if (attributes.length === 0 || workload.attributes !== undefined) return workload;
+  if (isRecorded(workload)) return { ...workload, attributes };
+  const indexed = { ...workload, attributes };
+  const addedBytes = computeMaxItemSize(indexed) - computeMaxItemSize(workload);
+  return { ...indexed, valueBytes: Math.max(0, workload.valueBytes - addedBytes) };
+}
 
 export const isRecorded = (workload: Workload): workload is RecordedWorkload =>
   workload.arrivals.kind === "recorded";

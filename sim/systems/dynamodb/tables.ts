@@ -1,5 +1,6 @@
 /** Table definitions: capacity, indexes and initial contents. */
 
+import type { TableKeyNames } from "../../client/workload/page-choice.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { ScalingPolicy } from "./auto-scaling/target-tracking.ts";
 import type { RegionalReplica } from "./global-tables/regional-replica.ts";
@@ -143,6 +144,12 @@ export interface IndexSpec {
   readonly sort?: string | readonly string[];
   /** The projection, in addition to the keys. Defaults to "all". */
   readonly projection?: "all" | "keys-only" | { readonly bytes: number };
+  /** The names of the table's key attributes. Needed only if `key` or `sort` includes one. */
+  readonly tableKeys?: TableKeyNames;
+  /** For a sparse index, the fraction of items that are in it, chosen by key. Defaults to 1. */
+  readonly coverage?: number;
+  /** For a GSI, the initial size in bytes, as for a table. Defaults to 0. */
+  readonly bytes?: number;
   /** For a document table, replaces `key`, `sort` and `projection`. */
   readonly documents?: DocumentKeys;
   /** Defaults to on-demand. */
@@ -185,11 +192,12 @@ export const withIndexTables = (tables: readonly TableSpec[]): readonly TableSpe
   tables.flatMap((table) => [
     table,
     ...(table.indexes ?? []).filter(isGlobal).map(
-      ({ name, capacity = { mode: "on-demand" }, partitions }): TableSpec => ({
+      ({ name, capacity = { mode: "on-demand" }, partitions, bytes }): TableSpec => ({
         name: indexTable(table.name, name),
         tenant: table.tenant ?? table.name,
         capacity,
         ...(partitions === undefined ? {} : { partitions }),
+        ...(bytes === undefined ? {} : { bytes }),
         sorted: true,
       }),
     ),

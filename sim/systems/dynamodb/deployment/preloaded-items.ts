@@ -7,9 +7,10 @@ import { itemKey } from "../../../parts/primary-key.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import { streamSince } from "../derived.ts";
 import { formatRegionalTableName } from "../global-tables/regions.ts";
+import { buildIndexEntryKey, projectIndexEntry } from "../index-propagation/entries.ts";
 import type { DiskRecord, Item } from "../messages/records.ts";
 import type { Route } from "../messages/routing.ts";
-import type { TableSpec } from "../tables.ts";
+import { indexTable, isGlobal, type TableSpec } from "../tables.ts";
 
 export type StoredItems = readonly (readonly [string, Item])[];
 
@@ -21,8 +22,7 @@ export const preloadLsn = 1 as Lsn;
 
 /**
  * Returns the items that belong to existing tables. An item for any Region of a global table is
- * copied to all its Regions. Preloaded items have no indexed attributes and therefore no index
- * entries.
+ * copied to all its Regions.
  */
 export function selectPreloadedItems(
   stored: readonly Stored[],
@@ -47,20 +47,38 @@ export function selectPreloadedItems(
   });
 }
 
-/** Groups the preloaded items by partition. */
+/** Groups the preloaded items and their GSI entries by partition. */
 export function groupItemsByPartition(
   routes: readonly Route[],
   stored: readonly Stored[],
+  tables: ReadonlyMap<string, TableSpec>,
 ): ReadonlyMap<string, StoredItems> {
   const byPartition = new Map<string, (readonly [string, Item])[]>();
-  for (const { key, sort, table, value, bytes, attributes } of stored) {
-    const name = itemKey(key, sort);
-    const route = routes.find((each) => each.table === table && contains(each.range, name));
-    if (route === undefined) continue;
+  const add = (table: string, key: string, item: Item): void => {
+    const route = routes.find((each) => each.table === table && contains(each.range, key));
+    if (route === undefined) return;
     const items = byPartition.get(route.id) ?? [];
-    const item = { value, bytes, lsn: preloadLsn };
-    items.push([name, attributes === undefined ? item : { extras: { attributes }, ...item }]);
+    items.push([key, item]);
     byPartition.set(route.id, items);
+  };
+  const lsn = preloadLsn;
+  for (const { key, sort, table = "", value, bytes, attributes } of stored) {
+    const name = itemKey(key, sort);
+    const plain = { value, bytes, lsn };
+    const item = attributes === undefined ? plain : { extras: { attributes }, ...plain };
+    add(table, name, item);
+    for (const index of tables.get(table)?.indexes ?? []) {
+      // A GSI that is created during the run gets its entries from the backfill.
+      if (!isGlobal(index) || index.from !== undefined) continue;
+      const entry = projectIndexEntry(index, name, item);
+      if (entry === undefined) continue;
+      add(indexTable(table, index.name), buildIndexEntryKey(index, entry, name), {
+        value: entry.value,
+        bytes: entry.bytes,
+        lsn,
+        extras: { source: lsn },
+      });
+    }
   }
   return byPartition;
 }

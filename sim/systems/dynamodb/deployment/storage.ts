@@ -10,6 +10,7 @@ import type { Route } from "../messages/routing.ts";
 import { replica } from "../replication-group/replica.ts";
 import type { ReplicaSetup } from "../replication-group/setup.ts";
 import { storageNode } from "../storage-node/storage-node.ts";
+import { isGlobal, isIndexTable } from "../tables.ts";
 import { isLedger } from "../transactions/ledger.ts";
 import {
   archiveAddress,
@@ -35,7 +36,8 @@ export const storageMachines = ({ name, machines }: Zone): MachineSpec[] =>
   }));
 
 /**
- * Places every storage node and its replicas. A replica starts when it receives its first message.
+ * Places every storage node and its replicas. Most replicas start when they receive their first
+ * message.
  */
 export function storagePlacements(
   layout: Layout,
@@ -65,7 +67,7 @@ export function storagePlacements(
     };
     return place({ address: node, machine: node, role: storageNode, setup });
   });
-  const stored = groupItemsByPartition(layout.routes, options.stored);
+  const stored = groupItemsByPartition(layout.routes, options.stored, specs);
   const replicas = layout.routes.flatMap((route) =>
     placeReplicas(route, layout, options, stored.get(route.id), (node) => {
       const zone = zoneByNode.get(node) ?? "";
@@ -104,9 +106,13 @@ function placeReplicas(
   const { id: partition, table, range, members, leader } = route;
   const witness = witnesses.get(partition);
   const initialDiskRecords = disks[members.indexOf(leader ?? members[0]!)] ?? [];
-  const hasStream = options.tables.some(
-    ({ name, stream }) => name === table && stream !== undefined,
-  );
+  const spec = options.tables.find(({ name }) => name === table);
+  const hasStream = spec?.stream !== undefined;
+  // Preloaded items must expire, and be compared with their GSI entries, even if no request reaches
+  // their partition.
+  const startsAtOnce =
+    stored !== undefined &&
+    (spec?.expiry !== undefined || spec?.indexes?.some(isGlobal) === true || isIndexTable(table));
   const disk =
     stored === undefined
       ? initialDiskRecords
@@ -121,7 +127,7 @@ function placeReplicas(
       address: member,
       machine: node,
       role: replica,
-      lazy: true,
+      ...(!startsAtOnce && { lazy: true as const }),
       setup: {
         members,
         config: options.config,

@@ -5,11 +5,12 @@
 
 import type { Attributes } from "../../../client/operation.ts";
 import { indexWriteUnits } from "../../../parts/capacity-units.ts";
+import { isKeyInSample } from "../../../parts/key-hash.ts";
 import { entryKey, parseItemKey } from "../../../parts/primary-key.ts";
 import type { Item } from "../messages/records.ts";
 import { type IndexSpec, isGlobal } from "../tables.ts";
 import { projectDocumentEntry } from "./document-entries.ts";
-import { computeIndexKeyBytes, extractIndexKey } from "./index-keys.ts";
+import { computeIndexKeyBytes, extractIndexKey, withTableKeys } from "./index-keys.ts";
 import type { ProjectedEntry } from "./projected-entry.ts";
 
 export type { ProjectedEntry } from "./projected-entry.ts";
@@ -35,7 +36,7 @@ const hashDigits = 32;
  * @param item the full key of the item
  */
 export function projectIndexEntry(
-  { kind, key, sort, projection = "all", documents }: IndexSpec,
+  { name, kind, key, sort, projection = "all", documents, tableKeys, coverage }: IndexSpec,
   item: string,
   image: Image | undefined,
 ): ProjectedEntry | undefined {
@@ -43,16 +44,19 @@ export function projectIndexEntry(
   if (documents !== undefined) {
     return projectDocumentEntry(documents, kind === "local", String(image.value), image.bytes);
   }
-  const attributes: Attributes = image.extras?.attributes ?? {};
+  if (coverage !== undefined && !isKeyInSample(`${name} ${item}`, coverage)) return undefined;
+  const stored: Attributes = image.extras?.attributes ?? {};
+  const attributes = tableKeys === undefined ? stored : withTableKeys(stored, tableKeys, item);
   const partition = kind === "local" ? undefined : extractIndexKey(key, attributes);
   const sortKey = extractIndexKey(sort, attributes);
   if (sort !== undefined && sortKey === undefined) return undefined;
   if (kind !== "local" && partition === undefined) return undefined;
   const { value } = image;
   if (projection === "all") return { partition, sort: sortKey, value, bytes: image.bytes };
-  const partitionKeyBytes = kind === "local" ? 0 : computeIndexKeyBytes(key, attributes);
+  // An index key that is also a table key is stored once.
+  const partitionKeyBytes = kind === "local" ? 0 : computeIndexKeyBytes(key, stored);
   const totalKeyBytes =
-    item.length - hashDigits + partitionKeyBytes + computeIndexKeyBytes(sort, attributes);
+    item.length - hashDigits + partitionKeyBytes + computeIndexKeyBytes(sort, stored);
   if (projection === "keys-only")
     return { partition, sort: sortKey, value: "", bytes: totalKeyBytes };
   return { partition, sort: sortKey, value, bytes: totalKeyBytes + projection.bytes };

@@ -4,12 +4,30 @@
  */
 
 import type { Attributes, SortKey } from "../../../client/operation.ts";
+import { parseItemKey } from "../../../parts/primary-key.ts";
 import type { IndexSpec } from "../tables.ts";
 
 type KeyAttributeNames = IndexSpec["key"];
 
 export const listKeyAttributes = (names: KeyAttributeNames): readonly string[] =>
   typeof names === "string" ? [names] : (names ?? []);
+
+/**
+ * Adds the item's primary key to its attributes. An item from a request log may have no sort key,
+ * in which case its one key stands for both.
+ */
+export function withTableKeys(
+  attributes: Attributes,
+  names: NonNullable<IndexSpec["tableKeys"]>,
+  item: string,
+): Attributes {
+  const { partition, sort = partition } = parseItemKey(item);
+  return {
+    ...attributes,
+    [names.partition]: partition,
+    ...(names.sort !== undefined && { [names.sort]: sort }),
+  };
+}
 
 /**
  * Returns the key value, joining multiple attributes into one string. Returns undefined if an

@@ -25,7 +25,12 @@ export type PartAction = { readonly condition?: Condition | undefined } & (
       readonly bytes: number;
       readonly attributes?: Attributes;
     }
-  | { readonly kind: "update"; readonly add: number; readonly bytes: number }
+  | {
+      readonly kind: "update";
+      readonly add: number;
+      readonly bytes: number;
+      readonly sets?: Attributes;
+    }
   | { readonly kind: "delete" }
   | { readonly kind: "condition-check" }
   | { readonly kind: "change-document"; readonly change: DocumentChange; readonly bytes: number }

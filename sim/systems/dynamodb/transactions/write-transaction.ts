@@ -154,7 +154,13 @@ function toPartAction({ condition, ...requested }: TransactAction | ChangeAction
       return { kind: "put", value, bytes, ...attributesField, ...conditionField };
     }
     case "update":
-      return { kind: "update", add: requested.add, bytes: requested.bytes, ...conditionField };
+      return {
+        kind: "update",
+        add: requested.add,
+        bytes: requested.bytes,
+        ...(requested.sets && { sets: requested.sets }),
+        ...conditionField,
+      };
     case "change-document": {
       const { kind, bytes } = requested;
       return { kind, change: requested.change as DocumentChange, bytes };

@@ -178,11 +178,13 @@ function applyAction({ action, stamp }: PreparedPart, currentItem: CurrentItem):
     }
     case "update": {
       const sum = Number(value ?? 0) + action.add;
+      const { sets } = action;
+      const updated = sets && { ...extras, attributes: { ...extras?.attributes, ...sets } };
       return {
         kind: "write",
         value: sum,
         bytes: action.bytes,
-        extras: withTimestamp(extras, stamp),
+        extras: withTimestamp(updated ?? extras, stamp),
       };
     }
     case "delete":

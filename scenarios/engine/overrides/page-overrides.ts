@@ -1,0 +1,58 @@
+/** Workload overrides for queries and scans. */
+
+import type { IndexQueries } from "../../../sim/client/workload/page-choice.ts";
+import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
+import { suggestNearest } from "../../../sim/parts/nearest.ts";
+
+export interface PageOverrides {
+  /** Queries and scans filter on one value of this attribute. */
+  readonly filter?: string;
+  /** Number of segments in a parallel scan. */
+  readonly segments?: number;
+  /** Queries and scans read this index instead of the table. */
+  readonly index?: string;
+}
+
+/** @throws RangeError if the attribute or index does not exist or cannot be used */
+export function overrideQueriesAndScans(
+  workload: DrawnWorkload,
+  { filter, segments, index }: PageOverrides,
+): Pick<DrawnWorkload, "queries" | "scans"> {
+  if (filter === undefined && segments === undefined && index === undefined) return {};
+  const { attributes = [], queries, scans } = workload;
+  const attributeNames = attributes.map(({ name }) => name);
+  if (filter !== undefined && !attributeNames.includes(filter)) {
+    const expected =
+      attributeNames.length === 0 ? "a table with an index" : `one of ${attributeNames.join(", ")}`;
+    throw new RangeError(`no item has the attribute "${filter}": expected ${expected}`);
+  }
+  const shared = {
+    ...(filter !== undefined && { filterBy: filter }),
+    ...(index !== undefined && { index: selectIndex(workload, index) }),
+  };
+  return {
+    queries: { wants: { kind: "all" }, ...queries, ...shared },
+    scans: { ...scans, ...shared, ...(segments === undefined ? {} : { segments }) },
+  };
+}
+
+function selectIndex({ indexes = [], mix, reads }: DrawnWorkload, name: string): IndexQueries {
+  const index = indexes.find((each) => each.name === name);
+  if (index === undefined) {
+    const names = indexes.map((each) => each.name);
+    const hint =
+      names.length === 0 ? "use my-table with a --table that has one" : suggestNearest(name, names);
+    throw new RangeError(`the table has no index "${name}": ${hint}`);
+  }
+  if (!mix.query && !mix.scan) {
+    throw new RangeError("--index applies only to queries and scans: add --requests query");
+  }
+  const isLocal = index.by === undefined;
+  if (isLocal) return { ...index, reads };
+  if (reads === "strong" && !mix.get) {
+    throw new RangeError(
+      `${name} is a GSI, which does not support strongly consistent reads: remove --reads strong`,
+    );
+  }
+  return index;
+}

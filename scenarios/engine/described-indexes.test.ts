@@ -44,7 +44,7 @@ test("a transactional update writes the GSI of an item that it creates", (t) => 
 
 test("puts, updates and deletes in a request log write the GSI", (t) => {
   const log = {
-    format: "csv" as const,
+    format: "twitter" as const,
     rejected: [],
     rejectedCount: 0,
     times: [0, 1_000, 2_000],

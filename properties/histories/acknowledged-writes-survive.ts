@@ -23,15 +23,15 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
   source: "ATC '22, §5.1 (durability); claims W2, F1",
 
   judge(history) {
-    let [acknowledged, unchecked, keys] = [0, 0, 0];
+    let [acknowledged, preloaded, unchecked, keys] = [0, 0, 0, 0];
     for (const part of splitHistoryByItem(history)) {
       for (const { finalRead, writes } of listItemsReadBack(part)) {
-        const { length } = writes.filter(
-          (write) => write.key === finalRead.key && isAcknowledgedBefore(write, finalRead),
-        );
+        const covered = listCoveredWrites({ finalRead, writes });
         keys += 1;
-        if (canCheck(writes, finalRead)) acknowledged += length;
-        else unchecked += length;
+        if (canCheck(writes, finalRead)) {
+          acknowledged += covered.length;
+          preloaded += covered.filter(isPreload).length;
+        } else unchecked += covered.length;
       }
     }
     const lost = summarizeLostWrites(history);
@@ -53,7 +53,8 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
           reason: `no acknowledged write was covered by a final read${uncheckedNote}`,
         };
       }
-      const reason = `${counted(acknowledged, "acknowledged write")} to ${counted(keys, "key")}, none lost${uncheckedNote}`;
+      const preloadNote = preloaded === 0 ? "" : ` and ${counted(preloaded, "preloaded item")}`;
+      const reason = `${counted(acknowledged - preloaded, "acknowledged write")} to ${counted(keys, "key")}${preloadNote}, none lost${uncheckedNote}`;
       return { verdict: "holds", checked: acknowledged, reason };
     }
     const evidence = first.isCounter
@@ -68,6 +69,24 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
     };
   },
 };
+
+const listCoveredWrites = ({ finalRead, writes }: ItemReadBack): readonly Operation[] =>
+  writes.filter((write) => write.key === finalRead.key && isAcknowledgedBefore(write, finalRead));
+
+/** Preloaded items appear in the history as puts that no client sent. */
+const isPreload = ({ client }: Operation): boolean => client === -1;
+
+/** Counts the workload's acknowledged writes whose loss the final reads could have revealed. */
+export function countWritesReadBack(history: History): number {
+  let count = 0;
+  for (const part of splitHistoryByItem(history)) {
+    for (const item of listItemsReadBack(part)) {
+      if (!canCheck(item.writes, item.finalRead)) continue;
+      count += listCoveredWrites(item).filter(({ phase }) => phase === "load").length;
+    }
+  }
+  return count;
+}
 
 /** Acknowledged writes that the final reads show to be missing, in the order of invocation. */
 export const findLostWrites = (history: History): Operation[] =>

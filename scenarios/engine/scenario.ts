@@ -148,6 +148,16 @@ export interface Scenario {
   readonly settle?: Duration;
   /** The time allowed for the final reads. Default 5 s. */
   readonly finalReads?: Duration;
+  /**
+   * The longest time after the workload in which its requests may finish their retries and pages.
+   * The run is extended only as far as they need. By default, they are stopped.
+   */
+  readonly drain?: Duration;
+  /**
+   * If there are too many items for the final reads, they read the last written ones instead of the
+   * most popular ones.
+   */
+  readonly readsBackWrites?: true;
   /** Set in shrunk scenarios: creates the source of the run's random values. */
   readonly draws?: () => DrawSource;
   readonly seeds: { readonly first: number; readonly count: number };

@@ -26,6 +26,7 @@ import {
   createInvokedFact,
   toAttemptOutcome,
 } from "./fact-builders.ts";
+import { getNextFinalReadItem, mayRetryAt, rememberWrittenItems } from "./final-reads.ts";
 import { planFirstStep, planFollowUp } from "./follow-up.ts";
 import { beginTransaction, onSessionResponse } from "./interactive.ts";
 import { itemName, toItemKey } from "./item-key.ts";
@@ -48,7 +49,10 @@ export function startRequest(
   effects: ClientEffects,
 ): void {
   if (call.kind === "transaction") return beginTransaction(state, call, worker, effects);
-  if (call.kind === "batch") return startBatch(state, call, worker, effects);
+  if (call.kind === "batch") {
+    rememberWrittenItems(state, call);
+    return startBatch(state, call, worker, effects);
+  }
   const step = planFirstStep(call);
   sendAttempt(state, { worker, phase: "load", first: undefined, attempt: 0, ...step }, at, effects);
 }
@@ -132,7 +136,7 @@ function onErrorResponse(
     response.kind === "rejected"
       ? retryCanceledTransaction(state, logicalRequest, response)
       : undefined;
-  if (nextRound !== undefined && state.setup.workload.retries && at < state.setup.auditAt) {
+  if (nextRound !== undefined && mayRetryAt(state.setup, at)) {
     const { first: firstAttemptId, round } = nextRound;
     // Round 2 is the first retry, and retries are numbered from 0.
     const wait = computeBackoffRange(state.setup.settings, "transient", round!.number - 2);
@@ -184,6 +188,7 @@ function onDone(
     insert(state.contexts, itemName(logicalRequest.call), response.context);
   }
   if (result !== undefined) rememberValue(state, logicalRequest.call, result);
+  rememberWrittenItems(state, logicalRequest.call);
   earnQuota(state, logicalRequest.paid);
   updateRateLimiter(state, false, at);
   // A follow-up request uses the first of several siblings.
@@ -216,9 +221,9 @@ function retryOrGiveUp(
   at: LocalTime,
   effects: ClientEffects,
 ): void {
-  const { settings, workload, auditAt } = state.setup;
+  const { settings } = state.setup;
   const next = logicalRequest.attempt + 1;
-  const retriesAllowed = logicalRequest.phase === "audit" || (workload.retries && at < auditAt);
+  const retriesAllowed = logicalRequest.phase === "audit" || mayRetryAt(state.setup, at);
   const shouldRetry = settings.retries && retriesAllowed && next < settings.attempts;
   const paid = shouldRetry && isRepeatable ? spendQuota(state, kind) : undefined;
   if (paid === undefined) {
@@ -270,13 +275,9 @@ function finishRequest(
   if (logicalRequest.worker !== undefined) scheduleThinkTime(state, logicalRequest.worker, effects);
 }
 
-/**
- * Sends the next final read, a strongly consistent get of one of this client's assigned keys or,
- * after those, of an item that it created.
- */
+/** Sends the next final read, which is a strongly consistent get. */
 export function sendNextFinalRead(state: ClientState, at: LocalTime, effects: ClientEffects): void {
-  const { setup, keys, audited } = state;
-  const item = setup.auditKeys[audited] ?? keys.made?.[audited - setup.auditKeys.length];
+  const item = getNextFinalReadItem(state);
   if (item === undefined) return;
   state.audited += 1;
   const itemKey = toItemKey(item);

@@ -13,6 +13,7 @@ import {
   type PendingBatch,
 } from "./client-state.ts";
 import { createCompletedFact, createInvokedFact, toAttemptOutcome } from "./fact-builders.ts";
+import { mayRetryAt } from "./final-reads.ts";
 import type { Batched, RequestId, Response } from "./operation.ts";
 import { scheduleThinkTime } from "./pacing.ts";
 import { buildRequest } from "./request-builder.ts";
@@ -96,7 +97,7 @@ export function onBatchResponse(
   earnQuota(state, batch.paid);
   const unprocessed = batch.calls.filter((_, index) => answers[index]?.kind !== "done");
   const { batchAttempts = 1 } = state.setup.settings;
-  if (unprocessed.length === 0 || batch.round >= batchAttempts || !mayRetry(state, at)) {
+  if (unprocessed.length === 0 || batch.round >= batchAttempts || !mayRetryAt(state.setup, at)) {
     finishBatch(state, batch, effects);
     return true;
   }
@@ -106,9 +107,6 @@ export function onBatchResponse(
   scheduleRetry(state, next, "throttling", round - 1, effects);
   return true;
 }
-
-const mayRetry = ({ setup }: ClientState, at: LocalTime): boolean =>
-  setup.workload.retries && at < setup.auditAt;
 
 const incrementAttempts = (calls: readonly BatchedCall[]): readonly BatchedCall[] =>
   calls.map((batched) => ({ ...batched, attempt: batched.attempt + 1 }));
@@ -125,7 +123,10 @@ function retryBatch(
   const kind = classifyError(error, driver.retries);
   const attempt = batch.attempt + 1;
   const shouldRetry =
-    kind !== "final" && settings.retries && mayRetry(state, at) && attempt < settings.attempts;
+    kind !== "final" &&
+    settings.retries &&
+    mayRetryAt(state.setup, at) &&
+    attempt < settings.attempts;
   const paid = shouldRetry ? spendQuota(state, kind) : undefined;
   if (kind === "final" || paid === undefined) return finishBatch(state, batch, effects);
   const { worker, round, calls } = batch;

@@ -38,6 +38,14 @@ export interface ClientSetup {
    */
   readonly auditAt: Duration;
   readonly auditKeys: readonly ItemKey[];
+  /**
+   * If set, requests that began during the workload go on with their retries and pages until this
+   * time, and the client's final reads wait for them. By default, paging ends with the workload and
+   * retries end at `auditAt`.
+   */
+  readonly drainEnds?: Duration;
+  /** If true, the items that the client wrote last take the place of `auditKeys`. */
+  readonly readsBackWrites?: true;
   /** Values of preloaded items by item name, for clients that use compare-and-set. */
   readonly found?: ReadonlyMap<string, Value>;
 }
@@ -156,6 +164,8 @@ export interface ClientState {
   sendingRate?: SendingRate;
   /** The number of final reads started so far. */
   audited: number;
+  /** With `readsBackWrites`, the most recently written items by name, oldest first. */
+  written?: Map<string, ItemKey>;
   /** True if a timer is set for the earliest deadline. */
   watching: boolean;
   keys: KeyState;

@@ -9,12 +9,13 @@
  */
 
 import type { Role } from "../kernel/role.ts";
-import type { Duration, LocalTime } from "../kernel/time.ts";
+import { type Duration, type LocalTime, ms } from "../kernel/time.ts";
 import { emptyBucketMap } from "../parts/bucket-map.ts";
 import { onAttemptTimeout, onResponse, sendAttempt, sendNextFinalRead } from "./attempts.ts";
 import { isBatchTimer, onBatchTimer } from "./batches.ts";
 import type { ClientEffects, ClientMessage, ClientSetup, ClientState } from "./client-state.ts";
 import { describeOperation } from "./describe.ts";
+import { isBusy } from "./final-reads.ts";
 import { isSessionTimer, onSessionTimer } from "./interactive.ts";
 import { onWorkloadTimer, startWorkload } from "./load.ts";
 import { sendQueued } from "./send-queue.ts";
@@ -58,10 +59,18 @@ export const client: Role<ClientState, ClientMessage, never, ClientSetup> = {
   },
 };
 
+const drainPoll = ms(100);
+
+function startFinalReads(state: ClientState, at: LocalTime, effects: ClientEffects): void {
+  if (at < (state.setup.drainEnds ?? 0) && isBusy(state))
+    effects.setTimer("audit", drainPoll, drainPoll);
+  else sendNextFinalRead(state, at, effects);
+}
+
 function onTimer(state: ClientState, timer: string, at: LocalTime, effects: ClientEffects): void {
   if (timer === "time-out") return onAttemptTimeout(state, at, effects);
   if (timer === "sending-rate") return sendQueued(state, at, effects);
-  if (timer === "audit") return sendNextFinalRead(state, at, effects);
+  if (timer === "audit") return startFinalReads(state, at, effects);
   if (isSessionTimer(timer)) return onSessionTimer(state, timer, effects);
   if (isBatchTimer(timer)) return onBatchTimer(state, timer, at, effects);
   const logicalRequest = state.waiting.get(timer);

@@ -58,8 +58,8 @@ export function planFollowUp(
   }
   const last = response.page?.last;
   if (last === undefined || !isPageCall(call) || !call.follow) return undefined;
-  // A long scan stops when the workload ends, so that the final reads see a quiescent system.
-  if (at >= state.setup.loadEnds) return undefined;
+  // A long scan is stopped, so that the final reads see a quiescent system.
+  if (at >= (state.setup.drainEnds ?? state.setup.loadEnds)) return undefined;
   const firstPage = pageOf ?? first;
   return {
     ...next,

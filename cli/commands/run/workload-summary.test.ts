@@ -39,3 +39,27 @@ test("the summary shows served requests, throttled requests by limit, latency an
 test("there is no summary for a run without requests", (t) => {
   t.deepEqual(workloadSummaryLines({}), []);
 });
+
+test("the summary shows the latency of queries and the stream records that were not processed", (t) => {
+  const lines = workloadSummaryLines({
+    requests: count(952),
+    requestsServed: { value: 1, unit: "share" },
+    queryLatencyP50: ms(2),
+    queryLatencyP99: ms(3),
+    queryLatencyMax: ms(4),
+    streamApplied: count(62),
+    streamLagP99: ms(16_300),
+    streamBacklog: count(880),
+    streamBacklogAge: ms(16_400),
+    streamDiscarded: count(10),
+  });
+  t.deepEqual(
+    lines.slice(1).map(([, text]) => text.replaceAll(/\s/g, " ")),
+    [
+      "query pages: median 2.00 ms, p99 3.00 ms, max 4.00 ms",
+      "62 of 952 records processed, 99 % of them within 16.3 s of being written",
+      "880 still waiting when the run ended, the oldest for 16.4 s",
+      "10 discarded after the last retry failed",
+    ],
+  );
+});

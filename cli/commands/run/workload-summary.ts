@@ -27,7 +27,7 @@ export function renderWorkloadSummary(
 }
 
 export function workloadSummaryLines(measures: Measures): readonly Line[] {
-  const { requests, requestsServed, streamLagP99: lag, onDemandCostPerMillion: price } = measures;
+  const { requests, requestsServed, onDemandCostPerMillion: price } = measures;
   if (requests === undefined || requestsServed === undefined) return [];
   const totalRequests = requests.value;
   const served = Math.round(totalRequests * requestsServed.value);
@@ -40,14 +40,7 @@ export function workloadSummaryLines(measures: Measures): readonly Line[] {
     ...listUnserved(measures, "unanswered"),
     ...listLatencies(measures),
     ...listLostWrites(measures),
-    ...(lag === undefined
-      ? []
-      : [
-          [
-            "stream",
-            `99 % of records were read within ${measureText(lag)} of being written`,
-          ] as const,
-        ]),
+    ...listStreamProgress(measures),
     ...(price === undefined
       ? []
       : [["cost", `${measureText(price)} per million requests in on-demand mode`] as const]),
@@ -77,9 +70,37 @@ function listLostWrites({ lost, overwrittenUpdates }: Measures): readonly Line[]
   return [...writes, ...updates].map((text) => ["lost", text]);
 }
 
+/** The lag covers only processed records, so any others are listed with it. */
+function listStreamProgress(measures: Measures): readonly Line[] {
+  const { streamLagP99: lag, streamBacklog, streamBacklogAge, streamDiscarded } = measures;
+  const processed = (measures.streamApplied?.value ?? 0) - (measures.streamReplayed?.value ?? 0);
+  const total = processed + (streamBacklog?.value ?? 0) + (streamDiscarded?.value ?? 0);
+  const within = lag && `within ${measureText(lag)} of being written`;
+  if (total === processed) return within ? [["stream", `99 % of records were read ${within}`]] : [];
+  const texts = [
+    `${countText(processed)} of ${countOf(total, "record")} processed${within ? `, 99 % of them ${within}` : ""}`,
+    streamBacklog &&
+      streamBacklogAge &&
+      `${countText(streamBacklog.value)} still waiting when the run ended, the oldest for ${measureText(streamBacklogAge)}`,
+    streamDiscarded && `${countText(streamDiscarded.value)} discarded after the last retry failed`,
+  ];
+  return texts
+    .filter((text) => text !== undefined)
+    .map((text, index) => [index === 0 ? "stream" : "", text]);
+}
+
+/** The latency of a query or scan is that of one page. */
+const latencyKinds = {
+  ...requestKinds,
+  query: "query pages",
+  scan: "scan pages",
+  transactWrite: "write transactions",
+  transactGet: "read transactions",
+};
+
 /** Latency of the requests that were served, retries included. */
 function listLatencies(measures: Measures): readonly Line[] {
-  return Object.entries(requestKinds)
+  return Object.entries(latencyKinds)
     .flatMap(([kind, text]) => {
       const [median, p99, longest] = ["P50", "P99", "Max"].map(
         (statistic) => measures[`${kind}Latency${statistic}`],

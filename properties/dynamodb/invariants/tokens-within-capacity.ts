@@ -217,16 +217,15 @@ function createUsage(
 ): TableUsage {
   const rate = capacity.mode === "provisioned" ? capacity[direction] : 0;
   const interval = (rate * config.tokenInterval) / microsecondsPerSecond;
+  const full = computeBucketCapacity(rate, config);
+  const startsFull = capacity.mode === "provisioned" && capacity.savedBurst?.[direction] === true;
   const routers = world
     .playing(requestRouter)
     .filter(({ state }) => state.setup.tables?.has(table)).length;
   return {
     name,
-    // The bucket starts at time 0 with one interval's tokens.
-    left: createReferenceBucket(
-      { rate, capacity: computeBucketCapacity(rate, config), level: interval },
-      0,
-    ),
+    // The bucket starts at time 0 with one interval's tokens, unless it has saved burst capacity.
+    left: createReferenceBucket({ rate, capacity: full, level: startsFull ? full : interval }, 0),
     interval,
     version: 0,
     slack: routers * (config.tokenCredit + maxItemUnits[direction]),

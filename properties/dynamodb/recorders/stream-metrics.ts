@@ -1,6 +1,6 @@
 /** Metrics of stream consumers: lag, duplicate processing and out-of-order processing. */
 
-import type { Observer, Step } from "../../../sim/kernel/observer.ts";
+import type { Observer, Step, World } from "../../../sim/kernel/observer.ts";
 import type { Address, AnyMessage } from "../../../sim/kernel/role.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
@@ -9,11 +9,12 @@ import type { StreamApplied } from "../../../sim/systems/dynamodb/streams/facts.
 import { parseShardPartition } from "../../../sim/systems/dynamodb/streams/shard-placement.ts";
 import { quantile } from "../../metrics/quantile.ts";
 import type { Measure, Measures } from "../../property.ts";
+import { measureStreamBacklog } from "./stream-backlog.ts";
 
 export interface StreamRecorder {
   readonly observer: Observer;
   /** Returns no metrics if no stream was read. */
-  measures(): Measures;
+  measures(run: { readonly world: World }): Measures;
 }
 
 /** The records that one consumer has applied. */
@@ -30,6 +31,7 @@ interface ConsumerHistory {
  * counted once per consumer.
  * - `streamReplayed`: records that were applied again.
  * - `streamMisordered`: records first applied after a later change of the same item.
+ * - the metrics of `measureStreamBacklog`, for records that the lag does not cover.
  * - `streamFunctionCalls`: invocations of consumer code, including retries.
  */
 export function recordStreams(): StreamRecorder {
@@ -74,7 +76,13 @@ export function recordStreams(): StreamRecorder {
         else if (fact.kind === "stream-read-refused") counts.refused += 1;
       },
     },
-    measures: () => computeMetrics(counts, lags),
+    measures: ({ world }) => ({
+      ...computeMetrics(counts, lags),
+      ...measureStreamBacklog(
+        world,
+        (partition, sequence) => commits.get(partition)?.times[sequence - 1],
+      ),
+    }),
   };
 }
 

@@ -6,7 +6,7 @@ import { zipf } from "../../../sim/client/workload/keys.ts";
 import { drawnSorts } from "../../../sim/client/workload/sort-keys.ts";
 import { computeKeyAndValueSizes } from "../../../sim/client/workload/value-size.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
-import { seconds } from "../../../sim/kernel/time.ts";
+import { minutes, seconds } from "../../../sim/kernel/time.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
 import { holds, reached, type Scenario, scenario } from "../../engine/scenario.ts";
@@ -81,6 +81,8 @@ function createScenario(overrides: Partial<DescribedTable>): Scenario {
     faults: [],
     duration: seconds(10),
     settle: seconds(2),
+    drain: minutes(5),
+    readsBackWrites: true,
     seeds: { first: 1, count: 20 },
 
     cases: [

@@ -82,6 +82,7 @@ export interface Assembled {
   readonly randomFaults?: number;
   readonly faults: readonly Fault[];
   readonly phases: Phases;
+  readonly readsBackWrites?: true;
 }
 
 /**
@@ -129,7 +130,8 @@ export function assemble(
   const minSettle = wantsRandomFaults && scenarioCase.modified?.faults ? timing.recovery : 0;
   const auditAt = (duration + Math.max(scenario.settle ?? defaultSettle, minSettle)) as Duration;
   const end = (auditAt + (scenario.finalReads ?? defaultFinalReadsTimeout)) as Duration;
-  const phases = { loadEnds: duration, auditAt, end };
+  const drainEnds = scenario.drain && ((duration + scenario.drain) as Duration);
+  const phases = { loadEnds: duration, auditAt, end, ...(drainEnds && { drainEnds }) };
   const { retries } = getSystemDriver(system);
   const clientOptions = { zones, workload, tenants, settings, retries, loadEnds: duration };
   const clientGroups = buildClientGroups(clientOptions);
@@ -147,7 +149,13 @@ export function assemble(
   };
   const placements = [
     ...serverDeployment.placements,
-    ...placeClients(clientGroups, serverDeployment, phases, getSystemDriver(system)),
+    ...placeClients(
+      clientGroups,
+      serverDeployment,
+      phases,
+      getSystemDriver(system),
+      scenario.readsBackWrites,
+    ),
   ];
   const network = buildNetworkSpec(topology);
   const { draws } = scenario;
@@ -181,6 +189,7 @@ export function assemble(
     ...(wantsRandomFaults && { randomFaults: drawn.length + (scenario.guidedFaults ?? 0) }),
     faults: schedule.map(createRunFault),
     phases,
+    ...(scenario.readsBackWrites && { readsBackWrites: true }),
   };
 }
 

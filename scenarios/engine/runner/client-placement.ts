@@ -19,7 +19,7 @@ import type { Duration } from "../../../sim/kernel/time.ts";
 import { type MachineSpec, type Placement, place } from "../../../sim/kernel/topology.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import type { Tenant } from "../scenario.ts";
-import { listFinalReadKeys } from "./final-read-keys.ts";
+import { listFinalReadKeys, maxFinalReads } from "./final-read-keys.ts";
 import type { Phases } from "./phases.ts";
 
 /** Clients that share a workload. */
@@ -140,8 +140,9 @@ export function createClientMachines(clientGroups: readonly ClientGroup[]): Mach
 export function placeClients(
   clientGroups: readonly ClientGroup[],
   { entry, stored = [] }: Deployment,
-  { auditAt }: Phases,
+  { auditAt, drainEnds }: Phases,
   driver: Driver,
+  readsBackWrites = false,
 ): Placement[] {
   const clients = clientGroups.reduce((sum, each) => sum + each.clients.length, 0);
   // The values of the preloaded items, by name.
@@ -163,6 +164,9 @@ export function placeClients(
         loadBegins: from,
         loadEnds: until,
         auditAt,
+        ...(drainEnds && { drainEnds }),
+        ...(readsBackWrites &&
+          keys.length * clientGroups.length >= maxFinalReads && { readsBackWrites }),
         auditKeys: keys.filter((_, position) => position % locations.length === peer),
         ...(found.size > 0 && needsLastSeenValues(workload) ? { found } : {}),
       };

@@ -14,7 +14,7 @@ import {
 } from "../../../sim/client/workload/transactions.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 
-const maxFinalReads = 400;
+export const maxFinalReads = 400;
 
 /**
  * Lists the keys that are known in advance. If keys are generated during the run, each client

@@ -10,4 +10,6 @@ export interface Phases {
   /** When settling ends and the final reads begin. */
   readonly auditAt: Duration;
   readonly end: Duration;
+  /** If set, unfinished requests can delay the final reads, and so the end, up to this time. */
+  readonly drainEnds?: Duration;
 }

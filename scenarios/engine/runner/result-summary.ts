@@ -1,6 +1,6 @@
 /** Summarizes the result of a case in one sentence. */
 
-import { countText } from "../../../properties/number-text.ts";
+import { countOf, countText } from "../../../properties/number-text.ts";
 import type { Measure } from "../../../properties/result.ts";
 import type { Headline } from "../../../properties/system-checks.ts";
 import { formatRoundedDuration } from "../../../sim/kernel/time.ts";
@@ -32,18 +32,32 @@ function summarizeMetrics(
   systemParts: readonly string[],
 ): string {
   const value = (name: string): number => measures[name]?.value ?? 0;
-  const lossText = describeLostWrites(value("lost"), value("overwrittenUpdates"));
   const acknowledged = value("acknowledged");
+  const readBack = measures.writesReadBack?.value ?? acknowledged;
+  const lossText =
+    readBack >= acknowledged || value("lost") + value("overwrittenUpdates") > 0
+      ? describeLostWrites(value("lost"), value("overwrittenUpdates"))
+      : readBack === 0
+        ? "none read back"
+        : `${countText(readBack)} of them read back and none of those lost`;
   const writes = `${countText(acknowledged)} ${acknowledged === 1 ? "write" : "writes"} acknowledged, ${lossText}`;
   const outage = `longest write outage ${formatRoundedDuration(value("longestOutage") * 1_000)}`;
   const answered = value("strongReadOk") + value("eventualReadOk");
   // Omit the write summary if the workload had no single-item writes and there is something else to
   // report.
-  const isAboutWrites = measures.writeAttempts !== undefined || systemParts.length + answered === 0;
-  const reads =
-    answered === 0 ? [] : [`${countText(answered)} ${answered === 1 ? "read" : "reads"} answered`];
+  const counts = {
+    read: answered,
+    "query page": value("queryPages"),
+    "scan page": value("scanPages"),
+  };
+  const reads = Object.entries(counts)
+    .filter(([, count]) => count > 0)
+    .map(([noun, count]) => `${countOf(count, noun)} answered`);
+  const served = describeServedRequests(measures);
+  const isAboutWrites =
+    measures.writeAttempts !== undefined || systemParts.length + reads.length + served.length === 0;
   const parts = isAboutWrites ? [writes, outage, ...systemParts] : [...reads, ...systemParts];
-  return `${[...describeServedRequests(measures), ...parts].join("; ")}.`;
+  return `${[...served, ...parts].join("; ")}.`;
 }
 
 /**

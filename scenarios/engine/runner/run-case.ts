@@ -9,12 +9,10 @@ import type { CaseRecording, CaseResult, Headings } from "../../../properties/re
 import { computeStalenessCurves } from "../../../properties/staleness/curves.ts";
 import { getSystemChecks, getSystemDriver } from "../../../properties/system-checks.ts";
 import { findTurningPoints } from "../../../properties/turning-points.ts";
-import { client } from "../../../sim/client/client.ts";
-import type { LogicalRequest } from "../../../sim/client/client-state.ts";
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import { createSimulation, type Simulation } from "../../../sim/kernel/simulation.ts";
-import { after, at, type Duration, ms, type SimTime } from "../../../sim/kernel/time.ts";
+import { at, type Duration, type SimTime } from "../../../sim/kernel/time.ts";
 import type { Trace } from "../../../sim/kernel/trace/trace.ts";
 import type { Case } from "../scenario.ts";
 import { type Assembled, releaseInitialState } from "./assemble.ts";
@@ -28,41 +26,13 @@ import { withConsumers } from "./film/stream-consumers.ts";
 import { recordPreloadedItems } from "./preloaded-items.ts";
 import { rerunWithObservers } from "./rerun.ts";
 import { summarizeCase } from "./result-summary.ts";
+import { drainWorkload, quiesce } from "./run-ending.ts";
 import { collectEvidence } from "./run-evidence.ts";
 import { collectSystemMetrics, numbersOf } from "./run-metrics.ts";
 import { selectChecks } from "./select-checks.ts";
 import { selectInvariants } from "./select-invariants.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
 import { listSystemRoles } from "./system-roles.ts";
-
-/** The amount of virtual time by which `quiesce` extends a run at a time. */
-
-const quiesceStep = ms(10);
-const maxSteps = 100;
-
-/**
- * Extends the run until no workload request is in flight, if any client is still waiting to retry
- * one. Clients with long retry delays may still be writing after the final reads. A write takes a
- * moment to reach all replicas, which would otherwise appear to differ.
- */
-export function quiesce(simulation: Simulation): void {
-  if (
-    !listClientStates(simulation).some(({ waiting }) =>
-      [...waiting.values()].some(isWorkloadRequest),
-    )
-  )
-    return;
-  for (let steps = 0; steps < maxSteps; steps += 1) {
-    simulation.runUntil(after(simulation.now, quiesceStep));
-    // An attempt's `errand` is the logical request that it belongs to.
-    const inFlight = listClientStates(simulation).flatMap(({ pending }) => [...pending.values()]);
-    if (!inFlight.some(({ errand }) => isWorkloadRequest(errand))) return;
-  }
-}
-
-const listClientStates = ({ world }: Simulation) => world.playing(client).map(({ state }) => state);
-
-const isWorkloadRequest = ({ phase }: LogicalRequest): boolean => phase === "load";
 
 export interface CaseOptions {
   readonly seed: number;
@@ -266,7 +236,7 @@ function runPhases(
       onProgress?.(simulation.now, end, simulation.events);
     }
     simulation.endFaults();
-    simulation.runUntil(at(end));
+    simulation.runUntil(at((end + drainWorkload(simulation, phases)) as Duration));
     quiesce(simulation);
   } catch (error) {
     if (error instanceof InvariantViolation) return error;

@@ -37,7 +37,7 @@ export function buildTableSpec(table: DescribedTable): TableSpec {
   const view = regions === undefined || strong !== undefined ? stream : "new-and-old-images";
   return {
     name,
-    capacity: toCapacity(table.capacity),
+    capacity: toCapacity(table.capacity, table.start),
     bytes,
     sorted: sortKey !== undefined,
     ...(indexes.length === 0
@@ -130,8 +130,23 @@ export function createRegionalTenants(
 /** Machines and clients per zone. */
 const zoneDefaults = { machines: 4, clients: 2 };
 
-const toCapacity = ({ mode, read = 1, write = 1, ...rest }: DescribedCapacity): Capacity =>
-  mode === "provisioned" ? { mode, read, write, ...rest } : { mode, ...rest };
+/** Unless `start` says otherwise, a direction with auto scaling is in service. */
+function toCapacity(
+  { mode, read = 1, write = 1, ...rest }: DescribedCapacity,
+  start: DescribedTable["start"],
+): Capacity {
+  if (mode === "on-demand") return { mode, ...rest };
+  const isInService = (direction: "read" | "write"): boolean =>
+    start === undefined ? rest.scaling?.[direction] !== undefined : start === "in-service";
+  const savedBurst = { read: isInService("read"), write: isInService("write") };
+  return {
+    mode,
+    read,
+    write,
+    ...rest,
+    ...((savedBurst.read || savedBurst.write) && { savedBurst }),
+  };
+}
 
 function buildIndexSpec(index: DescribedIndex, table: DescribedTable): IndexSpec {
   const { name, kind, partitionKey, sortKey, projection, capacity, coverage = 1, bytes } = index;
@@ -150,7 +165,7 @@ function buildIndexSpec(index: DescribedIndex, table: DescribedTable): IndexSpec
     ...(sortKey === undefined ? {} : { sort: toIndexKey(sortKey) }),
     projection:
       typeof projection === "string" ? projection : { bytes: projection.length * attributeBytes },
-    ...(capacity === undefined ? {} : { capacity: toCapacity(capacity) }),
+    ...(capacity === undefined ? {} : { capacity: toCapacity(capacity, table.start) }),
     ...(usesTableKey && { tableKeys }),
     ...(coverage < 1 && { coverage }),
     ...(kind === "global" && bytes !== undefined && { bytes }),

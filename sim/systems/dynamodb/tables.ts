@@ -25,6 +25,8 @@ export type Capacity =
       readonly write: number;
       /** Auto scaling policies. By default, the capacity is fixed. */
       readonly scaling?: { readonly read?: ScalingPolicy; readonly write?: ScalingPolicy };
+      /** The directions whose burst capacity is full at the start. By default, none is saved. */
+      readonly savedBurst?: { readonly read: boolean; readonly write: boolean };
     })
   | (WarmThroughput & {
       readonly mode: "on-demand";

@@ -222,13 +222,13 @@ function grantTokens(
   config: AdmissionConfig,
 ): TokenGrant {
   const { tokens, growth } = account[direction];
-  const { granted, share, consumed, saved } = vend(tokens, holder, report, at, config);
+  const { granted, share, consumed, saved, debtFor } = vend(tokens, holder, report, at, config);
   const { spent } = report;
   // `saved` tells the router whether the table has burst capacity left.
-  const savedField = saved === undefined ? {} : { saved };
+  const burst = { ...(saved !== undefined && { saved }), ...(debtFor && { debtFor }) };
   if (growth === undefined) {
     const limit: ExceededLimit = { mode: "provisioned", limit: "provisioned" };
-    return { spent, granted, share, limit, peak: 0, ...savedField };
+    return { spent, granted, share, limit, peak: 0, ...burst };
   }
   growth.peak = Math.max(growth.peak, report.peak);
   trackOnDemandPeak(growth, Math.max(0, consumed), at, config);
@@ -240,7 +240,7 @@ function grantTokens(
   if (rate !== tokens.rate)
     changeTableRate(tokens, rate, computeBucketCapacity(config, rate, 0), at);
   const { peak } = growth;
-  return { spent, granted, share, limit: { mode: "on-demand", limit }, peak, ...savedField };
+  return { spent, granted, share, limit: { mode: "on-demand", limit }, peak, ...burst };
 }
 
 function getOrCreateAccount(state: GlobalAdmissionState, table: string): TableAccount | undefined {
@@ -270,7 +270,10 @@ function createDirectionTokens(
   const bucketCapacity = computeBucketCapacity(config, rate, isOnDemand ? 0 : config.burstSeconds);
   const tokensPerInterval = rate * toSeconds(config.tokenInterval);
   const startsFull =
-    created?.has(spec.name) || (restarted && hasBug(config, "bucket-full-after-restart"));
+    created?.has(spec.name) ||
+    (restarted
+      ? hasBug(config, "bucket-full-after-restart")
+      : capacity.mode === "provisioned" && capacity.savedBurst?.[direction] === true);
   const tokens = tableTokens(
     rate,
     bucketCapacity,

@@ -31,6 +31,8 @@ export interface LocalTokens {
    * waited.
    */
   saved?: boolean;
+  /** While the table repays a large debt, the router admits nothing on credit. */
+  noCreditUntil?: LocalTime;
 }
 
 /** A request that is waiting for tokens. */
@@ -100,19 +102,21 @@ export function applyTokenResponse(
   // As with a lease, expiration is measured from the request, so tokens are never valid longer than
   // intended.
   table.expires = after(askedAt, tokenExpiry);
-  for (const direction of directions) applyGrant(table[direction], message[direction]);
+  for (const direction of directions) applyGrant(table[direction], message[direction], at);
 }
 
 const directions: readonly Direction[] = ["read", "write"];
 
-function applyGrant(tokens: LocalTokens, grant: TokenGrant): void {
-  const { spent, granted, share, limit, peak, saved } = grant;
+function applyGrant(tokens: LocalTokens, grant: TokenGrant, at: LocalTime): void {
+  const { spent, granted, share, limit, peak, saved, debtFor } = grant;
   tokens.upTo = spent + granted;
   tokens.granted = granted;
   tokens.share = share;
   tokens.limit = limit;
   tokens.peak = Math.max(tokens.peak, peak);
   if (saved !== undefined) tokens.saved = saved;
+  if (debtFor !== undefined) tokens.noCreditUntil = after(at, debtFor);
+  else if (tokens.noCreditUntil !== undefined) tokens.noCreditUntil = at;
 }
 
 /** Discards expired tokens. */
@@ -150,7 +154,11 @@ export function grantFallbackTokens(
   return true;
 }
 
-export function createTokenReport(table: RouterTable, direction: Direction): TokenReport {
+export function createTokenReport(
+  table: RouterTable,
+  direction: Direction,
+  isRetry = false,
+): TokenReport {
   const { spent, refused, upTo, peak } = table[direction];
   let wanted = 0;
   for (const waiting of table.waiting ?? []) {
@@ -158,5 +166,12 @@ export function createTokenReport(table: RouterTable, direction: Direction): Tok
     waiting.told = true;
     wanted += estimateUnits(waiting.demand);
   }
-  return { spent, refused, left: upTo - spent, peak, ...(wanted > 0 ? { wanted } : {}) };
+  return {
+    spent,
+    refused,
+    left: upTo - spent,
+    peak,
+    ...(wanted > 0 ? { wanted } : {}),
+    ...(isRetry && { isRetry }),
+  };
 }

@@ -1,6 +1,7 @@
 /** The messages of admission control. */
 
 import type { Address } from "../../../kernel/role.ts";
+import type { Duration } from "../../../kernel/time.ts";
 import type { Direction, Rates } from "./demand.ts";
 import type { ExceededLimit } from "./throttles.ts";
 
@@ -46,6 +47,8 @@ export interface TokenReport {
    * The units needed by requests that are waiting for the response. Omitted if none are waiting.
    */
   readonly wanted?: number;
+  /** Set if the previous token request got no response, so the router may have used its own share. */
+  readonly isRetry?: true;
 }
 
 /** Router to admission server: reports usage of a table and requests more tokens. */
@@ -81,6 +84,8 @@ export interface TokenGrant {
    * Whether the table has burst capacity left. Omitted if no request was waiting for this grant.
    */
   readonly saved?: boolean;
+  /** Set if the table is deep in debt: the time until it has repaid the debt. */
+  readonly debtFor?: Duration;
 }
 
 /** The response to `TokenRequest`. These tokens replace the router's remaining ones. */

@@ -5,7 +5,8 @@
  * The following details are our own design. A request that finds no tokens waits one round trip for
  * the next grant, because the table's burst capacity is at the server, and is throttled if that
  * grant is too small. A router whose tokens have expired, or that never had any, admits a few units
- * on credit until the server responds. A bucket can go into debt by one request. Token requests are
+ * on credit until the server responds. A bucket can go into debt by one request, and a router
+ * gives no credit while the table repays a large debt. Token requests are
  * coalesced: one is in flight per table and, once the burst capacity is gone, they are at least
  * `tokenSpacing` apart. In between, requests are throttled immediately. Token requests are
  * triggered by client requests, so an idle table costs nothing.
@@ -80,7 +81,8 @@ export function admitAtRouter(
   if (grantFallbackTokens(table, at, config)) effects.mark("tokens-self-vended");
   const tokens = table[getDemandDirection(demand)];
   // The router may spend until `spent` reaches `upTo`, plus a credit if it has no valid tokens.
-  const credit = table.expires === undefined ? config.tokenCredit : 0;
+  const hasCredit = table.expires === undefined && at >= (tokens.noCreditUntil ?? at);
+  const credit = hasCredit ? config.tokenCredit : 0;
   const isAdmitted = tokens.spent < tokens.upTo + credit;
   const waits = !isAdmitted && request !== undefined && canWaitForTokens(table, tokens, at, config);
   // `told` is set once the request has been reported to the server. `table.unanswered` is the send
@@ -200,6 +202,7 @@ function requestTokens(
   if (server === undefined) return;
   table.ask += 1;
   table.askedAt = at;
+  const isRetry = table.unanswered !== undefined;
   table.unanswered ??= at;
   const { ask, rates } = table;
   const { life } = state;
@@ -209,7 +212,7 @@ function requestTokens(
     ask,
     life,
     ...(rates === undefined ? {} : { rates }),
-    read: createTokenReport(table, "read"),
-    write: createTokenReport(table, "write"),
+    read: createTokenReport(table, "read", isRetry),
+    write: createTokenReport(table, "write", isRetry),
   });
 }

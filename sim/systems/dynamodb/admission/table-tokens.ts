@@ -62,6 +62,8 @@ export interface VendResult {
   readonly consumed: number;
   /** Whether the table has burst capacity left. Set only if requests are waiting for this grant. */
   readonly saved?: boolean;
+  /** The time until the debt is repaid. Set only if it exceeds one interval's tokens. */
+  readonly debtFor?: Duration;
 }
 
 /**
@@ -116,7 +118,14 @@ export function vend(
   holder.held = granted;
   charge(tokens.bucket, granted, at);
   resizeBucket(tokens, at);
-  const vended = { granted, share: tokens.rate * share, consumed };
+  const debt = -available(tokens.bucket, at);
+  const isDeepInDebt = tokens.rate > 0 && debt > tokens.rate * toSeconds(config.tokenInterval) + 1;
+  const vended = {
+    granted,
+    share: tokens.rate * share,
+    consumed,
+    ...(isDeepInDebt && { debtFor: Math.ceil((debt / tokens.rate) * 1e6) as Duration }),
+  };
   return wanted === undefined
     ? vended
     : { ...vended, saved: getBurstTokens(tokens, at, config) > 0 };
@@ -155,7 +164,8 @@ function applyReport(
   tokens.holders.set(router, holder);
   resizeBucket(tokens, at);
   if (unspent >= 0) refundTokens(tokens.bucket, unspent, at);
-  else chargeWithDebtCap(tokens, -unspent, at, config);
+  else if (report.isRetry) chargeWithDebtCap(tokens, -unspent, at, config);
+  else charge(tokens.bucket, -unspent, at);
   return { consumed, holder };
 }
 
@@ -181,8 +191,9 @@ function estimateDemand(
 }
 
 /**
- * Charges the units, but caps the bucket's debt at one interval's tokens, because a larger debt
- * would block the table for longer.
+ * Charges units that a router spent while it could not reach the server. The debt is capped at one
+ * interval's tokens, because a larger one would prolong the outage. All other debt is repaid in
+ * full, or requests larger than the table's capacity would be served almost for free.
  */
 function chargeWithDebtCap(
   { bucket, rate }: TableTokens,

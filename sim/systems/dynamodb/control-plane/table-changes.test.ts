@@ -2,7 +2,7 @@ import test from "ava";
 import { minutes } from "../../../kernel/time.ts";
 import { configure } from "../config.ts";
 import type { Capacity, TableSpec } from "../tables.ts";
-import { evaluateTableChanges } from "./table-changes.ts";
+import { evaluateTableChanges, type TableChange } from "./table-changes.ts";
 
 const config = configure();
 const bought = (read: number, write: number): Capacity => ({ mode: "provisioned", read, write });
@@ -96,4 +96,22 @@ test("a table can switch to on-demand four times in 24 hours, and back at any ti
     [true, true, true, true, "too-many-switches", true],
   );
   t.true(outcomes.every((outcome, index) => index % 2 === 0 || outcome === false));
+});
+
+test("a table that has switched to on-demand mode does not count toward the account quota", (t) => {
+  const [t1, t2, t3] = ["t", "u", "v"].map((name) => ({
+    name,
+    tenant: "account",
+    capacity: bought(10, name === "v" ? 10 : 39_000),
+  }));
+  const raise = { table: "v", at: minutes(120), read: 10, write: 39_000 };
+  const evaluate = (...earlier: readonly TableChange[]) =>
+    evaluateTableChanges([...earlier, raise], tablesOf(t1!, t2!, t3!), config).at(-1)!;
+  t.like(evaluate(), { refused: "account-quota" });
+  t.like(evaluate(toOnDemand(1)), { rates: { write: 39_000 } });
+});
+
+test("a table keeps its warm throughput when it switches to on-demand mode", (t) => {
+  const tables = tablesOf({ name: "t", capacity: { ...bought(10, 10), warmWrite: 12_000 } });
+  t.like(evaluateTableChanges([toOnDemand(1)], tables, config)[0], { rates: { write: 12_000 } });
 });

@@ -66,7 +66,7 @@ interface TableHistory {
   readonly spec: TableSpec;
   rates: TableRates;
   /**
-   * The highest read and write capacity so far, which the table can serve immediately in on-demand
+   * The highest capacity or warm throughput so far, which the table can serve immediately in on-demand
    * mode.
    */
   most: Rates;
@@ -102,7 +102,12 @@ function getHistory(
   const mode = provisioned === undefined ? ({ onDemand: true } as const) : {};
   const rates = { version: 0, ...initialRates, ...mode, partitions };
   const initialFields = { busyUntil: Number.NEGATIVE_INFINITY, decreases: undefined };
-  const history = { spec, rates, most: initialRates, switches: [], ...initialFields };
+  const { warmRead = 0, warmWrite = 0 } = spec.capacity;
+  const most = {
+    read: Math.max(initialRates.read, warmRead),
+    write: Math.max(initialRates.write, warmWrite),
+  };
+  const history = { spec, rates, most, switches: [], ...initialFields };
   histories.set(table, history);
   return history;
 }
@@ -140,8 +145,11 @@ function findRejectionReason(
   ) {
     return "too-many-decreases";
   }
-  const getRates = (other: TableSpec): Rates | undefined =>
-    histories.get(other.name)?.rates ?? provisionedRates(other);
+  // The account quota does not apply to tables in on-demand mode.
+  const getRates = (other: TableSpec): Rates | undefined => {
+    const rates = histories.get(other.name)?.rates;
+    return rates?.onDemand ? undefined : (rates ?? provisionedRates(other));
+  };
   return findExceededQuota(history.spec, change, tables.values(), getRates, config);
 }
 

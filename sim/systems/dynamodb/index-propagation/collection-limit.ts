@@ -3,10 +3,22 @@
  * (developer guide, LSI).
  */
 
+import { itemSizeLimit } from "../../../parts/item-size.ts";
 import { getItemCollectionKey } from "../../../parts/primary-key.ts";
 import { buggy, type ReplicaState } from "../replication-group/state.ts";
 import type { Image } from "./entries.ts";
 import { computeCollectionBytes, computeReservedBytes, hasLsis } from "./local-indexes.ts";
+
+/** Returns the limit of a table with LSIs that the write would exceed, if any. */
+export function findExceededLsiLimit(
+  ...write: Parameters<typeof isCollectionFull>
+): "item-too-large" | "item-collection-size-limit" | undefined {
+  const [state, item, , newImage] = write;
+  if (!hasLsis(state)) return undefined;
+  // An item and its LSI entries share the item size limit (developer guide, constraints).
+  if (computeReservedBytes(state, item, newImage) > itemSizeLimit) return "item-too-large";
+  return isCollectionFull(...write) ? "item-collection-size-limit" : undefined;
+}
 
 /**
  * True if the write grows the collection and leaves it above the limit.

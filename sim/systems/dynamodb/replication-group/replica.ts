@@ -55,7 +55,14 @@ export const replica: Role<ReplicaState, DynamoMessage, DiskRecord, ReplicaSetup
     message.kind === "forward" && node !== undefined
       ? computeServiceTime(message.request, config)
       : (0 as Duration),
-  start: startReplica,
+
+  start(self, setup, disk, at, effects) {
+    const state = startReplica(self, setup, disk, at, effects);
+    // Preloaded items expire even if no request ever reaches their partition.
+    if (state.role === "leader" && state.committed > 0 && setup.derived?.table.expiry !== undefined)
+      runHousekeeping(state, at, effects);
+    return state;
+  },
 
   handle(state, event, effects) {
     dispatch(state, event, effects);

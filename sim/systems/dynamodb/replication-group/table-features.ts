@@ -9,7 +9,7 @@ import type { DocumentChange } from "../documents/change.ts";
 import { assignGlobalVersion, forgetsVersion } from "../global-tables/last-writer-wins.ts";
 import { isOlderThanTombstones } from "../global-tables/tombstones.ts";
 import { findIndexBackPressure } from "../index-propagation/back-pressure.ts";
-import { isCollectionFull } from "../index-propagation/collection-limit.ts";
+import { findExceededLsiLimit } from "../index-propagation/collection-limit.ts";
 import { findIndexKeyError } from "../index-propagation/document-entries.ts";
 import type { LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
@@ -132,9 +132,9 @@ export function deferOrRejectWrite(
     return true;
   }
   if (outcome.kind !== "write" || !isNewWrite(write)) return false;
-  if (!isCollectionFull(state, write.key, currentItem, outcome)) return false;
-  effects.mark("collection-full");
-  const reason = "item-collection-size-limit";
+  const reason = findExceededLsiLimit(state, write.key, currentItem, outcome);
+  if (reason === undefined) return false;
+  if (reason === "item-collection-size-limit") effects.mark("collection-full");
   effects.send(from, { kind: "rejected", request: write.request, reason });
   return true;
 }

@@ -23,7 +23,7 @@ import { parseShardPartition } from "./shard-placement.ts";
 import type { PartitionShards, Shard } from "./shards.ts";
 
 /** Maximum size of one response. */
-const maxResponseBytes = 1_048_576;
+export const maxResponseBytes = 1_048_576;
 
 /** Returns the call number, if any, for the response to echo. */
 export const echoCallNumber = ({ call }: { readonly call?: number }): { readonly call?: number } =>

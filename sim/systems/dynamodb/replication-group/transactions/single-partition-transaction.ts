@@ -16,7 +16,7 @@ import { assignGlobalVersion } from "../../global-tables/last-writer-wins.ts";
 import { findIndexBackPressure } from "../../index-propagation/back-pressure.ts";
 import {
   computeCollectionGrowth,
-  isCollectionFull,
+  findExceededLsiLimit,
 } from "../../index-propagation/collection-limit.ts";
 import { hasLsis } from "../../index-propagation/local-indexes.ts";
 import type { LogRecord } from "../../messages/records.ts";
@@ -145,9 +145,8 @@ function enforceCollectionLimit(
   return evaluated.map((entry) => {
     const { key, found, outcome } = entry;
     if (outcome.kind !== "write" || !hasLsis(state)) return entry;
-    if (isCollectionFull(state, key, found, outcome, growthSoFar)) {
-      return { ...entry, outcome: { kind: "refused", reason: "item-collection-size-limit" } };
-    }
+    const reason = findExceededLsiLimit(state, key, found, outcome, growthSoFar);
+    if (reason !== undefined) return { ...entry, outcome: { kind: "refused", reason } };
     growthSoFar += computeCollectionGrowth(state, key, found, outcome);
     return entry;
   });

@@ -15,14 +15,18 @@ const change = (key: string, more: Partial<StreamRecord> = {}): StreamRecord =>
   ({ key: itemKey(key), event: "INSERT", ...more }) as StreamRecord;
 const time = (second: number): LocalTime => seconds(second) as unknown as LocalTime;
 
+const sized = (length: number, bytes = 100) =>
+  Array.from({ length }, () => ({ bytes }) as StreamRecord);
+
 test("records are held until the batch is full or the window ends", (t) => {
   const state = consumer({ batch: 3, window: seconds(5) });
   const shard = reading();
-  t.true(shouldWaitForMore(state, shard, 1, time(10)));
-  t.true(shouldWaitForMore(state, shard, 2, time(14)));
-  t.false(shouldWaitForMore(state, shard, 3, time(14)));
-  t.false(shouldWaitForMore(state, shard, 2, time(15)));
-  t.false(shouldWaitForMore(consumer({}), reading(), 1, time(10)));
+  t.true(shouldWaitForMore(state, shard, sized(1), time(10)));
+  t.true(shouldWaitForMore(state, shard, sized(2), time(14)));
+  t.false(shouldWaitForMore(state, shard, sized(2, 3 * 1_048_576), time(14)), "6 MB");
+  t.false(shouldWaitForMore(state, shard, sized(3), time(14)));
+  t.false(shouldWaitForMore(state, shard, sized(2), time(15)));
+  t.false(shouldWaitForMore(consumer({}), reading(), sized(1), time(10)));
 });
 
 test("a filter passes only the event types that it names", (t) => {

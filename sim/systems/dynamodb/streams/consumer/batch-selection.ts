@@ -24,6 +24,12 @@ const createFilter =
   ({ event, byService }: StreamRecord): boolean =>
     only === "expired" ? byService === true : event === only.toUpperCase();
 
+/** The payload limit of one invocation (Lambda developer guide, batching behavior). */
+const maxPayloadBytes = 6 * 1_048_576;
+
+export const sumRecordBytes = (records: readonly StreamRecord[]): number =>
+  records.reduce((sum, { bytes }) => sum + bytes, 0);
+
 /**
  * True if the consumer should wait for more records, because the batch is not full and its window
  * has not ended.
@@ -31,11 +37,12 @@ const createFilter =
 export function shouldWaitForMore(
   { setup: { spec } }: ConsumerState,
   reading: ShardReader,
-  recordCount: number,
+  records: readonly StreamRecord[],
   at: LocalTime,
 ): boolean {
   const { window, batch = defaultBatchSize, parallel = 1 } = spec;
-  if (window === undefined || recordCount >= batch * parallel) return false;
+  if (window === undefined || records.length >= batch * parallel) return false;
+  if (sumRecordBytes(records) >= maxPayloadBytes * parallel) return false;
   // `gathering` is when the batching window started.
   reading.gathering ??= at;
   return between(reading.gathering, at) < window;

@@ -9,8 +9,9 @@ import { between, type LocalTime, seconds } from "../../../../kernel/time.ts";
 import type { StreamReadRefused } from "../facts.ts";
 import type { IteratorResponse, StreamReadRejected, StreamRecords } from "../messages.ts";
 import { findShardServer, parseShardPartition } from "../shard-placement.ts";
+import { maxResponseBytes } from "../shard-reads.ts";
 import { beginBatch, finishShard } from "./batch-processing.ts";
-import { applyEventFilter, shouldWaitForMore } from "./batch-selection.ts";
+import { applyEventFilter, shouldWaitForMore, sumRecordBytes } from "./batch-selection.ts";
 import { defaultBatchSize } from "./lanes.ts";
 import type { ConsumerEffects, ConsumerState, ShardReader } from "./state.ts";
 
@@ -44,7 +45,7 @@ function pollShard({ setup }: ConsumerState, reader: ShardReader, effects: Consu
   const server = findShardServer(parseShardPartition(shard), setup.servers);
   if (iterator !== undefined) {
     const { batch = defaultBatchSize, parallel = 1 } = setup.spec;
-    const limit = batch * parallel;
+    const limit = batch * parallel - (reader.gathered?.length ?? 0);
     const asked = { kind: "get-records", iterator, limit } as const;
     const isReplicator = setup.replication !== undefined;
     return effects.send(server, isReplicator ? { ...asked, isReplicator } : asked);
@@ -68,7 +69,7 @@ export function onIterator(state: ConsumerState, { shard, iterator }: IteratorRe
 
 export function onRecords(
   state: ConsumerState,
-  { shard, asked, records: received, next }: StreamRecords,
+  { shard, asked, records: page, next }: StreamRecords,
   at: LocalTime,
   effects: ConsumerEffects,
 ): void {
@@ -76,17 +77,19 @@ export function onRecords(
   // Ignore a response to an earlier request.
   if (reader?.iterator?.after !== asked || reader.batch !== undefined || reader.over) return;
   reader.asked = undefined;
+  const received = reader.gathered === undefined ? page : [...reader.gathered, ...page];
   const records = applyEventFilter(state, received);
-  // During the batching window, discard a partial batch. Its records will be read again, along with
-  // any that have arrived by then.
-  if (
-    next !== undefined &&
-    records.length > 0 &&
-    shouldWaitForMore(state, reader, received.length, at)
-  )
+  if (next !== undefined && records.length > 0 && shouldWaitForMore(state, reader, received, at)) {
+    // Keep a full response and read on after it. A partial one will be read again, along with any
+    // records that have arrived by then.
+    if (sumRecordBytes(page) < maxResponseBytes) return;
+    reader.gathered = received;
+    reader.iterator = next;
     return;
+  }
   // End the batching window.
   delete reader.gathering;
+  delete reader.gathered;
   if (records.length > 0) return beginBatch(state, reader, { records, next }, effects);
   if (next === undefined) finishShard(state, reader, effects);
   else reader.iterator = next;
@@ -111,6 +114,8 @@ export function onReadRejected(
   effects.note(fact);
   if (reason === "limit-exceeded") return;
   reader.iterator = undefined;
+  // The new iterator starts at the checkpoint, so the gathered records will be read again.
+  delete reader.gathered;
   // The next records have been trimmed, so restart from the trim horizon.
   if (reason === "trimmed") reader.done = undefined;
 }

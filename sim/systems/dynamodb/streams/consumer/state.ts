@@ -37,6 +37,8 @@ export interface ShardReader {
   batch: ConsumerBatch | undefined;
   /** When the batching window for the next batch started. Absent if no records are waiting. */
   gathering?: LocalTime;
+  /** The records of earlier full responses in this batching window. Absent if there are none. */
+  gathered?: readonly StreamRecord[];
 }
 
 export interface ConsumerBatch {

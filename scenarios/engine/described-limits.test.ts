@@ -1,0 +1,174 @@
+/** The limits, streams and end-of-run accounting of a described table. */
+
+import test from "ava";
+import { uniformKeys } from "../../sim/client/workload/keys.ts";
+import { seconds } from "../../sim/kernel/time.ts";
+import { countInitialPartitions } from "../../sim/systems/dynamodb/partitions.ts";
+import { withIndexTables } from "../../sim/systems/dynamodb/tables.ts";
+import { buildTableSpec } from "../inputs/tables/dynamodb-table.ts";
+import { perSecond, runTable } from "./described-table.test-helper.ts";
+
+const provisioned = (units: number) =>
+  ({ mode: "provisioned", read: units, write: units }) as const;
+const keys = (count: number) => uniformKeys({ keys: count });
+
+for (const kilobytes of [390, 40]) {
+  test(`a table of 5 WCU throttles writes of ${kilobytes} KB`, (t) => {
+    const load = { writes: 1, itemBytes: kilobytes * 1_024, keys: keys(5), rate: perSecond(1) };
+    const { metrics } = runTable(t, { capacity: provisioned(5) }, { ...load, length: seconds(40) });
+    // Each of the three routers can overdraw by its credit of 100 units and one request.
+    t.true(metrics.acknowledged! * kilobytes <= 5 * 45 + 3 * (100 + kilobytes));
+    t.true(metrics.requestsRefused! > 10);
+  });
+}
+
+test("a table of 5 RCU throttles scans", (t) => {
+  const load = { requests: { mix: { scan: 1 } }, itemBytes: 100_000, rate: perSecond(1) };
+  const { metrics } = runTable(t, { capacity: provisioned(5) }, { ...load, length: seconds(10) });
+  t.true(metrics.requestsRefused! > 0);
+  t.true(metrics.scanPages! <= 6);
+});
+
+test("a table in service starts with burst capacity, and so does one with auto scaling", (t) => {
+  const load = { writes: 1, rate: perSecond(100), keys: keys(5) };
+  const served = (table: Parameters<typeof runTable>[1]) =>
+    runTable(t, table, load).metrics.requestsServed!;
+  const capacity = provisioned(5);
+  const scaled = { ...capacity, scaling: { write: { least: 5, most: 10 } } };
+  t.is(served({ capacity, start: "in-service" }), 1);
+  t.is(served({ capacity: scaled }), 1);
+  t.true(served({ capacity: scaled, start: "new" }) < 0.5);
+});
+
+test("[long] auto scaling raises the capacity of a GSI", (t) => {
+  const served = (scaling: object) => {
+    const capacity = { ...provisioned(1), ...scaling };
+    const gsi = {
+      name: "gsi",
+      kind: "global",
+      partitionKey: "a",
+      projection: "all",
+      capacity,
+    } as const;
+    const table = { capacity: provisioned(100), indexes: [gsi], start: "new" } as const;
+    const load = {
+      index: "gsi",
+      requests: { mix: { query: 1 } },
+      rate: perSecond(3),
+      keys: keys(5),
+    };
+    return runTable(t, table, { ...load, length: seconds(600) }).metrics.requestsServed!;
+  };
+  t.true(served({ scaling: { read: { least: 1, most: 10 } } }) > served({}) + 0.1);
+});
+
+test("a GSI has the partitions that its warm throughput and size require", (t) => {
+  const capacity = { mode: "on-demand" } as const;
+  const gsi = {
+    name: "gsi",
+    kind: "global",
+    partitionKey: "a",
+    projection: "all",
+    capacity,
+  } as const;
+  const indexes = [
+    gsi,
+    { ...gsi, capacity: { ...capacity, warmWrite: 16_000 } },
+    { ...gsi, bytes: 90e9 },
+  ];
+  const spec = buildTableSpec({ name: "t", partitionKey: "pk", capacity, indexes });
+  t.deepEqual(withIndexTables([spec]).map(countInitialPartitions), [4, 4, 16, 10]);
+});
+
+test("an item and its LSI entry share the item size limit", (t) => {
+  const stores = (projection: "all" | "keys-only", kilobytes: number) => {
+    const indexes = [{ name: "lsi", kind: "local", sortKey: "date", projection } as const];
+    const load = { writes: 1, itemBytes: kilobytes * 1_024, keys: keys(1), rate: perSecond(2) };
+    const { metrics } = runTable(t, { sortKey: "sk", indexes }, { ...load, length: seconds(2) });
+    return metrics.itemsTooLarge === undefined && metrics.acknowledged! > 0;
+  };
+  t.deepEqual(
+    [stores("all", 210), stores("all", 190), stores("keys-only", 210)],
+    [false, true, true],
+  );
+});
+
+test("preloaded items expire in partitions that receive no request", (t) => {
+  const until = { name: "until", values: { kind: "instants", from: 1, below: 2 } } as const;
+  const rate = [
+    { from: 1, to: 1, length: seconds(1) },
+    { from: 0, to: 0 },
+  ];
+  const load = { attributes: [until], rate, writes: 0, length: seconds(120) };
+  const { metrics } = runTable(t, { expiry: "until" }, load, {
+    changes: { expiryDelayMost: "30s" },
+  });
+  t.is(metrics.expiredItems, 50);
+});
+
+const stream = "new-and-old-images";
+
+test("records that a slow function has not reached are counted, with their age", (t) => {
+  const load = { writes: 1, keys: keys(1), rate: perSecond(100) };
+  const changes = { consumerWork: "200ms" };
+  const { metrics } = runTable(t, { stream, reader: { batch: 1 } }, load, { changes });
+  t.true(metrics.streamBacklog! > 40);
+  t.is(metrics.streamApplied! + metrics.streamBacklog!, metrics.acknowledged!);
+  t.true(metrics.streamBacklogAge! > 7_000);
+});
+
+test("records behind a failing one are waiting, or discarded without retries", (t) => {
+  const load = { writes: 1, keys: keys(5) };
+  const stuck = runTable(t, { stream, reader: { poison: "key-1" } }, load).metrics;
+  const dropped = runTable(t, { stream, reader: { poison: "key-1", retries: 0 } }, load).metrics;
+  t.true(stuck.streamBacklog! > 0 && dropped.streamDiscarded! > 0);
+  t.deepEqual([stuck.streamDiscarded, dropped.streamBacklog], [undefined, undefined]);
+  t.is(
+    stuck.streamApplied! + stuck.streamBacklog!,
+    dropped.streamApplied! + dropped.streamDiscarded!,
+  );
+});
+
+test("a batching window gathers more than one response", (t) => {
+  const load = { writes: 1, keys: keys(1), itemBytes: 20_480, length: seconds(10) };
+  const { metrics } = runTable(t, { stream, reader: { batch: 1_000, window: seconds(5) } }, load);
+  t.is(metrics.streamBacklog, undefined);
+  t.is(metrics.streamReplayed, 0);
+  t.true(metrics.streamLagP99! < 7_000, `${metrics.streamLagP99}`);
+});
+
+for (const changes of [{ "client.sdk": "botocore-1.43" }, { "client.adaptive": "on" }]) {
+  test(`retries go on after the workload ends, with ${Object.values(changes)}`, (t) => {
+    const burst = { from: 40, to: 40, length: seconds(2) };
+    const outcome = (length: number) => {
+      const rate = [burst, { from: 0, to: 0 }];
+      const load = { writes: 1, keys: keys(1), rate, length: seconds(length) };
+      const capacity = { ...provisioned(3), read: 100 };
+      return runTable(t, { capacity }, load, { changes }).metrics;
+    };
+    const [short, padded] = [outcome(2.001), outcome(90)];
+    t.is(short.requestsUnanswered, undefined);
+    t.true(short.writeLatencyMax! > 5_000);
+    t.true(Math.abs(short.requestsServed! - padded.requestsServed!) < 0.05);
+  });
+}
+
+test("a scan that is under way when the workload ends reads all of its pages", (t) => {
+  const load = { requests: { mix: { scan: 1 } }, itemBytes: 102_400, keys: keys(40) };
+  const { metrics, result } = runTable(
+    t,
+    {},
+    { ...load, rate: perSecond(4_000), length: seconds(0.001) },
+  );
+  t.is(metrics.scanItemsEach, 40);
+  t.regex(result.sentence, /^\d+ scan pages answered/);
+});
+
+test("the final reads cover written items, and the summary says how many writes", (t) => {
+  const load = { writes: 1, keys: keys(1e6), items: 400, length: seconds(2) };
+  const few = runTable(t, {}, load);
+  t.is(few.metrics.writesReadBack, few.metrics.acknowledged);
+  const { metrics, result } = runTable(t, {}, { ...load, rate: perSecond(300) });
+  t.true(metrics.writesReadBack! >= 400 && metrics.writesReadBack! < metrics.acknowledged!);
+  t.true(result.sentence.includes(`${metrics.writesReadBack} of them read back`));
+});

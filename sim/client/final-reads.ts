@@ -1,0 +1,54 @@
+/** Decides when a client starts its final reads, and which items they read. */
+
+import type { LocalTime } from "../kernel/time.ts";
+import type { AnyCall } from "./call.ts";
+import { listCallItems } from "./call-items.ts";
+import type { ClientSetup, ClientState } from "./client-state.ts";
+import { type ItemKey, itemName } from "./item-key.ts";
+
+/** True while requests of the workload may be retried. */
+export const mayRetryAt = ({ workload, auditAt, drainEnds }: ClientSetup, at: LocalTime): boolean =>
+  workload.retries && at < (drainEnds ?? auditAt);
+
+/** True if the client has a request that is in flight, queued or waiting for a retry. */
+export const isBusy = ({ pending, waiting, queued, batches }: Readonly<ClientState>): boolean =>
+  pending.size + waiting.size + (queued?.length ?? 0) + (batches?.size ?? 0) > 0;
+
+const writeKinds: ReadonlySet<AnyCall["kind"]> = new Set([
+  "put",
+  "update",
+  "delete",
+  "transact-write",
+]);
+
+/** Remembers the items of a write, at most as many as the client has final reads. */
+export function rememberWrittenItems(state: ClientState, call: AnyCall): void {
+  const { readsBackWrites, auditKeys } = state.setup;
+  if (readsBackWrites === undefined) return;
+  if (!writeKinds.has(call.kind === "batch" ? call.calls[0]!.call.kind : call.kind)) return;
+  state.written ??= new Map();
+  const { written } = state;
+  for (const item of listCallItems(call)) {
+    written.delete(itemName(item));
+    written.set(itemName(item), item);
+    if (written.size > auditKeys.length) written.delete(written.keys().next().value!);
+  }
+}
+
+/**
+ * Returns the item of the next final read: a written item or an assigned key or, after those, an
+ * item that the client created.
+ */
+export function getNextFinalReadItem({
+  setup,
+  keys,
+  audited,
+  written,
+}: ClientState): ItemKey | undefined {
+  const { auditKeys } = setup;
+  if (audited >= auditKeys.length) return keys.made?.[audited - auditKeys.length];
+  if (written === undefined) return auditKeys[audited];
+  return [...written.values(), ...auditKeys.filter((item) => !written.has(itemName(item)))][
+    audited
+  ];
+}

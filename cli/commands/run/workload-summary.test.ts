@@ -56,7 +56,7 @@ test("the summary shows the latency of queries and the stream records that were 
   t.deepEqual(
     lines.slice(1).map(([, text]) => text.replaceAll(/\s/g, " ")),
     [
-      "query pages: median 2.00 ms, p99 3.00 ms, max 4.00 ms",
+      "query pages: median 2 ms, p99 3 ms, max 4 ms",
       "62 of 952 records processed, 99 % of them within 16.3 s of being written",
       "880 still waiting when the run ended, the oldest for 16.4 s",
       "10 discarded after the last retry failed",

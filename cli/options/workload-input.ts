@@ -17,6 +17,8 @@ import {
 import type { ColumnMapping, RecordedLog } from "../../sim/client/request-log/recorded-log.ts";
 import { presets } from "../../sim/client/workload/presets.ts";
 import { recorded, type Workload } from "../../sim/client/workload/workload.ts";
+import { itemSizeLimit } from "../../sim/parts/item-size.ts";
+import { bytesText } from "../../properties/number-text.ts";
 import { didYouMean } from "../../sim/parts/nearest.ts";
 import type { Io } from "../io.ts";
 import { readInDetectedMode } from "../reading/text-file.ts";
@@ -74,14 +76,20 @@ export function chooseWorkload(
   from: string,
   scale: number,
   flags: WorkloadFlagValues = {},
+  table?: Partial<DescribedTable>,
 ): WorkloadInput {
-  const input = readWorkloadFile(io, from, { scale, flags });
+  const input = readWorkloadFile(io, from, { scale, flags, table });
   if (!("metrics" in input)) return input;
   const { metrics, source } = input;
   const log = withFileErrors(from, () => {
-    const { pieces, remark } = metricsAsLog(metrics, parseLoad(flags));
-    const converted = readLogText(pieces, { scratch: scratchFile() });
-    return { ...converted, remarks: [...(metrics.remarks ?? []), remark] };
+    const { keys, itemBytes = getMeanItemSize(table), ...unused } = parseLoad(flags);
+    const { pieces, remark, length } = metricsAsLog(metrics, { keys, itemBytes });
+    rejectLongLog(length, from, scale);
+    const converted = readLogText(pieces, { scratch: scratchFile(), length });
+    if (converted.times.length === 0) throw new RangeError("its metrics imply no requests");
+    const ignored = Object.keys(unused).map(toFlagName).join(", ");
+    const flagRemarks = ignored === "" ? [] : [`ignored ${ignored}: the metrics define the requests`];
+    return { ...converted, remarks: [...(metrics.remarks ?? []), remark, ...flagRemarks] };
   });
   return toWorkloadInput(log, source);
 }
@@ -134,7 +142,7 @@ function toWorkloadInput(log: RecordedLog, source: WorkloadSource): WorkloadInpu
         : `in line ${firstRejectedLine.line}, ${firstRejectedLine.why}`;
     throw new UsageError(`${from} contains no valid requests: ${reason}`);
   }
-  rejectLongLog(log, from, scale);
+  rejectLongLog(log.times.at(-1) ?? 0, from, scale);
   return { source, workload: recorded({ log, scale, reads: "eventual" }), log };
 }
 
@@ -144,8 +152,8 @@ const maxDays = 31;
  * Rejects a log that spans more than `maxDays` after scaling. Even idle time is slow to simulate: a
  * year takes more than an hour.
  */
-function rejectLongLog({ times }: RecordedLog, from: string, scale: number): void {
-  const days = (times.at(-1) ?? 0) / scale / 86_400_000_000;
+function rejectLongLog(length: number, from: string, scale: number): void {
+  const days = length / scale / 86_400_000_000;
   if (days <= maxDays) return;
   throw new UsageError(
     `${from} spans ${Math.ceil(days)} days: expected at most ${maxDays}; use --scale to replay it faster`,
@@ -181,7 +189,7 @@ const parseLoad = (flags: WorkloadFlagValues) =>
 function readContent(
   io: Io,
   from: string,
-  { flags = {} }: WorkloadFileOptions,
+  { flags = {}, table }: WorkloadFileOptions,
   onBytes: (bytes: Uint8Array) => void,
 ): RecordedLog | Metrics {
   const remarks: string[] = [];
@@ -191,10 +199,13 @@ function readContent(
     { onBytes, onRemark: (sentence) => remarks.push(sentence) },
   );
   if (typeof text === "string" && looksLikeMetrics(text)) {
-    const metrics = readMetrics(text);
+    const metrics = readMetrics(text, table);
     return { ...metrics, remarks: [...remarks, ...(metrics.remarks ?? [])] };
   }
-  rejectWorkloadFlags(flags, `${from} defines its own keys and item sizes`);
+  const { itemBytes: _, ...otherFlags } = flags;
+  rejectWorkloadFlags(otherFlags, `${from} defines its own requests`);
+  const givenBytes = parseLoad(flags).itemBytes;
+  const itemBytes = givenBytes ?? getMeanItemSize(table);
   let kind: FileKind | undefined;
   const rejectOtherKind = (): void => {
     // The log reader reports its own errors for the types of file that `--workload` accepts.
@@ -208,13 +219,29 @@ function readContent(
     },
   );
   try {
-    const log = readLogText(pieces, { scratch: scratchFile() });
+    const log = readLogText(pieces, { scratch: scratchFile(), table, itemBytes });
     if (log.times.length === 0) rejectOtherKind();
-    return { ...log, remarks: [...remarks, ...(log.remarks ?? [])] };
+    remarks.push(...(log.remarks ?? []));
+    if (!log.columns?.some(({ column }) => column === "bytes" || column === "valueBytes")) {
+      remarks.push(describeAssumedSize(itemBytes, givenBytes !== undefined));
+    } else if (givenBytes !== undefined && !log.bytes.some((bytes) => bytes === givenBytes)) {
+      throw new UsageError(`--item-bytes has no effect: ${from} defines its own item sizes`);
+    }
+    return { ...log, remarks };
   } catch (error) {
     if (error instanceof RangeError) rejectOtherKind();
     throw error;
   }
+}
+
+function getMeanItemSize({ bytes, itemCount }: Partial<DescribedTable> = {}): number | undefined {
+  return bytes && itemCount ? Math.min(Math.ceil(bytes / itemCount), itemSizeLimit) : undefined;
+}
+
+function describeAssumedSize(bytes: number | undefined, isGiven: boolean): string {
+  const size = bytes === undefined ? "the size of its key" : bytesText(bytes);
+  const origin = bytes === undefined ? "" : ", the table's mean";
+  return `the log has no sizes, so each item is ${size}${isGiven ? "" : `${origin}; set it with --item-bytes`}`;
 }
 
 /** Reports a reader's RangeError, or an error of the file system, as a UsageError. */

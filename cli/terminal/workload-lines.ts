@@ -34,20 +34,17 @@ export function workloadLines(input: WorkloadInput | undefined): readonly Line[]
 export const renderLogSummary = (input: WorkloadInput | undefined, width: number): string =>
   input?.log === undefined ? "" : renderFields(workloadLines(input), width);
 
-/**
- * Describes the columns, as in "time, operation, key from pk; no size column, so item size equals
- * key size".
- */
+/** Describes the columns, as in "time, operation, key from pk". */
 function describeColumns(columns: readonly ColumnMapping[]): string {
   const labels = columns.map(({ column, name }) => {
     const label = columnLabels[column] ?? column;
     return name === label ? label : `${label} from ${name}`;
   });
-  const hasSize = columns.some(({ column }) => column === "bytes" || column === "valueBytes");
-  return `${labels.join(", ")}${hasSize ? "" : "; no size column, so item size equals key size"}`;
+  return labels.join(", ");
 }
 
 const columnLabels: Partial<Record<ColumnMapping["column"], string>> = {
+  sort: "sort key",
   keyBytes: "key size",
   valueBytes: "value size",
   timeToLive: "time to live",

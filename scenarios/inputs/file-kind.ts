@@ -19,6 +19,8 @@ const expectedLogOrRate = `${expectedLog}; or pass the request rate with --rate,
  * ones.
  */
 const kinds: readonly (readonly [mark: RegExp, kind: FileKind])[] = [
+  // An event lists its resources by their CloudFormation types.
+  [/"eventSource"\s*:\s*"[\w.-]+\.amazonaws\.com"/, { is: "a CloudTrail log", ...metrics }],
   [
     /^\s*(?:resource|data|provider|terraform|module|variable|locals|output)\s*(?:"[^"]*"\s*){0,2}\{/m,
     {

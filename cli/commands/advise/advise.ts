@@ -89,7 +89,7 @@ async function readAdviceRequest(
     asked,
     seedFrom: "given",
     seeds: undefined,
-    input: workload && chooseWorkload(io, workload.from, workload.scale, load),
+    input: workload && chooseWorkload(io, workload.from, workload.scale, load, asked.table?.described),
     flags: outputFlags,
   };
 }

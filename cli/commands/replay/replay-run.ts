@@ -72,6 +72,7 @@ export function runAgain(
       resolveWorkloadPath(io, run.workload.from, folder),
       run.workload.scale,
       run.load,
+      run.table?.described,
     );
   const { options } = createRunOptions({ asked: run, input }, run.seed, true);
   const progress = createProgress(io, showProgress);

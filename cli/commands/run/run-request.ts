@@ -95,7 +95,7 @@ export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunReq
   const input =
     flags.workload === undefined
       ? undefined
-      : chooseWorkload(io, flags.workload, scale, overrides.load);
+      : chooseWorkload(io, flags.workload, scale, overrides.load, overrides.table?.described);
   if (input !== undefined) checkChanges(scenario, changes, input.workload);
   const asked: RunParameters = {
     scenario: scenario.name,

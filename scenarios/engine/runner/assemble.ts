@@ -208,11 +208,12 @@ function rejectReplacementWithTenants(
   );
 }
 
-/** A recorded workload lasts until its last request, after time scaling, plus one second. */
+/** A recording without a length lasts until its last request, after time scaling, plus one second. */
 function computeRecordedLength(
   workload: Extract<Workload, { arrivals: { kind: "recorded" } }>,
 ): Duration {
   const { log, scale } = workload.arrivals;
+  if (log.length !== undefined) return Math.ceil(log.length / scale) as Duration;
   const last = log.times[log.times.length - 1] ?? 0;
   return (Math.ceil(last / scale) + seconds(1)) as Duration;
 }

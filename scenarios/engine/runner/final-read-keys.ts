@@ -26,9 +26,17 @@ export function listFinalReadKeys(workload: Workload, loads = 1): readonly ItemK
   const bound = Math.ceil(maxFinalReads / loads);
   if (isRecorded(workload)) {
     const { table } = workload;
-    const { calls } = workload.arrivals.log;
+    const { calls, keys, keyNames, sorts } = workload.arrivals.log;
     if (calls !== undefined) return listDistinctItems(calls).slice(0, bound);
-    return workload.arrivals.log.keyNames.slice(0, bound).map((key) => toItemKey({ key, table }));
+    if (sorts !== undefined) {
+      const items = new Map<string, ItemKey>();
+      for (let entry = 0; entry < sorts.length && items.size < bound; entry += 1) {
+        const item = toItemKey({ key: keyNames[keys[entry]!]!, sort: sorts[entry], table });
+        items.set(itemName(item), item);
+      }
+      return [...items.values()];
+    }
+    return keyNames.slice(0, bound).map((key) => toItemKey({ key, table }));
   }
   const { table, sort } = workload;
   if (isGeneratedSortKey(sort)) return [];

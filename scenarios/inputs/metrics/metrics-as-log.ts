@@ -8,7 +8,7 @@ import { bytesText, countOf, countText } from "../../../properties/number-text.t
 import { chooseKeyName, type KeyChoice, zipf } from "../../../sim/client/workload/keys.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { readUnits, writeUnits } from "../../../sim/parts/capacity-units.ts";
-import type { Consumption, Metrics } from "./metrics-file.ts";
+import { inferPeriod, type Metrics } from "./metrics-file.ts";
 
 /** The workload properties that metrics do not provide. */
 export interface WorkloadAssumptions {
@@ -19,6 +19,8 @@ export interface WorkloadAssumptions {
 export interface MetricsLog {
   /** The request log, in chunks. */
   readonly pieces: Iterable<string>;
+  /** The length of the metrics in µs, including idle periods. Log times count from their start. */
+  readonly length: number;
   /** The assumptions that the conversion made. */
   readonly remark: string;
 }
@@ -41,20 +43,25 @@ export function metricsAsLog(
   const [gets, puts] = [sum("get"), sum("put")];
   if (gets + puts > maxRequests) {
     throw new RangeError(
-      `its metrics imply ${countText(gets + puts)} requests; expected at most 20 million, so export only the busiest minutes`,
+      `its metrics imply ${countText(gets + puts)} requests; expected at most 20 million, so use \`quorate plan\`, which takes the same options and has no such limit`,
     );
   }
   const spread =
     keys === undefined
       ? `${countText(defaultKeyCount)} keys with a Zipf distribution`
       : "the keys from --keys";
+  const throttled = [...(metrics.throttled?.read ?? []), ...(metrics.throttled?.write ?? [])];
+  const events = throttled.reduce((all, { units }) => all + units, 0);
+  const source = events === 0 ? "its consumed capacity was" : `its consumed capacity and ${countOf(events, "throttle event")} were`;
+  const last = minutes.at(-1);
   return {
+    length: last === undefined ? 0 : last.from + last.length - minutes[0]!.from,
     pieces: generateLogLines(
       minutes,
       keys ?? zipf({ keys: defaultKeyCount, exponent: 0.99 }),
       bytes,
     ),
-    remark: `its consumed capacity was converted to ${countOf(gets, "eventual read")} and ${countOf(puts, "write")} with an item size of ${bytesText(bytes)}, spread over ${spread}${itemBytes === undefined || keys === undefined ? "; set --keys and --item-bytes for a closer match" : ""}`,
+    remark: `${source} converted to ${countOf(gets, "eventual read")} and ${countOf(puts, "write")} with an item size of ${bytesText(bytes)}, spread over ${spread}${itemBytes === undefined || keys === undefined ? "; set --keys and --item-bytes for a closer match" : ""}`,
   };
 }
 
@@ -81,28 +88,29 @@ interface Minute {
 }
 
 function countRequestsByPeriod(
-  { read, write }: Metrics,
+  { read, write, throttled, period }: Metrics,
   perRequest: Readonly<Record<"get" | "put", number>>,
 ): readonly Minute[] {
-  const length = findPeriod([...read, ...write]);
+  const length = period ?? inferPeriod([read, write]);
   const minutes = new Map<number, Minute>();
-  for (const [operation, values] of [["get", read] as const, ["put", write] as const]) {
+  const series = [
+    ["get", read, perRequest.get],
+    ["put", write, perRequest.put],
+    ["get", throttled?.read ?? [], 1],
+    ["put", throttled?.write ?? [], 1],
+  ] as const;
+  for (const [operation, values, unitsPerRequest] of series) {
+    // Rounding the running total keeps the units of periods with less than one request.
+    let total = 0;
     for (const { time, units } of values) {
       const minute = minutes.get(time) ?? { from: time, length, get: 0, put: 0 };
-      minute[operation] += Math.round(units / perRequest[operation]);
+      const before = Math.round(total);
+      total += units / unitsPerRequest;
+      minute[operation] += Math.round(total) - before;
       minutes.set(time, minute);
     }
   }
   return [...minutes.values()].sort((one, other) => one.from - other.from);
-}
-
-const minute = 60_000_000;
-
-/** Returns the metric period, which is the shortest interval between two data points. */
-function findPeriod(values: readonly Consumption[]): number {
-  const times = [...new Set(values.map(({ time }) => time))].sort((one, other) => one - other);
-  const gaps = times.slice(1).map((time, index) => time - times[index]!);
-  return gaps.reduce((shortest, gap) => Math.min(shortest, gap), gaps[0] ?? minute);
 }
 
 function* generateLogLines(

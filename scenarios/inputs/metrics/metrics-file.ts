@@ -1,103 +1,133 @@
 /**
- * Parses CloudWatch metrics of a table's consumed capacity, from AWS CLI output or a console CSV
- * export.
+ * Parses CloudWatch metrics of a table's consumed capacity and throttle events, from AWS CLI output
+ * or a console CSV export.
  */
 
-import { parse } from "csv-parse/sync";
+import { countOf } from "../../../properties/number-text.ts";
 import { detectFileKind } from "../file-kind.ts";
-import { asObjectArray, isObject, type JsonObject, tryParseJson } from "../parsing.ts";
-import { createTimeReader } from "../request-log/time-reader.ts";
+import { readCsvMetrics } from "./csv-metrics.ts";
+import { readJsonMetrics } from "./json-metrics.ts";
+import {
+  type DataPoint,
+  type DemandMetric,
+  findDemandMetric,
+  type MetricSeries,
+} from "./metric-series.ts";
+import { type MetricsTable, selectSeries } from "./select-series.ts";
 
-/** The capacity consumed from one data point until the next. */
-export interface Consumption {
-  /** Microseconds since an arbitrary origin. */
-  readonly time: number;
-  readonly units: number;
-  /** The number of requests, if the file provides it. */
-  readonly requests?: number;
-}
+/** The capacity consumed in the period that starts at `time`. */
+export type Consumption = DataPoint;
 
+/** Each series is sorted by time. A period without a data point had no requests. */
 export interface Metrics {
   readonly read: readonly Consumption[];
   readonly write: readonly Consumption[];
-  /** The length of one data point in µs, if the file states it. */
+  /** The length of one data point in µs. It defaults to the spacing of the data points. */
   readonly period?: number;
   /** Throttle events per data point, in `units`. Each is a request that was not served. */
-  readonly throttled?: { readonly read: readonly Consumption[]; readonly write: readonly Consumption[] };
+  readonly throttled?: {
+    readonly read: readonly Consumption[];
+    readonly write: readonly Consumption[];
+  };
   /** Sentences about the columns that were ignored and the assumptions that were made. */
   readonly remarks?: readonly string[];
 }
 
-type Direction = "read" | "write";
+const isJson = (text: string): boolean => /^\s*[{[]/.test(text);
 
 export const looksLikeMetrics = (beginning: string): boolean =>
-  /^\s*[{[]/.test(beginning)
+  isJson(beginning)
     ? detectFileKind(beginning)?.is === "CloudWatch metrics"
-    : parseDirection(beginning) !== undefined;
+    : findDemandMetric(beginning) !== undefined;
 
-/** @throws RangeError if the file has no consumed capacity metrics */
-export function readMetrics(text: string): Metrics {
-  const metrics: Record<Direction, Consumption[]> = { read: [], write: [] };
-  const document = tryParseJson(text);
-  if (isObject(document)) addDocument(document, metrics);
-  else addCsv(text, metrics);
-  if (metrics.read.length + metrics.write.length === 0) {
+/**
+ * @param table selects the table's own series if the file also has those of GSIs or other tables
+ * @throws RangeError if the file has no sums of consumed capacity, or a value cannot be read
+ */
+export function readMetrics(text: string, table: MetricsTable = {}): Metrics {
+  const file = isJson(text) ? readJsonMetrics(text.trimStart()) : readCsvMetrics(text);
+  const selected = selectSeries(file.series, table);
+  const { series } = selected;
+  const remarks = [...file.remarks, ...selected.remarks];
+  const collect = (metric: DemandMetric): readonly Consumption[] =>
+    mergeSeries(series, metric, remarks);
+  const read = collect("ConsumedReadCapacityUnits");
+  const write = collect("ConsumedWriteCapacityUnits");
+  const throttled = { read: collect("ReadThrottleEvents"), write: collect("WriteThrottleEvents") };
+  if (read.length + write.length === 0) {
     throw new RangeError(
       "it has no consumed capacity data; expected the Sum of ConsumedReadCapacityUnits or ConsumedWriteCapacityUnits",
     );
   }
-  for (const each of [metrics.read, metrics.write])
-    each.sort((one, other) => one.time - other.time);
-  return metrics;
+  if (series.some(({ statistic }) => statistic === undefined)) {
+    remarks.push("the file does not state its statistic, which is assumed to be Sum");
+  }
+  const all = [read, write, throttled.read, throttled.write];
+  const stated = findStatedPeriod(series, all);
+  const period = stated ?? inferPeriod(all);
+  if (stated === undefined) {
+    remarks.push(`the file does not state its period, which is assumed to be ${period / 1e6} s`);
+  }
+  const hasThrottles = throttled.read.length + throttled.write.length > 0;
+  return { read, write, period, ...(hasThrottles && { throttled }), remarks };
 }
 
-function parseDirection(label: unknown): Direction | undefined {
-  const [, direction] = /Consumed(Read|Write)CapacityUnits/i.exec(String(label)) ?? [];
-  return direction?.toLowerCase() as Direction | undefined;
+/** Joins the pages of one metric. Overlapping exports repeat data points, which count once. */
+function mergeSeries(
+  series: readonly MetricSeries[],
+  metric: DemandMetric,
+  remarks: string[],
+): readonly Consumption[] {
+  const points = series
+    .filter((one) => one.metric === metric)
+    .flatMap((one) => one.readPoints())
+    .sort((one, other) => one.time - other.time);
+  const distinct = points.filter(({ time, units }, at) => {
+    const previous = points[at - 1];
+    if (previous?.time !== time) return true;
+    if (previous.units === units) return false;
+    throw new RangeError(
+      `${metric} has two values for the same time, ${previous.units} and ${units}: expected only the table's own series, without its GSIs, with timestamps in UTC`,
+    );
+  });
+  const repeated = points.length - distinct.length;
+  if (repeated > 0) remarks.push(`ignored ${countOf(repeated, "repeated value")} of ${metric}`);
+  return distinct;
 }
 
-function addDocument(document: JsonObject, metrics: Record<Direction, Consumption[]>): void {
-  const direction = parseDirection(document.Label);
-  for (const point of asObjectArray(document.Datapoints)) {
-    const { Timestamp, Sum, SampleCount } = point;
-    if (direction !== undefined) addDataPoint(metrics[direction], Timestamp, Sum, SampleCount);
+type PointLists = readonly (readonly Consumption[])[];
+
+const listGaps = (lists: PointLists): readonly number[] =>
+  lists.flatMap((points) => points.slice(1).map(({ time }, at) => time - points[at]!.time));
+
+function findStatedPeriod(series: readonly MetricSeries[], lists: PointLists): number | undefined {
+  const periods = [...new Set(series.flatMap(({ period }) => period ?? []))];
+  const [period] = periods;
+  if (periods.length > 1) {
+    throw new RangeError(
+      `its series have periods of ${periods.map((each) => `${each / 1e6} s`).join(" and ")}: expected the same period for all`,
+    );
   }
-  for (const { Label, Id, Timestamps, Values } of asObjectArray(document.MetricDataResults)) {
-    const metricDirection = parseDirection(Label) ?? parseDirection(Id);
-    if (metricDirection === undefined || !Array.isArray(Timestamps) || !Array.isArray(Values))
-      continue;
-    Timestamps.forEach((time, index) => {
-      addDataPoint(metrics[metricDirection], time, Values[index]);
-    });
-  }
+  const overlap = period === undefined ? undefined : listGaps(lists).find((gap) => gap < period);
+  if (overlap === undefined) return period;
+  throw new RangeError(
+    `it states a period of ${period! / 1e6} s, but two data points are ${overlap / 1e6} s apart`,
+  );
 }
+
+const minute = 60_000_000;
+
+const gcd = (one: number, other: number): number => (other === 0 ? one : gcd(other, one % other));
 
 /**
- * Parses a CSV export. Its header rows name each column's metric, and the first column holds the
- * timestamps.
+ * CloudWatch omits periods without data, so the period is the greatest common divisor of the
+ * intervals. If that is not a whole number of minutes, it is the shortest interval.
  */
-function addCsv(text: string, metrics: Record<Direction, Consumption[]>): void {
-  const rows = parse(text, { relax_column_count: true, relax_quotes: true, trim: true });
-  const columns: (Direction | undefined)[] = [];
-  for (const [time = "", ...values] of rows) {
-    values.forEach((value, column) => {
-      columns[column] ??= parseDirection(value);
-      const metricDirection = columns[column];
-      if (metricDirection !== undefined && value !== "")
-        addDataPoint(metrics[metricDirection], time, Number(value));
-    });
-  }
-}
-
-const parseTime = createTimeReader(false);
-
-function addDataPoint(
-  to: Consumption[],
-  timestamp: unknown,
-  units: unknown,
-  requests?: unknown,
-): void {
-  const time = parseTime(String(timestamp), typeof timestamp === "number" ? "s" : undefined);
-  if (typeof time !== "number" || typeof units !== "number" || !(units >= 0)) return;
-  to.push({ time, units, ...(typeof requests === "number" ? { requests } : {}) });
+export function inferPeriod(lists: PointLists): number {
+  const gaps = listGaps(lists);
+  if (gaps.length === 0) return minute;
+  const starts = lists.flatMap((points) => points[0]?.time ?? []);
+  const offsets = starts.map((time) => Math.abs(time - starts[0]!));
+  const divisor = [...gaps, ...offsets].reduce(gcd);
+  return divisor % minute === 0 ? divisor : gaps.reduce((min, gap) => Math.min(min, gap));
 }

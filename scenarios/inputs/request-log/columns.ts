@@ -23,6 +23,8 @@ const columnNames: Readonly<Record<Exclude<Column, "time" | "date">, readonly st
     ...["key", "partitionkey", "pk", "partitionkeyvalue", "pkvalue", "hashkey", "itemkey"],
     ...["keyname", "anonymizedkey", "keys", "object", "item", "id"],
   ],
+  sort: ["sortkey", "sk", "rangekey", "sortkeyvalue", "skvalue", "sort"],
+  table: ["table", "tablename", "tablearn"],
   bytes: [
     ...["bytes", "itembytes", "itemsize", "itemsizebytes", "itemsizeinbytes", "sizebytes"],
     ...["sizeinbytes", "size", "objectsize", "length"],
@@ -46,6 +48,7 @@ const columns = new Map<string, NamedColumn>(
 const timeNames = ["time", "timestamp", "eventtime", "requesttime", "datetime", "ts", "at", "date"];
 
 const units: ReadonlyMap<string, TimeUnit> = new Map([
+  ["days", "days"],
   ["s", "s"],
   ["sec", "s"],
   ["seconds", "s"],
@@ -60,10 +63,29 @@ const units: ReadonlyMap<string, TimeUnit> = new Map([
   ["nanoseconds", "ns"],
 ]);
 
+/** The table that a log is read against. */
+export interface LogTable {
+  readonly name?: string | undefined;
+  readonly partitionKey?: string | undefined;
+  readonly sortKey?: string | undefined;
+}
+
+const normalize = (name: string): string => name.toLowerCase().replace(/[^a-z0-9]/g, "");
+
+/** The table's own key names rank after explicit names such as "pk", and before "id". */
+const keySchemaRank = 6.5;
+
 /** Ignores case, spaces and punctuation, so "Value size" matches "value_size". */
-export function recognizeColumn(name: string): NamedColumn | undefined {
-  const normalized = name.toLowerCase().replace(/[^a-z0-9]/g, "");
-  return columns.get(normalized) ?? recognizeTimeColumn(normalized);
+export function recognizeColumn(name: string, table: LogTable = {}): NamedColumn | undefined {
+  const normalized = normalize(name);
+  const common = columns.get(normalized) ?? recognizeTimeColumn(normalized);
+  if (common?.column === "time" || common?.column === "operation") return common;
+  const isNamed = (key: string | undefined): boolean =>
+    key !== undefined && (key === name || (normalized !== "" && normalize(key) === normalized));
+  const column = isNamed(table.partitionKey) ? "key" : isNamed(table.sortKey) ? "sort" : undefined;
+  if (column === undefined) return common;
+  const rank = common?.column === column ? Math.min(common.rank, keySchemaRank) : keySchemaRank;
+  return { column, unit: undefined, rank };
 }
 
 function recognizeTimeColumn(normalized: string): NamedColumn | undefined {
@@ -82,10 +104,11 @@ function recognizeTimeColumn(normalized: string): NamedColumn | undefined {
  */
 export function matchColumns(
   headers: readonly string[],
+  table: LogTable = {},
 ): ReadonlyMap<Column, { readonly at: number; readonly named: NamedColumn }> {
   const matches = new Map<Column, { readonly at: number; readonly named: NamedColumn }>();
   headers.forEach((name, at) => {
-    const named = recognizeColumn(name);
+    const named = recognizeColumn(name, table);
     if (named === undefined) return;
     const previous = matches.get(named.column);
     if (previous === undefined || named.rank < previous.named.rank)

@@ -1,9 +1,10 @@
 import type { Column, RejectedLine } from "../../../sim/client/request-log/recorded-log.ts";
 import { counted } from "../../../sim/parts/counted.ts";
-import { matchColumns, requiredColumns } from "./columns.ts";
+import { type LogTable, matchColumns, requiredColumns } from "./columns.ts";
 import { readTableRows, splitIntoCells } from "./csv-cells.ts";
 import { type LogEntry, type LogFormats, parseLogEntry, parseOperationName } from "./log-entry.ts";
 import type { ParsedLog } from "./parsed-log.ts";
+import { inferSerialDates } from "./serial-dates.ts";
 import { createTimeReader } from "./time-reader.ts";
 import type { TimeUnit } from "./timestamp.ts";
 
@@ -34,8 +35,9 @@ const defaultColumns = ["time", "operation", "key", "bytes", "client"];
 export function readTable(
   sample: readonly string[],
   batches: Iterable<readonly string[]>,
+  table: LogTable = {},
 ): ParsedLog {
-  const layout = detectLayoutFromHeader(sample) ?? detectHeaderlessLayout(sample);
+  const layout = detectLayoutFromHeader(sample, table) ?? detectHeaderlessLayout(sample);
   const { names, positions, separator, above, format } = layout;
   const remarks: string[] = [];
   if (above === 2) remarks.push("the line above the header was skipped");
@@ -46,13 +48,22 @@ export function readTable(
   const decimalComma = separator === ";";
   const times = cells.map((each) => each?.[positions.time ?? -1] ?? "");
   const formats = { time: createTimeReader(decimalComma, times), decimalComma };
+  const used = new Set(Object.values(positions));
+  const ignored = names.flatMap((name, at) =>
+    used.has(at) || (name === "" && !cells.some((each) => each?.[at]))
+      ? []
+      : [name || `column ${at + 1}`],
+  );
+  if (ignored.length > 0) remarks.push(`ignored columns: ${ignored.join(", ")}`);
+  const inferred = inferSerialDates(layout.unit === undefined ? times : []);
+  remarks.push(...inferred.remarks);
   return {
     format,
     columns: (Object.keys(positions) as Column[]).map((column) => {
       return { column, name: names[positions[column]!]!.trim() };
     }),
     remarks,
-    entries: parseEntries(layout, batches, formats),
+    entries: parseEntries({ ...layout, unit: layout.unit ?? inferred.unit }, batches, formats),
   };
 }
 
@@ -84,12 +95,12 @@ function* parseEntries(
   }
 }
 
-function detectLayoutFromHeader(sample: readonly string[]): Layout | undefined {
+function detectLayoutFromHeader(sample: readonly string[], table: LogTable): Layout | undefined {
   let partialHeader: string | undefined;
   for (const separator of separators) {
     for (const [index, cells = []] of splitIntoCells(sample, separator).entries()) {
       const names = trimTrailingEmptyCells(cells);
-      const matches = matchColumns(names);
+      const matches = matchColumns(names, table);
       if (requiredColumns.every((column) => matches.has(column))) {
         const positions = Object.fromEntries([...matches].map(([column, { at }]) => [column, at]));
         const unit = matches.get("time")?.named.unit;

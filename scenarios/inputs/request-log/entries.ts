@@ -1,4 +1,5 @@
 import { splitIntoLines } from "../../../sim/parts/lines.ts";
+import type { LogTable } from "./columns.ts";
 import { readTable } from "./csv-log.ts";
 import { isDocument, isJsonLines, readJsonDocument, readJsonLines } from "./json-log.ts";
 import type { ParsedLog } from "./parsed-log.ts";
@@ -14,7 +15,7 @@ const sampleLength = 1 << 16;
  *
  * @throws RangeError if a required column is missing
  */
-export function readEntries(chunks: Iterable<string>): ParsedLog {
+export function readEntries(chunks: Iterable<string>, table: LogTable = {}): ParsedLog {
   const iterator = chunks[Symbol.iterator]();
   const first: string[] = [];
   let length = 0;
@@ -30,9 +31,9 @@ export function readEntries(chunks: Iterable<string>): ParsedLog {
   const sample = takeSampleLines(first);
   const all = concat(first, { [Symbol.iterator]: () => iterator });
   if (sample.length === 0) return { format: "csv", columns: [], remarks: [], entries: [] };
-  if (isJsonLines(sample)) return readJsonLines(splitIntoLines(all));
-  if (isDocument(sample)) return readJsonDocument(sample, all);
-  return readTable(sample, splitIntoLines(all));
+  if (isJsonLines(sample)) return readJsonLines(splitIntoLines(all), sample, table);
+  if (isDocument(sample)) return readJsonDocument(sample, all, table);
+  return readTable(sample, splitIntoLines(all), table);
 }
 
 const takeSampleLines = (chunks: readonly string[]): readonly string[] =>

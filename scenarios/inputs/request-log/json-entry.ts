@@ -1,7 +1,9 @@
 import type { Column, ColumnMapping } from "../../../sim/client/request-log/recorded-log.ts";
-import { type NamedColumn, recognizeColumn } from "./columns.ts";
+import { asObjectArray, isObject, type JsonObject } from "../parsing.ts";
+import { type LogTable, type NamedColumn, recognizeColumn } from "./columns.ts";
 import { type LogEntry, parseLogEntry } from "./log-entry.ts";
 import { createTimeReader } from "./time-reader.ts";
+import type { TimeUnit } from "./timestamp.ts";
 
 interface MatchedField {
   readonly name: string;
@@ -13,36 +15,87 @@ interface MatchedField {
 const nestedParameterNames =
   /^(?:requestparameters|parameters|params|input|detail|_source|fields)$/i;
 
+/** Properties of a CloudTrail event that do not affect capacity. */
+const irrelevantProperties = new Set([
+  ...["eventVersion", "eventSource", "eventID", "eventType", "eventCategory", "requestID"],
+  ...["userIdentity", "userAgent", "awsRegion", "recipientAccountId", "sharedEventID", "resources"],
+  ...["readOnly", "managementEvent", "apiVersion", "tlsDetails", "responseElements", "items"],
+  ...["vpcEndpointId", "vpcEndpointAccountId", "sessionCredentialFromConsole"],
+  ...["returnConsumedCapacity", "returnItemCollectionMetrics", "returnValues"],
+]);
+
+/** Bounds the list of ignored properties for a log whose property names are data. */
+const maxIgnoredNames = 30;
+
+export interface ObjectReaderOptions {
+  readonly table?: LogTable | undefined;
+  /** The unit of times whose property name has none. */
+  readonly unit?: TimeUnit | undefined;
+}
+
 /**
  * Creates a reader that converts a log's JSON objects to requests, and caches the column for each
  * property name.
  */
-export function createObjectReader(): {
+export function createObjectReader({ table = {}, unit }: ObjectReaderOptions = {}): {
   readonly columns: readonly ColumnMapping[];
+  readonly remarks: readonly string[];
   read(line: number, object: object): LogEntry | string;
 } {
   const columnCache = new Map<string, NamedColumn | undefined>();
   const usedNames = new Map<Column, string>();
+  const ignored = new Set<string>();
   const formats = { time: createTimeReader(false), decimalComma: false };
+  let guessedKey: string | undefined;
 
   function lookUpColumn(name: string): NamedColumn | undefined {
-    if (!columnCache.has(name)) columnCache.set(name, recognizeColumn(name));
+    if (!columnCache.has(name)) columnCache.set(name, recognizeColumn(name, table));
     return columnCache.get(name);
+  }
+
+  function ignore(name: string): void {
+    if (!irrelevantProperties.has(name) && ignored.size < maxIgnoredNames) ignored.add(name);
+  }
+
+  function offer(fields: Map<Column, MatchedField>, field: MatchedField): void {
+    const previous = fields.get(field.named.column);
+    const isBetter = previous === undefined || field.named.rank < previous.named.rank;
+    if (isBetter) fields.set(field.named.column, field);
+    if (previous !== undefined) ignore(isBetter ? previous.name : field.name);
+  }
+
+  /** Reads a full primary key, such as {"pk": "a", "sk": 7} or {"pk": {"S": "a"}}. */
+  function collectKey(key: JsonObject, field: MatchedField, fields: Map<Column, MatchedField>) {
+    const names = Object.keys(key);
+    const findNamed = (column: Column) => names.find((name) => lookUpColumn(name)?.column === column);
+    const declared = names.find((name) => name === table.partitionKey);
+    const partition =
+      declared ?? findNamed("key") ?? names.find((name) => name !== findNamed("sort"));
+    if (partition === undefined) return;
+    offer(fields, { ...field, text: attributeToString(key[partition]) ?? "" });
+    // An `item` has more attributes than its key.
+    const sort =
+      findNamed("sort") ??
+      (names.length === 2 && !/^(?:item|object)$/i.test(field.name)
+        ? names.find((name) => name !== partition)
+        : undefined);
+    const text = sort === undefined ? undefined : attributeToString(key[sort]);
+    if (text === undefined) return;
+    const named = { ...field.named, column: "sort" } as const;
+    offer(fields, { name: `${field.name}.${sort}`, named, text });
+    if (declared === undefined && findNamed("sort") === undefined) guessedKey ??= partition;
   }
 
   function collect(object: object, fields: Map<Column, MatchedField>): void {
     for (const [name, value] of Object.entries(object)) {
       const named = lookUpColumn(name);
-      const text =
-        named?.column === "key" ? extractPartitionKey(value, lookUpColumn) : scalarToString(value);
-      if (text === undefined) {
-        if (isObject(value) && nestedParameterNames.test(name)) collect(value, fields);
-      } else if (named !== undefined) {
-        const previous = fields.get(named.column);
-        if (previous === undefined || named.rank < previous.named.rank) {
-          fields.set(named.column, { name, named, text });
-        }
-      }
+      const text = named?.column === "sort" ? attributeToString(value) : scalarToString(value);
+      if (named !== undefined && text !== undefined) offer(fields, { name, named, text });
+      else if (!isObject(value)) {
+        if (value !== null) ignore(name);
+      } else if (named?.column === "key") collectKey(value, { name, named, text: "" }, fields);
+      else if (nestedParameterNames.test(name)) collect(value, fields);
+      else ignore(name);
     }
   }
 
@@ -50,36 +103,49 @@ export function createObjectReader(): {
     get columns() {
       return [...usedNames].map(([column, name]) => ({ column, name }));
     },
+    get remarks() {
+      return [
+        ...(ignored.size === 0 ? [] : [`ignored properties: ${[...ignored].join(", ")}`]),
+        ...(guessedKey === undefined
+          ? []
+          : [`the partition key is assumed to be ${guessedKey}; pass the key schema with --table`]),
+      ];
+    },
     read(line, object) {
       const fields = new Map<Column, MatchedField>();
       collect(object, fields);
       for (const [column, { name }] of fields)
         if (!usedNames.has(column)) usedNames.set(column, name);
-      const unit = fields.get("time")?.named.unit;
-      return parseLogEntry(line, (column) => fields.get(column)?.text, unit, formats);
+      const timeUnit = fields.get("time")?.named.unit ?? unit;
+      return parseLogEntry(line, (column) => fields.get(column)?.text, timeUnit, formats);
     },
   };
 }
 
-const isObject = (value: unknown): value is object =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
+/**
+ * Splits a CloudTrail batch event into one event per item, which consume the same capacity. Returns
+ * any other object unchanged.
+ */
+export function splitBatchEvent(event: JsonObject): readonly JsonObject[] {
+  const { eventName, requestParameters } = event;
+  const isBatch = eventName === "BatchGetItem" || eventName === "BatchWriteItem";
+  if (!isBatch || !isObject(requestParameters)) return [event];
+  const events = asObjectArray(requestParameters.requestItems).flatMap(
+    ({ keys, operation = "GetItem", ...request }) =>
+      (Array.isArray(keys) ? keys : [request.key]).map((key: unknown) => ({
+        ...event,
+        eventName: operation,
+        requestParameters: { ...request, key },
+      })),
+  );
+  return events.length === 0 ? [event] : events;
+}
 
 const scalarToString = (value: unknown): string | undefined =>
   typeof value === "string" || typeof value === "number" || typeof value === "boolean"
     ? String(value)
     : undefined;
 
-/**
- * A key may be a full primary key, such as {"pk": "a", "sk": 7} or {"pk": {"S": "a"}}. The
- * partition key is then the attribute with a recognized key name, or otherwise the first attribute.
- */
-function extractPartitionKey(
-  value: unknown,
-  lookUpColumn: (name: string) => NamedColumn | undefined,
-): string | undefined {
-  if (!isObject(value)) return scalarToString(value);
-  const attributes = Object.entries(value);
-  const [, chosen] =
-    attributes.find(([name]) => lookUpColumn(name)?.column === "key") ?? attributes[0] ?? [];
-  return isObject(chosen) ? scalarToString(Object.values(chosen)[0]) : scalarToString(chosen);
-}
+/** Accepts a plain value or one in DynamoDB JSON, such as {"S": "a"}. */
+const attributeToString = (value: unknown): string | undefined =>
+  scalarToString(isObject(value) ? Object.values(value)[0] : value);

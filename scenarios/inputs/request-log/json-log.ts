@@ -2,9 +2,12 @@
 
 import { Tokenizer, TokenParser, TokenType } from "@streamparser/json";
 import type { RejectedLine } from "../../../sim/client/request-log/recorded-log.ts";
-import { createObjectReader } from "./json-entry.ts";
+import type { JsonObject } from "../parsing.ts";
+import { type LogTable, recognizeColumn } from "./columns.ts";
+import { createObjectReader, splitBatchEvent } from "./json-entry.ts";
 import type { LogEntry } from "./log-entry.ts";
 import type { ParsedLog } from "./parsed-log.ts";
+import { inferSerialDates } from "./serial-dates.ts";
 
 type Entries = Generator<LogEntry | RejectedLine>;
 type Reader = ReturnType<typeof createObjectReader>;
@@ -23,16 +26,55 @@ const wrapperPattern =
 
 export const isDocument = (sample: readonly string[]): boolean => /^\s*[[{]/.test(sample[0]!);
 
-export function readJsonLines(batches: Iterable<readonly string[]>): ParsedLog {
-  const reader = createObjectReader();
+export const readJsonLines = (
+  batches: Iterable<readonly string[]>,
+  sample: readonly string[] = [],
+  table: LogTable = {},
+): ParsedLog => createJsonLog("jsonl", sample, table, (reader) => parseLines(batches, reader));
+
+function createJsonLog(
+  format: "json" | "jsonl",
+  sample: readonly string[],
+  table: LogTable,
+  parse: (reader: Reader) => Entries,
+): ParsedLog {
+  const { unit, remarks } = inferSerialDates(listNumericTimes(sample));
+  const reader = createObjectReader({ table, unit });
   return {
-    format: "jsonl",
+    format,
     get columns() {
       return reader.columns;
     },
-    remarks: [],
-    entries: parseLines(batches, reader),
+    get remarks() {
+      return [...remarks, ...reader.remarks];
+    },
+    entries: parse(reader),
   };
+}
+
+/** Lists the first times without a unit. The sample may end in the middle of a document. */
+const listNumericTimes = (sample: readonly string[]): readonly string[] =>
+  [...sample.join("\n").slice(0, 20_000).matchAll(/"([\w@ ]+)"\s*:\s*"?([\d.]+)/g)].flatMap(
+    ([, name, value]) => {
+      const named = recognizeColumn(name!);
+      return named?.column === "time" && named.unit === undefined ? [value!] : [];
+    },
+  );
+
+/** Reads the requests of one JSON value. `getText` is called only for a rejected value. */
+function readValue(
+  reader: Reader,
+  line: number,
+  object: object | undefined,
+  getText: () => string,
+): readonly (LogEntry | RejectedLine)[] {
+  const entries =
+    object === undefined
+      ? ["not a JSON object"]
+      : splitBatchEvent(object as JsonObject).map((event) => reader.read(line, event));
+  return entries.map((entry) =>
+    typeof entry === "string" ? { line, text: getText().slice(0, 80), why: entry } : entry,
+  );
 }
 
 function* parseLines(batches: Iterable<readonly string[]>, reader: Reader): Entries {
@@ -42,9 +84,7 @@ function* parseLines(batches: Iterable<readonly string[]>, reader: Reader): Entr
       line += 1;
       // Skip lines that hold only brackets and commas, as in an array with one entry per line.
       if (/^[\s[\],]*$/.test(text)) continue;
-      const object = tryParseObject(text);
-      const entry = object === undefined ? "not a JSON object" : reader.read(line, object);
-      yield typeof entry === "string" ? { line, text: text.slice(0, 80), why: entry } : entry;
+      yield* readValue(reader, line, tryParseObject(text), () => text);
     }
   }
 }
@@ -79,17 +119,14 @@ class ExactTokenizer extends Tokenizer {
  * Reads a log that consists of one or more multi-line JSON documents. The entries are the objects
  * in a document's list, or the documents themselves if they have no list.
  */
-export function readJsonDocument(sample: readonly string[], chunks: Iterable<string>): ParsedLog {
-  const reader = createObjectReader();
-  return {
-    format: "json",
-    get columns() {
-      return reader.columns;
-    },
-    remarks: [],
-    entries: parseDocument(chunks, detectEntryPath(sample.join("\n")), reader),
-  };
-}
+export const readJsonDocument = (
+  sample: readonly string[],
+  chunks: Iterable<string>,
+  table: LogTable = {},
+): ParsedLog =>
+  createJsonLog("json", sample, table, (reader) =>
+    parseDocument(chunks, detectEntryPath(sample.join("\n")), reader),
+  );
 
 function detectEntryPath(start: string): string {
   if (start.trimStart().startsWith("[")) return "$.*";
@@ -111,11 +148,8 @@ function* parseDocument(chunks: Iterable<string>, path: string, reader: Reader):
   };
   parser.onValue = ({ value }) => {
     const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
-    const entry = isObject ? reader.read(objectStartLine, value) : "not a JSON object";
-    const text = typeof entry === "string" ? JSON.stringify(value).slice(0, 80) : "";
-    parsedEntries.push(
-      typeof entry === "string" ? { line: objectStartLine, text, why: entry } : entry,
-    );
+    const object = isObject ? value : undefined;
+    parsedEntries.push(...readValue(reader, objectStartLine, object, () => JSON.stringify(value)));
   };
   for (const piece of chunks) {
     for (const part of piece.split(/(?<=\n)/)) {

@@ -15,6 +15,8 @@ export interface LogEntry {
   readonly time: number;
   readonly operation: RecordedOperation;
   readonly key: string;
+  readonly sort?: string;
+  readonly table?: string;
   /** Size of the item (key plus value). If the line has no size, this is the size of the key. */
   readonly bytes: number;
   readonly hasSize: boolean;
@@ -69,11 +71,12 @@ export function parseLogEntry(
   const operationText = fields("operation")?.trim() ?? "";
   if (operationText === "") return "the operation is missing";
   const operation = parseOperationName(operationText);
-  if (operation === undefined) return `unknown operation ${quote(operationText)}`;
+  if (operation === undefined) return describeUnknownOperation(operationText);
 
   const key = fields("key") ?? "";
   if (key.trim() === "") return "the key is empty";
-  const bytes = parseItemSize(fields, key, formats);
+  const sort = fields("sort") || undefined;
+  const bytes = parseItemSize(fields, key + (sort ?? ""), formats);
   if (typeof bytes === "string") return bytes;
   if (bytes > itemSizeLimit) return `expected an item of at most 400 KB, got ${bytes} bytes`;
   const timeToLive = parseSizeField(fields, "timeToLive", 0, formats);
@@ -84,8 +87,20 @@ export function parseLogEntry(
   }
   const client = fields("client")?.trim() || undefined;
   const hasSize = hasValue(fields("bytes")) || hasValue(fields("valueBytes"));
-  return { line, time, operation, key, bytes, hasSize, client, consistency };
+  const entry = { line, time, operation, key, bytes, hasSize, client, consistency };
+  // Requests may name their table by its ARN.
+  const table = fields("table")?.trim().replace(/^arn:.*?:table\//, "");
+  if (sort === undefined && !table) return entry;
+  return { ...entry, ...(sort !== undefined && { sort }), ...(table ? { table } : {}) };
 }
+
+const multiItemOperation =
+  /^(?:query|scan|transact(?:write|get)items|batch(?:write|get)item|(?:batch)?execute(?:statement|transaction))$/i;
+
+const describeUnknownOperation = (text: string): string =>
+  multiItemOperation.test(text)
+    ? `the operation ${quote(text)} cannot be replayed from a log; describe such a workload with --rate and --requests`
+    : `unknown operation ${quote(text)}`;
 
 function parseTimeField(
   fields: FieldLookup,
@@ -117,7 +132,7 @@ const expectedValues: Partial<Record<Column, string>> = {
 /** Common placeholders for a missing value. */
 const missingValue = /^(?:-|null|none|nan|n\/a|\\n)?$/i;
 
-const hasValue = (text: string | undefined): boolean =>
+export const hasValue = (text: string | undefined): boolean =>
   text !== undefined && !missingValue.test(text.trim());
 
 function parseSizeField(

@@ -7,8 +7,8 @@ import type { LogEntry } from "./log-entry.ts";
 import { operationNames } from "./log-entry.ts";
 
 /** The position of each field in a stored row. */
-const column = { time: 0, operation: 1, key: 2, bytes: 3, client: 4, consistency: 5, line: 6 };
-const columns = 7;
+const column = { time: 0, operation: 1, key: 2, bytes: 3, client: 4, consistency: 5, line: 6, sort: 7 };
+const columns = 8;
 
 const consistencies: readonly (Consistency | undefined)[] = [undefined, "strong", "eventual"];
 
@@ -23,6 +23,7 @@ export class LongLog {
   private readonly scratch: Scratch;
   private readonly keys = new NameTable("pieces");
   private readonly clients = new NameTable("pieces");
+  private readonly sorts = new NameTable("pieces");
   private rows: StoredNumbers;
   private latest = Number.NEGATIVE_INFINITY;
   private isInOrder = true;
@@ -39,9 +40,9 @@ export class LongLog {
         "the log has more than 20 million requests: split it or remove part of it",
       );
     }
-    const { time, operation, key, bytes, hasSize, client, consistency, line } = entry;
+    const { time, operation, key, bytes, hasSize, client, consistency, line, sort } = entry;
     // In the stored row, an entry without an explicit size has `-1 - bytes` as its size, and an
-    // entry without a client has -1 as its client.
+    // entry without a client or sort key has -1 in its place.
     if (time < this.latest) this.isInOrder = false;
     this.latest = time;
     this.rows.push([
@@ -52,6 +53,7 @@ export class LongLog {
       client === undefined ? -1 : this.clients.of(client),
       consistencies.indexOf(consistency),
       line,
+      sort === undefined ? -1 : this.sorts.of(sort),
     ]);
   }
 
@@ -59,13 +61,15 @@ export class LongLog {
   sorted(): readonly LogEntry[] {
     this.sortRows();
     const { rows } = this;
-    const [keys, clients] = [this.keys.names, this.clients.names];
+    const [keys, clients, sorts] = [this.keys.names, this.clients.names, this.sorts.names];
     return storedList({
       length: rows.length,
       at: (index): LogEntry => {
         const client = rows.at(index, column.client);
         const bytes = rows.at(index, column.bytes);
+        const sort = rows.at(index, column.sort);
         return {
+          ...(sort >= 0 && { sort: sorts[sort]! }),
           time: rows.at(index, column.time),
           operation: operationNames[rows.at(index, column.operation)]!,
           key: keys[rows.at(index, column.key)]!,
@@ -122,21 +126,24 @@ export class LongLog {
  * Builds the columns of a log whose entries are in external storage.
  *
  * @param hasGaps true if only some entries have a size
+ * @param start the time at which the recording starts
  */
 export function buildExternalColumns(
   entries: readonly LogEntry[],
   hasGaps: boolean,
   scratch: Scratch,
+  start = entries[0]?.time ?? 0,
 ) {
   const keys = new NameTable("own texts");
   const clients = new NameTable("own texts");
   let hasConsistency = false;
-  for (const { key, client, consistency } of entries) {
+  let hasSorts = false;
+  for (const { key, client, consistency, sort } of entries) {
+    if (sort !== undefined) hasSorts = true;
     keys.of(key);
     if (client !== undefined) clients.of(client);
     if (consistency !== undefined) hasConsistency = true;
   }
-  const start = entries[0]?.time ?? 0;
   const sizeOf = createItemSizeLookup(entries, hasGaps, (key) => keys.of(key));
   /** Caches the last entry, because its other columns are usually read next. */
   let latest: { readonly at: number; readonly entry: LogEntry } | undefined;
@@ -152,6 +159,7 @@ export function buildExternalColumns(
     times: column(({ time }) => time - start),
     operations: column(({ operation }) => operation),
     keys: column(({ key }) => keys.of(key)),
+    ...(hasSorts ? { sorts: column(({ sort = "" }) => sort) } : {}),
     bytes: column(sizeOf),
     clients: column(({ client }) => (client === undefined ? -1 : clients.of(client))),
     ...(hasConsistency ? { consistencies: column(({ consistency }) => consistency) } : {}),

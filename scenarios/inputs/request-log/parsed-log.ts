@@ -15,7 +15,7 @@ export interface ParsedLog {
    * all entries are read.
    */
   readonly columns: readonly ColumnMapping[];
-  /** Assumptions that the parser made, phrased to follow "FILE: ". */
+  /** Assumptions that the parser made, phrased to follow "FILE: ". Complete only after all entries are read. */
   readonly remarks: readonly string[];
   /** Can be iterated once, in file order. Only a few lines are in memory at a time. */
   readonly entries: Iterable<LogEntry | RejectedLine>;

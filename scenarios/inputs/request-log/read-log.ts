@@ -2,11 +2,13 @@ import type { RecordedLog, RejectedLine } from "../../../sim/client/request-log/
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { storedList } from "../../../sim/parts/stored-list.ts";
+import type { LogTable } from "./columns.ts";
 import { readEntries } from "./entries.ts";
 import { createItemSizeLookup } from "./item-sizes.ts";
 import type { LogEntry } from "./log-entry.ts";
 import { buildExternalColumns, LongLog } from "./long-log.ts";
 import { isRejected } from "./parsed-log.ts";
+import { createTableFilter } from "./table-filter.ts";
 import { findTimeOutliers } from "./time-outliers.ts";
 
 interface ReadLogOptions {
@@ -20,6 +22,15 @@ interface ReadLogOptions {
    * memory.
    */
   readonly scratch?: Scratch;
+  /** Selects the table's requests by its name, and their keys by its key schema. */
+  readonly table?: LogTable | undefined;
+  /** The size of items for which the log gives none. Defaults to the size of the key. */
+  readonly itemBytes?: number | undefined;
+  /**
+   * The length of the recording in µs, if the log's times count from its start. By default the
+   * recording lasts from the first request to the last.
+   */
+  readonly length?: number | undefined;
 }
 
 const maxListedRejections = 10_000;
@@ -41,18 +52,28 @@ function* withNewlines(lines: Iterable<string>): Generator<string> {
  * @throws RangeError if a required column is missing
  */
 export function readLogText(chunks: Iterable<string>, options: ReadLogOptions = {}): RecordedLog {
-  const { tolerance, scratch } = options;
-  const reading = readEntries(chunks);
+  const { tolerance, scratch, table = {}, itemBytes, length } = options;
+  const reading = readEntries(chunks, table);
   const rejected: RejectedLine[] = [];
   let rejectedCount = 0;
-  const clampTime = createTimeClamp(tolerance);
+  let clampTime = createTimeClamp(tolerance);
   let entries: LogEntry[] = [];
   let longLog: LongLog | undefined;
-  const sizes = { given: 0, missing: 0 };
+  let sizes = { given: 0, missing: 0 };
+  const filter = createTableFilter(table.name, () => {
+    entries = [];
+    longLog = undefined;
+    sizes = { given: 0, missing: 0 };
+    clampTime = createTimeClamp(tolerance);
+  });
   for (const parsed of reading.entries) {
     if (!isRejected(parsed)) {
-      sizes[parsed.hasSize ? "given" : "missing"] += 1;
-      (longLog ?? entries).push(clampTime(parsed));
+      const accepted = filter.accept(parsed);
+      if (accepted === undefined) continue;
+      const { hasSize } = accepted;
+      sizes[hasSize ? "given" : "missing"] += 1;
+      const sized = hasSize || itemBytes === undefined ? accepted : { ...accepted, bytes: itemBytes };
+      (longLog ?? entries).push(clampTime(sized));
       if (scratch === undefined || entries.length <= scratch.held) continue;
       longLog = new LongLog(scratch);
       for (const entry of entries) longLog.push(entry);
@@ -63,33 +84,58 @@ export function readLogText(chunks: Iterable<string>, options: ReadLogOptions = 
     }
   }
   const inOrder = longLog?.sorted() ?? sortByTime(entries);
-  const { length } = inOrder;
-  const outliers = findTimeOutliers(storedList({ length, at: (index) => inOrder[index]!.time }));
+  const times = storedList({ length: inOrder.length, at: (index) => inOrder[index]!.time });
+  const outliers = length === undefined ? findTimeOutliers(times) : [];
   const isOutlier = (at: number) => outliers.some(({ from, below }) => at >= from && at < below);
   for (const { from, below, why } of outliers) {
     rejectedCount += below - from;
     rejected.push(...inOrder.slice(from, below).map(({ line }) => ({ line, text: "", why })));
   }
   rejected.sort((a, b) => a.line - b.line);
-  const { format, columns, remarks } = reading;
+  const { format, columns } = reading;
   // True if some entries have a size and others do not.
   const hasGaps = sizes.given > 0 && sizes.missing > 0;
   const validEntries = outliers.length === 0 ? inOrder : inOrder.filter((_, at) => !isOutlier(at));
+  const start = length === undefined ? (validEntries[0]?.time ?? 0) : 0;
+  const built =
+    longLog === undefined || scratch === undefined
+      ? buildColumns(validEntries, hasGaps, start)
+      : buildExternalColumns(validEntries, hasGaps, scratch, start);
+  const timeToLive = columns.find(({ column }) => column === "timeToLive");
   return {
     format,
-    ...(longLog === undefined || scratch === undefined
-      ? buildColumns(validEntries, hasGaps)
-      : buildExternalColumns(validEntries, hasGaps, scratch)),
+    ...built,
+    ...(length !== undefined && { length }),
     rejected: rejected.slice(0, maxListedRejections),
     rejectedCount,
     columns,
-    remarks: hasGaps ? [...remarks, formatMissingSizeRemark(sizes.missing)] : remarks,
+    remarks: [
+      ...reading.remarks,
+      ...filter.finish(),
+      ...(timeToLive ? [`ignored the column ${timeToLive.name}: replayed items do not expire`] : []),
+      ...describeSortKeyMismatch(table, built.sorts !== undefined),
+      ...describeMissingSizes(sizes, itemBytes),
+    ],
   };
 }
 
-const formatMissingSizeRemark = (count: number): string =>
-  `${count} of the requests ${count === 1 ? "has" : "have"} no size, so the item size is taken from ` +
-  "another request for the same key, or else from the size of the key";
+function describeSortKeyMismatch(table: LogTable, hasSorts: boolean): readonly string[] {
+  if (table.partitionKey === undefined || hasSorts === (table.sortKey !== undefined)) return [];
+  return hasSorts
+    ? ["the log has sort keys although the table has none; each one was replayed as its own item"]
+    : [`the log lacks the sort key ${table.sortKey}, so each partition key has one item`];
+}
+
+function describeMissingSizes(
+  { given, missing }: { readonly given: number; readonly missing: number },
+  itemBytes: number | undefined,
+): readonly string[] {
+  if (given === 0 || missing === 0) return [];
+  const fallback = itemBytes === undefined ? "from the size of the key" : `it is ${itemBytes} bytes`;
+  return [
+    `${missing} of the requests ${missing === 1 ? "has" : "have"} no size, so the item size is taken from another request for the same key, or else ${fallback}`,
+  ];
+}
 
 /** Sorts entries by time. Entries with equal times keep their order. */
 function sortByTime(entries: readonly LogEntry[]): readonly LogEntry[] {
@@ -112,16 +158,17 @@ function createTimeClamp(tolerance = 0): (entry: LogEntry) => LogEntry {
 
 type Columns = Omit<RecordedLog, "format" | "calls" | "rejected" | "rejectedCount">;
 
-function buildColumns(entries: readonly LogEntry[], hasGaps: boolean): Columns {
+function buildColumns(entries: readonly LogEntry[], hasGaps: boolean, start: number): Columns {
   const keys = createNameIndex();
   const sizeOf = createItemSizeLookup(entries, hasGaps, keys.numberOf);
   const clients = createNameIndex();
-  const start = entries[0]?.time ?? 0;
+  const hasSorts = entries.some(({ sort }) => sort !== undefined);
   const hasConsistency = entries.some(({ consistency }) => consistency !== undefined);
   return {
     times: entries.map(({ time }) => time - start),
     operations: entries.map(({ operation }) => operation),
     keys: entries.map(({ key }) => keys.numberOf(key)),
+    ...(hasSorts ? { sorts: entries.map(({ sort = "" }) => sort) } : {}),
     bytes: entries.map(sizeOf),
     clients: entries.map(({ client }) => (client === undefined ? -1 : clients.numberOf(client))),
     ...(hasConsistency ? { consistencies: entries.map(({ consistency }) => consistency) } : {}),

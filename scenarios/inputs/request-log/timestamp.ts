@@ -1,13 +1,16 @@
 /** Parses the timestamps of request logs to whole µs since the log's time origin. */
 
-export type TimeUnit = "s" | "ms" | "us" | "ns";
+/** "days" is a spreadsheet's serial date. */
+export type TimeUnit = "s" | "ms" | "us" | "ns" | "days";
 
-const microsPerUnit: Readonly<Record<TimeUnit, number>> = {
+const microsPerUnit: Readonly<Record<Exclude<TimeUnit, "days">, number>> = {
   s: 1_000_000,
   ms: 1_000,
   us: 1,
   ns: 0.001,
 };
+
+const serialDateOf1970 = 25_569;
 
 const numberPattern = /^\d+(?:\.\d+)?(?:e[+-]?\d+)?$/i;
 
@@ -19,7 +22,10 @@ const numberPattern = /^\d+(?:\.\d+)?(?:e[+-]?\d+)?$/i;
 export function parseTimestamp(text: string, unit: TimeUnit | undefined): number | undefined {
   if (!numberPattern.test(text)) return parseDateTime(text);
   const value = Number(text);
-  const micros = Math.round(value * microsPerUnit[unit ?? inferUnit(value)]);
+  const micros =
+    unit === "days"
+      ? Math.round((value - serialDateOf1970) * 86_400_000) * 1_000
+      : Math.round(value * microsPerUnit[unit ?? inferUnit(value)]);
   return Number.isSafeInteger(micros) ? micros : undefined;
 }
 
@@ -27,7 +33,7 @@ export function parseTimestamp(text: string, unit: TimeUnit | undefined): number
  * Infers the unit from the magnitude: 10^11 s after 1970 is the year 5138, while 10^11 ms is 1973,
  * and likewise for smaller units.
  */
-function inferUnit(value: number): TimeUnit {
+function inferUnit(value: number): keyof typeof microsPerUnit {
   if (value < 1e11) return "s";
   if (value < 1e14) return "ms";
   return value < 1e17 ? "us" : "ns";

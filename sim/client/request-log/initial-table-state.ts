@@ -1,6 +1,6 @@
 import type { Stored } from "../../kernel/system.ts";
 import { readUnits, writeUnits } from "../../parts/capacity-units.ts";
-import { sortKeyBytes } from "../item-key.ts";
+import { sortKeyBytes, toItemKey } from "../item-key.ts";
 import { attributeBytes, drawInitialAttributes } from "../workload/attributes.ts";
 import { listKnownKeys } from "../workload/keys.ts";
 import { isGeneratedSortKey } from "../workload/sort-keys.ts";
@@ -35,16 +35,18 @@ function listLoggedItems(workload: RecordedWorkload): readonly Stored[] {
   // A log of explicit calls was recorded from another workload (`original`), so use its items.
   if (log.calls !== undefined) return listPreloadedItems(workload.original);
   const { table } = workload;
-  const visited = new Set<number>();
+  const visited = new Set<number | string>();
   const stored: Stored[] = [];
   log.keys.forEach((key, entry) => {
-    if (visited.has(key)) return;
-    visited.add(key);
+    const sort = log.sorts?.[entry];
+    const item = sort === undefined ? key : `${key}/${sort}`;
+    if (visited.has(item)) return;
+    visited.add(item);
     const operation = log.operations[entry];
     const bytes = log.bytes[entry] ?? 0;
     if (operation === "put" || operation === "put-if-absent" || bytes === 0) return;
     const name = log.keyNames[key]!;
-    stored.push({ key: name, value: 0, bytes, ...(table === undefined ? {} : { table }) });
+    stored.push({ ...toItemKey({ key: name, sort, table }), value: 0, bytes });
   });
   return stored;
 }
@@ -93,7 +95,7 @@ function withAttributes(item: Stored, { attributes = [] }: DrawnWorkload): Store
  * minute at its original speed, because the table has served that traffic before.
  */
 export function computePreviousPeak({ arrivals: { log }, reads }: RecordedWorkload): Units {
-  const logSeconds = (log.times.at(-1) ?? 0) / 1e6;
+  const logSeconds = (log.length ?? log.times.at(-1) ?? 0) / 1e6;
   const windowSeconds = Math.min(60, Math.max(1, Math.ceil(logSeconds)));
   const peak: Units = { read: 0, write: 0 };
   let current: Units = { read: 0, write: 0 };

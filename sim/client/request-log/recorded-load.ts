@@ -101,7 +101,7 @@ export function entryToCall(workload: RecordedWorkload, entry: number, u32: () =
     );
   }
   const bytes = log.bytes[entry] ?? 0;
-  const item = toItemKey({ key, table: workload.table });
+  const item = toItemKey({ key, sort: log.sorts?.[entry], table: workload.table });
   switch (operation) {
     case "get": {
       const consistency = log.consistencies?.[entry] ?? drawReadConsistency(workload.reads, u32);

@@ -5,11 +5,18 @@ import type { Consistency } from "../operation.ts";
 /** A request log in columnar form. Entry i is at index i of each array. */
 export interface RecordedLog {
   readonly format: LogFormat;
-  /** Microseconds since the first entry, in nondecreasing order. */
+  /** Microseconds since the start of the recording, in nondecreasing order. */
   readonly times: readonly number[];
+  /**
+   * The length of the recording in µs, including idle time at both ends. If it is absent, the
+   * recording lasts from the first entry to the last.
+   */
+  readonly length?: number;
   readonly operations: readonly RecordedOperation[];
   /** Indexes into `keyNames`. */
   readonly keys: readonly number[];
+  /** The sort key of each entry. Absent if no entry has one. */
+  readonly sorts?: readonly string[];
   /** Size of the item (key plus value). */
   readonly bytes: readonly number[];
   /** Recorded clients, numbered in order of first appearance. -1 if the entry has no client. */
@@ -18,7 +25,7 @@ export interface RecordedLog {
   readonly consistencies?: readonly (Consistency | undefined)[];
   /** For generated logs, the full call of each entry, which the columns cannot express. */
   readonly calls?: readonly AnyCall[];
-  /** The distinct keys, in order of first appearance. */
+  /** The distinct partition keys, in order of first appearance. */
   readonly keyNames: readonly string[];
   /**
    * The external storage that backs the columns, if they are not in memory. They are read in the
@@ -71,6 +78,8 @@ export type Column =
   | "date"
   | "operation"
   | "key"
+  | "sort"
+  | "table"
   /** Size of the item (key plus value). */
   | "bytes"
   | "keyBytes"

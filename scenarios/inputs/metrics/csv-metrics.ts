@@ -1,0 +1,198 @@
+/**
+ * Reads a table of metrics, such as the CloudWatch console's CSV export. It has one column of
+ * timestamps and one column per series. In the header rows, the timestamp column holds the name of
+ * the row, such as "Label", "Statistic" or "Period".
+ */
+
+import { matchColumns } from "../request-log/columns.ts";
+import { readTableRows, splitIntoCells, type TableRow } from "../request-log/csv-cells.ts";
+import { hasValue } from "../request-log/log-entry.ts";
+import { isSerialDate } from "../request-log/serial-dates.ts";
+import { createTimeReader } from "../request-log/time-reader.ts";
+import {
+  type DataPoint,
+  describeSeries,
+  findDemandMetric,
+  parsePeriod,
+  type SeriesDescription,
+  type SeriesFile,
+} from "./metric-series.ts";
+import { inferDecimalMark, parseMetricValue } from "./metric-value.ts";
+
+interface Row extends TableRow {
+  readonly cells: readonly string[];
+}
+
+const normalize = (name = ""): string => name.toLowerCase().replace(/[^a-z]/g, "");
+
+const labelRowNames = ["fulllabel", "label", "metricname", "metric"];
+const knownRowNames = new Set([
+  ...labelRowNames,
+  ...["statistic", "stat", "period", "tablename", "globalsecondaryindexname", "dimensions"],
+  ...["id", "statuscode", "messages", "namespace", "unit", "region", "accountid"],
+]);
+
+/** @throws RangeError if the table has no header, or a timestamp cannot be read */
+export function readCsvMetrics(text: string): SeriesFile {
+  const lines = text.replace(/^\uFEFF/, "").split(/\r\n?|\n/);
+  const { separator, labels, labelLine } = findLabelRow(lines.slice(0, 50));
+  const rows = [...readTableRows([lines], separator, labels.length)]
+    .map(requireCells)
+    .filter(({ cells }) => cells.some((cell) => cell !== ""));
+  const { timeColumn, dateColumn } = findTimeColumns(labels, rows, labelLine);
+  const getTimeText = ({ cells }: Row): string =>
+    dateColumn === undefined
+      ? (cells[timeColumn] ?? "")
+      : `${cells[dateColumn]} ${cells[timeColumn]}`;
+  const isData = (row: Row): boolean => row.line > labelLine && looksLikeTime(getTimeText(row));
+  const data = rows.filter(isData);
+  const header = rows.filter(({ line }) => line < (data[0]?.line ?? Number.POSITIVE_INFINITY));
+  const headerTexts = new Set(header.map((row) => row.text));
+  const isKnown = ({ line, cells }: Row): boolean =>
+    line === labelLine || knownRowNames.has(normalize(cells[timeColumn]));
+  const skipped = [
+    ...header.filter((row) => !isKnown(row)),
+    // Concatenated exports repeat their header.
+    ...rows.slice(header.length).filter((row) => !isData(row) && !headerTexts.has(row.text)),
+  ];
+  const changed = skipped.find((row) => row.line > (data[0]?.line ?? 0) && isKnown(row));
+  if (changed !== undefined) {
+    throw new RangeError(
+      `line ${changed.line} starts a different header: expected one header, with one column per metric`,
+    );
+  }
+  const tooWide = data.find(({ cells }) => cells.slice(labels.length).some((cell) => cell !== ""));
+  if (tooWide !== undefined) {
+    throw new RangeError(
+      `in line ${tooWide.line}, expected ${labels.length} columns, as in the header, got ${tooWide.cells.length}`,
+    );
+  }
+  const times = parseTimes(data, data.map(getTimeText), separator);
+  const columns = [...labels.keys()].filter((at) => at !== timeColumn && at !== dateColumn);
+  const described = columns.map((at) => describeColumn(header, labels[at]!, at, timeColumn));
+  const demandColumns = columns.filter((_, at) => described[at]!.metric !== undefined);
+  const mark = inferDecimalMark(listCells(data, demandColumns));
+
+  function readColumn(column: number): readonly DataPoint[] {
+    const points: DataPoint[] = [];
+    data.forEach(({ line, cells }, at) => {
+      const cell = cells[column];
+      if (!hasValue(cell)) return;
+      const units = parseMetricValue(cell!, mark, separator === ";");
+      if (typeof units === "string") throw new RangeError(`in line ${line}, ${units}`);
+      points.push({ time: times[at]!, units });
+    });
+    return points;
+  }
+
+  const isPartial = header.some(({ cells }) => cells.includes("PartialData"));
+  return {
+    series: columns
+      .map((column, at) => ({ ...described[at]!, readPoints: () => readColumn(column) }))
+      .filter((_, at) => labels[columns[at]!] !== "" || data.some(({ cells }) => cells[columns[at]!])),
+    remarks: [
+      ...skipped
+        .slice(0, 5)
+        .map(({ line, text }) => `line ${line} has no timestamp and was ignored: ${text.slice(0, 60)}`),
+      ...(skipped.length > 5 ? [`${skipped.length - 5} more such lines were ignored`] : []),
+      ...(isPartial ? ["CloudWatch marked this data as incomplete, so demand may be missing"] : []),
+    ],
+  };
+}
+
+function requireCells(row: TableRow): Row {
+  if (row.cells !== undefined) return row as Row;
+  throw new RangeError(`in line ${row.line}, a quoted field is not closed`);
+}
+
+function* listCells(rows: readonly Row[], columns: readonly number[]): Generator<string> {
+  for (const { cells } of rows) {
+    for (const column of columns) {
+      const cell = cells[column] ?? "";
+      if (cell.includes(".") || cell.includes(",")) yield cell;
+    }
+  }
+}
+
+/** True also for a malformed timestamp, which must be reported as such. */
+const looksLikeTime = (text: string): boolean => /^\d|^(?:jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec|mon|tue|wed|thu|fri|sat|sun).*\d:\d\d/i.test(text);
+
+/** Finds the first row that names a metric beside another cell, and the separator that shows it. */
+function findLabelRow(sample: readonly string[]) {
+  for (const [at, line] of sample.entries()) {
+    if (findDemandMetric(line) === undefined || line.startsWith("#")) continue;
+    for (const separator of ["\t", ";", "|", ","]) {
+      const labels = splitIntoCells([line], separator)[0] ?? [];
+      if (labels.filter((cell) => cell !== "").length < 2) continue;
+      if (!labels.some((cell) => /^\d.*\d:\d\d/.test(cell))) {
+        return { separator, labels, labelLine: at + 1 };
+      }
+    }
+  }
+  throw new RangeError(
+    "expected a header with a timestamp column and one column per metric, such as Timestamp,ConsumedWriteCapacityUnits",
+  );
+}
+
+function findTimeColumns(labels: readonly string[], rows: readonly Row[], labelLine: number) {
+  const named = matchColumns(labels);
+  const rowNames = labels.findIndex((label) => knownRowNames.has(normalize(label)));
+  const sample = rows.filter(({ line }) => line > labelLine).slice(0, 30);
+  const others = [...labels.keys()].filter((at) => findDemandMetric(labels[at]!) === undefined);
+  const findColumn = (pattern: RegExp): number | undefined =>
+    others.find((at) => sample.some(({ cells }) => pattern.test(cells[at] ?? "")));
+  const timeColumn =
+    named.get("time")?.at ??
+    findColumn(/\d:\d\d/) ??
+    (rowNames < 0 ? findColumn(/^\d/) : rowNames);
+  if (timeColumn === undefined) throw new RangeError("it has no timestamp column");
+  const hasTimeOfDay = sample.some(({ cells }) => /^\d\d?:\d\d/.test(cells[timeColumn] ?? ""));
+  return { timeColumn, dateColumn: hasTimeOfDay ? named.get("date")?.at : undefined };
+}
+
+const minute = 60_000_000;
+
+function parseTimes(rows: readonly Row[], texts: readonly string[], separator: string): number[] {
+  // Whole numbers that are a minute or more apart count seconds.
+  const areSerialDates =
+    texts.every(isSerialDate) &&
+    !texts.every((text) => /^\d+$/.test(text) && (Number(text) - Number(texts[0])) % 60 === 0);
+  const parseTime = createTimeReader(separator === ";", texts);
+  return texts.map((text, at) => {
+    // Daily data points have a date but no time.
+    const full = /^\d+[-/.]\d+[-/.]\d+$/.test(text) ? `${text} 00:00` : text;
+    const time = parseTime(full, areSerialDates ? "days" : undefined);
+    if (typeof time === "string") throw new RangeError(`in line ${rows[at]!.line}, ${time}`);
+    // DynamoDB reports whole minutes, which the few digits of a serial date only approximate.
+    return areSerialDates ? Math.round(time / minute) * minute : time;
+  });
+}
+
+function describeColumn(
+  header: readonly Row[],
+  label: string,
+  column: number,
+  timeColumn: number,
+): SeriesDescription {
+  const findCell = (...names: readonly string[]): string | undefined =>
+    header.find(({ cells }) => names.includes(normalize(cells[timeColumn])) && cells[column])
+      ?.cells[column];
+  const all = [label, ...[...labelRowNames, "dimensions"].map((name) => findCell(name))]
+    .filter((text) => text !== undefined)
+    .map(describeSeries);
+  const pick = <Name extends keyof SeriesDescription>(name: Name) =>
+    all.find((each) => each[name] !== undefined)?.[name];
+  const metric = pick("metric");
+  const period = metric === undefined ? undefined : findCell("period");
+  return {
+    label: label || `column ${column + 1}`,
+    metric,
+    statistic: all.some(({ statistic }) => statistic === "rate")
+      ? "rate"
+      : (findCell("statistic", "stat") ?? pick("statistic")),
+    period: period === undefined ? pick("period") : parsePeriod(period),
+    table: findCell("tablename") ?? pick("table"),
+    index: findCell("globalsecondaryindexname") ?? pick("index"),
+    qualifiers: [...new Set(all.flatMap(({ qualifiers }) => qualifiers))],
+  };
+}

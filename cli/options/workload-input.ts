@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
-import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
+import { bytesText } from "../../properties/number-text.ts";
+import { averageItemBytes, type DescribedTable } from "../../scenarios/engine/described-table.ts";
 import { detectFileKind, type FileKind } from "../../scenarios/inputs/file-kind.ts";
 import { metricsAsLog } from "../../scenarios/inputs/metrics/metrics-as-log.ts";
 import {
@@ -17,8 +18,6 @@ import {
 import type { ColumnMapping, RecordedLog } from "../../sim/client/request-log/recorded-log.ts";
 import { presets } from "../../sim/client/workload/presets.ts";
 import { recorded, type Workload } from "../../sim/client/workload/workload.ts";
-import { itemSizeLimit } from "../../sim/parts/item-size.ts";
-import { bytesText } from "../../properties/number-text.ts";
 import { didYouMean } from "../../sim/parts/nearest.ts";
 import type { Io } from "../io.ts";
 import { readInDetectedMode } from "../reading/text-file.ts";
@@ -82,13 +81,14 @@ export function chooseWorkload(
   if (!("metrics" in input)) return input;
   const { metrics, source } = input;
   const log = withFileErrors(from, () => {
-    const { keys, itemBytes = getMeanItemSize(table), ...unused } = parseLoad(flags);
+    const { keys, itemBytes = averageItemBytes(table ?? {}), ...unused } = parseLoad(flags);
     const { pieces, remark, length } = metricsAsLog(metrics, { keys, itemBytes });
     rejectLongLog(length, from, scale);
     const converted = readLogText(pieces, { scratch: scratchFile(), length });
     if (converted.times.length === 0) throw new RangeError("its metrics imply no requests");
     const ignored = Object.keys(unused).map(toFlagName).join(", ");
-    const flagRemarks = ignored === "" ? [] : [`ignored ${ignored}: the metrics define the requests`];
+    const flagRemarks =
+      ignored === "" ? [] : [`ignored ${ignored}: the metrics define the requests`];
     return { ...converted, remarks: [...(metrics.remarks ?? []), remark, ...flagRemarks] };
   });
   return toWorkloadInput(log, source);
@@ -205,7 +205,7 @@ function readContent(
   const { itemBytes: _, ...otherFlags } = flags;
   rejectWorkloadFlags(otherFlags, `${from} defines its own requests`);
   const givenBytes = parseLoad(flags).itemBytes;
-  const itemBytes = givenBytes ?? getMeanItemSize(table);
+  const itemBytes = givenBytes ?? averageItemBytes(table ?? {});
   let kind: FileKind | undefined;
   const rejectOtherKind = (): void => {
     // The log reader reports its own errors for the types of file that `--workload` accepts.
@@ -232,10 +232,6 @@ function readContent(
     if (error instanceof RangeError) rejectOtherKind();
     throw error;
   }
-}
-
-function getMeanItemSize({ bytes, itemCount }: Partial<DescribedTable> = {}): number | undefined {
-  return bytes && itemCount ? Math.min(Math.ceil(bytes / itemCount), itemSizeLimit) : undefined;
 }
 
 function describeAssumedSize(bytes: number | undefined, isGiven: boolean): string {

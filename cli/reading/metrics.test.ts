@@ -88,6 +88,6 @@ test("a run replays the requests derived from metrics, over the configured keys 
   t.is(other.code, 254);
   t.is(
     other.err,
-    "quorate: --keys can be combined with --workload only for CloudWatch metrics; log.csv defines its own keys and item sizes\n",
+    "quorate: --keys can be combined with --workload only for CloudWatch metrics; log.csv defines its own requests\n",
   );
 });

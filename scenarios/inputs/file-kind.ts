@@ -23,10 +23,7 @@ const kinds: readonly (readonly [mark: RegExp, kind: FileKind])[] = [
   [/"eventSource"\s*:\s*"[\w.-]+\.amazonaws\.com"/, { is: "a CloudTrail log", ...metrics }],
   [
     /^\s*(?:resource|data|provider|terraform|module|variable|locals|output)\s*(?:"[^"]*"\s*){0,2}\{/m,
-    {
-      is: "Terraform source code (HCL)",
-      instead: "its plan, as printed by `terraform show -json PLAN`, passed with --table",
-    },
+    { is: "Terraform source code (HCL)", ...table },
   ],
   [/AWSTemplateFormatVersion|AWS::[A-Z]\w+::/, { is: "a CloudFormation template", ...table }],
   [/"terraform_version"|"planned_values"/, { is: "a Terraform plan or state", ...table }],

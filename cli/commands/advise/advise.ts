@@ -89,7 +89,8 @@ async function readAdviceRequest(
     asked,
     seedFrom: "given",
     seeds: undefined,
-    input: workload && chooseWorkload(io, workload.from, workload.scale, load, asked.table?.described),
+    input:
+      workload && chooseWorkload(io, workload.from, workload.scale, load, asked.table?.described),
     flags: outputFlags,
   };
 }

@@ -89,11 +89,15 @@ export function readCsvMetrics(text: string): SeriesFile {
   return {
     series: columns
       .map((column, at) => ({ ...described[at]!, readPoints: () => readColumn(column) }))
-      .filter((_, at) => labels[columns[at]!] !== "" || data.some(({ cells }) => cells[columns[at]!])),
+      .filter(
+        (_, at) => labels[columns[at]!] !== "" || data.some(({ cells }) => cells[columns[at]!]),
+      ),
     remarks: [
       ...skipped
         .slice(0, 5)
-        .map(({ line, text }) => `line ${line} has no timestamp and was ignored: ${text.slice(0, 60)}`),
+        .map(
+          ({ line, text }) => `line ${line} has no timestamp and was ignored: ${text.slice(0, 60)}`,
+        ),
       ...(skipped.length > 5 ? [`${skipped.length - 5} more such lines were ignored`] : []),
       ...(isPartial ? ["CloudWatch marked this data as incomplete, so demand may be missing"] : []),
     ],
@@ -115,7 +119,10 @@ function* listCells(rows: readonly Row[], columns: readonly number[]): Generator
 }
 
 /** True also for a malformed timestamp, which must be reported as such. */
-const looksLikeTime = (text: string): boolean => /^\d|^(?:jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec|mon|tue|wed|thu|fri|sat|sun).*\d:\d\d/i.test(text);
+const looksLikeTime = (text: string): boolean =>
+  /^\d|^(?:jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec|mon|tue|wed|thu|fri|sat|sun).*\d:\d\d/i.test(
+    text,
+  );
 
 /** Finds the first row that names a metric beside another cell, and the separator that shows it. */
 function findLabelRow(sample: readonly string[]) {
@@ -142,9 +149,7 @@ function findTimeColumns(labels: readonly string[], rows: readonly Row[], labelL
   const findColumn = (pattern: RegExp): number | undefined =>
     others.find((at) => sample.some(({ cells }) => pattern.test(cells[at] ?? "")));
   const timeColumn =
-    named.get("time")?.at ??
-    findColumn(/\d:\d\d/) ??
-    (rowNames < 0 ? findColumn(/^\d/) : rowNames);
+    named.get("time")?.at ?? findColumn(/\d:\d\d/) ?? (rowNames < 0 ? findColumn(/^\d/) : rowNames);
   if (timeColumn === undefined) throw new RangeError("it has no timestamp column");
   const hasTimeOfDay = sample.some(({ cells }) => /^\d\d?:\d\d/.test(cells[timeColumn] ?? ""));
   return { timeColumn, dateColumn: hasTimeOfDay ? named.get("date")?.at : undefined };

@@ -42,14 +42,16 @@ export interface SeriesFile {
   readonly remarks: readonly string[];
 }
 
-const metricPattern = /Consumed[ _-]?(?:Read|Write)[ _-]?Capacity[ _-]?Units|(?:Read|Write)[ _-]?Throttle[ _-]?Events/i;
+const metricPattern =
+  /Consumed[ _-]?(?:Read|Write)[ _-]?Capacity[ _-]?Units|(?:Read|Write)[ _-]?Throttle[ _-]?Events/i;
 
 export function findDemandMetric(text: string): DemandMetric | undefined {
   const name = metricPattern.exec(text)?.[0].replace(/[ _-]/g, "").toLowerCase();
   return demandMetrics.find((metric) => metric.toLowerCase() === name);
 }
 
-const statisticPattern = /^(?:sum|average|avg|mean|maximum|max|minimum|min|samplecount|(?:p|tm)\d[\d.]*)$/i;
+const statisticPattern =
+  /^(?:sum|average|avg|mean|maximum|max|minimum|min|samplecount|(?:p|tm)\d[\d.]*)$/i;
 const dimensionPattern = /\b(TableName|GlobalSecondaryIndexName)\s*[:=]\s*([\w.-]+)/gi;
 /** Metric math such as "m1/60" turns the sum of a period into a rate. */
 const ratePattern = /\/\s*(?:\d|PERIOD|s\b|sec)|per second/i;

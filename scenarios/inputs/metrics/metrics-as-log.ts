@@ -52,7 +52,10 @@ export function metricsAsLog(
       : "the keys from --keys";
   const throttled = [...(metrics.throttled?.read ?? []), ...(metrics.throttled?.write ?? [])];
   const events = throttled.reduce((all, { units }) => all + units, 0);
-  const source = events === 0 ? "its consumed capacity was" : `its consumed capacity and ${countOf(events, "throttle event")} were`;
+  const source =
+    events === 0
+      ? "its consumed capacity was"
+      : `its consumed capacity and ${countOf(events, "throttle event")} were`;
   const last = minutes.at(-1);
   return {
     length: last === undefined ? 0 : last.from + last.length - minutes[0]!.from,
@@ -69,7 +72,7 @@ export function metricsAsLog(
  * Infers the mean item size from the write request counts, if the file has them. Defaults to 1 KB,
  * or one write unit.
  */
-function inferItemSize({ write }: Metrics): number {
+export function inferItemSize({ write }: Metrics): number {
   const withRequestCounts = write.filter(({ requests = 0 }) => requests > 0);
   const units = withRequestCounts.reduce((sum, each) => sum + each.units, 0);
   const requests = withRequestCounts.reduce((sum, each) => sum + each.requests!, 0);

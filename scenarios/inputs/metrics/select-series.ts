@@ -26,11 +26,19 @@ export function selectSeries(all: readonly MetricSeries[], table: MetricsTable):
   );
   const indexNames = (table.indexes ?? []).map(({ name }) => name);
   const isOfIndex = ({ index, qualifiers }: MetricSeries): boolean =>
-    index !== undefined || qualifiers.some((word) => indexNames.includes(word) || /gsi|index/i.test(word) && word !== table.name);
+    index !== undefined ||
+    qualifiers.some(
+      (word) => indexNames.includes(word) || (/gsi|index/i.test(word) && word !== table.name),
+    );
   if (series.length > 0 && series.every(isOfIndex)) {
-    throw new RangeError(`it has only metrics of a GSI (${listSeries(series)}): expected the table's own`);
+    throw new RangeError(
+      `it has only metrics of a GSI (${listSeries(series)}): expected the table's own`,
+    );
   }
-  ignore(isOfIndex, "a GSI's writes are derived from the table's writes, and its reads are not included");
+  ignore(
+    isOfIndex,
+    "a GSI's writes are derived from the table's writes, and its reads are not included",
+  );
 
   const isNamed = (one: MetricSeries): boolean =>
     table.name !== undefined && (one.table === table.name || one.qualifiers.includes(table.name));

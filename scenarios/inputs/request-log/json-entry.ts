@@ -67,7 +67,8 @@ export function createObjectReader({ table = {}, unit }: ObjectReaderOptions = {
   /** Reads a full primary key, such as {"pk": "a", "sk": 7} or {"pk": {"S": "a"}}. */
   function collectKey(key: JsonObject, field: MatchedField, fields: Map<Column, MatchedField>) {
     const names = Object.keys(key);
-    const findNamed = (column: Column) => names.find((name) => lookUpColumn(name)?.column === column);
+    const findNamed = (column: Column) =>
+      names.find((name) => lookUpColumn(name)?.column === column);
     const declared = names.find((name) => name === table.partitionKey);
     const partition =
       declared ?? findNamed("key") ?? names.find((name) => name !== findNamed("sort"));

@@ -54,12 +54,15 @@ function createJsonLog(
 
 /** Lists the first times without a unit. The sample may end in the middle of a document. */
 const listNumericTimes = (sample: readonly string[]): readonly string[] =>
-  [...sample.join("\n").slice(0, 20_000).matchAll(/"([\w@ ]+)"\s*:\s*"?([\d.]+)/g)].flatMap(
-    ([, name, value]) => {
-      const named = recognizeColumn(name!);
-      return named?.column === "time" && named.unit === undefined ? [value!] : [];
-    },
-  );
+  [
+    ...sample
+      .join("\n")
+      .slice(0, 20_000)
+      .matchAll(/"([\w@ ]+)"\s*:\s*"?([\d.]+)/g),
+  ].flatMap(([, name, value]) => {
+    const named = recognizeColumn(name!);
+    return named?.column === "time" && named.unit === undefined ? [value!] : [];
+  });
 
 /** Reads the requests of one JSON value. `getText` is called only for a rejected value. */
 function readValue(

@@ -89,7 +89,9 @@ export function parseLogEntry(
   const hasSize = hasValue(fields("bytes")) || hasValue(fields("valueBytes"));
   const entry = { line, time, operation, key, bytes, hasSize, client, consistency };
   // Requests may name their table by its ARN.
-  const table = fields("table")?.trim().replace(/^arn:.*?:table\//, "");
+  const table = fields("table")
+    ?.trim()
+    .replace(/^arn:.*?:table\//, "");
   if (sort === undefined && !table) return entry;
   return { ...entry, ...(sort !== undefined && { sort }), ...(table ? { table } : {}) };
 }

@@ -7,7 +7,16 @@ import type { LogEntry } from "./log-entry.ts";
 import { operationNames } from "./log-entry.ts";
 
 /** The position of each field in a stored row. */
-const column = { time: 0, operation: 1, key: 2, bytes: 3, client: 4, consistency: 5, line: 6, sort: 7 };
+const column = {
+  time: 0,
+  operation: 1,
+  key: 2,
+  bytes: 3,
+  client: 4,
+  consistency: 5,
+  line: 6,
+  sort: 7,
+};
 const columns = 8;
 
 const consistencies: readonly (Consistency | undefined)[] = [undefined, "strong", "eventual"];

@@ -72,7 +72,8 @@ export function readLogText(chunks: Iterable<string>, options: ReadLogOptions = 
       if (accepted === undefined) continue;
       const { hasSize } = accepted;
       sizes[hasSize ? "given" : "missing"] += 1;
-      const sized = hasSize || itemBytes === undefined ? accepted : { ...accepted, bytes: itemBytes };
+      const sized =
+        hasSize || itemBytes === undefined ? accepted : { ...accepted, bytes: itemBytes };
       (longLog ?? entries).push(clampTime(sized));
       if (scratch === undefined || entries.length <= scratch.held) continue;
       longLog = new LongLog(scratch);
@@ -112,7 +113,9 @@ export function readLogText(chunks: Iterable<string>, options: ReadLogOptions = 
     remarks: [
       ...reading.remarks,
       ...filter.finish(),
-      ...(timeToLive ? [`ignored the column ${timeToLive.name}: replayed items do not expire`] : []),
+      ...(timeToLive
+        ? [`ignored the column ${timeToLive.name}: replayed items do not expire`]
+        : []),
       ...describeSortKeyMismatch(table, built.sorts !== undefined),
       ...describeMissingSizes(sizes, itemBytes),
     ],
@@ -131,7 +134,8 @@ function describeMissingSizes(
   itemBytes: number | undefined,
 ): readonly string[] {
   if (given === 0 || missing === 0) return [];
-  const fallback = itemBytes === undefined ? "from the size of the key" : `it is ${itemBytes} bytes`;
+  const fallback =
+    itemBytes === undefined ? "from the size of the key" : `it is ${itemBytes} bytes`;
   return [
     `${missing} of the requests ${missing === 1 ? "has" : "have"} no size, so the item size is taken from another request for the same key, or else ${fallback}`,
   ];

@@ -46,7 +46,9 @@ export function createTableFilter(
           : [`the log is of the table ${kept}, and was applied to ${wanted}`];
       }
       if (wanted === undefined) {
-        return [`all requests were sent to one table (${listCounts()}); pass --table to select one`];
+        return [
+          `all requests were sent to one table (${listCounts()}); pass --table to select one`,
+        ];
       }
       if (kept === wanted) return [`ignored ${listCounts(wanted)}: the table is ${wanted}`];
       throw new RangeError(`it has no requests to the table ${wanted}, only ${listCounts()}`);

@@ -55,7 +55,7 @@ function listLoggedItems(workload: RecordedWorkload): readonly Stored[] {
  * Default number of preloaded items. It is limited because each item takes memory on three
  * replicas.
  */
-const defaultItemCount = 20_000;
+export const defaultItemCount = 20_000;
 
 /** Returns the items that a generated workload requests most often, at the size that it writes. */
 function listHottestItems(workload: DrawnWorkload): readonly Stored[] {

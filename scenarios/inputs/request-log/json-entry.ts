@@ -9,6 +9,8 @@ interface MatchedField {
   readonly name: string;
   readonly named: NamedColumn;
   readonly text: string;
+  /** The attribute that was taken as the partition key without the key schema confirming it. */
+  readonly guess?: string;
 }
 
 /** Properties that hold a request's parameters in CloudTrail and SDK logs. */
@@ -71,9 +73,14 @@ export function createObjectReader({ table = {}, unit }: ObjectReaderOptions = {
       names.find((name) => lookUpColumn(name)?.column === column);
     const declared = names.find((name) => name === table.partitionKey);
     const partition =
-      declared ?? findNamed("key") ?? names.find((name) => name !== findNamed("sort"));
+      declared ?? findNamed("key") ?? names.find((name) => name !== findNamed("sort")) ?? names[0];
     if (partition === undefined) return;
-    offer(fields, { ...field, text: attributeToString(key[partition]) ?? "" });
+    const isGuess =
+      table.partitionKey === undefined
+        ? names.length > 1 && findNamed("sort") === undefined
+        : declared === undefined;
+    const partitionText = attributeToString(key[partition]) ?? "";
+    offer(fields, { ...field, text: partitionText, ...(isGuess && { guess: partition }) });
     // An `item` has more attributes than its key.
     const sort =
       findNamed("sort") ??
@@ -81,10 +88,9 @@ export function createObjectReader({ table = {}, unit }: ObjectReaderOptions = {
         ? names.find((name) => name !== partition)
         : undefined);
     const text = sort === undefined ? undefined : attributeToString(key[sort]);
-    if (text === undefined) return;
+    if (text === undefined || sort === partition) return;
     const named = { ...field.named, column: "sort" } as const;
     offer(fields, { name: `${field.name}.${sort}`, named, text });
-    if (declared === undefined && findNamed("sort") === undefined) guessedKey ??= partition;
   }
 
   function collect(object: object, fields: Map<Column, MatchedField>): void {
@@ -117,6 +123,9 @@ export function createObjectReader({ table = {}, unit }: ObjectReaderOptions = {
       collect(object, fields);
       for (const [column, { name }] of fields)
         if (!usedNames.has(column)) usedNames.set(column, name);
+      const tableName = fields.get("table")?.text ?? table.name;
+      if (table.name === undefined || tableName === table.name)
+        guessedKey ??= fields.get("key")?.guess;
       const timeUnit = fields.get("time")?.named.unit ?? unit;
       return parseLogEntry(line, (column) => fields.get(column)?.text, timeUnit, formats);
     },

@@ -3,7 +3,6 @@
  * title and description.
  */
 
-import { scaleLinear } from "d3-scale";
 import type { Span } from "../bins.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 
@@ -15,8 +14,13 @@ export const plotRight = 1084;
 /** Maps a time in µs to a horizontal coordinate. */
 type TimeScale = (instant: number) => number;
 
+/** Every page imports this module, so it avoids d3-scale, which is slow to load. */
 export function createTimeScale({ from, until }: Span): TimeScale {
-  return scaleLinear([from, until], [plotLeft, plotRight]).clamp(true);
+  return (instant) => {
+    const share =
+      until === from ? 0.5 : Math.max(0, Math.min(1, (instant - from) / (until - from)));
+    return plotLeft * (1 - share) + plotRight * share;
+  };
 }
 
 /** True if the interval overlaps `span`. */

@@ -17,7 +17,7 @@ ${bills.cases.map((bill) => markup`${several && markup`<h3>${bill.case}</h3>`}${
 `;
 }
 
-function renderBillTable(bill: CaseBill): Markup {
+export function renderBillTable(bill: CaseBill): Markup {
   const columns = billHeads.map(
     (head, index): HtmlColumn<readonly string[]> => ({
       head,
@@ -25,7 +25,7 @@ function renderBillTable(bill: CaseBill): Markup {
       cell: (row) => row[index] ?? "",
     }),
   );
-  return markup`<div class="wide">${renderHtmlTable({ columns, rows: billRows(bill) })}</div>`;
+  return markup`<div class="wide" tabindex="0">${renderHtmlTable({ columns, rows: billRows(bill) })}</div>`;
 }
 
 const renderNote = (sentences: readonly string[]): Markup =>

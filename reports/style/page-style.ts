@@ -66,6 +66,8 @@ details .wide{max-height:420px;overflow:auto;margin-top:8px}details td,details t
 .comparison table{table-layout:fixed;min-width:640px}.comparison th{white-space:normal}.comparison th .under{font-weight:400;font-size:12px}.comparison th:first-child{width:190px}
 .systems th{white-space:normal}.systems th .under{font-weight:400}.systems tr>:first-child{position:sticky;left:0;background:var(--paper);box-shadow:inset 0 -1px var(--hair);min-width:216px}.verdict p+p{margin-top:6px}
 #why svg{min-width:0}.witness td{white-space:nowrap}.witness td code{white-space:normal;overflow-wrap:anywhere}.witness td:first-child{width:34px}.finding{margin-bottom:8px}.letter{display:inline-block;width:20px;height:20px;border-radius:50%;background:var(--failed);color:var(--paper);text-align:center;font-weight:600;font-size:12px;line-height:20px}
+.plan{overflow-wrap:break-word}.plan h3 span{font-weight:400}.plan ul.small{margin:0;padding-left:20px}.plan td code{overflow-wrap:anywhere}.plan .flag{white-space:nowrap}.plan .exceeded{display:block;color:var(--failed)}.plan .key-list{margin-bottom:0}.plan .verdict .badge{min-width:64px}
+svg.fluid{min-width:0;padding:0 22px 0 52px}svg.fluid svg{min-width:0;width:100%;overflow:visible}.line.limit{stroke:var(--unknown);stroke-width:2;stroke-dasharray:6 3}
 #tip{position:fixed;z-index:3;max-width:420px;pointer-events:none;background:var(--ink);color:var(--paper);font-size:12px;line-height:1.45;padding:6px 10px;border-radius:4px;white-space:pre-line;overflow-wrap:anywhere}
 footer{margin-top:72px;padding-top:16px;border-top:1px solid var(--hair);font-size:13px;color:var(--soft)}
 [hidden]{display:none!important}

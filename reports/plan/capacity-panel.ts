@@ -1,0 +1,162 @@
+/** Requested, consumed and provisioned capacity over time, under CloudWatch's metric names. */
+
+import type {
+  CapacityPlan,
+  CapacitySeries,
+  PlannedResource,
+} from "../../properties/capacity-plan.ts";
+import { countText, plainText } from "../../properties/number-text.ts";
+import { renderLegend } from "../drawing/legend.ts";
+import { type Markup, markup } from "../escape.ts";
+import { renderFigure, renderPanel } from "../panels/figure.ts";
+import { renderHtmlTable } from "../panels/table.ts";
+import { formatOffset } from "./axes.ts";
+import { drawStepChart, findMax, groupWindows, type Interval, sum } from "./step-chart.ts";
+
+/** About one point for every two pixels of a wide screen. */
+export const maxChartPoints = 500;
+export const maxTableRows = 48;
+
+const styles = {
+  consumed: "ok fill",
+  requested: "line p50",
+  limit: "line limit",
+  throttled: "failed fill",
+} as const;
+
+export function renderCapacityPanel(plan: CapacityPlan): Markup {
+  const figures = plan.resources.map((resource) => {
+    const { kind, name, partitions } = resource;
+    const growth = partitions.end === partitions.start ? "" : `${countText(partitions.start)} to `;
+    const count = `${growth}${countText(partitions.end)} partition${partitions.end === 1 ? "" : "s"}`;
+    return markup`<h3 class="sub">${kind === "gsi" ? "GSI" : "Table"} ${name} <span class="small soft">· ${count}</span></h3>
+${renderDirection(plan, resource, "Write")}${renderDirection(plan, resource, "Read")}`;
+  });
+  return renderPanel(
+    "capacity",
+    "Capacity over time",
+    "Times count from the start of the workload. CloudWatch reports consumed capacity as a sum per period, so divide its values by the period to compare them.",
+    figures,
+  );
+}
+
+function renderDirection(
+  plan: CapacityPlan,
+  resource: PlannedResource,
+  direction: "Read" | "Write",
+): Markup {
+  const series = direction === "Read" ? resource.read : resource.write;
+  const { requested, consumed, provisioned, throttleEvents } = series;
+  const unit = direction === "Read" ? "RCU" : "WCU";
+  if (series.requestedUnits === 0) {
+    const unused =
+      provisioned &&
+      ` Up to ${plainText(findMax(provisioned))} ${unit} are provisioned and unused.`;
+    return markup`<p class="small soft note"><b>${direction}s:</b> none.${unused}</p>`;
+  }
+  const names = {
+    requested: "Requested",
+    consumed: `Consumed${direction}CapacityUnits`,
+    limit: provisioned ? `Provisioned${direction}CapacityUnits` : "On-demand limit",
+    throttled: `${direction}ThrottleEvents`,
+  };
+  const limit = provisioned ?? series.ceiling;
+  // An on-demand limit far above the demand would flatten the other series.
+  const drawnLimit =
+    provisioned ?? (limit?.some((value) => value <= 2 * findMax(requested)) ? limit : undefined);
+  const intervals = groupWindows(plan, requested.length, maxChartPoints);
+  const isThrottled = sum(throttleEvents) >= 0.5;
+  const summary = summarize(series, unit, names.throttled, limit !== drawnLimit);
+  const isGrouped = intervals.length < requested.length;
+  const step = formatOffset(intervals[0]?.until ?? plan.length);
+  const sample = (values: readonly number[]) =>
+    intervals.map((each) => atPeak(each, requested, values));
+  const capacityRow = {
+    name: `${unit}, ${isGrouped ? `busiest ${formatOffset(plan.window)} of each` : "mean per"} ${step}`,
+    height: 130,
+    series: [
+      { style: styles.consumed, values: sample(consumed) },
+      { style: styles.requested, values: sample(requested) },
+      ...(drawnLimit ? [{ style: styles.limit, values: sample(drawnLimit) }] : []),
+    ],
+  };
+  const throttleRow = {
+    name: `${names.throttled} per ${step}`,
+    height: 44,
+    series: [
+      { style: styles.throttled, values: intervals.map(({ slice }) => sum(slice(throttleEvents))) },
+    ],
+  };
+  const capacityColumn = (head: string, values: readonly number[]) => ({
+    head,
+    number: true,
+    cell: (row: Interval) => plainText(atPeak(row, requested, values)),
+  });
+  return renderFigure({
+    view: "capacity",
+    caption: [markup`<b>${direction}s.</b> ${summary}`],
+    legend: renderLegend([
+      createKey(styles.requested, names.requested),
+      createKey(styles.consumed, names.consumed),
+      ...(drawnLimit ? [createKey(styles.limit, names.limit)] : []),
+      ...(isThrottled ? [createKey(styles.throttled, names.throttled)] : []),
+    ]),
+    picture: drawStepChart({
+      about: `${direction} capacity of ${resource.name} over time. ${summary}`,
+      length: plan.length,
+      intervals,
+      rows: isThrottled ? [capacityRow, throttleRow] : [capacityRow],
+    }),
+    words: [
+      renderHtmlTable({
+        caption: `${unit} in the busiest ${formatOffset(plan.window)} of each interval, and all of its throttle events`,
+        attributes: markup` tabindex="0"`,
+        columns: [
+          { head: "From", cell: ({ from }) => formatOffset(from) },
+          capacityColumn(names.requested, requested),
+          capacityColumn(names.consumed, consumed),
+          ...(limit ? [capacityColumn(names.limit, limit)] : []),
+          {
+            head: names.throttled,
+            number: true,
+            cell: ({ slice }) => countText(sum(slice(throttleEvents))),
+          },
+        ],
+        rows: groupWindows(plan, requested.length, maxTableRows),
+      }),
+    ],
+  });
+}
+
+/** Returns the value in the interval's busiest window, so that no peak is averaged away. */
+function atPeak(
+  { slice }: Interval,
+  requested: readonly number[],
+  values: readonly number[],
+): number {
+  const demand = slice(requested);
+  return slice(values)[demand.indexOf(findMax(demand))] ?? 0;
+}
+
+function summarize(
+  series: CapacitySeries,
+  unit: string,
+  throttleName: string,
+  namesCeiling: boolean,
+): string {
+  const { peakRequested, requestedUnits, consumedUnits, throttleEvents, ceiling = [] } = series;
+  return [
+    `The busiest minute requests ${plainText(peakRequested)} ${unit}.`,
+    `${countText(consumedUnits)} of ${countText(requestedUnits)} requested units are consumed, with ${countText(sum(throttleEvents))} ${throttleName}.`,
+    ...(namesCeiling
+      ? [`The on-demand limit of ${plainText(ceiling[0] ?? 0)} ${unit} is above the chart.`]
+      : []),
+  ].join(" ");
+}
+
+const createKey = (style: string, text: string) => ({
+  shape: style.includes("fill")
+    ? markup`<rect class="${style}" x="1" y="2" width="24" height="12"/>`
+    : markup`<path class="${style}" d="M1 8H25"/>`,
+  text,
+});

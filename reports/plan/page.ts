@@ -1,0 +1,166 @@
+/** Renders the result of `quorate plan` as a single HTML file that opens from disk. */
+
+import type { RegionalPrices } from "../../properties/bills.ts";
+import {
+  type CapacityTargets,
+  formatPlanAnswer,
+  isThrottled,
+} from "../../properties/capacity-answer.ts";
+import type { CapacityPlan } from "../../properties/capacity-plan.ts";
+import { computeBills } from "../../properties/dynamodb/billing/monthly-bill.ts";
+import { dollarText, plainText, shareText } from "../../properties/number-text.ts";
+import { type Markup, markup } from "../escape.ts";
+import { renderPlainPage } from "../html-page.ts";
+import { renderBillSection, renderBillTable } from "../panels/bill.ts";
+import { renderPanel } from "../panels/figure.ts";
+import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
+import { capitalizeFirst, renderVerdictBadge } from "../panels/verdict-badge.ts";
+import { renderCapacityPanel } from "./capacity-panel.ts";
+import { renderStreamPanel } from "./stream-panel.ts";
+
+/** Another configuration that was run with the same workload. */
+export interface PlanAlternative {
+  readonly what: string;
+  readonly flags: string | readonly string[];
+  readonly throttledShare: number;
+  readonly monthlyCost: number;
+}
+
+export interface PlanPageOptions {
+  /** The command that reproduces the plan. */
+  readonly command: string;
+  /** The `run` command that shows the worst moment in full detail. */
+  readonly worstMomentCommand?: string | undefined;
+  readonly targets?: CapacityTargets | undefined;
+  /** The prices of the plan. With them, the bill names its Region, dates and free tier. */
+  readonly prices?: RegionalPrices | undefined;
+  readonly alternatives?: readonly PlanAlternative[] | undefined;
+  /** Sentences about the parts of the input files that were ignored or assumed. */
+  readonly notes?: readonly string[] | undefined;
+}
+
+export function renderPlan(plan: CapacityPlan, options: PlanPageOptions): string {
+  const { isYes, sentence } = formatPlanAnswer(plan, options.targets);
+  const word = isYes ? "Yes" : "No";
+  // Throttling never gets a check mark, even if retries hide it or the target allows it.
+  const isClean = plan.throttledAttempts < 0.5 && !isThrottled(plan, 0);
+  const tone = isYes ? (isClean ? "holds" : "unknown") : "broken";
+  const badge =
+    tone === "unknown"
+      ? markup`<span class="badge">${word}</span>`
+      : renderVerdictBadge(tone, word);
+  const content = markup`<div class="plan"><header>
+<p class="eyebrow">quorate · <b>plan</b></p>
+<h1>Can ${plan.table} handle this workload, and what does it cost?</h1>
+<div class="verdict ${tone}">${badge}<p class="answer">${sentence.replace(/^(?:Yes|No)\. /, "")}</p></div>
+${renderCommand(options.command, "reproduces this plan")}</header>
+${renderCapacityPanel(plan)}${renderHotKeys(plan)}${plan.stream && renderStreamPanel(plan, plan.stream)}${renderBill(plan, options.prices)}${renderAlternatives(plan, options)}${renderAssumptions(plan, options)}
+<footer>The plan counts requests per partition and time step. It does not check consistency or measure latency. The same version, seed and options reproduce this page.</footer></div>`;
+  return renderPlainPage(`${word}: capacity plan for ${plan.table}`, content).markup;
+}
+
+const renderCommand = (command: string, purpose: string): Markup =>
+  markup`<p class="replay note"><code>${command}</code><span class="small soft">${purpose}</span></p>`;
+
+/** The table can receive focus, so that a keyboard can scroll it on a narrow screen. */
+const renderTable = <Row>(rows: readonly Row[], columns: readonly HtmlColumn<Row>[]): Markup =>
+  markup`<div class="wide" tabindex="0">${renderHtmlTable({ columns, rows })}</div>`;
+
+function renderHotKeys({ hotKeys }: CapacityPlan): Markup {
+  const lede =
+    hotKeys.length === 0
+      ? "No partition key stands out in this workload."
+      : "The busiest partition keys, compared with the throughput of one partition.";
+  const unit = (direction: string): string => (direction === "read" ? "RCU" : "WCU");
+  return renderPanel("hot-keys", "Hot keys", lede, [
+    hotKeys.length > 0 &&
+      renderTable(hotKeys, [
+        { head: "Partition key", cell: ({ key }) => markup`<code>${key}</code>` },
+        { head: "Table or GSI", cell: ({ resource }) => resource },
+        { head: "Share of demand", number: true, cell: ({ share }) => shareText(share) },
+        {
+          head: "Peak",
+          number: true,
+          cell: ({ peak, direction }) => `${plainText(peak)} ${unit(direction)}`,
+        },
+        {
+          head: "Partition limit",
+          number: true,
+          cell: ({ peak, limit, direction }) =>
+            markup`${plainText(limit)} ${unit(direction)}${peak > limit && markup`<b class="exceeded">exceeded</b>`}`,
+        },
+      ]),
+  ]);
+}
+
+function renderBill(
+  { table, bill, usage }: CapacityPlan,
+  prices?: RegionalPrices,
+): Markup | undefined {
+  const { throttled, attempts, untold } = usage;
+  const own = { case: table, ...bill, throttled, attempts, untold };
+  if (prices === undefined) {
+    return markup`<section id="bill"><h2>The bill</h2>${renderBillTable(own)}</section>`;
+  }
+  return renderBillSection({
+    ...computeBills([{ result: { name: table }, usage }], prices),
+    cases: [own],
+  });
+}
+
+function renderAlternatives(plan: CapacityPlan, { alternatives = [] }: PlanPageOptions): Markup {
+  if (alternatives.length === 0) {
+    return renderPanel("alternatives", "Alternatives", "No other configuration was tried.", [
+      markup`<p><code>quorate advise</code> takes the same options and searches for the cheapest configuration.</p>`,
+    ]);
+  }
+  const current: PlanAlternative = { ...plan, what: "as configured", flags: "" };
+  return renderPanel(
+    "alternatives",
+    "Alternatives",
+    "Each configuration was run with the same workload.",
+    [
+      renderTable(
+        [current, ...alternatives],
+        [
+          {
+            head: "Configuration",
+            cell: ({ what, flags }) =>
+              markup`${capitalizeFirst(what)}<code class="under">${[flags].flat().join(" ")}</code>`,
+          },
+          {
+            head: "Throttled",
+            number: true,
+            cell: ({ throttledShare }) => shareText(throttledShare),
+          },
+          { head: "Per month", number: true, cell: ({ monthlyCost }) => dollarText(monthlyCost) },
+        ],
+      ),
+    ],
+  );
+}
+
+function renderAssumptions(
+  { assumptions, caveats }: CapacityPlan,
+  { notes = [], worstMomentCommand }: PlanPageOptions,
+): Markup {
+  const renderList = (title: string, sentences: readonly string[]): Markup | false =>
+    sentences.length > 0 &&
+    markup`<h3 class="sub">${title}</h3><ul class="small">${sentences.map((text) => markup`<li>${text}</li>`)}</ul>`;
+  return renderPanel(
+    "assumptions",
+    "Assumptions and caveats",
+    "The answer is only as accurate as its inputs.",
+    [
+      assumptions.length > 0 &&
+        renderTable(assumptions, [
+          { head: "Assumption", cell: ({ text }) => text },
+          { head: "Change it with", cell: ({ flag }) => markup`<code class="flag">${flag}</code>` },
+        ]),
+      renderList("Input files", notes),
+      renderList("Caveats", caveats),
+      worstMomentCommand !== undefined &&
+        renderCommand(worstMomentCommand, "simulates the worst moment in full detail"),
+    ],
+  );
+}

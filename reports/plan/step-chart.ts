@@ -1,0 +1,121 @@
+/**
+ * A chart of values per interval. Its horizontal positions are percentages, so that the whole
+ * workload fits any screen while the text keeps its size.
+ */
+
+import { join, type Markup, markup } from "../escape.ts";
+import { listTimeTicks, listValueTicks } from "./axes.ts";
+
+/** A run of consecutive windows of a plan. Times are in µs. */
+export interface Interval {
+  readonly from: number;
+  readonly until: number;
+  /** The part of a series that belongs to this interval. */
+  slice(values: readonly number[]): readonly number[];
+}
+
+export interface Timeline {
+  readonly length: number;
+  readonly window: number;
+}
+
+/** Groups the `count` windows of a series into at most `max` intervals. */
+export function groupWindows(
+  { length, window }: Timeline,
+  count: number,
+  max: number,
+): readonly Interval[] {
+  // These sizes keep the boundaries at round times.
+  const size =
+    [1, 2, 3, 5, 10, 15, 30, 60].find((each) => each * max >= count) ??
+    Math.ceil(count / max / 60) * 60;
+  return Array.from({ length: Math.ceil(count / size) }, (_, at) => ({
+    from: at * size * window,
+    until: Math.min(length, (at + 1) * size * window),
+    slice: (values) => values.slice(at * size, (at + 1) * size),
+  }));
+}
+
+export const findMax = (values: readonly number[]): number =>
+  values.reduce((max, value) => Math.max(max, value), 0);
+
+export const sum = (values: readonly number[]): number =>
+  values.reduce((total, value) => total + value, 0);
+
+export interface ChartSeries {
+  /** CSS classes. A series with the class "fill" is an area, and any other is a line. */
+  readonly style: string;
+  /** One value per interval. */
+  readonly values: readonly number[];
+}
+
+export interface ChartRow {
+  readonly name: string;
+  readonly height: number;
+  readonly series: readonly ChartSeries[];
+}
+
+interface StepChart {
+  /** The text alternative. */
+  readonly about: string;
+  readonly length: number;
+  readonly intervals: readonly Interval[];
+  /** Stacked vertically, each with its own scale. */
+  readonly rows: readonly ChartRow[];
+}
+
+/** The space above each row, which holds its name. */
+const headroom = 28;
+
+/** The horizontal resolution of paths. */
+const width = 1_000;
+
+export function drawStepChart(chart: StepChart): Markup {
+  const { about, length, rows } = chart;
+  let bottom = 0;
+  const drawn = rows.map((row) => {
+    const top = bottom + headroom;
+    bottom = top + row.height;
+    return drawRow(chart, row, top);
+  });
+  const ticks = listTimeTicks(length).map(
+    ({ value, text }) =>
+      markup`<text class="tick" x="${(100 * value) / length}%" y="${bottom + 16}" text-anchor="middle">${text}</text>`,
+  );
+  return markup`<svg class="fluid" style="height:${bottom + 22}px" role="img" aria-label="${about}">${drawn}${ticks}</svg>`;
+}
+
+function drawRow(
+  { length, intervals }: StepChart,
+  { name, height, series }: ChartRow,
+  top: number,
+): Markup {
+  const ticks = listValueTicks(
+    findMax(series.map(({ values }) => findMax(values))),
+    height > 80 ? 5 : 2,
+  );
+  const y = (value: number): number => height * (1 - value / ticks.at(-1)!.value);
+  const x = (time: number): number => (width * time) / length;
+  const labels = ticks.map(
+    ({ value, text }) =>
+      markup`<text class="tick" x="-8" y="${top + y(value) + 4}" text-anchor="end">${text}</text>`,
+  );
+  const grid = [
+    ...ticks.map(({ value }) => markup`M0 ${y(value)}H${width}`),
+    ...listTimeTicks(length).map(({ value }) => markup`M${x(value)} 0V${height}`),
+  ];
+  const paths = series.map(({ style, values }) => {
+    const steps = join(
+      values.map(
+        (value, at) =>
+          (value !== values[at + 1] || at === values.length - 1) &&
+          markup`V${y(value)}H${x(intervals[at]!.until)}`,
+      ),
+    );
+    return style.includes("fill")
+      ? markup`<path class="${style}" d="M0 ${height}${steps}V${height}z"/>`
+      : markup`<path class="${style}" d="M0 ${y(values[0] ?? 0)}${steps}"/>`;
+  });
+  return markup`<text class="block-name" x="0" y="${top - 8}">${name}</text>${labels}<svg class="zoomed" y="${top}" width="100%" height="${height}" viewBox="0 0 ${width} ${height}" preserveAspectRatio="none"><path class="grid" d="${grid}"/><path class="rule" d="M0 ${height}H${width}"/>${paths}</svg>
+`;
+}

@@ -10,6 +10,12 @@ import {
 } from "../scenarios/inputs/parsing.ts";
 import { parseTableDefinition, sanitizeName } from "../scenarios/inputs/tables/api-shape.ts";
 import { findTables, selectTable } from "../scenarios/inputs/tables/find-tables.ts";
+import {
+  isFalse,
+  isUnresolved,
+  type TableResource,
+} from "../scenarios/inputs/tables/table-resource.ts";
+import { hclParser } from "./hcl-parser.ts";
 import { ApiError } from "./operations/api-error.ts";
 import { validateConstraints } from "./operations/shapes/constraints.ts";
 import { readRequest } from "./operations/shapes/read.ts";
@@ -29,19 +35,27 @@ export interface ParseTableOptions {
   readonly from?: string;
   /** Selects one table by its name or by its logical ID in the template. */
   readonly name?: string | undefined;
+  /**
+   * Returns the text of the other `.tf` and `.tfvars` files of a Terraform module, by file name. It
+   * is called only for Terraform source code.
+   */
+  readonly readModuleFiles?: () => Readonly<Record<string, string>>;
 }
 
 const loadYaml = (): typeof import("yaml") => createRequire(import.meta.url)("yaml");
 
+const listTables = (text: string, from: string, { readModuleFiles }: ParseTableOptions) =>
+  findTables(text, from, { loadYaml, hcl: hclParser, readModuleFiles });
+
 /**
- * Parses one table from `describe-table` output, a CloudFormation template, a Terraform plan or a
- * NoSQL Workbench model.
+ * Parses one table from `describe-table` output, a CloudFormation template, a `serverless.yml`,
+ * Terraform source code, a Terraform plan or a NoSQL Workbench model.
  *
  * @throws InputError if the table is invalid, or if there are several and `name` selects none
  */
 export function parseTable(text: string, options: ParseTableOptions = {}): TableDefinition {
   const { from = "the input", name } = options;
-  return validateTable(selectTable(findTables(text, from, loadYaml), from, name).shape, from);
+  return validateTable(selectTable(listTables(text, from, options), from, name), from);
 }
 
 /** Like `parseTable`, but returns every table unless `name` selects one. */
@@ -51,18 +65,19 @@ export function parseTables(
 ): readonly TableDefinition[] {
   const { from = "the input", name } = options;
   if (name !== undefined) return [parseTable(text, options)];
-  return findTables(text, from, loadYaml).map(({ shape }) => validateTable(shape, from));
+  return listTables(text, from, options).map((table) => validateTable(table, from));
 }
 
 /** @throws InputError with DynamoDB's message for a table that it would reject */
-function validateTable(shape: JsonObject, file: string): TableDefinition {
-  const described = parseTableDefinition(shape, file);
+function validateTable(table: TableResource, file: string): TableDefinition {
+  const described = parseTableDefinition(table, file);
+  const { shape } = table;
   const request: JsonObject = {
     ...shape,
     TableName: resolveName(shape.TableName) ?? described.name,
     GlobalSecondaryIndexes: normalizeIndexes(shape.GlobalSecondaryIndexes),
     LocalSecondaryIndexes: normalizeIndexes(shape.LocalSecondaryIndexes),
-    ...(asObject(shape.StreamSpecification).StreamEnabled === false && {
+    ...(isFalse(asObject(shape.StreamSpecification).StreamEnabled) && {
       StreamSpecification: undefined,
     }),
   };
@@ -85,14 +100,14 @@ const sampleValues: JsonObject = {
 
 /** A template parameter without a default does not make a table invalid, so it gets a valid value. */
 function fillParameter(field: string, value: unknown): unknown {
-  const [name = ""] = Object.keys(asObject(value));
-  if (name !== "Ref" && !name.startsWith("Fn::")) return value;
+  if (!isUnresolved(value)) return value;
+  if (field === "StreamSpecification") return undefined;
   return sampleValues[field] ?? JSON.stringify(value);
 }
 
 /** Removes the placeholders that only a deployed stack could fill in. */
 const resolveName = (name: unknown): string | undefined =>
-  typeof name === "string" && !name.includes("${") ? name : sanitizeName(name);
+  typeof name === "string" && !name.includes("${") ? name : sanitizeName(name)?.padEnd(3, "_");
 
 /** Tools write an empty list where the API expects the field to be omitted. */
 const omitEmpty = (list: unknown): unknown =>

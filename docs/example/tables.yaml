@@ -1,8 +1,4 @@
 AWSTemplateFormatVersion: "2010-09-09"
-Parameters:
-  WriteUnits:
-    Type: Number
-    Default: 50
 Resources:
   Orders:
     Type: AWS::DynamoDB::Table
@@ -16,12 +12,12 @@ Resources:
         - { AttributeName: customer, KeyType: HASH }
         - { AttributeName: order, KeyType: RANGE }
       BillingMode: PROVISIONED
-      ProvisionedThroughput: { ReadCapacityUnits: 100, WriteCapacityUnits: !Ref WriteUnits }
+      ProvisionedThroughput: { ReadCapacityUnits: 100, WriteCapacityUnits: 50 }
       GlobalSecondaryIndexes:
         - IndexName: by-state
           KeySchema: [{ AttributeName: state, KeyType: HASH }]
           Projection: { ProjectionType: ALL }
-          ProvisionedThroughput: { ReadCapacityUnits: 100, WriteCapacityUnits: !Ref WriteUnits }
+          ProvisionedThroughput: { ReadCapacityUnits: 100, WriteCapacityUnits: 50 }
 
   # The table has 1,000 WCU, but its GSI has only 1.
   Reports:

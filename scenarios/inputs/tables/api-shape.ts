@@ -7,45 +7,89 @@ import type {
   StreamView,
 } from "../../engine/described-table.ts";
 import { asObject, asObjectArray, InputError, isObject, type JsonObject } from "../parsing.ts";
+import { apiFields } from "./api-fields.ts";
+import { applyScalingRules } from "./auto-scaling.ts";
+import { auditFields } from "./field-audit.ts";
+import {
+  type AddNote,
+  isFalse,
+  isUnresolved,
+  quote,
+  type ScalingRule,
+  type TableResource,
+  toPlaceholderText,
+} from "./table-resource.ts";
+
+/** What the parsers of one table's parts share. */
+interface TableContext {
+  readonly mode: Mode;
+  /** Names the input and the table in error messages. */
+  readonly at: string;
+  readonly itemCount: number | undefined;
+  readonly scaling: readonly ScalingRule[];
+  readonly note: AddNote;
+}
 
 /**
- * Validates an API table definition (`shape`) and converts it to a table description. `where` names
- * the input in error messages.
+ * Validates a table definition and converts it to a table description. `where` names the input in
+ * error messages.
  *
  * @throws InputError that names the invalid or missing field
  */
-export function parseTableDefinition(shape: JsonObject, where: string): DescribedTable {
+export function parseTableDefinition(resource: TableResource, where: string): DescribedTable {
+  const { shape, scaling = [] } = resource;
   const name = sanitizeName(shape.TableName) ?? "my-table";
   const at = `${where}, ${name}`;
+  const notes = new Set([...(resource.notes ?? []), ...auditFields(shape, apiFields)]);
+  const note: AddNote = (sentence) => notes.add(sentence);
   const keys = parseKeySchema(shape.KeySchema);
   if (keys.partitionKey === undefined) {
     throw new InputError(
       `${at}: the table has no partition key: expected a KeySchema with a HASH key`,
     );
   }
-  const mode = parseBillingMode(shape);
-  const capacity = parseCapacity(shape, mode, at);
+  const itemCount = parseOptionalNumber(shape.ItemCount, "ItemCount", at);
+  const context = { mode: parseBillingMode(shape, note), at, itemCount, scaling, note };
+  const ownRules = scaling.filter(({ index }) => index === undefined);
+  const capacity = parseCapacity(shape, ownRules, undefined, context);
+  const indexes = parseIndexes(shape, context);
   const bytes = parseOptionalNumber(shape.TableSizeBytes, "TableSizeBytes", at);
-  const stream = parseStreamView(shape.StreamSpecification);
+  const stream = parseStreamView(shape.StreamSpecification, note);
   const expiry = parseTtlAttribute(shape.TimeToLiveSpecification);
+  if (shape.TableStatus !== undefined && context.mode === "provisioned") {
+    note(
+      "describe-table does not show auto scaling, so fixed capacity is assumed (--wcu MIN..MAX, --rcu MIN..MAX).",
+    );
+  }
   return {
     name,
     partitionKey: keys.partitionKey,
     ...(keys.sortKey === undefined ? {} : { sortKey: keys.sortKey }),
     capacity,
-    indexes: [
-      ...asObjectArray(shape.GlobalSecondaryIndexes).map((index) =>
-        parseIndex(index, "global", mode, at),
-      ),
-      ...asObjectArray(shape.LocalSecondaryIndexes).map((index) =>
-        parseIndex(index, "local", mode, at),
-      ),
-    ],
+    indexes,
     ...(bytes === undefined ? {} : { bytes }),
+    ...(itemCount ? { itemCount } : {}),
+    ...parseTableClass(shape, at),
     ...(stream === undefined ? {} : { stream }),
     ...(expiry === undefined ? {} : { expiry }),
     ...parseRegions(shape),
+    ...(notes.size === 0 ? {} : { notes: [...notes] }),
   };
+}
+
+function parseTableClass(shape: JsonObject, at: string): Pick<DescribedTable, "tableClass"> {
+  const written = shape.TableClass ?? asObject(shape.TableClassSummary).TableClass;
+  if (written === "STANDARD_INFREQUENT_ACCESS") return { tableClass: "standard-ia" };
+  if (!written || written === "STANDARD" || isUnresolved(written)) return {};
+  throw new InputError(
+    `${at}: invalid TableClass ${quote(written)}: expected STANDARD or STANDARD_INFREQUENT_ACCESS`,
+  );
+}
+
+/** Returns a name from the file. The name of an unresolved variable stands for its value. */
+function parseName(value: unknown): string | undefined {
+  if (value === undefined || value === null || value === "") return undefined;
+  return toPlaceholderText(value).replaceAll(/\$\{([^}]*)\}/g, "$1");
 }
 
 /**
@@ -57,14 +101,14 @@ export function sanitizeName(value: unknown): string | undefined {
   return asNonEmptyString(filled?.replaceAll(/[^\w.-]+/g, "-").replaceAll(/^[-.]+|[-.]+$/g, ""));
 }
 
-export const asNonEmptyString = (value: unknown): string | undefined =>
+const asNonEmptyString = (value: unknown): string | undefined =>
   typeof value === "string" && value !== "" ? value : undefined;
 
 /** Also accepts numeric strings, which templates may use. */
-export function parseOptionalNumber(value: unknown, name: string, at: string): number | undefined {
+function parseOptionalNumber(value: unknown, name: string, at: string): number | undefined {
   if (value === undefined || value === null) return undefined;
   const number = typeof value === "string" && value.trim() !== "" ? Number(value) : value;
-  if (typeof number === "number" && Number.isFinite(number)) return number;
+  if (typeof number === "number" && Number.isFinite(number) && number >= -1) return number;
   throw new InputError(
     `${at}: invalid ${name} ${JSON.stringify(value).slice(0, 60)}: expected a number, or a parameter with a default`,
   );
@@ -75,7 +119,7 @@ function parseKeySchema(schema: unknown): { partitionKey?: string; sortKey?: str
   const named = (type: string): string | undefined =>
     asObjectArray(schema)
       .filter(({ KeyType }) => KeyType === type)
-      .map(({ AttributeName }) => AttributeName)
+      .map(({ AttributeName }) => parseName(AttributeName))
       .join("+") || undefined;
   const [partitionKey, sortKey] = [named("HASH"), named("RANGE")];
   return { ...(partitionKey && { partitionKey }), ...(sortKey && { sortKey }) };
@@ -87,14 +131,38 @@ type Mode = DescribedCapacity["mode"];
  * The API's default billing mode is PROVISIONED, but a table without provisioned throughput must be
  * on demand.
  */
-function parseBillingMode(shape: JsonObject): Mode {
+function parseBillingMode(shape: JsonObject, note: AddNote): Mode {
   const billingMode = shape.BillingMode ?? asObject(shape.BillingModeSummary).BillingMode;
-  if (billingMode !== undefined)
+  if (billingMode !== undefined && !isUnresolved(billingMode)) {
     return billingMode === "PAY_PER_REQUEST" ? "on-demand" : "provisioned";
-  return isObject(shape.ProvisionedThroughput) ? "provisioned" : "on-demand";
+  }
+  if (hasUnits(shape.ProvisionedThroughput)) return "provisioned";
+  if (billingMode === undefined) {
+    note(
+      "The table has no billing mode and no capacity, so on-demand mode is assumed (--wcu, --rcu).",
+    );
+  }
+  return "on-demand";
 }
 
-function parseCapacity(shape: JsonObject, mode: Mode, at: string): DescribedCapacity {
+/** An on-demand table is described with 0 provisioned units, and "no maximum" is -1. */
+const hasUnits = (throughput: unknown): boolean =>
+  Object.entries(asObject(throughput)).some(
+    ([name, units]) => name.endsWith("Units") && units && !(Number(units) <= 0),
+  );
+
+/** Parses the capacity of the table, or of the GSI that `index` names. */
+function parseCapacity(
+  shape: JsonObject,
+  rules: readonly ScalingRule[],
+  index: string | undefined,
+  { mode, at: table, note }: TableContext,
+): DescribedCapacity {
+  const at = index === undefined ? table : `${table}, ${index}`;
+  const unused = mode === "provisioned" ? "OnDemandThroughput" : "ProvisionedThroughput";
+  if (hasUnits(shape[unused])) {
+    note(`Ignored ${unused}: the table is in ${mode} mode (--on-demand, --wcu).`);
+  }
   const warm = asObject(shape.WarmThroughput);
   const limits: Record<string, number | undefined> = {
     warmRead: parseOptionalNumber(warm.ReadUnitsPerSecond, "ReadUnitsPerSecond", at),
@@ -104,6 +172,7 @@ function parseCapacity(shape: JsonObject, mode: Mode, at: string): DescribedCapa
     const provisioned = asObject(shape.ProvisionedThroughput);
     limits.read = parseOptionalNumber(provisioned.ReadCapacityUnits, "ReadCapacityUnits", at);
     limits.write = parseOptionalNumber(provisioned.WriteCapacityUnits, "WriteCapacityUnits", at);
+    for (const { kind, min } of rules) limits[kind] ||= Number(min);
     if (!(limits.read! >= 1 && limits.write! >= 1)) {
       throw new InputError(
         `${at}: provisioned capacity is missing: expected ReadCapacityUnits and WriteCapacityUnits of at least 1`,
@@ -124,25 +193,63 @@ function parseCapacity(shape: JsonObject, mode: Mode, at: string): DescribedCapa
   }
   // Drop the values that are absent or not positive. The API uses -1 for no maximum.
   const known = Object.entries(limits).filter(([, units]) => units !== undefined && units > 0);
-  return { mode, ...Object.fromEntries(known) };
+  return applyScalingRules({ mode, ...Object.fromEntries(known) }, rules, index, note);
 }
+
+function parseIndexes(shape: JsonObject, context: TableContext): readonly DescribedIndex[] {
+  const [globals = [], locals = []] = ["GlobalSecondaryIndexes", "LocalSecondaryIndexes"].map(
+    (field) => {
+      const list = shape[field];
+      if (!isObject(list) || isUnresolved(list)) return asObjectArray(list);
+      throw new InputError(`${context.at}: invalid ${field}: expected a list of indexes`);
+    },
+  );
+  for (const { index } of context.scaling) {
+    if (index === undefined || globals.some((each) => hasName(each, index))) continue;
+    context.note(
+      `Ignored auto scaling of ${quote(index)}: the table has no such GSI (--index-wcu, --index-rcu).`,
+    );
+  }
+  return [
+    ...globals.map((index, position) => parseIndex(index, "global", position, context)),
+    ...locals.map((index, position) =>
+      parseIndex(index, "local", globals.length + position, context),
+    ),
+  ];
+}
+
+const hasName = ({ IndexName }: JsonObject, name: unknown): boolean =>
+  name !== undefined && toPlaceholderText(IndexName) === toPlaceholderText(name);
 
 /** A GSI has the same capacity mode as its table. */
 function parseIndex(
   index: JsonObject,
   kind: DescribedIndex["kind"],
-  mode: Mode,
-  at: string,
+  position: number,
+  context: TableContext,
 ): DescribedIndex {
-  const name = sanitizeName(index.IndexName) ?? "index";
+  const name = sanitizeName(index.IndexName) ?? `index-${position + 1}`;
+  const at = `${context.at}, ${name}`;
   const { partitionKey, sortKey } = parseKeySchema(index.KeySchema);
+  const rules = context.scaling.filter((rule) => hasName(index, rule.index));
+  const bytes = parseOptionalNumber(index.IndexSizeBytes, "IndexSizeBytes", at);
+  const itemCount = parseOptionalNumber(index.ItemCount, "ItemCount", at);
+  // The counts of an index that is being built say nothing about how sparse it is.
+  const isCounted = itemCount !== undefined && index.IndexStatus !== "CREATING";
+  const coverage = isCounted && context.itemCount ? itemCount / context.itemCount : 1;
+  if (!asObject(index.Projection).ProjectionType && !isUnresolved(index.Projection)) {
+    context.note(`The index ${name} has no projection type, so ALL is assumed (--projection).`);
+  }
   return {
     name,
     kind,
     ...(kind === "local" || partitionKey === undefined ? {} : { partitionKey }),
     ...(sortKey === undefined ? {} : { sortKey }),
     projection: parseProjection(asObject(index.Projection)),
-    ...(kind === "local" ? {} : { capacity: parseCapacity(index, mode, `${at}, ${name}`) }),
+    ...(kind === "local" ? {} : { capacity: parseCapacity(index, rules, name, context) }),
+    ...(bytes === undefined ? {} : { bytes }),
+    // DynamoDB updates the counts separately, so a small difference does not mean a sparse index.
+    ...(coverage < 0.99 ? { coverage: Number(coverage.toPrecision(3)) } : {}),
   };
 }
 
@@ -152,13 +259,14 @@ function parseProjection({
 }: JsonObject): DescribedIndex["projection"] {
   if (ProjectionType === "KEYS_ONLY") return "keys-only";
   if (ProjectionType !== "INCLUDE") return "all";
-  return Array.isArray(NonKeyAttributes) ? NonKeyAttributes.map(String) : [];
+  return [NonKeyAttributes].flat().flatMap((name) => parseName(name) ?? []);
 }
 
-function parseStreamView(specification: unknown): StreamView | undefined {
-  const { StreamEnabled = true, StreamViewType } = asObject(specification);
-  if (StreamEnabled === false) return undefined;
-  return views[String(StreamViewType)];
+function parseStreamView(specification: unknown, note: AddNote): StreamView | undefined {
+  const { StreamEnabled, StreamViewType } = asObject(specification);
+  if (isFalse(StreamEnabled) || !(StreamEnabled || StreamViewType)) return undefined;
+  if (!StreamViewType) note("The stream has no view type, so new and old images are assumed.");
+  return views[String(StreamViewType)] ?? "new-and-old-images";
 }
 
 const views: Readonly<Record<string, StreamView>> = {
@@ -170,7 +278,7 @@ const views: Readonly<Record<string, StreamView>> = {
 
 function parseTtlAttribute(specification: unknown): string | undefined {
   const { Enabled = true, AttributeName } = asObject(specification);
-  return Enabled === false || Enabled === "false" ? undefined : asNonEmptyString(AttributeName);
+  return isFalse(Enabled) ? undefined : parseName(AttributeName);
 }
 
 function parseRegions(shape: JsonObject): Pick<DescribedTable, "regions" | "strong"> {
@@ -178,7 +286,7 @@ function parseRegions(shape: JsonObject): Pick<DescribedTable, "regions" | "stro
   // "arn:aws:dynamodb:eu-west-1:000000000000:table/orders".
   const homeRegion = asNonEmptyString(shape.TableArn)?.split(":")[3];
   const named = (parts: unknown) =>
-    asObjectArray(parts).flatMap(({ RegionName }) => asNonEmptyString(RegionName) ?? []);
+    asObjectArray(parts).flatMap(({ RegionName }) => parseName(RegionName) ?? []);
   const [witness] = named(shape.GlobalTableWitnesses);
   const regions = [
     ...new Set([

@@ -4,172 +4,192 @@
  */
 
 import { asObject, asObjectArray, isObject, type JsonObject } from "../parsing.ts";
+import { sanitizeName } from "./api-shape.ts";
+import { notSimulated, type ScalableTarget, selectScalingRules } from "./auto-scaling.ts";
+import { auditFields, type FieldRules, known } from "./field-audit.ts";
+import { convertGlobalTable, trackingFields } from "./global-table.ts";
+import { createResolver } from "./intrinsic-functions.ts";
+import {
+  type AddNote,
+  quote,
+  streamConsumerNote,
+  type TableResource,
+  toPlaceholderText,
+} from "./table-resource.ts";
 
-/** A table definition in the API's format, with its logical ID in the source file. */
-export interface TableResource {
+/** A resource with resolved properties, and what was assumed to resolve them. */
+interface Resource {
   readonly id: string;
-  readonly shape: JsonObject;
+  readonly type: string;
+  readonly properties: JsonObject;
+  /** False if the resource's condition is false. */
+  readonly isCreated: boolean;
+  readonly notes: readonly string[];
 }
 
-export function findTemplateTables(template: JsonObject): readonly TableResource[] {
-  const resolve = createResolver(template);
-  return Object.entries(asObject(template.Resources)).flatMap(([id, resource]) => {
-    const { Type, Properties } = asObject(resource);
-    const convert = converters[String(Type)];
-    if (convert === undefined) return [];
-    const properties = asObject(resolve(Properties));
-    const shape = convert(properties);
-    const named = typeof shape.TableName === "string" ? {} : { TableName: id };
-    return [{ id, shape: { ...shape, ...named } }];
+/** Replaces the variables of a tool that generates the template, such as Serverless Framework. */
+type Substitute = (value: unknown, note: AddNote) => unknown;
+
+export const isResourceList = (resources: JsonObject): boolean =>
+  Object.values(resources).some((each) => Object.hasOwn(converters, String(asObject(each).Type)));
+
+export function findTemplateTables(
+  template: JsonObject,
+  substitute: Substitute = (value) => value,
+): readonly TableResource[] {
+  const resources = listResources(template, substitute);
+  const tables = resources.filter(({ type }) => Object.hasOwn(converters, type));
+  // A reference to a table resolves to its logical ID.
+  const namesOf = ({ id, properties }: Resource) => [
+    id,
+    toPlaceholderText(properties.TableName ?? id),
+  ];
+  const targets = listScalableTargets(resources);
+  return tables.map((table) => {
+    const { id, type, properties } = table;
+    const notes = [...table.notes];
+    const note: AddNote = (sentence) => notes.push(sentence);
+    if (!table.isCreated) note("The table's condition is false, but the table is read anyway.");
+    const { shape, scaling = [] } = converters[type]!(properties, note);
+    const { TableName } = shape;
+    const hasName = typeof TableName === "string" && sanitizeName(TableName) !== undefined;
+    if (!hasName && TableName !== undefined) {
+      note(
+        `TableName is ${quote(TableName)}, which the file does not resolve, so the logical ID is used.`,
+      );
+    }
+    if (shape.StreamSpecification && hasStreamConsumer(template, id)) note(streamConsumerNote);
+    return {
+      id,
+      shape: {
+        ...shape,
+        TableName: hasName ? TableName : id,
+        ...listCustomReplicas(resources, table),
+      },
+      scaling: [
+        ...scaling,
+        ...selectScalingRules(targets, namesOf(table), tables.flatMap(namesOf), note),
+      ],
+      notes,
+    };
   });
 }
 
-const converters: Readonly<Record<string, (properties: JsonObject) => JsonObject>> = {
-  "AWS::DynamoDB::Table": (properties) => properties,
-  "AWS::DynamoDB::GlobalTable": convertGlobalTable,
-  "AWS::Serverless::SimpleTable": ({ PrimaryKey, ...properties }) => {
-    const { Name = "id", Type = "String" } = asObject(PrimaryKey);
-    return {
-      ...properties,
-      // SAM writes String, Number and Binary for S, N and B.
-      AttributeDefinitions: [{ AttributeName: Name, AttributeType: String(Type)[0] }],
-      KeySchema: [{ AttributeName: Name, KeyType: "HASH" }],
+const relevantTypes =
+  /^AWS::(?:DynamoDB::|ApplicationAutoScaling::|Serverless::SimpleTable)|^Custom::DynamoDBReplica$/;
+
+function listResources(template: JsonObject, substitute: Substitute): readonly Resource[] {
+  return Object.entries(asObject(template.Resources)).flatMap(([id, resource]) => {
+    const { Type, Properties, Condition, ...attributes } = asObject(resource);
+    if (!relevantTypes.test(String(Type))) return [];
+    // A property that is indented too little becomes an attribute of the resource.
+    const notes = [...auditFields(attributes, resourceAttributes, `${id}.`)];
+    const note: AddNote = (sentence) => notes.push(sentence);
+    const { resolve, isTrue } = createResolver(template, note);
+    // Defaults that only these properties use are not worth a note.
+    const { Tags, SSESpecification, ...relevant } = asObject(Properties);
+    const properties = {
+      ...asObject(
+        createResolver(template, () => {}).resolve(
+          substitute({ Tags, SSESpecification }, () => {}),
+        ),
+      ),
+      ...asObject(resolve(substitute(isObject(Properties) ? relevant : Properties, note))),
     };
-  },
+    const isCreated = Condition === undefined || isTrue(Condition);
+    return { id, type: String(Type), properties, isCreated, notes };
+  });
+}
+
+const resourceAttributes = known(
+  "DependsOn DeletionPolicy UpdateReplacePolicy Metadata UpdatePolicy CreationPolicy Description Connectors",
+);
+
+function hasStreamConsumer({ Resources }: JsonObject, table: string): boolean {
+  return asObjectArray(Object.values(asObject(Resources))).some(({ Properties }) => {
+    const { EventSourceArn, Events } = asObject(Properties);
+    const text = JSON.stringify([EventSourceArn, Events]);
+    return text.includes(table) && text.includes("StreamArn");
+  });
+}
+
+/** The CDK's `Table` construct creates each replica with a custom resource. */
+function listCustomReplicas(resources: readonly Resource[], table: Resource): JsonObject {
+  const regions = resources
+    .filter(
+      ({ type, properties }) =>
+        type === "Custom::DynamoDBReplica" && properties.TableName === table.id,
+    )
+    .map(({ properties }) => properties.Region);
+  if (regions.length === 0) return {};
+  return { Replicas: ["this-region", ...regions].map((RegionName) => ({ RegionName })) };
+}
+
+function listScalableTargets(resources: readonly Resource[]): readonly ScalableTarget[] {
+  const ofType = (name: string) =>
+    resources.filter(({ type }) => type === `AWS::ApplicationAutoScaling::${name}`);
+  const targets = ofType("ScalableTarget").filter(
+    ({ properties }) =>
+      isObject(properties.ServiceNamespace) || properties.ServiceNamespace === "dynamodb",
+  );
+  return targets.map(({ id, properties, notes, isCreated }) => {
+    const { ResourceId, ScalableDimension } = properties;
+    const policy = ofType("ScalingPolicy").find(
+      ({ properties: each, isCreated }) =>
+        isCreated &&
+        (each.ScalingTargetId === id ||
+          (toPlaceholderText(each.ResourceId) === toPlaceholderText(ResourceId) &&
+            each.ScalableDimension === ScalableDimension)),
+    );
+    const tracking = asObject(policy?.properties.TargetTrackingScalingPolicyConfiguration);
+    return {
+      id,
+      resourceId: ResourceId,
+      dimension: ScalableDimension,
+      isCreated,
+      min: properties.MinCapacity,
+      max: properties.MaxCapacity,
+      target: tracking.TargetValue,
+      notes: [
+        ...notes,
+        ...(policy?.notes ?? []),
+        ...auditFields(properties, targetFields),
+        ...auditFields(tracking, trackingFields),
+      ],
+    };
+  });
+}
+
+const targetFields: FieldRules = {
+  ...known("MinCapacity MaxCapacity ResourceId RoleARN ScalableDimension ServiceNamespace"),
+  ScheduledActions: notSimulated,
+  SuspendedState: notSimulated,
 };
 
-/**
- * Converts a global table. Write capacity comes from the table and read capacity from its first
- * replica. With auto scaling, the minimum capacity is used.
- */
-function convertGlobalTable(properties: JsonObject): JsonObject {
-  const { GlobalSecondaryIndexes, Replicas, ...rest } = properties;
-  const replicas = asObjectArray(Replicas);
-  const [first = {}] = replicas;
-  const findReplicaIndex = (name: unknown): JsonObject =>
-    asObjectArray(first.GlobalSecondaryIndexes).find(({ IndexName }) => IndexName === name) ?? {};
-  return {
-    ...rest,
-    ...convertThroughput(properties, first),
-    ...(GlobalSecondaryIndexes === undefined
-      ? {}
-      : {
-          GlobalSecondaryIndexes: asObjectArray(GlobalSecondaryIndexes).map((index) => ({
-            ...index,
-            ...convertThroughput(index, findReplicaIndex(index.IndexName)),
-          })),
-        }),
-    Replicas: replicas.map(({ Region }) => ({ RegionName: Region })),
-    GlobalTableWitnesses: asObjectArray(properties.GlobalTableWitnesses).map(({ Region }) => ({
-      RegionName: Region,
-    })),
-  };
-}
+type Converter = (
+  properties: JsonObject,
+  note: AddNote,
+) => Pick<TableResource, "shape" | "scaling">;
 
-function convertThroughput(writes: JsonObject, reads: JsonObject): JsonObject {
-  const written = asObject(writes.WriteProvisionedThroughputSettings);
-  const read = asObject(reads.ReadProvisionedThroughputSettings);
-  const minCapacity = (scaling: unknown): unknown => asObject(scaling).MinCapacity;
-  const WriteCapacityUnits = minCapacity(written.WriteCapacityAutoScalingSettings);
-  const ReadCapacityUnits =
-    read.ReadCapacityUnits ?? minCapacity(read.ReadCapacityAutoScalingSettings);
-  const maxThroughput = {
-    ...asObject(writes.WriteOnDemandThroughputSettings),
-    ...asObject(reads.ReadOnDemandThroughputSettings),
-  };
-  return {
-    ...(isObject(writes.WriteProvisionedThroughputSettings)
-      ? { ProvisionedThroughput: { ReadCapacityUnits, WriteCapacityUnits } }
-      : {}),
-    OnDemandThroughput: maxThroughput,
-  };
-}
-
-type Resolve = (value: unknown) => unknown;
-
-/** "AWS::NoValue" resolves to an absent property. */
-const nothing = undefined;
-
-/**
- * Resolves the CloudFormation intrinsic functions that the template alone determines: parameter
- * defaults, conditions and mappings. Anything else is left unresolved.
- */
-function createResolver(template: JsonObject): Resolve {
-  const conditions = new Map<string, boolean>();
-
-  function resolveRef(name: string): unknown {
-    if (name === "AWS::NoValue") return nothing;
-    // A template does not specify the Region of its stack.
-    if (name === "AWS::Region") return "this-region";
-    const parameter = asObject(template.Parameters)[name];
-    if (parameter === undefined) return name in asObject(template.Resources) ? name : { Ref: name };
-    return asObject(parameter).Default ?? { Ref: name };
-  }
-
-  function isTrue(condition: unknown): boolean {
-    const name = typeof condition === "string" ? condition : asObject(condition).Condition;
-    if (typeof name !== "string") return evaluateCondition(condition);
-    const known = conditions.get(name);
-    if (known !== undefined) return known;
-    // Set a provisional value, so that a circular condition evaluates to false.
-    conditions.set(name, false);
-    const found = evaluateCondition(asObject(template.Conditions)[name]);
-    conditions.set(name, found);
-    return found;
-  }
-
-  function evaluateCondition(written: unknown): boolean {
-    const [[name, argument] = []] = Object.entries(asObject(written));
-    const list = Array.isArray(argument) ? argument : [];
-    if (name === "Fn::Equals") {
-      const [one, other] = list.map((each) => JSON.stringify(normalizeScalar(resolve(each))));
-      return one === other;
-    }
-    if (name === "Fn::Not") return !isTrue(list[0]);
-    if (name === "Fn::And") return list.every(isTrue);
-    return name === "Fn::Or" && list.some(isTrue);
-  }
-
-  const functions: Readonly<Record<string, (argument: unknown) => unknown>> = {
-    Ref: (name) => resolveRef(String(name)),
-    "Fn::If": (argument) => {
-      const [condition, one, other] = Array.isArray(argument) ? argument : [];
-      return resolve(isTrue(condition) ? one : other);
-    },
-    "Fn::FindInMap": (argument) => {
-      const [map, first, second] = (Array.isArray(argument) ? argument : []).map((each) =>
-        String(resolve(each)),
-      );
-      const found = asObject(asObject(asObject(template.Mappings)[map!])[first!])[second!];
-      return found ?? { "Fn::FindInMap": argument };
-    },
-    "Fn::Sub": (argument) => {
-      const [text, variables] = Array.isArray(argument) ? argument : [argument];
-      return String(text).replaceAll(/\$\{([^!}][^}]*)\}/g, (written, name: string) => {
-        const value = resolve(asObject(variables)[name] ?? { Ref: name });
-        return isObject(value) || value === undefined ? written : String(value);
-      });
-    },
-    "Fn::Join": (argument) => {
-      const [delimiter, parts] = Array.isArray(argument) ? argument : [];
-      const values = Array.isArray(parts) ? parts.map(resolve) : [];
-      return values.some(isObject) ? { "Fn::Join": argument } : values.join(String(delimiter));
-    },
-  };
-
-  function resolve(value: unknown): unknown {
-    if (Array.isArray(value)) return value.map(resolve).filter((each) => each !== nothing);
-    if (!isObject(value)) return value;
-    const entries = Object.entries(value);
-    const [name = "", argument] = entries.length === 1 ? entries[0]! : [];
-    if (Object.hasOwn(functions, name)) return functions[name]!(argument);
-    return Object.fromEntries(
-      entries.map(([each, of]) => [each, resolve(of)]).filter(([, of]) => of !== nothing),
-    );
-  }
-
-  return resolve;
-}
-
-/** CloudFormation treats "true" and true as equal. */
-const normalizeScalar = (value: unknown): unknown => (isObject(value) ? value : String(value));
+const converters: Readonly<Record<string, Converter>> = {
+  "AWS::DynamoDB::Table": (shape) => ({ shape }),
+  "AWS::DynamoDB::GlobalTable": convertGlobalTable,
+  "AWS::Serverless::SimpleTable": ({ PrimaryKey, ...properties }, note) => {
+    const { Name = "id", Type = "String" } = asObject(PrimaryKey);
+    for (const sentence of auditFields(
+      { PrimaryKey },
+      { PrimaryKey: { fields: known("Name Type") } },
+    ))
+      note(sentence);
+    const shape = {
+      ...(properties.ProvisionedThroughput === undefined && { BillingMode: "PAY_PER_REQUEST" }),
+      ...properties,
+      // SAM writes String, Number and Binary for S, N and B.
+      AttributeDefinitions: [
+        { AttributeName: Name, AttributeType: isObject(Type) ? Type : String(Type)[0] },
+      ],
+      KeySchema: [{ AttributeName: Name, KeyType: "HASH" }],
+    };
+    return { shape };
+  },
+};

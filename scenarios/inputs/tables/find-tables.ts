@@ -6,14 +6,23 @@ import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { detectFileKind } from "../file-kind.ts";
 import { asObject, InputError, isObject, type JsonObject, tryParseJson } from "../parsing.ts";
 import { sanitizeName } from "./api-shape.ts";
-import { findTemplateTables, type TableResource } from "./cloudformation.ts";
+import { findTemplateTables, isResourceList } from "./cloudformation.ts";
+import { auditFields, known } from "./field-audit.ts";
+import { findServerlessTables, isServerless } from "./serverless.ts";
+import type { TableResource } from "./table-resource.ts";
 import { findTerraformTables, isTerraform } from "./terraform.ts";
+import { findSourceTables, isHcl, type TerraformSource } from "./terraform-source.ts";
 import { findWorkbenchTables, isWorkbench } from "./workbench.ts";
 
 type YamlLoader = () => typeof import("yaml");
 
+/** The parsers are loaded on first use, so that they do not slow down every command. */
+export interface TableParsers extends TerraformSource {
+  readonly loadYaml: YamlLoader;
+}
+
 export const expected =
-  "the output of `aws dynamodb describe-table`, a CloudFormation template, a Terraform plan as JSON or a NoSQL Workbench model";
+  "the output of `aws dynamodb describe-table`, a CloudFormation template, a serverless.yml, Terraform source code or a plan as JSON, or a NoSQL Workbench model";
 
 /**
  * Returns the tables in `text` in the shape of the DynamoDB API, without validating them.
@@ -24,44 +33,53 @@ export const expected =
 export function findTables(
   text: string,
   from: string,
-  loadYaml: YamlLoader,
+  parsers: TableParsers,
 ): readonly TableResource[] {
-  const document = parseDocument(text, loadYaml);
-  const tables = document === undefined ? [] : tablesIn(document);
-  if (tables.length === 0) throw new InputError(`${from} ${explainNoTables(text, document)}`);
-  return tables;
+  const parsed = tryParseJson(text) ?? tryParseYaml(text, parsers.loadYaml);
+  const document = isObject(parsed) && !(parsed instanceof Error) ? parsed : undefined;
+  const tables = document === undefined ? [] : tablesIn(document, from, parsers);
+  if (tables.length > 0) return tables;
+  if (isHcl(text)) return findSourceTables(text, from, parsers);
+  const cause = parsed instanceof Error ? ` (${parsed.message})` : "";
+  throw new InputError(`${from} ${explainNoTables(text, document, cause)}`);
 }
 
-/** Parses JSON or YAML. Returns undefined unless the text is an object in one of these formats. */
-function parseDocument(text: string, loadYaml: YamlLoader): JsonObject | undefined {
-  const json = tryParseJson(text);
-  if (json !== undefined) return isObject(json) ? json : undefined;
-  const value = tryParseYaml(text, loadYaml);
-  return isObject(value) ? value : undefined;
-}
-
-function tablesIn(document: JsonObject): readonly TableResource[] {
+function tablesIn(
+  document: JsonObject,
+  from: string,
+  source: TerraformSource,
+): readonly TableResource[] {
   if (isTerraform(document)) return findTerraformTables(document);
+  if (isObject(document.resource)) return findSourceTables(document, from, source);
   if (isWorkbench(document)) return findWorkbenchTables(document);
+  if (isServerless(document)) return findServerlessTables(document, from);
   if (isObject(document.Resources)) return findTemplateTables(document);
+  // A file that a template includes holds only some of its resources, or just one.
+  for (const Resources of [document, { Table: document }]) {
+    if (isResourceList(Resources)) return findTemplateTables({ Resources });
+  }
   // describe-table, create-table and update-table wrap the definition in their output. The input of
   // create-table is unwrapped.
   const shape = asObject(document.Table ?? document.TableDescription ?? document);
-  return Array.isArray(shape.KeySchema) ? [{ id: String(shape.TableName), shape }] : [];
+  if (!Array.isArray(shape.KeySchema)) return [];
+  const notes = shape === document ? [] : auditFields(document, wrapperFields);
+  return [{ id: String(shape.TableName), shape, notes }];
 }
+
+const wrapperFields = known("Table TableDescription ResponseMetadata $metadata");
 
 /**
  * Returns the rest of an error sentence about an input with no tables. For a recognized kind of
  * file, `kind.is` describes it, `kind.flag` is the flag that accepts it, and `kind.instead` says
  * what to use instead.
  */
-function explainNoTables(text: string, document: JsonObject | undefined): string {
+function explainNoTables(text: string, document: JsonObject | undefined, cause: string): string {
   const kind = detectFileKind(text.slice(0, 20_000));
   if (kind?.flag === "--table" && document !== undefined) {
     return `is ${kind.is} but contains no DynamoDB table: expected at least one`;
   }
   if (kind?.flag === "--table")
-    return `looks like ${kind.is} but cannot be parsed: expected valid JSON or YAML`;
+    return `looks like ${kind.is} but cannot be parsed${cause}: expected valid JSON or YAML`;
   const isDamaged =
     document === undefined && /^\s*[{[]/.test(text) && tryParseJson(text) === undefined;
   if (isDamaged && kind === undefined) return `is not valid JSON: expected ${expected}`;
@@ -88,8 +106,7 @@ export function selectTable(
 }
 
 /**
- * Parses YAML and expands CloudFormation's short-form tags. Returns undefined for invalid YAML. The
- * parser is loaded lazily, so that it does not slow down every command.
+ * Parses YAML and expands CloudFormation's short-form tags. Returns an Error for invalid YAML.
  */
 function tryParseYaml(text: string, loadYaml: YamlLoader): unknown {
   const yaml = loadYaml();
@@ -109,8 +126,9 @@ function tryParseYaml(text: string, loadYaml: YamlLoader): unknown {
   }
 
   try {
-    const document = yaml.parseDocument(text, { logLevel: "silent" });
-    if (document.errors.length > 0) return undefined;
+    const document = yaml.parseDocument(text, { logLevel: "silent", merge: true });
+    const [error] = document.errors;
+    if (error !== undefined) return new Error(error.message.replace(/:?\n.*/s, ""));
     yaml.visit(document, { Node: (_, node) => expandShortTag(node) });
     return document.toJS();
   } catch {

@@ -1,32 +1,41 @@
 import { bytesText, countText, plainText } from "../../../properties/number-text.ts";
-import type {
-  DescribedCapacity,
-  DescribedIndex,
-  DescribedTable,
+import {
+  averageItemBytes,
+  type DescribedCapacity,
+  type DescribedIndex,
+  type DescribedTable,
 } from "../../engine/described-table.ts";
 
-/** Describes a parsed table, with one line for the table and one for each index. */
+/** Describes a parsed table, with one line for the table, one for each index and one for each note. */
 export function formatTableLines(table: DescribedTable): readonly string[] {
-  const { name, bytes, stream, expiry, regions, strong, indexes } = table;
+  const { name, bytes, stream, expiry, regions, strong, indexes, notes = [] } = table;
+  const itemBytes = averageItemBytes(table);
   const facts = [
     `key ${formatKeys(table)}`,
     formatCapacity(table.capacity),
     ...(bytes === undefined || bytes === 0 ? [] : [`${bytesText(bytes)} stored`]),
+    ...(itemBytes === undefined ? [] : [`mean item size ${bytesText(itemBytes)} (--item-bytes)`]),
+    ...(table.tableClass === undefined ? [] : ["Standard-IA table class"]),
     ...(stream === undefined ? [] : [`stream with ${stream.replaceAll("-", " ")}`]),
     ...(expiry === undefined ? [] : [`TTL attribute ${expiry}`]),
     ...(regions === undefined
       ? []
       : [`${strong ? "strongly consistent across" : "in"} ${regions.join(", ")}`]),
   ];
-  return [`${name}: ${facts.join("; ")}`, ...indexes.map(formatIndex)];
+  return [`${name}: ${facts.join("; ")}`, ...indexes.map(formatIndex), ...notes];
 }
 
 function formatIndex(index: DescribedIndex): string {
-  const { name, kind, projection, capacity } = index;
+  const { name, kind, projection, capacity, bytes, coverage } = index;
+  const size = bytes ? `; ${bytesText(bytes)} stored` : "";
+  const sparse =
+    coverage === undefined
+      ? ""
+      : `; holds ${plainText(coverage * 100)} % of items (--index-coverage)`;
   const projected =
     typeof projection === "string" ? projection.replace("-", " ") : projection.join(", ");
   const units = capacity === undefined ? "" : `; ${formatCapacity(capacity)}`;
-  return `${kind} index ${name}: key ${formatKeys(index)}; projection ${projected || "keys only"}${units}`;
+  return `${kind} index ${name}: key ${formatKeys(index)}; projection ${projected || "keys only"}${units}${size}${sparse}`;
 }
 
 const formatKeys = ({

@@ -4,7 +4,27 @@
  */
 
 import { asObject, asObjectArray, type JsonObject } from "../parsing.ts";
-import type { TableResource } from "./cloudformation.ts";
+import { replicaSetting } from "./api-fields.ts";
+import { notSimulated, type ScalableTarget, selectScalingRules } from "./auto-scaling.ts";
+import { auditFields, type FieldRules, known, notBilled } from "./field-audit.ts";
+import {
+  type AddNote,
+  isFalse,
+  isUnresolved,
+  streamConsumerNote,
+  type TableResource,
+} from "./table-resource.ts";
+
+/** One instance of a resource, with its arguments as a plan shows them. */
+export interface TerraformResource {
+  readonly type: string;
+  readonly name: string;
+  readonly values: JsonObject;
+  /** What was assumed to evaluate the arguments. */
+  readonly notes?: readonly string[];
+  /** The Region of the resource's provider. */
+  readonly region?: unknown;
+}
 
 export const isTerraform = (document: JsonObject): boolean =>
   "terraform_version" in document || "planned_values" in document;
@@ -20,12 +40,17 @@ export function findTerraformTables(document: JsonObject): readonly TableResourc
             values: instance.attributes,
           })),
         );
-  return found
-    .filter(({ type, mode = "managed" }) => type === "aws_dynamodb_table" && mode === "managed")
-    .map(({ name, values: attributes }) => ({
-      id: String(name),
-      shape: convertTable(asObject(attributes), String(name)),
-    }));
+  const region = findPlanRegion(document);
+  return convertResources(
+    found
+      .filter(({ mode = "managed" }) => mode === "managed")
+      .map((each) => ({
+        type: String(each.type),
+        name: String(each.name),
+        values: asObject(each.values),
+        region,
+      })),
+  );
 }
 
 const listResources = (module: JsonObject): readonly JsonObject[] => [
@@ -33,10 +58,151 @@ const listResources = (module: JsonObject): readonly JsonObject[] => [
   ...asObjectArray(module.child_modules).flatMap(listResources),
 ];
 
+/** Returns the Region of the AWS provider, if the plan has only one. */
+function findPlanRegion({ configuration, variables }: JsonObject): unknown {
+  const providers = asObjectArray(Object.values(asObject(asObject(configuration).provider_config)));
+  const [aws, ...others] = providers.filter(({ name }) => name === "aws");
+  if (others.length > 0) return undefined;
+  const { constant_value: constant, references } = asObject(asObject(aws?.expressions).region);
+  return constant ?? asObject(asObject(variables)[String(references).replace(/^var\./, "")]).value;
+}
+
+/** Converts `candidates` that are tables, with the auto scaling that `resources` give them. */
+export function convertResources(
+  resources: readonly TerraformResource[],
+  candidates = resources,
+): readonly TableResource[] {
+  const isTable = ({ type }: TerraformResource) => type === "aws_dynamodb_table";
+  const nameOf = ({ name, values }: TerraformResource) => String(values.name ?? name);
+  const allNames = resources.filter(isTable).map(nameOf);
+  const targets = listScalableTargets(resources);
+  return candidates.filter(isTable).map((table) => {
+    const { name, values } = table;
+    const notes = [...(table.notes ?? []), ...auditFields(values, tableFields)];
+    const note: AddNote = (sentence) => notes.push(sentence);
+    for (const other of resources) {
+      if (separateResources.test(other.type)) {
+        note(
+          `Ignored the resource ${other.type}.${other.name}: only the table's own arguments and auto scaling are read.`,
+        );
+      }
+      if (other.type === "aws_lambda_event_source_mapping" && isOn(values.stream_enabled)) {
+        note(streamConsumerNote);
+      }
+    }
+    return {
+      id: name,
+      shape: { ...convertTable(values, name), Replicas: listReplicas(table, note) },
+      scaling: selectScalingRules(targets, [nameOf(table)], allNames, note),
+      notes,
+    };
+  });
+}
+
+/** Resources that change the capacity or cost of a table that is defined elsewhere. */
+const separateResources =
+  /^aws_dynamodb_(?:table_replica|global_|kinesis_|contributor_)|^aws_appautoscaling_scheduled_action$/;
+
+const isOn = (value: unknown): boolean => Boolean(value) && !isFalse(value);
+
+/** An unresolved value is kept, so that it is reported. */
+const toBoolean = (value: unknown): unknown => (isUnresolved(value) ? value : isOn(value));
+
+/** `replica` lists only the other Regions, and a table has no ARN until it is created. */
+function listReplicas({ values, region }: TerraformResource, note: AddNote): readonly JsonObject[] {
+  const others = asObjectArray(values.replica).map(({ region_name: name }) => name);
+  if (others.length === 0) return [];
+  const home = values.arn ? [] : [values.region ?? region ?? "this-region"];
+  if (home[0] === "this-region")
+    note("The table's own Region is not in the file, so it is called this-region.");
+  return [...home, ...others].map((RegionName) => ({ RegionName }));
+}
+
+function listScalableTargets(resources: readonly TerraformResource[]): readonly ScalableTarget[] {
+  const ofType = (wanted: string) =>
+    resources.filter(
+      ({ type, values }) =>
+        type === wanted && /^dynamodb$|\$\{/.test(String(values.service_namespace)),
+    );
+  return ofType("aws_appautoscaling_target").map(({ name, values, notes = [] }) => {
+    const policy = ofType("aws_appautoscaling_policy").find(
+      ({ values: { resource_id: id, scalable_dimension: dimension } }) =>
+        id === values.resource_id && dimension === values.scalable_dimension,
+    );
+    const [tracking = {}] = asObjectArray(
+      policy?.values.target_tracking_scaling_policy_configuration,
+    );
+    return {
+      id: name,
+      resourceId: values.resource_id,
+      dimension: values.scalable_dimension,
+      min: values.min_capacity,
+      max: values.max_capacity,
+      target: tracking.target_value,
+      notes: [
+        ...notes,
+        ...(policy?.notes ?? []),
+        ...auditFields(values, targetFields),
+        ...auditFields(tracking, trackingFields),
+      ],
+    };
+  });
+}
+
+const resourceFields = known("id arn name region tags tags_all timeouts");
+
+const targetFields: FieldRules = {
+  ...resourceFields,
+  ...known("min_capacity max_capacity resource_id role_arn scalable_dimension service_namespace"),
+  suspended_state: notSimulated,
+};
+
+const trackingFields: FieldRules = {
+  ...known("target_value predefined_metric_specification"),
+  customized_metric_specification: notSimulated,
+  disable_scale_in: notSimulated,
+  scale_in_cooldown: notSimulated,
+  scale_out_cooldown: notSimulated,
+};
+
+const tableOrIndexFields: FieldRules = {
+  ...known("name hash_key range_key read_capacity write_capacity"),
+  key_schema: { fields: known("attribute_name key_type") },
+  warm_throughput: { fields: known("read_units_per_second write_units_per_second") },
+  on_demand_throughput: { fields: known("max_read_request_units max_write_request_units") },
+};
+
+const indexFields = { ...tableOrIndexFields, ...known("projection_type non_key_attributes") };
+const restored = { ignored: "the size of the initial data is unknown (--stored)" };
+
+const tableFields: FieldRules = {
+  ...resourceFields,
+  ...tableOrIndexFields,
+  ...known("attribute billing_mode table_class stream_enabled stream_view_type stream_arn"),
+  ...known("stream_label server_side_encryption deletion_protection_enabled"),
+  ...known("restore_date_time restore_to_latest_time"),
+  global_secondary_index: { fields: indexFields },
+  local_secondary_index: { fields: indexFields },
+  ttl: { fields: known("enabled attribute_name") },
+  replica: {
+    fields: {
+      ...known("region_name consistency_mode kms_key_arn propagate_tags arn stream_arn"),
+      ...known("stream_label deletion_protection_enabled"),
+      point_in_time_recovery: notBilled,
+      table_class_override: replicaSetting,
+    },
+  },
+  global_table_witness: { fields: known("region_name") },
+  point_in_time_recovery: notBilled,
+  import_table: restored,
+  restore_source_name: restored,
+  restore_source_table_arn: restored,
+};
+
 function convertTable(table: JsonObject, name: string): JsonObject {
   const [ttl] = asObjectArray(table.ttl);
   const replicas = asObjectArray(table.replica);
-  const isStrong = replicas.some(({ consistency_mode: mode }) => mode === "STRONG");
+  const consistency = replicas.find(({ consistency_mode: mode }) => mode)?.consistency_mode;
   return {
     TableName: table.name ?? name,
     TableArn: table.arn,
@@ -51,12 +217,15 @@ function convertTable(table: JsonObject, name: string): JsonObject {
       convertIndex({ hash_key: table.hash_key, ...index }),
     ),
     StreamSpecification: {
-      StreamEnabled: table.stream_enabled === true,
+      StreamEnabled: toBoolean(table.stream_enabled),
       StreamViewType: table.stream_view_type,
     },
-    TimeToLiveSpecification: { Enabled: ttl?.enabled === true, AttributeName: ttl?.attribute_name },
-    Replicas: replicas.map(({ region_name: RegionName }) => ({ RegionName })),
-    ...(isStrong ? { MultiRegionConsistency: "STRONG" } : {}),
+    TimeToLiveSpecification: {
+      Enabled: toBoolean(ttl?.enabled),
+      AttributeName: ttl?.attribute_name,
+    },
+    ...(consistency ? { MultiRegionConsistency: consistency } : {}),
+    ...(table.table_class ? { TableClass: table.table_class } : {}),
     GlobalTableWitnesses: asObjectArray(table.global_table_witness).map(
       ({ region_name: RegionName }) => ({
         RegionName,

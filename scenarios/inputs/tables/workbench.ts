@@ -1,44 +1,98 @@
 /** Extracts tables from a NoSQL Workbench for DynamoDB data model. */
 
 import { asObject, asObjectArray, type JsonObject } from "../parsing.ts";
-import type { TableResource } from "./cloudformation.ts";
+import { auditFields, known } from "./field-audit.ts";
+import type { ScalingRule, TableResource } from "./table-resource.ts";
 
 export const isWorkbench = (document: JsonObject): boolean => Array.isArray(document.DataModel);
 
 export const findWorkbenchTables = ({ DataModel }: JsonObject): readonly TableResource[] =>
-  asObjectArray(DataModel).map((table) => ({
+  asObjectArray(DataModel).map(convertTable);
+
+function convertTable(model: JsonObject): TableResource {
+  // Sample data, facets and the attribute list do not affect capacity.
+  const { NonKeyAttributes, TableFacets, TableData, DataAccess, SampleDataFormats, ...table } =
+    model;
+  const notes: string[] = [];
+  const indexes = asObjectArray(table.GlobalSecondaryIndexes).map((index): JsonObject => {
+    // Some Workbench releases omit an index's capacity.
+    const { ProvisionedCapacitySettings } = table;
+    if (index.ProvisionedCapacitySettings || !ProvisionedCapacitySettings) return index;
+    notes.push(
+      "A GSI without capacity settings is assumed to have the table's (--index-wcu, --index-rcu).",
+    );
+    return { ...index, ProvisionedCapacitySettings };
+  });
+  return {
     id: String(table.TableName),
     shape: {
-      ...table,
       ...convertCommonFields(table),
       AttributeDefinitions: listKeyAttributes(table),
-      GlobalSecondaryIndexes: asObjectArray(table.GlobalSecondaryIndexes).map((index) => ({
-        ...index,
-        // Some Workbench releases omit an index's capacity, so it defaults to the table's.
-        ...convertCommonFields({
-          ProvisionedCapacitySettings: table.ProvisionedCapacitySettings,
-          ...index,
-        }),
-      })),
+      GlobalSecondaryIndexes: indexes.map(convertCommonFields),
     },
-  }));
+    scaling: [table, ...indexes].flatMap(listScalingRules),
+    notes: [
+      ...notes,
+      ...[table, ...indexes].flatMap(({ KeyAttributes, ProvisionedCapacitySettings }) =>
+        auditFields({ KeyAttributes, ProvisionedCapacitySettings }, workbenchFields),
+      ),
+    ],
+  };
+}
+
+const autoScaling = {
+  fields: {
+    ScalableTargetRequest: { fields: known("MinCapacity MaxCapacity ServiceRole") },
+    ScalingPolicyConfiguration: { fields: known("TargetValue") },
+  },
+};
+
+const workbenchFields = {
+  KeyAttributes: { fields: known("PartitionKey SortKey") },
+  ProvisionedCapacitySettings: {
+    fields: {
+      ProvisionedThroughput: {},
+      AutoScalingRead: autoScaling,
+      AutoScalingWrite: autoScaling,
+    },
+  },
+};
+
+function listScalingRules(resource: JsonObject): readonly ScalingRule[] {
+  const { AutoScalingRead, AutoScalingWrite } = asObject(resource.ProvisionedCapacitySettings);
+  return (
+    [
+      ["read", AutoScalingRead],
+      ["write", AutoScalingWrite],
+    ] as const
+  ).flatMap(([kind, settings]) => {
+    if (!settings) return [];
+    const { ScalableTargetRequest, ScalingPolicyConfiguration } = asObject(settings);
+    const { MinCapacity: min, MaxCapacity: max } = asObject(ScalableTargetRequest);
+    const target = asObject(ScalingPolicyConfiguration).TargetValue;
+    return { index: resource.IndexName, kind, min, max, target };
+  });
+}
 
 function listKeyAttributes(table: JsonObject): readonly JsonObject[] | undefined {
   const attributes = [table, ...asObjectArray(table.GlobalSecondaryIndexes)]
-    .flatMap(({ KeyAttributes }) => asObjectArray(Object.values(asObject(KeyAttributes))))
+    .flatMap(({ KeyAttributes }) => asObjectArray(Object.values(asObject(KeyAttributes)).flat()))
     .filter(({ AttributeName }) => AttributeName !== undefined);
   if (attributes.some(({ AttributeType }) => AttributeType === undefined)) return undefined;
   return [...new Map(attributes.map((each) => [each.AttributeName, each])).values()];
 }
 
 function convertCommonFields(resource: JsonObject): JsonObject {
-  const { PartitionKey, SortKey } = asObject(resource.KeyAttributes);
-  const { ProvisionedThroughput } = asObject(resource.ProvisionedCapacitySettings);
-  const key = (attribute: unknown, KeyType: string): readonly JsonObject[] => {
-    const { AttributeName } = asObject(attribute);
-    return AttributeName === undefined ? [] : [{ AttributeName, KeyType }];
-  };
+  const { KeyAttributes, ProvisionedCapacitySettings, ...rest } = resource;
+  const { PartitionKey, SortKey } = asObject(KeyAttributes);
+  const { ProvisionedThroughput } = asObject(ProvisionedCapacitySettings);
+  // The key of a GSI may consist of several attributes.
+  const key = (attributes: unknown, KeyType: string): readonly JsonObject[] =>
+    asObjectArray([attributes].flat()).flatMap(({ AttributeName }) =>
+      AttributeName ? { AttributeName, KeyType } : [],
+    );
   return {
+    ...rest,
     KeySchema: [...key(PartitionKey, "HASH"), ...key(SortKey, "RANGE")],
     ...(ProvisionedThroughput === undefined ? {} : { ProvisionedThroughput }),
   };

@@ -1,0 +1,105 @@
+/** Finds the Application Auto Scaling targets of a table, and applies them to its capacity. */
+
+import type { DescribedCapacity, DescribedScaling } from "../../engine/described-table.ts";
+import { type AddNote, quote, type ScalingRule, toPlaceholderText } from "./table-resource.ts";
+
+/** A scalable target and its policy, in any file format. */
+export interface ScalableTarget extends Pick<ScalingRule, "min" | "max" | "target"> {
+  readonly id: string;
+  /** "table/NAME" or "table/NAME/index/INDEX". */
+  readonly resourceId: unknown;
+  /** Such as "dynamodb:table:WriteCapacityUnits". */
+  readonly dimension: unknown;
+  /** False if the template's condition for the target is false. */
+  readonly isCreated?: boolean;
+  readonly notes: readonly string[];
+}
+
+export const notSimulated = { ignored: "only target tracking with default timing is simulated" };
+
+/**
+ * Returns the rules for the table that has one of `names`. A target that belongs to no table in the
+ * file (`allNames`) might be meant for this one, so it is reported.
+ */
+export function selectScalingRules(
+  targets: readonly ScalableTarget[],
+  names: readonly string[],
+  allNames: readonly string[],
+  note: AddNote,
+): readonly ScalingRule[] {
+  return targets.flatMap(
+    ({ id, resourceId, dimension, notes, isCreated, ...limits }): ScalingRule[] => {
+      const [, table = "", index] =
+        /^table\/(.+?)(?:\/index\/(.+))?$/.exec(toPlaceholderText(resourceId)) ?? [];
+      const [, units] = /:(Read|Write)CapacityUnits$/.exec(String(dimension)) ?? [];
+      if (!names.includes(table) && allNames.includes(table)) return [];
+      if (!names.includes(table) || units === undefined) {
+        note(
+          `Ignored the auto scaling target ${id}: ${quote(names.includes(table) ? dimension : resourceId)} does not identify the capacity of a table in this file (--wcu MIN..MAX, --rcu MIN..MAX).`,
+        );
+        return [];
+      }
+      for (const sentence of notes) note(sentence);
+      if (isCreated === false) {
+        note(
+          `Ignored the auto scaling target ${id}: its condition is false (--wcu MIN..MAX, --rcu MIN..MAX).`,
+        );
+        return [];
+      }
+      return [{ ...limits, index, kind: units === "Read" ? "read" : "write" }];
+    },
+  );
+}
+
+/**
+ * Applies the rules of a table or of one GSI. Auto scaling immediately moves a capacity that is
+ * outside its range to the nearest limit.
+ */
+export function applyScalingRules(
+  capacity: DescribedCapacity,
+  rules: readonly ScalingRule[],
+  index: string | undefined,
+  note: AddNote,
+): DescribedCapacity {
+  let result = capacity;
+  for (const rule of rules) {
+    const { kind } = rule;
+    const subject = `${kind} auto scaling${index === undefined ? "" : ` of ${index}`}`;
+    const flag = `--${index === undefined ? "" : "index-"}${kind[0]}cu`;
+    if (capacity.mode === "on-demand") {
+      note(`Ignored ${subject}: the table is in on-demand mode (${flag} MIN..MAX).`);
+      continue;
+    }
+    const policy = parsePolicy(rule, subject, flag, note);
+    if (policy === undefined) continue;
+    const { least, most } = policy;
+    result = {
+      ...result,
+      [kind]: Math.min(most, Math.max(least, result[kind] ?? least)),
+      ...(least === most ? {} : { scaling: { ...result.scaling, [kind]: policy } }),
+    };
+  }
+  return result;
+}
+
+function parsePolicy(
+  { min, max, target }: ScalingRule,
+  subject: string,
+  flag: string,
+  note: AddNote,
+): DescribedScaling | undefined {
+  const [least, most, percent] = [Number(min), Number(max), Number(target)];
+  if (!(Number.isInteger(least) && Number.isInteger(most) && least >= 1 && most >= least)) {
+    note(
+      `Ignored ${subject}: ${quote(min)} to ${quote(max)} is not a range of units (${flag} MIN..MAX).`,
+    );
+    return undefined;
+  }
+  if (percent >= 10 && percent <= 90) return { least, most, target: percent / 100 };
+  const found =
+    target === undefined ? "no target tracking policy" : `the unusable target ${quote(target)}`;
+  if (least < most) {
+    note(`The ${subject} has ${found}, so 70 % is assumed (${flag} ${least}..${most}:50%).`);
+  }
+  return { least, most };
+}

@@ -1,0 +1,63 @@
+/** Reports the fields of a definition that are ignored, unknown or unresolved. */
+
+import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { isObject, type JsonObject } from "../parsing.ts";
+import { isFalse, isUnresolved, quote } from "./table-resource.ts";
+
+export interface FieldRule {
+  /** Why the field is ignored although it can affect capacity or cost. */
+  readonly ignored?: string;
+  /** What is assumed if the value is unresolved, and the flag that changes it. */
+  readonly fallback?: string;
+  /** The rules for the fields of an object, or of each object in a list. */
+  readonly fields?: FieldRules;
+}
+
+export type FieldRules = Readonly<Record<string, FieldRule>>;
+
+/** Rules for space-separated fields that are irrelevant, or that are validated where they are read. */
+export const known = (names: string): FieldRules =>
+  Object.fromEntries(names.split(" ").map((name) => [name, {}]));
+
+export const notBilled: FieldRule = { ignored: "its charges are not in the bill" };
+
+/** Returns a sentence for each field that is set but not used as written. */
+export function auditFields(object: JsonObject, rules: FieldRules, prefix = ""): readonly string[] {
+  return Object.entries(object).flatMap(([name, value]) => {
+    if (isUnset(value)) return [];
+    const path = `${prefix}${name}`;
+    const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
+    if (rule === undefined) {
+      const hint = didYouMean(name, Object.keys(rules));
+      return `Ignored the unknown field ${quote(path)}${hint.endsWith("?") ? hint : "."}`;
+    }
+    if (rule.ignored !== undefined) {
+      return isDisabled(value) ? [] : `Ignored ${path}: ${rule.ignored}.`;
+    }
+    return (Array.isArray(value) ? value : [value]).flatMap((each) => auditValue(each, rule, path));
+  });
+}
+
+function auditValue(value: unknown, rule: FieldRule, path: string): readonly string[] {
+  const { fields, fallback = fields && "it is ignored" } = rule;
+  if (fallback !== undefined && isUnresolved(value)) {
+    return [`${path} is ${quote(value)}, which the file does not resolve, so ${fallback}.`];
+  }
+  if (fields === undefined) return [];
+  if (isObject(value)) return auditFields(value, fields, `${path}.`);
+  return [`Ignored ${path}: expected an object, found ${quote(value)}.`];
+}
+
+/** Tools write null, "" or an empty list for a field that the user left out. */
+const isUnset = (value: unknown): boolean =>
+  value === undefined ||
+  value === null ||
+  value === "" ||
+  (typeof value === "object" && Object.values(value).every(isUnset));
+
+function isDisabled(value: unknown): boolean {
+  if (Array.isArray(value)) return value.every(isDisabled);
+  if (!isObject(value)) return isFalse(value) || isUnset(value) || value === 0;
+  const enabled = Object.entries(value).find(([name]) => /enabled$/i.test(name));
+  return enabled === undefined ? Object.values(value).every(isDisabled) : isDisabled(enabled[1]);
+}

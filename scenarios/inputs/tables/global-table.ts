@@ -1,0 +1,129 @@
+/** Converts an AWS::DynamoDB::GlobalTable, which has write settings per table and read settings per replica. */
+
+import { asObject, asObjectArray, type JsonObject } from "../parsing.ts";
+import { notSimulated } from "./auto-scaling.ts";
+import { auditFields, type FieldRules, known, notBilled } from "./field-audit.ts";
+import {
+  type AddNote,
+  quote,
+  type ScalingRule,
+  type TableResource,
+  toPlaceholderText,
+} from "./table-resource.ts";
+
+export const trackingFields: FieldRules = {
+  ...known("TargetValue PredefinedMetricSpecification"),
+  CustomizedMetricSpecification: notSimulated,
+  DisableScaleIn: notSimulated,
+  ScaleInCooldown: notSimulated,
+  ScaleOutCooldown: notSimulated,
+};
+
+const autoScaling = {
+  fields: {
+    ...known("MinCapacity MaxCapacity SeedCapacity"),
+    TargetTrackingScalingPolicyConfiguration: { fields: trackingFields },
+  },
+};
+
+const writeFields: FieldRules = {
+  WriteProvisionedThroughputSettings: { fields: { WriteCapacityAutoScalingSettings: autoScaling } },
+  WriteOnDemandThroughputSettings: { fields: known("MaxWriteRequestUnits") },
+};
+
+const readFields: FieldRules = {
+  ReadProvisionedThroughputSettings: {
+    fields: { ReadCapacityUnits: {}, ReadCapacityAutoScalingSettings: autoScaling },
+  },
+  ReadOnDemandThroughputSettings: { fields: known("MaxReadRequestUnits") },
+  ContributorInsightsSpecification: notBilled,
+};
+
+const replicaFields: FieldRules = {
+  ...readFields,
+  ...known("Region TableClass Tags SSESpecification DeletionProtectionEnabled ResourcePolicy"),
+  ReplicaStreamSpecification: {},
+  GlobalSecondaryIndexes: { fields: { ...readFields, IndexName: {} } },
+  PointInTimeRecoverySpecification: notBilled,
+  KinesisStreamSpecification: notBilled,
+};
+
+/** Read capacity and the table class come from the first replica. */
+export function convertGlobalTable(
+  properties: JsonObject,
+  note: AddNote,
+): Pick<TableResource, "shape" | "scaling"> {
+  const { GlobalSecondaryIndexes, Replicas, GlobalTableWitnesses } = properties;
+  const replicas = asObjectArray(Replicas);
+  const [first = {}] = replicas;
+  for (const sentence of auditFields({ Replicas }, { Replicas: { fields: replicaFields } }))
+    note(sentence);
+  for (const replica of replicas) {
+    if (listCapacitySettings(replica) === listCapacitySettings(first)) continue;
+    note(
+      `Ignored the read capacity and table class of the replica ${quote(replica.Region)}: every Region uses the settings of the first one (--rcu, --table-class).`,
+    );
+  }
+  const table = convertThroughput(properties, first, note);
+  const indexes = asObjectArray(GlobalSecondaryIndexes).map((index) => {
+    const reads = asObjectArray(first.GlobalSecondaryIndexes).find(
+      ({ IndexName }) => toPlaceholderText(IndexName) === toPlaceholderText(index.IndexName),
+    );
+    return convertThroughput(index, reads ?? {}, note);
+  });
+  const toRegionName = ({ Region }: JsonObject) => ({ RegionName: Region });
+  return {
+    shape: {
+      ...table.shape,
+      ...(first.TableClass === undefined ? {} : { TableClass: first.TableClass }),
+      ...(indexes.length > 0 && { GlobalSecondaryIndexes: indexes.map(({ shape }) => shape) }),
+      Replicas: replicas.map(toRegionName),
+      GlobalTableWitnesses: asObjectArray(GlobalTableWitnesses).map(toRegionName),
+    },
+    scaling: [table, ...indexes].flatMap(({ scaling }) => scaling),
+  };
+}
+
+const listCapacitySettings = (replica: JsonObject): string =>
+  JSON.stringify([
+    replica.TableClass ?? "STANDARD",
+    ...[replica, ...asObjectArray(replica.GlobalSecondaryIndexes)].flatMap(
+      (each) => each.ReadProvisionedThroughputSettings ?? each.ReadOnDemandThroughputSettings ?? [],
+    ),
+  ]);
+
+/** Converts a table or a GSI. `reads` is its entry in the first replica. */
+function convertThroughput(resource: JsonObject, reads: JsonObject, note: AddNote) {
+  const { WriteProvisionedThroughputSettings, WriteOnDemandThroughputSettings, ...rest } = resource;
+  const writes = { WriteProvisionedThroughputSettings, WriteOnDemandThroughputSettings };
+  for (const sentence of auditFields(writes, writeFields)) note(sentence);
+  const read = asObject(reads.ReadProvisionedThroughputSettings);
+  const settings = {
+    read: asObject(read.ReadCapacityAutoScalingSettings),
+    write: asObject(asObject(WriteProvisionedThroughputSettings).WriteCapacityAutoScalingSettings),
+  };
+  const scaling = (["read", "write"] as const).flatMap((kind): ScalingRule[] => {
+    const {
+      MinCapacity: min,
+      MaxCapacity: max,
+      TargetTrackingScalingPolicyConfiguration: tracking,
+    } = settings[kind];
+    if (min === undefined && max === undefined) return [];
+    return [{ index: resource.IndexName, kind, min, max, target: asObject(tracking).TargetValue }];
+  });
+  // SeedCapacity applies only while a table changes its billing mode.
+  const shape: JsonObject = {
+    ...rest,
+    ...(WriteProvisionedThroughputSettings !== undefined && {
+      ProvisionedThroughput: {
+        ReadCapacityUnits: read.ReadCapacityUnits ?? settings.read.MinCapacity,
+        WriteCapacityUnits: settings.write.MinCapacity,
+      },
+    }),
+    OnDemandThroughput: {
+      ...asObject(WriteOnDemandThroughputSettings),
+      ...asObject(reads.ReadOnDemandThroughputSettings),
+    },
+  };
+  return { shape, scaling };
+}

@@ -1,0 +1,145 @@
+/** Evaluates the Terraform expressions that literal values, variables and locals determine. */
+
+import type { getExpressionAst } from "@cdktn/hcl2json";
+import { isObject, type JsonObject } from "../parsing.ts";
+import { isFalse, isUnresolved } from "./table-resource.ts";
+
+export type HclExpression = NonNullable<Awaited<ReturnType<typeof getExpressionAst>>>;
+
+/** Both methods throw an Error for invalid syntax. */
+export interface HclParser {
+  /** Converts a file to Terraform's JSON syntax, in which an expression is a string with "${…}". */
+  parseFile(name: string, text: string): JsonObject;
+  parseExpression(text: string): HclExpression;
+}
+
+/**
+ * Looks up a reference such as var.name. Returns the value and the rest of the path, or undefined
+ * if the value is unknown.
+ */
+export type Scope = (path: readonly string[]) => readonly [unknown, readonly string[]] | undefined;
+
+/** Evaluates a string in JSON syntax. An unknown part stays in the result as "${…}". */
+export function evaluateTemplate(text: string, scope: Scope, parser: HclParser): unknown {
+  if (!/[$%]\{/.test(text)) return text;
+  let expression: HclExpression;
+  try {
+    expression = parser.parseExpression(`"${text}"`);
+  } catch {
+    // A heredoc is not a valid quoted string.
+    return `\${${text}}`;
+  }
+  const value = evaluate(expression, scope);
+  return value === undefined ? text : value;
+}
+
+/** Returns undefined for an unknown value. */
+function evaluate(node: HclExpression, scope: Scope): unknown {
+  const { children } = node;
+  const child = (position: number): unknown =>
+    children[position] && evaluate(children[position], scope);
+  const all = () => children.map((each) => evaluate(each, scope));
+  switch (node.type) {
+    case "literalValue":
+      return parseLiteral(node.meta.type, node.meta.value);
+    case "template":
+      return children.map((part) => toText(evaluate(part, scope), part)).join("");
+    case "scopeTraversal": {
+      const found = scope(listSegments(node.meta.traversal));
+      return found && select(...found);
+    }
+    case "relativeTraversal":
+      return select(child(0), listSegments(node.meta.traversal));
+    case "index":
+      return isKnown(child(1)) ? select(child(0), [String(child(1))]) : undefined;
+    case "conditional": {
+      const condition = child(0);
+      return isKnown(condition) ? child(isFalse(condition) ? 2 : 1) : undefined;
+    }
+    case "tuple":
+      return children.map((each) => orPlaceholder(evaluate(each, scope), each));
+    case "object":
+      return evaluateObject(node.meta.items, children, scope);
+    case "unaryOp":
+    case "binaryOp":
+      return call(node.meta.operator, all());
+    case "function":
+      return node.meta.expandedFinalArgument ? undefined : call(node.meta.name, all());
+    default:
+      // Parentheses have no type in the parser's output.
+      return /^(?:templateWrap)?$/.test(node.type) && children.length === 1 ? child(0) : undefined;
+  }
+}
+
+function parseLiteral(type: string, text: string): unknown {
+  if (type === "string") return text;
+  if (type === "number") return Number(text);
+  return type === "bool" ? text === "true" : null;
+}
+
+/** The children alternate between keys and values, but only `items` has the text of a bare key. */
+function evaluateObject(
+  items: Readonly<Record<string, string>>,
+  children: readonly HclExpression[],
+  scope: Scope,
+): unknown {
+  const entries = Object.entries(items).map(([key, source]) => {
+    const value = children.find(
+      (each, position) => position % 2 === 1 && each.meta?.value === source,
+    );
+    if (value === undefined || !/^"?[\w-]+"?$/.test(key)) return undefined;
+    return [key.replaceAll('"', ""), orPlaceholder(evaluate(value, scope), value)] as const;
+  });
+  return entries.every((entry) => entry !== undefined) ? Object.fromEntries(entries) : undefined;
+}
+
+const isKnown = (value: unknown): boolean => value !== undefined && !isUnresolved(value);
+
+const orPlaceholder = (value: unknown, node: HclExpression): unknown =>
+  value === undefined ? `\${${node.meta?.value ?? "…"}}` : value;
+
+const toText = (value: unknown, node: HclExpression): string =>
+  String(orPlaceholder(typeof value === "object" ? undefined : value, node));
+
+const listSegments = (traversal: readonly { segment: string }[]): readonly string[] =>
+  traversal.map(({ segment }) => segment.replace(/^"(.*)"$/, "$1"));
+
+function select(value: unknown, [name, ...rest]: readonly string[]): unknown {
+  if (name === undefined) return value;
+  const isPresent = typeof value === "object" && value !== null && Object.hasOwn(value, name);
+  return isPresent ? select((value as JsonObject)[name], rest) : undefined;
+}
+
+function call(name: string, values: readonly unknown[]): unknown {
+  if (name === "logicalAnd" && values.includes(false)) return false;
+  if (name === "logicalOr" && values.includes(true)) return true;
+  return Object.hasOwn(operations, name) && values.every(isKnown)
+    ? operations[name]!(...values)
+    : undefined;
+}
+
+const numeric =
+  (operation: (left: number, right: number) => unknown) => (left: unknown, right: unknown) =>
+    operation(Number(left), Number(right));
+
+const operations: Readonly<Record<string, (...values: unknown[]) => unknown>> = {
+  equal: (left, right) => JSON.stringify(left) === JSON.stringify(right),
+  notEqual: (left, right) => JSON.stringify(left) !== JSON.stringify(right),
+  logicalNot: isFalse,
+  logicalAnd: (...values) => !values.some(isFalse),
+  logicalOr: (...values) => !values.every(isFalse),
+  negate: (value) => -Number(value),
+  add: numeric((left, right) => left + right),
+  subtract: numeric((left, right) => left - right),
+  multiply: numeric((left, right) => left * right),
+  divide: numeric((left, right) => left / right),
+  greaterThan: numeric((left, right) => left > right),
+  lessThan: numeric((left, right) => left < right),
+  lower: (text) => String(text).toLowerCase(),
+  upper: (text) => String(text).toUpperCase(),
+  length: (value) => Object.keys(value ?? {}).length,
+  lookup: (map, key, fallback) =>
+    isObject(map) && Object.hasOwn(map, String(key)) ? map[String(key)] : fallback,
+  join: (separator, list) => (Array.isArray(list) ? list.join(String(separator)) : undefined),
+  toset: (list) => (Array.isArray(list) ? [...new Set(list)] : undefined),
+};

@@ -1,0 +1,134 @@
+/** Extracts tables from the CloudFormation resources of a Serverless Framework service. */
+
+import { asObject, asObjectArray, InputError, isObject, type JsonObject } from "../parsing.ts";
+import { findTemplateTables } from "./cloudformation.ts";
+import {
+  type AddNote,
+  describeDefault,
+  isUnresolved,
+  quote,
+  streamConsumerNote,
+  type TableResource,
+} from "./table-resource.ts";
+
+export const isServerless = (document: JsonObject): boolean =>
+  ("service" in document && "provider" in document) || "Resources" in asObject(document.resources);
+
+/** @throws InputError if the file itself defines no table */
+export function findServerlessTables(service: JsonObject, from: string): readonly TableResource[] {
+  const substitute = (value: unknown, note: AddNote) =>
+    substituteVariables(value, service, note, 0);
+  // `resources` is a template or a list of templates.
+  const parts = [service.resources].flat();
+  const merge = (section: string): JsonObject =>
+    Object.assign({}, ...asObjectArray(parts).map((part) => asObject(part[section])));
+  const Resources = merge("Resources");
+  const notes: string[] = [];
+  const sections = {
+    Parameters: merge("Parameters"),
+    Conditions: merge("Conditions"),
+    Mappings: merge("Mappings"),
+  };
+  const template = { ...asObject(substitute(sections, () => {})), Resources };
+  const included = [
+    ...parts,
+    ...asObjectArray(parts).map((part) => part.Resources),
+    ...Object.values(Resources),
+  ].filter(isUnresolved);
+  const tables = findTemplateTables(template, substitute);
+  if (tables.length === 0) {
+    throw new InputError(
+      included.length === 0
+        ? `${from} is a Serverless Framework service with no DynamoDB table under resources.Resources: expected at least one`
+        : `${from} takes its resources from ${quote(included[0])}: expected the file that defines the table, or the output of \`serverless print\``,
+    );
+  }
+  for (const each of included)
+    notes.push(`Ignored the resources in ${quote(each)}: other files are not read.`);
+  for (const plugin of [service.plugins, asObject(service.plugins).modules].flat()) {
+    if (!/dynamo.*scal/i.test(String(plugin))) continue;
+    notes.push(
+      `Ignored the auto scaling that the plugin ${quote(plugin)} adds (--wcu MIN..MAX, --rcu MIN..MAX).`,
+    );
+  }
+  if (asObjectArray(parts).some(({ extensions }) => extensions !== undefined)) {
+    notes.push("Ignored resources.extensions.");
+  }
+  const hasConsumer = JSON.stringify(service.functions ?? {}).includes('"stream":');
+  return tables.map((table) => ({
+    ...table,
+    notes: [
+      ...(table.notes ?? []),
+      ...notes,
+      ...(hasConsumer && table.shape.StreamSpecification ? [streamConsumerNote] : []),
+    ],
+  }));
+}
+
+/** Ends circular references. */
+const maxDepth = 10;
+
+/** Matches a variable that contains no other variable. */
+const innermost = /\$\{([^${}]*)\}/g;
+
+/** Replaces each variable that the file determines, and leaves the others as they are. */
+function substituteVariables(
+  value: unknown,
+  service: JsonObject,
+  note: AddNote,
+  depth: number,
+): unknown {
+  const recurse = (each: unknown) => substituteVariables(each, service, note, depth);
+  if (Array.isArray(value)) return value.map(recurse);
+  if (isObject(value)) {
+    return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, recurse(each)]));
+  }
+  if (typeof value !== "string" || depth > maxDepth) return value;
+  const evaluate = (sources: string) =>
+    substituteVariables(lookUpVariable(sources, service, note), service, note, depth + 1);
+  const [, whole] = /^\$\{([^${}]*)\}$/.exec(value) ?? [];
+  if (whole !== undefined) return evaluate(whole) ?? value;
+  const replaced = value.replaceAll(innermost, (written, sources: string) => {
+    const found = evaluate(sources);
+    return found === undefined || typeof found === "object" ? written : String(found);
+  });
+  return replaced === value ? value : substituteVariables(replaced, service, note, depth + 1);
+}
+
+/** Evaluates a list of alternatives, such as "opt:stage, self:provider.stage, 'dev'". */
+function lookUpVariable(sources: string, service: JsonObject, note: AddNote): unknown {
+  const [source = "", ...fallbacks] = sources.split(",").map((each) => each.trim());
+  const found = lookUpSource(source, service, note);
+  if (found !== undefined || fallbacks.length === 0) return found;
+  const rest = fallbacks.join(",");
+  // After an inner variable is replaced, its value is the fallback, without quotes.
+  const fallback =
+    lookUpVariable(rest, service, note) ?? (/^[\w.-]+$/.test(rest) ? rest : undefined);
+  if (fallback !== undefined && !source.startsWith("self:"))
+    note(describeDefault(source, fallback));
+  return fallback;
+}
+
+function lookUpSource(source: string, service: JsonObject, note: AddNote): unknown {
+  if (/^(["']).*\1$/.test(source)) return source.slice(1, -1);
+  if (/^\d+$/.test(source)) return Number(source);
+  if (source === "true" || source === "false") return source === "true";
+  const { stage = "dev", region = "us-east-1" } = asObject(service.provider);
+  const assume = (value: unknown): unknown => {
+    if (!isUnresolved(value)) note(describeDefault(source, value));
+    return value;
+  };
+  if (source === "sls:stage" || source === "self:provider.stage") return assume(stage);
+  if (source === "aws:region" || source === "self:provider.region") return assume(region);
+  if (!source.startsWith("self:")) return undefined;
+  let value: unknown = service;
+  for (const name of source.slice("self:".length).split(".")) {
+    // The rest of the path is in another file, so a fallback would be a guess.
+    if (isUnresolved(value)) return `\${${source}}`;
+    value =
+      typeof value === "object" && value !== null && Object.hasOwn(value, name)
+        ? (value as JsonObject)[name]
+        : undefined;
+  }
+  return value ?? undefined;
+}

@@ -1,0 +1,62 @@
+/** The form in which the reader of each file format returns a table. */
+
+import { isObject, type JsonObject } from "../parsing.ts";
+
+export interface TableResource {
+  /** The logical ID or resource name in the source file. */
+  readonly id: string;
+  /** The definition in the format of the DynamoDB API. */
+  readonly shape: JsonObject;
+  /** Auto scaling, which is not part of the DynamoDB API. */
+  readonly scaling?: readonly ScalingRule[];
+  /** Sentences about what the format's reader ignored or assumed. */
+  readonly notes?: readonly string[];
+}
+
+/** The values are as written in the file, so they may be strings or unresolved. */
+export interface ScalingRule {
+  /** The name of a GSI. Omitted for the table itself. */
+  readonly index?: unknown;
+  readonly kind: "read" | "write";
+  readonly min: unknown;
+  readonly max: unknown;
+  /** The target utilization, as a percentage. */
+  readonly target: unknown;
+}
+
+export type AddNote = (sentence: string) => void;
+
+/** True for an intrinsic function, or for a string with a variable, that has no known value. */
+export function isUnresolved(value: unknown): boolean {
+  if (typeof value === "string") return value.includes("${");
+  return (
+    isObject(value) && Object.keys(value).some((key) => key === "Ref" || key.startsWith("Fn::"))
+  );
+}
+
+/** Converts a value to text, with a placeholder such as "${Stage}" for each unresolved part. */
+export function toPlaceholderText(value: unknown): string {
+  if (!isObject(value)) return String(value);
+  const { Ref, "Fn::Join": join } = value;
+  if (Array.isArray(join) && Array.isArray(join[1])) {
+    return join[1].map(toPlaceholderText).join(String(join[0]));
+  }
+  const name = typeof Ref === "string" ? Ref : JSON.stringify(value).replaceAll(/[{}"]/g, "");
+  return `\${${name}}`;
+}
+
+/** Quotes a value from the file for a message. */
+export function quote(value: unknown): string {
+  const text = JSON.stringify(value) ?? "nothing";
+  return text.length > 80 ? `${text.slice(0, 79)}…` : text;
+}
+
+/** Templates and Terraform also accept booleans as strings. */
+export const isFalse = (value: unknown): boolean =>
+  value === false || (typeof value === "string" && value.toLowerCase() === "false");
+
+export const describeDefault = (name: string, value: unknown): string =>
+  `Assumed the default of ${name}, ${quote(value)}.`;
+
+export const streamConsumerNote =
+  "Ignored the settings of Lambda event sources: one consumer with default settings reads the stream (--function).";

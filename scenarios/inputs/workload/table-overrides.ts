@@ -8,6 +8,11 @@ import type {
   DescribedUpdate,
 } from "../../engine/described-table.ts";
 
+/** The provisioned capacity of every GSI, or of the named ones. */
+export type IndexCapacity =
+  | DescribedScaling
+  | { readonly byName: ReadonlyMap<string, DescribedScaling> };
+
 /** Table settings from flags, which supplement or override a table file. */
 export interface TableOverrides {
   readonly onDemand?: boolean;
@@ -18,8 +23,8 @@ export interface TableOverrides {
   readonly wcu?: DescribedScaling;
   readonly rcu?: DescribedScaling;
   /** The provisioned capacity of each GSI. */
-  readonly indexWcu?: DescribedScaling;
-  readonly indexRcu?: DescribedScaling;
+  readonly indexWcu?: IndexCapacity;
+  readonly indexRcu?: IndexCapacity;
   /** The warm throughput of each GSI. */
   readonly indexWarmWcu?: number;
   readonly indexWarmRcu?: number;
@@ -126,6 +131,13 @@ function validateIndexFlags(
       `the table has no index "${queriedIndex}"${didYouMean(queriedIndex, names)}`,
     );
   }
+  const globals = indexes.filter(({ kind }) => kind === "global").map(({ name }) => name);
+  for (const units of [indexWcu, indexRcu]) {
+    for (const name of units !== undefined && "byName" in units ? units.byName.keys() : []) {
+      if (globals.includes(name)) continue;
+      throw new RangeError(`the table has no GSI "${name}"${didYouMean(name, globals)}`);
+    }
+  }
   if ((indexWcu ?? indexRcu) !== undefined && capacity?.mode !== "provisioned") {
     throw new RangeError("--index-wcu and --index-rcu require a provisioned table: add --wcu");
   }
@@ -141,7 +153,7 @@ function applyIndexOverrides(
     ...index,
     ...(index.capacity && {
       capacity: withWarmThroughput(
-        resolveIndexCapacity(index.capacity, tableCapacity, overrides),
+        resolveIndexCapacity(index.name, index.capacity, tableCapacity, overrides),
         overrides.indexWarmWcu,
         overrides.indexWarmRcu,
       ),
@@ -153,6 +165,7 @@ function applyIndexOverrides(
 
 /** A GSI whose table changes mode takes the table's units or maximum, unless a flag gives its own. */
 function resolveIndexCapacity(
+  name: string,
   current: DescribedCapacity,
   table: DescribedCapacity | undefined,
   { onDemand, indexWcu, indexRcu }: TableOverrides,
@@ -163,9 +176,10 @@ function resolveIndexCapacity(
     const own = table.mode === "on-demand" ? switchToOnDemand(current) : current;
     capacity = withWarmThroughput(limits, own.warmWrite, own.warmRead);
   }
-  return (indexWcu ?? indexRcu) === undefined
-    ? capacity
-    : buildProvisionedCapacity(capacity, indexWcu, indexRcu);
+  const [write, read] = [indexWcu, indexRcu].map((units) =>
+    units !== undefined && "byName" in units ? units.byName.get(name) : units,
+  );
+  return (write ?? read) === undefined ? capacity : buildProvisionedCapacity(capacity, write, read);
 }
 
 /** Returns the capacity that the flags specify, or undefined if they specify none. */

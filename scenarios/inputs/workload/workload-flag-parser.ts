@@ -22,7 +22,7 @@ import { InputError } from "../parsing.ts";
 import { parseBytes, parseCount, parseRate, parseShare } from "./quantities.ts";
 import { readRequests, requestKinds } from "./request-kinds.ts";
 import { readFunction } from "./stream-function.ts";
-import type { TableOverrides } from "./table-overrides.ts";
+import type { IndexCapacity, TableOverrides } from "./table-overrides.ts";
 
 /** The unparsed value of each table and workload flag, keyed by flag name. */
 export type WorkloadFlagValues = Readonly<Record<string, string>>;
@@ -76,8 +76,8 @@ const tableReaders = {
   rcu: readProvisioned,
   updateTable: readUpdates,
   allRegions: (text: string) => text === "" || undefined,
-  indexWcu: readProvisioned,
-  indexRcu: readProvisioned,
+  indexWcu: readIndexCapacity,
+  indexRcu: readIndexCapacity,
   indexWarmWcu: readUnits,
   indexWarmRcu: readUnits,
   indexCoverage: parseShare,
@@ -123,8 +123,8 @@ const expected: Readonly<Record<FlagName, string>> = {
   wcu: "a number of WCU (at least 1), or an auto scaling range such as 1..25 or 1..25:50%",
   rcu: "a number of RCU (at least 1), or an auto scaling range such as 1..25 or 1..25:50%",
   allRegions: "no value",
-  indexWcu: "the WCU of each GSI, such as 100 or 1..25",
-  indexRcu: "the RCU of each GSI, such as 100 or 1..25",
+  indexWcu: "the WCU of each GSI, such as 100 or 1..25, or of named GSIs, such as by-day=100,by-state=1..25",
+  indexRcu: "the RCU of each GSI, such as 100 or 1..25, or of named GSIs, such as by-day=100,by-state=1..25",
   indexWarmWcu: "write units per second, at least 1",
   indexWarmRcu: "read units per second, at least 1",
   indexCoverage: "the fraction of items that have the index's key, such as 0.1 or 10%",
@@ -181,6 +181,19 @@ function readProvisioned(text: string): DescribedScaling | undefined {
     return undefined;
   }
   return target === undefined ? { least: min, most: max } : { least: min, most: max, target };
+}
+
+/** Parses the capacity of every GSI, or a list such as "by-day=100,by-state=1..25". */
+function readIndexCapacity(text: string): IndexCapacity | undefined {
+  if (!text.includes("=")) return readProvisioned(text);
+  const byName = new Map<string, DescribedScaling>();
+  for (const part of text.split(",")) {
+    const [name = "", units = "", ...more] = part.trim().split("=");
+    const capacity = readProvisioned(units);
+    if (capacity === undefined || more.length > 0 || byName.has(name)) return undefined;
+    byName.set(name, capacity);
+  }
+  return { byName };
 }
 
 /** Parses capacity changes such as "5min:on-demand,20min:100/50". */

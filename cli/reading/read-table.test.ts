@@ -86,6 +86,7 @@ test("a template is resolved with its parameter defaults", (t) => {
     capacity: { mode: "provisioned", read: 25, write: 10 },
     indexes: [],
     expiry: "until",
+    notes: ['Assumed the defaults: Stage = "prod", Units = 25.'],
   });
   t.deepEqual(read(t, template, "#Users"), {
     name: "Users",
@@ -203,10 +204,7 @@ test("indexes in a NoSQL Workbench model inherit the table's capacity", (t) => {
 
 test("the error for a file without a table names the file's type", (t) => {
   for (const [content, message] of [
-    [
-      'resource "aws_dynamodb_table" "orders" {\n}',
-      /Terraform source code \(HCL\): expected its plan/,
-    ],
+    ['variable "name" {\n}', /Terraform source code \(HCL\) that creates no aws_dynamodb_table/],
     ['{"Item":{"pk":{"S":"a"}}}', /a table export.*expected the output of `aws/],
     ['{"Datapoints": []}', /is CloudWatch metrics: expected it to be passed with --workload/],
     [

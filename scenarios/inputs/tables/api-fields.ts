@@ -8,6 +8,13 @@ export const replicaSetting: FieldRule = {
   ignored: "every Region uses the settings of the first one",
 };
 
+const replicaOverrides: FieldRules = {
+  ProvisionedThroughputOverride: replicaSetting,
+  OnDemandThroughputOverride: replicaSetting,
+  // Warm throughput is the same in every Region.
+  WarmThroughput: {},
+};
+
 const tableOrIndexFields: FieldRules = {
   KeySchema: { fields: { AttributeName: keyName, KeyType: {} } },
   ProvisionedThroughput: {
@@ -72,10 +79,8 @@ export const apiFields: FieldRules = {
       RegionName: regionName,
       ...known("ReplicaStatus ReplicaStatusDescription ReplicaStatusPercentProgress ReplicaArn"),
       ...known("KMSMasterKeyId ReplicaInaccessibleDateTime"),
-      ProvisionedThroughputOverride: replicaSetting,
-      OnDemandThroughputOverride: replicaSetting,
-      WarmThroughput: replicaSetting,
-      GlobalSecondaryIndexes: replicaSetting,
+      ...replicaOverrides,
+      GlobalSecondaryIndexes: { fields: { ...replicaOverrides, IndexName: {} } },
       ReplicaTableClassSummary: replicaSetting,
     },
   },

@@ -14,6 +14,7 @@ import {
   type AddNote,
   isFalse,
   isUnresolved,
+  mergeNotes,
   quote,
   type ScalingRule,
   type TableResource,
@@ -73,7 +74,7 @@ export function parseTableDefinition(resource: TableResource, where: string): De
     ...(stream === undefined ? {} : { stream }),
     ...(expiry === undefined ? {} : { expiry }),
     ...parseRegions(shape),
-    ...(notes.size === 0 ? {} : { notes: [...notes] }),
+    ...(notes.size === 0 ? {} : { notes: mergeNotes(notes) }),
   };
 }
 
@@ -109,9 +110,10 @@ function parseOptionalNumber(value: unknown, name: string, at: string): number |
   if (value === undefined || value === null) return undefined;
   const number = typeof value === "string" && value.trim() !== "" ? Number(value) : value;
   if (typeof number === "number" && Number.isFinite(number) && number >= -1) return number;
-  throw new InputError(
-    `${at}: invalid ${name} ${JSON.stringify(value).slice(0, 60)}: expected a number, or a parameter with a default`,
-  );
+  const source = String(value).includes("${var.")
+    ? "a variable with a default or a value in terraform.tfvars"
+    : "a parameter with a default";
+  throw new InputError(`${at}: invalid ${name} ${quote(value)}: expected a number, or ${source}`);
 }
 
 function parseKeySchema(schema: unknown): { partitionKey?: string; sortKey?: string } {

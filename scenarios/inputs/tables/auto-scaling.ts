@@ -62,12 +62,18 @@ export function applyScalingRules(
   note: AddNote,
 ): DescribedCapacity {
   let result = capacity;
-  for (const rule of rules) {
+  for (const [position, rule] of rules.entries()) {
     const { kind } = rule;
     const subject = `${kind} auto scaling${index === undefined ? "" : ` of ${index}`}`;
     const flag = `--${index === undefined ? "" : "index-"}${kind[0]}cu`;
     if (capacity.mode === "on-demand") {
       note(`Ignored ${subject}: the table is in on-demand mode (${flag} MIN..MAX).`);
+      continue;
+    }
+    if (rules.findIndex((other) => other.kind === kind) < position) {
+      note(
+        `Ignored a second range for ${subject}, ${quote(rule.min)} to ${quote(rule.max)} (${flag} MIN..MAX).`,
+      );
       continue;
     }
     const policy = parsePolicy(rule, subject, flag, note);

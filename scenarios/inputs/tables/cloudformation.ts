@@ -8,7 +8,7 @@ import { sanitizeName } from "./api-shape.ts";
 import { notSimulated, type ScalableTarget, selectScalingRules } from "./auto-scaling.ts";
 import { auditFields, type FieldRules, known } from "./field-audit.ts";
 import { convertGlobalTable, trackingFields } from "./global-table.ts";
-import { createResolver } from "./intrinsic-functions.ts";
+import { createResolver, expandLoops } from "./intrinsic-functions.ts";
 import {
   type AddNote,
   quote,
@@ -37,7 +37,7 @@ export function findTemplateTables(
   template: JsonObject,
   substitute: Substitute = (value) => value,
 ): readonly TableResource[] {
-  const resources = listResources(template, substitute);
+  const resources = listResources({ ...template, Resources: expandLoops(template) }, substitute);
   const tables = resources.filter(({ type }) => Object.hasOwn(converters, type));
   // A reference to a table resolves to its logical ID.
   const namesOf = ({ id, properties }: Resource) => [
@@ -45,10 +45,13 @@ export function findTemplateTables(
     toPlaceholderText(properties.TableName ?? id),
   ];
   const targets = listScalableTargets(resources);
+  const unexpanded = Object.keys(expandLoops(template)).filter((name) => name.startsWith("Fn::"));
   return tables.map((table) => {
     const { id, type, properties } = table;
     const notes = [...table.notes];
     const note: AddNote = (sentence) => notes.push(sentence);
+    for (const name of unexpanded)
+      note(`Ignored the resources of ${quote(name)}: the file does not resolve them.`);
     if (!table.isCreated) note("The table's condition is false, but the table is read anyway.");
     const { shape, scaling = [] } = converters[type]!(properties, note);
     const { TableName } = shape;

@@ -19,7 +19,7 @@ export type FieldRules = Readonly<Record<string, FieldRule>>;
 export const known = (names: string): FieldRules =>
   Object.fromEntries(names.split(" ").map((name) => [name, {}]));
 
-export const notBilled: FieldRule = { ignored: "its charges are not in the bill" };
+export const notBilled: FieldRule = { ignored: "not included in the bill" };
 
 /** Returns a sentence for each field that is set but not used as written. */
 export function auditFields(object: JsonObject, rules: FieldRules, prefix = ""): readonly string[] {
@@ -32,7 +32,7 @@ export function auditFields(object: JsonObject, rules: FieldRules, prefix = ""):
       return `Ignored the unknown field ${quote(path)}${hint.endsWith("?") ? hint : "."}`;
     }
     if (rule.ignored !== undefined) {
-      return isDisabled(value) ? [] : `Ignored ${path}: ${rule.ignored}.`;
+      return isDisabled(value) ? [] : `Ignored ${name}: ${rule.ignored}.`;
     }
     return (Array.isArray(value) ? value : [value]).flatMap((each) => auditValue(each, rule, path));
   });

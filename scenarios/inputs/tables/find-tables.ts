@@ -75,6 +75,9 @@ const wrapperFields = known("Table TableDescription ResponseMetadata $metadata")
  */
 function explainNoTables(text: string, document: JsonObject | undefined, cause: string): string {
   const kind = detectFileKind(text.slice(0, 20_000));
+  if (document !== undefined && /AWS::DynamoDB::\w*Table/.test(text)) {
+    return "mentions a DynamoDB table, but not directly under Resources: expected a template without macros or includes, such as the output of `aws cloudformation get-template --template-stage Processed`";
+  }
   if (kind?.flag === "--table" && document !== undefined) {
     return `is ${kind.is} but contains no DynamoDB table: expected at least one`;
   }
@@ -95,8 +98,15 @@ export function selectTable(
   const nameOf = ({ id, shape }: TableResource): string => sanitizeName(shape.TableName) ?? id;
   const names = tables.map(nameOf);
   if (wanted !== undefined) {
-    const chosen = tables.find((each) => nameOf(each) === wanted || each.id === wanted);
-    if (chosen !== undefined) return chosen;
+    const [chosen, ...others] = tables.filter(
+      (each) => nameOf(each) === wanted || each.id === wanted,
+    );
+    if (chosen !== undefined && others.length === 0) return chosen;
+    if (chosen !== undefined) {
+      const alternatives = others.map((each) => `#${each.id === wanted ? nameOf(each) : each.id}`);
+      const note = `Several tables match ${wanted}, so the first is used (${alternatives.join(", ")}).`;
+      return { ...chosen, notes: [...(chosen.notes ?? []), note] };
+    }
     throw new InputError(`${from} has no table "${wanted}"${didYouMean(wanted, names)}`);
   }
   if (tables.length === 1) return tables[0]!;

@@ -141,5 +141,11 @@ const operations: Readonly<Record<string, (...values: unknown[]) => unknown>> = 
   lookup: (map, key, fallback) =>
     isObject(map) && Object.hasOwn(map, String(key)) ? map[String(key)] : fallback,
   join: (separator, list) => (Array.isArray(list) ? list.join(String(separator)) : undefined),
-  toset: (list) => (Array.isArray(list) ? [...new Set(list)] : undefined),
+  // The key of a set element is the element itself.
+  toset: (list) =>
+    Array.isArray(list)
+      ? Object.fromEntries(
+          list.map((each) => [typeof each === "string" ? each : JSON.stringify(each), each]),
+        )
+      : undefined,
 };

@@ -1,5 +1,11 @@
 import { asObject, isObject, type JsonObject } from "../parsing.ts";
-import { type AddNote, describeDefault, isUnresolved, quote } from "./table-resource.ts";
+import {
+  type AddNote,
+  describeDefault,
+  isUnresolved,
+  quote,
+  unknownRegionNote,
+} from "./table-resource.ts";
 
 export interface Resolver {
   resolve(value: unknown): unknown;
@@ -20,7 +26,10 @@ export function createResolver(template: JsonObject, note: AddNote): Resolver {
   function resolveRef(name: string): unknown {
     if (name === "AWS::NoValue") return nothing;
     // A template does not specify the Region of its stack.
-    if (name === "AWS::Region") return "this-region";
+    if (name === "AWS::Region") {
+      note(unknownRegionNote);
+      return "this-region";
+    }
     const parameter = asObject(template.Parameters)[name];
     if (parameter === undefined) return name in asObject(template.Resources) ? name : { Ref: name };
     const { Type, Default } = asObject(parameter);
@@ -118,3 +127,33 @@ export function createResolver(template: JsonObject, note: AddNote): Resolver {
 
 /** CloudFormation treats "true" and true as equal. */
 const normalizeScalar = (value: unknown): unknown => (isObject(value) ? value : String(value));
+
+/** Returns the template's resources, with each `Fn::ForEach` over a literal list expanded. */
+export function expandLoops({ Resources }: JsonObject): JsonObject {
+  const entries = Object.entries(asObject(Resources)).flatMap(([id, resource]) => {
+    const [name, values, body] =
+      id.startsWith("Fn::ForEach::") && Array.isArray(resource) ? resource : [];
+    if (!Array.isArray(values) || values.some(isObject)) return [[id, resource] as const];
+    return values.flatMap((value) =>
+      Object.entries(
+        expandLoops({ Resources: bindLoopVariable(body, String(name), String(value)) }),
+      ),
+    );
+  });
+  return Object.fromEntries(entries);
+}
+
+function bindLoopVariable(node: unknown, name: string, value: string): unknown {
+  const bind = (each: unknown) => bindLoopVariable(each, name, value);
+  if (typeof node === "string") {
+    return node
+      .split(`\${${name}}`)
+      .join(value)
+      .split(`&{${name}}`)
+      .join(value.replaceAll(/[^A-Za-z0-9]/g, ""));
+  }
+  if (Array.isArray(node)) return node.map(bind);
+  if (!isObject(node)) return node;
+  if (node.Ref === name) return value;
+  return Object.fromEntries(Object.entries(node).map(([key, each]) => [bind(key), bind(each)]));
+}

@@ -56,7 +56,25 @@ export const isFalse = (value: unknown): boolean =>
   value === false || (typeof value === "string" && value.toLowerCase() === "false");
 
 export const describeDefault = (name: string, value: unknown): string =>
-  `Assumed the default of ${name}, ${quote(value)}.`;
+  `Assumed the defaults: ${name} = ${quote(value)}.`;
+
+/** Removes duplicates, and joins the notes that differ only in the name that they mention. */
+export function mergeNotes(notes: Iterable<string>): readonly string[] {
+  const groups = new Map<string, { before: string; names: Set<string>; after: string }>();
+  for (const note of notes) {
+    const [, before = note, name = "", after = ""] =
+      /^(Assumed the defaults: )(.*)(\.)$/.exec(note) ?? /^(Ignored )(\w+)(: .*)$/.exec(note) ?? [];
+    const group = groups.get(before + after) ?? { before, names: new Set(), after };
+    groups.set(before + after, group);
+    group.names.add(name);
+  }
+  return [...groups.values()].map(
+    ({ before, names, after }) => before + [...names].join(", ") + after,
+  );
+}
 
 export const streamConsumerNote =
   "Ignored the settings of Lambda event sources: one consumer with default settings reads the stream (--function).";
+
+export const unknownRegionNote =
+  "The table's own Region is not in the file, so it is called this-region.";

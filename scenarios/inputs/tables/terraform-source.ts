@@ -109,7 +109,8 @@ const isRelevant = ({ type }: Block): boolean =>
   /^aws_(?:dynamodb_(?!table_item)|appautoscaling_|lambda_event_source_mapping)/.test(type);
 
 /** Meta-arguments, and arguments that are not worth evaluating. */
-const skipped = /^(?:count|for_each|provider|depends_on|lifecycle|provisioner|tags|dynamic|\/\/)$/;
+const skipped =
+  /^(?:count|for_each|provider|depends_on|lifecycle|provisioner|tags|server_side_encryption|deletion_protection_enabled|dynamic|\/\/)$/;
 
 const blockNames =
   /^(?:attribute|ttl|replica|key_schema|global_table_witness|\w+_(?:index|throughput|configuration))$/;
@@ -148,7 +149,7 @@ function createEvaluator(
       const [file, values] = assignments.findLast(([, each]) => Object.hasOwn(each, name)) ?? [];
       const value =
         values === undefined ? asBlocks(find("variable", name))[0]?.default : values[name];
-      if (values !== undefined) note(`Read var.${name}, ${quote(value)}, from ${file}.`);
+      if (values !== undefined) note(`Read variables from ${file}.`);
       else if (value !== undefined) note(describeDefault(`var.${name}`, value));
       return value;
     }
@@ -179,10 +180,15 @@ function createEvaluator(
     const values: Record<string, unknown> = {};
     for (const [name, value] of Object.entries(body)) {
       if (skipped.test(name)) continue;
-      values[name] =
-        blockNames.test(name) && typeof value === "object"
-          ? asBlocks(value).map((each) => evaluateBody(each, bound, note))
-          : evaluate(value, bound, note);
+      values[name] = blockNames.test(name)
+        ? [value]
+            .flat()
+            .flatMap((each) =>
+              isObject(each)
+                ? evaluateBody(each, bound, note)
+                : (evaluate(each, bound, note) ?? []),
+            )
+        : evaluate(value, bound, note);
     }
     for (const [name, generators] of listSection([body], "dynamic")) {
       const generated = asBlocks(generators).flatMap((generator): readonly unknown[] => {
@@ -241,7 +247,15 @@ function createEvaluator(
     return listInstances(block, (sentence) => shared.push(sentence)).map(([, bound]) => {
       const notes = [...shared];
       const values = evaluateBody(block.body, bound, (sentence) => notes.push(sentence));
-      return { type: block.type, name: block.name, values, notes, region: findRegion(block) };
+      const [, table] = /\baws_dynamodb_table\.([\w-]+)/.exec(String(block.body.resource_id)) ?? [];
+      return {
+        table,
+        type: block.type,
+        name: block.name,
+        values,
+        notes,
+        region: findRegion(block),
+      };
     });
   };
 }

@@ -13,6 +13,7 @@ import {
   isUnresolved,
   streamConsumerNote,
   type TableResource,
+  unknownRegionNote,
 } from "./table-resource.ts";
 
 /** One instance of a resource, with its arguments as a plan shows them. */
@@ -24,6 +25,8 @@ export interface TerraformResource {
   readonly notes?: readonly string[];
   /** The Region of the resource's provider. */
   readonly region?: unknown;
+  /** The name of the table resource that `resource_id` refers to, if the source shows it. */
+  readonly table?: string | undefined;
 }
 
 export const isTerraform = (document: JsonObject): boolean =>
@@ -75,9 +78,11 @@ export function convertResources(
   const isTable = ({ type }: TerraformResource) => type === "aws_dynamodb_table";
   const nameOf = ({ name, values }: TerraformResource) => String(values.name ?? name);
   const allNames = resources.filter(isTable).map(nameOf);
-  const targets = listScalableTargets(resources);
+
   return candidates.filter(isTable).map((table) => {
     const { name, values } = table;
+    // Two table resources can have the same table name, for example in different Regions.
+    const targets = listScalableTargets(resources.filter((each) => (each.table ?? name) === name));
     const notes = [...(table.notes ?? []), ...auditFields(values, tableFields)];
     const note: AddNote = (sentence) => notes.push(sentence);
     for (const other of resources) {
@@ -113,8 +118,7 @@ function listReplicas({ values, region }: TerraformResource, note: AddNote): rea
   const others = asObjectArray(values.replica).map(({ region_name: name }) => name);
   if (others.length === 0) return [];
   const home = values.arn ? [] : [values.region ?? region ?? "this-region"];
-  if (home[0] === "this-region")
-    note("The table's own Region is not in the file, so it is called this-region.");
+  if (home[0] === "this-region") note(unknownRegionNote);
   return [...home, ...others].map((RegionName) => ({ RegionName }));
 }
 
@@ -207,7 +211,10 @@ function convertTable(table: JsonObject, name: string): JsonObject {
     TableName: table.name ?? name,
     TableArn: table.arn,
     ...convertCommonFields(table),
-    AttributeDefinitions: asObjectArray(table.attribute).map((each) => ({
+    // A capacity simulation does not need the types, so an incomplete list is left out.
+    AttributeDefinitions: asObjectArray(
+      [table.attribute].flat().some(isUnresolved) ? [] : table.attribute,
+    ).map((each) => ({
       AttributeName: each.name,
       AttributeType: each.type,
     })),

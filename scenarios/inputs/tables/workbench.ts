@@ -29,6 +29,7 @@ function convertTable(model: JsonObject): TableResource {
       ...convertCommonFields(table),
       AttributeDefinitions: listKeyAttributes(table),
       GlobalSecondaryIndexes: indexes.map(convertCommonFields),
+      LocalSecondaryIndexes: asObjectArray(table.LocalSecondaryIndexes).map(convertCommonFields),
     },
     scaling: [table, ...indexes].flatMap(listScalingRules),
     notes: [
@@ -75,7 +76,9 @@ function listScalingRules(resource: JsonObject): readonly ScalingRule[] {
 }
 
 function listKeyAttributes(table: JsonObject): readonly JsonObject[] | undefined {
-  const attributes = [table, ...asObjectArray(table.GlobalSecondaryIndexes)]
+  const attributes = asObjectArray(
+    [table, table.GlobalSecondaryIndexes, table.LocalSecondaryIndexes].flat(),
+  )
     .flatMap(({ KeyAttributes }) => asObjectArray(Object.values(asObject(KeyAttributes)).flat()))
     .filter(({ AttributeName }) => AttributeName !== undefined);
   if (attributes.some(({ AttributeType }) => AttributeType === undefined)) return undefined;

@@ -123,8 +123,10 @@ const expected: Readonly<Record<FlagName, string>> = {
   wcu: "a number of WCU (at least 1), or an auto scaling range such as 1..25 or 1..25:50%",
   rcu: "a number of RCU (at least 1), or an auto scaling range such as 1..25 or 1..25:50%",
   allRegions: "no value",
-  indexWcu: "the WCU of each GSI, such as 100 or 1..25, or of named GSIs, such as by-day=100,by-state=1..25",
-  indexRcu: "the RCU of each GSI, such as 100 or 1..25, or of named GSIs, such as by-day=100,by-state=1..25",
+  indexWcu:
+    "the WCU of each GSI, such as 100 or 1..25, or of named GSIs, such as by-day=100,by-state=1..25",
+  indexRcu:
+    "the RCU of each GSI, such as 100 or 1..25, or of named GSIs, such as by-day=100,by-state=1..25",
   indexWarmWcu: "write units per second, at least 1",
   indexWarmRcu: "read units per second, at least 1",
   indexCoverage: "the fraction of items that have the index's key, such as 0.1 or 10%",

@@ -167,12 +167,7 @@ export type TransactAction = ItemAddress & { readonly condition: Condition | und
         readonly bytes: number;
         readonly attributes?: Attributes;
       }
-    | {
-        readonly kind: "update";
-        readonly add: number;
-        readonly bytes: number;
-        readonly sets?: Attributes;
-      }
+    | Pick<Update, "kind" | "add" | "bytes" | "sets">
     | { readonly kind: "delete" }
     | { readonly kind: "condition-check" }
   );

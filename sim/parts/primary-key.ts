@@ -24,6 +24,12 @@ export interface PrimaryKey {
   readonly sort: SortKey | undefined;
 }
 
+/** The names of a table's key attributes. */
+export interface TableKeyNames {
+  readonly partition: string;
+  readonly sort?: string;
+}
+
 /** A Query's condition on the sort key. `between` includes both ends. */
 export type SortRange =
   | { readonly kind: "all" }

@@ -2,6 +2,7 @@
 
 import { assertNever } from "../../kernel/assert.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
+import type { TableKeyNames } from "../../parts/primary-key.ts";
 import type { Consistency, SortKey, SortKeyCondition } from "../operation.ts";
 import { ulidTime } from "./sort-keys.ts";
 
@@ -53,12 +54,6 @@ export interface Queries extends Paging {
    * Queries an index, for a value that puts give to its key attribute. Defaults to the base table.
    */
   readonly index?: IndexQueries;
-}
-
-/** The names of a table's key attributes. */
-export interface TableKeyNames {
-  readonly partition: string;
-  readonly sort?: string;
 }
 
 export interface IndexQueries {

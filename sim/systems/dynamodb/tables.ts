@@ -1,7 +1,7 @@
 /** Table definitions: capacity, indexes and initial contents. */
 
-import type { TableKeyNames } from "../../client/workload/page-choice.ts";
 import type { Duration } from "../../kernel/time.ts";
+import type { TableKeyNames } from "../../parts/primary-key.ts";
 import type { ScalingPolicy } from "./auto-scaling/target-tracking.ts";
 import type { RegionalReplica } from "./global-tables/regional-replica.ts";
 

@@ -1,0 +1,199 @@
+/** Lists the defaults that a plan used, each with the flag that changes it. */
+
+import type { Assumption } from "../../../properties/capacity-plan.ts";
+import { bytesText, countText } from "../../../properties/number-text.ts";
+import { defaultItemCount } from "../../../sim/client/request-log/initial-table-state.ts";
+import type { KeyChoice } from "../../../sim/client/workload/keys.ts";
+import { defaultBatchSize } from "../../../sim/systems/dynamodb/streams/consumer/lanes.ts";
+import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
+import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
+import { describeValues } from "./index-entries.ts";
+import { countRequests } from "./request-costs.ts";
+import type { PlanState } from "./setup.ts";
+import { hasAutoScaling } from "./starting-capacity.ts";
+import { sumBy } from "./timeline.ts";
+
+/** An assumption is listed if its first element is true. */
+type Candidate = readonly [applies: boolean, flag: string, text: string];
+
+/** @param described the table before the flags are applied */
+export function listAssumptions(
+  state: PlanState,
+  described: Partial<DescribedTable>,
+  flags: WorkloadFlagValues,
+): readonly Assumption[] {
+  const candidates = [
+    ...(state.input.log === undefined ? listWorkloadDefaults(state) : []),
+    ...listTableDefaults(state, described, flags),
+    ...listClientDefaults(state),
+  ];
+  return candidates.flatMap(([applies, flag, text]) => (applies ? [{ text, flag }] : []));
+}
+
+function listWorkloadDefaults({ input, traffic }: PlanState): readonly Candidate[] {
+  const { overrides, workload, metrics, isPreset, table } = input;
+  const counts = countRequests(workload);
+  const isFromFlags = metrics === undefined && !isPreset;
+  const lacks = (name: keyof typeof overrides): boolean =>
+    !isPreset && overrides[name] === undefined;
+  const hasPhases = overrides.rate?.every(({ length }) => length !== undefined) ?? false;
+  const rate = countText(traffic.timeline.read[0]! + traffic.timeline.write[0]!);
+  const sizeSource = averageItemBytes(table) === traffic.itemBytes ? ", the table's mean" : "";
+  const { sort } = workload;
+  return [
+    [isFromFlags && lacks("rate"), "--rate", `Clients send ${rate} requests per second.`],
+    [
+      metrics === undefined && overrides.length === undefined && !hasPhases,
+      "--length",
+      "The workload lasts one day.",
+    ],
+    [
+      isFromFlags && lacks("writes") && lacks("requests"),
+      "--writes",
+      `${Math.round(100 * counts.write)}% of requests are puts, and the others are gets.`,
+    ],
+    [
+      lacks("itemBytes"),
+      "--item-bytes",
+      `An item has ${bytesText(traffic.itemBytes)}${sizeSource}.`,
+    ],
+    [lacks("keys"), "--keys", `Requests go to ${describeKeys(workload.keys)}.`],
+    [
+      lacks("sortKeys") && sort?.kind === "drawn",
+      "--sort-keys",
+      `Each partition key has ${sort?.kind === "drawn" ? sort.of : 0} sort keys.`,
+    ],
+    [
+      lacks("reads") && counts.get + counts.query + counts.scan > 0,
+      "--reads",
+      "Reads are eventually consistent.",
+    ],
+    [
+      isFromFlags && lacks("items") && counts.read + counts.delete + counts.putIfAbsent > 0,
+      "--items",
+      "Every key has an item at the start.",
+    ],
+    [
+      table.bytes === undefined && overrides.items === undefined,
+      "--stored",
+      `Storage counts at most ${countText(defaultItemCount)} items at the start, and those that writes add.`,
+    ],
+    [
+      metrics?.throttled !== undefined,
+      "--workload",
+      "Each throttle event in the metrics is one more request, although some were retries.",
+    ],
+    [
+      (metrics?.period ?? 0) > 0,
+      "--workload",
+      `The rate is constant within each data point of ${(metrics?.period ?? 0) / 1e6} s.`,
+    ],
+  ];
+}
+
+function describeKeys(keys: KeyChoice): string {
+  if (keys.kind === "sharded") return `${describeKeys(keys.keys)}, each with ${keys.into} shards`;
+  return keys.kind === "zipf"
+    ? `${countText(keys.keys)} partition keys with a Zipf distribution (exponent ${keys.exponent})`
+    : `${keys.kind} keys`;
+}
+
+function listTableDefaults(
+  { input, traffic, stream }: PlanState,
+  described: Partial<DescribedTable>,
+  flags: WorkloadFlagValues,
+): readonly Candidate[] {
+  const { table, overrides, workload, config, changes } = input;
+  const { capacity, indexes } = table;
+  const isProvisioned = capacity.mode === "provisioned";
+  const isStartDefault = described.start === undefined && flags.start === undefined;
+  const wasProvisioned = described.capacity?.mode === "provisioned";
+  const defaulted = (workload.attributes ?? []).filter(
+    ({ name }) => !overrides.attributes?.some((each) => each.name === name),
+  );
+  return [
+    [
+      described.capacity === undefined && !isProvisioned && flags.onDemand === undefined,
+      "--wcu",
+      "The table is in on-demand mode.",
+    ],
+    [
+      isProvisioned && !wasProvisioned && (flags.wcu === undefined) !== (flags.rcu === undefined),
+      flags.wcu === undefined ? "--wcu" : "--rcu",
+      "The table has the same capacity settings for reads and writes.",
+    ],
+    [
+      isProvisioned &&
+        !wasProvisioned &&
+        indexes.some(({ kind }) => kind === "global") &&
+        flags.indexWcu === undefined,
+      "--index-wcu",
+      "Each GSI has the same write capacity as the table.",
+    ],
+    [
+      !isProvisioned && capacity.warmWrite === undefined && capacity.warmRead === undefined,
+      "--warm-wcu",
+      traffic.previousPeak === undefined
+        ? `The table has the warm throughput of a new table: ${countText(2 * config.peakWrite)} write units and ${countText(2 * config.peakRead)} read units per second.`
+        : "The table has served the busiest minute of the workload file before.",
+    ],
+    [
+      isProvisioned && isStartDefault,
+      "--start",
+      hasAutoScaling(table)
+        ? "The table is in service: it starts with full burst capacity and is scaled to the first rate."
+        : "The table is new: it starts without burst capacity.",
+    ],
+    ...defaulted.map((attribute): Candidate => {
+      const { name, values } = attribute;
+      const count = sumBy(describeValues(attribute).classes, (each) => each.count);
+      return [
+        true,
+        "--attributes",
+        values.kind === "instants"
+          ? `Items expire ${values.from / 3_600} hours after they are written.`
+          : `The index key "${name}" has ${countText(count)} equally likely values, and an item keeps its value.`,
+      ];
+    }),
+    [
+      indexes.some(({ coverage }) => coverage === undefined),
+      "--index-coverage",
+      "Every item is in every index.",
+    ],
+    [
+      table.regions !== undefined && !table.everywhere && table.strong === undefined,
+      "--all-regions",
+      "All clients are in the first Region.",
+    ],
+    [
+      stream !== undefined && table.reader?.batch === undefined,
+      "--function",
+      `A Lambda function reads the stream in batches of up to ${defaultBatchSize} records.`,
+    ],
+    [
+      stream !== undefined && changes.consumerWork === undefined,
+      "--set consumerWork",
+      `The stream's consumer needs ${config.consumerWork / 1_000} ms per batch.`,
+    ],
+  ];
+}
+
+/** Clients matter only when they retry. */
+function listClientDefaults({ input, context }: PlanState): readonly Candidate[] {
+  const { client, changes, clients, overrides, log, isPreset } = input;
+  const isThrottled = context.limits.length > 0;
+  return [
+    [
+      isThrottled &&
+        changes["client.sdk"] === undefined &&
+        changes["client.attempts"] === undefined,
+      "--sdk",
+      `Clients use the JavaScript SDK, which makes up to ${client.attempts} attempts.`,
+    ],
+    [
+      isThrottled && overrides.clients === undefined && context.quota.cost > 0 && !log && !isPreset,
+      "--clients",
+      `There are ${clients} clients, each with its own retry quota.`,
+    ],
+  ];
+}

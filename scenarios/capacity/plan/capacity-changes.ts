@@ -1,0 +1,197 @@
+/** Changes the capacity of a table or GSI, by auto scaling and by `--update-table`. */
+
+import type { CapacityChange } from "../../../properties/dynamodb/billing/capacity.ts";
+import type { RandomStream } from "../../../sim/kernel/random/random.ts";
+import type { Duration } from "../../../sim/kernel/time.ts";
+import { countPartitionsNeeded } from "../../../sim/systems/dynamodb/admission/adaptive-share.ts";
+import type { TableRates } from "../../../sim/systems/dynamodb/admission/messages.ts";
+import {
+  computeTargetCapacity,
+  type ScalingPolicy,
+} from "../../../sim/systems/dynamodb/auto-scaling/target-tracking.ts";
+import type { Config } from "../../../sim/systems/dynamodb/config.ts";
+import {
+  type Decreases,
+  getNextDecreaseTime,
+  recordDecrease,
+} from "../../../sim/systems/dynamodb/control-plane/decreases.ts";
+import { findExceededQuota } from "../../../sim/systems/dynamodb/control-plane/quotas.ts";
+import { splitEvenly } from "./partitions.ts";
+import { drawSplitTime, type Resource } from "./resource.ts";
+import { setOnDemand, setProvisioned, type Throughput } from "./throughput.ts";
+import { toMicroseconds } from "./timeline.ts";
+
+const never = Number.POSITIVE_INFINITY;
+
+export interface CapacityControl {
+  readonly resource: Resource;
+  /** The accepted changes that have not taken effect, in time order. Times are in µs. */
+  readonly pending: CapacityChange[];
+  readonly applied: CapacityChange[];
+  readonly read: Alarm | undefined;
+  readonly write: Alarm | undefined;
+  /** The number of periods that have been measured, and evaluated by the alarms. */
+  measured: number;
+  evaluated: number;
+  raisedAt: number;
+  loweredAt: number;
+  decreases: Decreases | undefined;
+  /** The number of even partitions that the capacity has needed, and when they are ready. */
+  partitions: number;
+  splitAt: number;
+  /** The time of the next event, in seconds. */
+  next: number;
+}
+
+interface Alarm {
+  readonly policy: ScalingPolicy;
+  readonly throughput: Throughput;
+  /** The consumed units at the end of the last period. */
+  total: number;
+  /** The consumed units per second in the periods that are not evaluated yet, and in recent ones. */
+  readonly delayed: number[];
+  readonly used: number[];
+}
+
+export function createCapacityControl(
+  resource: Resource,
+  planned: readonly CapacityChange[],
+): CapacityControl {
+  const { capacity } = resource.spec;
+  const createAlarm = (throughput: Throughput): Alarm | undefined => {
+    const policy =
+      capacity.mode === "provisioned" ? capacity.scaling?.[throughput.direction] : undefined;
+    return policy && { policy, throughput, total: 0, delayed: [], used: [] };
+  };
+  return {
+    resource,
+    pending: [...planned],
+    applied: [],
+    read: createAlarm(resource.read),
+    write: createAlarm(resource.write),
+    measured: 0,
+    evaluated: 0,
+    raisedAt: -never,
+    loweredAt: -never,
+    decreases: undefined,
+    partitions: resource.initialPartitions,
+    splitAt: never,
+    next: 0,
+  };
+}
+
+/** Handles the events that are due at `now`, and sets `next`. */
+export function advanceControl(
+  control: CapacityControl,
+  all: readonly CapacityControl[],
+  now: number,
+  config: Config,
+  random: RandomStream,
+): void {
+  const at = toMicroseconds(now);
+  const { scalingPeriod, alarmDelay } = config;
+  let next = never;
+  if (control.read !== undefined || control.write !== undefined) {
+    if (at >= (control.measured + 1) * scalingPeriod) {
+      control.measured += 1;
+      measure(control.read, scalingPeriod);
+      measure(control.write, scalingPeriod);
+    }
+    if (at >= (control.evaluated + 1) * scalingPeriod + alarmDelay) {
+      control.evaluated += 1;
+      evaluateAlarms(control, all, at, config);
+    }
+    next = Math.min(
+      (control.measured + 1) * scalingPeriod,
+      (control.evaluated + 1) * scalingPeriod + alarmDelay,
+    );
+  }
+  while (control.pending.length > 0 && control.pending[0]!.at <= at) {
+    applyChange(control, control.pending.shift()!, config, random);
+  }
+  if (at >= control.splitAt) {
+    splitEvenly(control.resource.partitions, control.partitions);
+    control.splitAt = never;
+  }
+  control.next = Math.min(next, control.pending[0]?.at ?? never, control.splitAt) / 1e6;
+}
+
+function measure(alarm: Alarm | undefined, period: number): void {
+  if (alarm === undefined) return;
+  const { consumed } = alarm.throughput;
+  // Rounding keeps a constant rate from crossing a threshold that it only touches.
+  alarm.delayed.push(Math.round(((consumed - alarm.total) * 1e10) / period) / 1e4);
+  alarm.total = consumed;
+}
+
+function evaluateAlarms(
+  control: CapacityControl,
+  all: readonly CapacityControl[],
+  at: number,
+  config: Config,
+): void {
+  const { resource, pending } = control;
+  const isUpdating = pending.length > 0 && pending[0]!.at - config.tableUpdate <= at;
+  const isIdle = !isUpdating && resource.write.growth === undefined;
+  const read =
+    computeDesiredCapacity(control, control.read, isIdle, at, config) ?? resource.read.rate;
+  const write =
+    computeDesiredCapacity(control, control.write, isIdle, at, config) ?? resource.write.rate;
+  if (read === resource.read.rate && write === resource.write.rate) return;
+  const isDecrease = read < resource.read.rate || write < resource.write.rate;
+  if (isDecrease && at < getNextDecreaseTime(control.decreases, at as Duration)) return;
+  const specs = all.map((each) => each.resource.spec);
+  const getRates = (spec: unknown) => {
+    const other = all.find((each) => each.resource.spec === spec)!.resource;
+    return other.write.growth ? undefined : { read: other.read.rate, write: other.write.rate };
+  };
+  if (findExceededQuota(resource.spec, { read, write }, specs, getRates, config)) return;
+  if (isDecrease) control.decreases = recordDecrease(control.decreases, at as Duration);
+  const effectiveAt = at + config.tableUpdate;
+  if (read > resource.read.rate || write > resource.write.rate) control.raisedAt = effectiveAt;
+  else control.loweredAt = effectiveAt;
+  const rates: TableRates = { version: 0, read, write, partitions: 0 };
+  pending.unshift({ table: resource.spec.name, at: effectiveAt, rates });
+}
+
+function computeDesiredCapacity(
+  { raisedAt, loweredAt }: CapacityControl,
+  alarm: Alarm | undefined,
+  isIdle: boolean,
+  at: number,
+  config: Config,
+): number | undefined {
+  if (alarm === undefined) return undefined;
+  const { used, throughput, policy } = alarm;
+  used.push(alarm.delayed.shift()!);
+  if (used.length > Math.max(config.scaleInAfter, config.scaleOutAfter)) used.shift();
+  if (!isIdle) return undefined;
+  const rate = computeTargetCapacity(used, throughput.rate, policy, config);
+  const isCoolingDown =
+    rate > throughput.rate
+      ? at - raisedAt < config.scaleOutCooldown
+      : at - loweredAt < config.scaleInCooldown;
+  return isCoolingDown ? undefined : rate;
+}
+
+function applyChange(
+  control: CapacityControl,
+  change: CapacityChange,
+  config: Config,
+  random: RandomStream,
+): void {
+  const { rates, at } = change;
+  control.applied.push(change);
+  for (const throughput of [control.resource.read, control.resource.write]) {
+    const rate = rates[throughput.direction];
+    if (rates.onDemand) setOnDemand(throughput, rate / 2, at / 1e6, config);
+    else setProvisioned(throughput, rate, config);
+  }
+  const needed = Math.max(
+    countPartitionsNeeded(rates.read, config.partitionReadLimit, control.partitions),
+    countPartitionsNeeded(rates.write, config.partitionWriteLimit, control.partitions),
+  );
+  if (needed === control.partitions || !config.splitting) return;
+  control.partitions = needed;
+  control.splitAt = Math.min(control.splitAt, at + drawSplitTime(config, random));
+}

@@ -1,0 +1,142 @@
+/** The traffic of a workload that is described by flags, by a preset or by CloudWatch metrics. */
+
+import { defaultItemCount } from "../../../sim/client/request-log/initial-table-state.ts";
+import { computeCounterFraction } from "../../../sim/client/workload/mix.ts";
+import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
+import { usesCounters } from "../../../sim/client/workload/transactions.ts";
+import { computeMaxItemSize } from "../../../sim/client/workload/value-size.ts";
+import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
+import { buildIndexModels, computeBilledBytes, computeGsiKeys } from "./index-entries.ts";
+import { computeKeyShares, divideClasses, type KeyShares, scaleShares } from "./key-shares.ts";
+import type { PlanInput } from "./options.ts";
+import { computeGeneratedPopulation, computePopulation, preload } from "./population.ts";
+import {
+  type CostModel,
+  computeCosts,
+  computeTurnover,
+  countRequests,
+  getStrongShare,
+  type RequestCounts,
+} from "./request-costs.ts";
+import { buildMetricsTimeline, buildRateTimeline, findMetricsPeak, sumBy } from "./timeline.ts";
+import type { Costs, PopularKey, Traffic } from "./traffic.ts";
+import { listWorkloadCaveats } from "./workload-caveats.ts";
+
+export function buildGeneratedTraffic(input: PlanInput): Traffic {
+  const { table, workload, metrics, overrides } = input;
+  const counts = countRequests(workload);
+  const itemBytes = computeMaxItemSize(input.isPreset ? { ...workload, attributes: [] } : workload);
+  const indexes = buildIndexModels(table, workload);
+  const queried = indexes.find(({ index }) => index.name === overrides.index);
+  const isGsiQueried = queried?.index.kind === "global";
+  const { spaces, others } = listKeySpaces(workload, counts);
+  const hasNewSortKeys = isGeneratedSortKey(workload.sort);
+  const isGenerated = hasNewSortKeys || spaces[0]!.isGenerated;
+  const sorts = workload.sort?.kind === "drawn" ? workload.sort.of : 1;
+  const turnover = computeTurnover(workload, counts, isGenerated);
+  const createPopulation = (items: number, otherItems: number) => {
+    const classes = [
+      ...spaces.flatMap((each) =>
+        preload(divideClasses(each.classes, sorts), hasNewSortKeys ? 0 : items),
+      ),
+      ...preload(divideClasses(others?.classes ?? [], sorts), otherItems),
+    ];
+    const compute = isGenerated ? computeGeneratedPopulation : computePopulation;
+    return (writes: number) => compute(classes, turnover, writes);
+  };
+  // The event simulation preloads a limited number of items, to save memory. A table in production
+  // has the items that its clients request, so only the storage follows that limit.
+  const stored = createPopulation(overrides.items ?? defaultItemCount, 0);
+  const all = Number.POSITIVE_INFINITY;
+  const requested = overrides.items === undefined ? createPopulation(all, 0) : stored;
+  const keyClasses = spaces.flatMap(({ classes }) => classes);
+  const scale = 1 / sumBy(keyClasses, ({ count, share }) => count * share);
+  const tableKeys = {
+    popular: listPopularKeys(input, counts, spaces, isGsiQueried),
+    classes: keyClasses.map(({ count, share }) => ({ count, share: share * scale })),
+    sorts: hasNewSortKeys ? all : sorts,
+    items: isGenerated ? 1e9 : requested(0).items,
+  };
+  const gsis = indexes.filter(({ index }) => index.kind === "global");
+  const gsiKeys = gsis.map(({ index }) => computeGsiKeys(table, workload, index, tableKeys));
+  const queryKeys = (isGsiQueried ? gsiKeys[gsis.indexOf(queried)]! : tableKeys).classes;
+  const model: CostModel = {
+    workload,
+    counts,
+    itemBytes,
+    indexes,
+    queried,
+    queryKeys,
+    itemsPerKey: queryKeys === tableKeys.classes && !hasNewSortKeys ? sorts : undefined,
+    isGenerated,
+    scannedBytes: (isGsiQueried ? queried.index.bytes : table.bytes) ?? 0,
+  };
+  const costsAfter = (writes: number): Costs => computeCosts(model, requested(writes));
+  const first = costsAfter(0);
+  const lsiUnits = sumBy(indexes, (each) =>
+    each.index.kind === "local" ? first.indexUnits[indexes.indexOf(each)]! : 0,
+  );
+  const timeline =
+    metrics === undefined
+      ? buildRateTimeline(workload, input.length, counts)
+      : buildMetricsTimeline(
+          metrics,
+          { read: first.read, write: first.write + lsiUnits },
+          input.scale,
+        );
+  const billedBytes = computeBilledBytes(table, indexes, itemBytes);
+  const strongReads = counts.getForUpdate + counts.transactGet;
+  return {
+    timeline,
+    costsAfter,
+    bytesAfter: (writes) => stored(writes).items * billedBytes,
+    itemBytes,
+    keys: [tableKeys.popular, ...gsiKeys.map(({ popular }) => popular)],
+    strongShare: Math.max(getStrongShare(workload), strongReads / (counts.read || 1)),
+    gsiReadShare: isGsiQueried ? (counts.query + counts.scan) / counts.read : 0,
+    ...(metrics && { previousPeak: findMetricsPeak(metrics) }),
+    listCaveats: (outcome) =>
+      listWorkloadCaveats(input, outcome, {
+        model,
+        timeline,
+        planned: costsAfter(outcome.writes / 2),
+        preloaded: computeCosts(model, stored(outcome.writes / 2)),
+        hottestItemShare: (tableKeys.classes[0]?.share ?? 0) / sorts,
+      }),
+  };
+}
+
+/** Values and counters have separate keys, and transactions also use keys of their own. */
+function listKeySpaces(workload: DrawnWorkload, counts: RequestCounts) {
+  const { keys, mix, transactions: { items = 1, hot = items, others, writes } = {} } = workload;
+  const transactions = counts.transactGet + counts.transactWrite;
+  const singles = counts.read + counts.write - transactions;
+  const total = singles + transactions * items;
+  const ownItems = transactions * (others === undefined ? items : hot);
+  const counters = singles * computeCounterFraction(mix) + (usesCounters(writes) ? ownItems : 0);
+  const own = singles + ownItems;
+  const spaces = [own - counters, counters].flatMap((share, isCounter) =>
+    share < 1e-12 ? [] : [scaleShares(computeKeyShares(keys, isCounter === 1), share / total)],
+  );
+  return { spaces, others: others && scaleShares(computeKeyShares(others), 1 - own / total) };
+}
+
+function listPopularKeys(
+  { table, workload: { sort } }: PlanInput,
+  counts: RequestCounts,
+  spaces: readonly KeyShares[],
+  isGsiQueried: boolean,
+): readonly PopularKey[] {
+  // A scan reads all partitions alike, and it outweighs other reads.
+  const readShare = counts.scan > 0 && !isGsiQueried ? 0 : 1;
+  // An LSI keeps an item collection in one partition, and ascending sort keys keep its writes there.
+  const isDivisible =
+    sort !== undefined &&
+    (sort.kind === "drawn" || sort.kind === "random") &&
+    table.indexes.every(({ kind }) => kind === "global");
+  const parts = isDivisible ? (sort.kind === "drawn" ? sort.of : 1e9) : 1;
+  return spaces
+    .flatMap(({ popular }) => popular)
+    .map(({ name, share }) => ({ name, read: share * readShare, write: share, parts }))
+    .sort((left, right) => right.write - left.write);
+}

@@ -1,0 +1,207 @@
+/** The size and write cost of an item's index entries, and how they spread over a GSI's keys. */
+
+import { type AttributeChoice, drawAttributes } from "../../../sim/client/workload/attributes.ts";
+import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
+import type { LocalTime } from "../../../sim/kernel/time.ts";
+import { indexWriteUnits } from "../../../sim/parts/capacity-units.ts";
+import { storedBytes } from "../../../sim/parts/item-size.ts";
+import type { DescribedIndex, DescribedTable } from "../../engine/described-table.ts";
+import { buildTableSpec } from "../../inputs/tables/dynamodb-table.ts";
+import {
+  computeCollisionChance,
+  computeKeyShares,
+  type KeyClass,
+  type KeyShares,
+} from "./key-shares.ts";
+import { sumBy } from "./timeline.ts";
+import type { Costs, PopularKey } from "./traffic.ts";
+
+export interface IndexModel {
+  readonly index: DescribedIndex;
+  readonly coverage: number;
+  /** Returns the size of the entry of an item. */
+  readonly entryBytes: (itemBytes: number) => number;
+  /** The probability that a write to an existing item moves its entry. */
+  readonly moves: number;
+}
+
+/** The size of the keys in an entry, as for the keys that workloads generate. */
+const keyBytes = 24;
+
+const listKeyNames = (...keys: (string | undefined)[]): readonly string[] =>
+  keys.flatMap((key) => key?.split("+") ?? []);
+
+export function buildIndexModels(
+  table: DescribedTable,
+  { attributes = [] }: DrawnWorkload,
+): readonly IndexModel[] {
+  const { indexes: specs = [] } = buildTableSpec(table);
+  return table.indexes.map((index, position) => {
+    const { projection = "all" } = specs[position]!;
+    const names = listKeyNames(index.partitionKey, index.sortKey);
+    const stays = attributes
+      .filter(({ name, stays }) => names.includes(name) && !stays)
+      .reduce((chance, each) => chance * computeCollisionChance(describeValues(each).classes), 1);
+    const projected = typeof projection === "string" ? 0 : projection.bytes;
+    return {
+      index,
+      coverage: index.coverage ?? 1,
+      entryBytes: (itemBytes) => (projection === "all" ? itemBytes : keyBytes + projected),
+      moves: 1 - stays,
+    };
+  });
+}
+
+/** Times are treated as values that never repeat. */
+export function describeValues({ values }: AttributeChoice): KeyShares {
+  if (values.kind !== "numbers" && values.kind !== "instants") return computeKeyShares(values);
+  const count = values.kind === "numbers" ? values.below : 1e9;
+  return { popular: [], classes: [{ count, share: 1 / count }], isGenerated: false };
+}
+
+/** Adds the index writes for `count` changes of an item's size. A missing item has no size. */
+export function addIndexWrites(
+  costs: Costs,
+  indexes: readonly IndexModel[],
+  count: number,
+  before: number | undefined,
+  after: number | undefined,
+): void {
+  if (count === 0 || (before === undefined && after === undefined)) return;
+  costs.changes += count;
+  for (let position = 0; position < indexes.length; position += 1) {
+    const { index, coverage, entryBytes, moves } = indexes[position]!;
+    const oldEntry = before === undefined ? undefined : entryBytes(before);
+    const newEntry = after === undefined ? undefined : entryBytes(after);
+    const moved = before === undefined || after === undefined ? 0 : moves;
+    const inPlace = indexWriteUnits(
+      oldEntry,
+      newEntry,
+      index.projection === "keys-only" ? "none" : "content",
+    );
+    const units = moved * indexWriteUnits(oldEntry, newEntry, "key") + (1 - moved) * inPlace;
+    costs.indexUnits[position]! += count * coverage * units;
+    costs.indexEntries[position]! += count * coverage * (2 * moved + (inPlace > 0 ? 1 - moved : 0));
+  }
+}
+
+/** Returns the billed size of an item and its index entries. */
+export function computeBilledBytes(
+  { regions }: DescribedTable,
+  indexes: readonly IndexModel[],
+  itemBytes: number,
+): number {
+  const isGlobal = regions !== undefined;
+  return (
+    storedBytes(itemBytes, isGlobal) +
+    sumBy(indexes, (each) => each.coverage * storedBytes(each.entryBytes(itemBytes), isGlobal))
+  );
+}
+
+/** The table's keys, as far as they determine the keys of its GSIs. */
+export interface TableKeys {
+  readonly popular: readonly PopularKey[];
+  readonly classes: readonly KeyClass[];
+  /** The number of sort keys per partition key. It is infinite if they are generated. */
+  readonly sorts: number;
+  readonly items: number;
+}
+
+export interface GsiKeys {
+  readonly popular: readonly PopularKey[];
+  /** The distribution from which queries draw a key. */
+  readonly classes: readonly KeyClass[];
+}
+
+/** An item with this fraction of the writes makes its partition of the table stand out. */
+const hotItemShare = 0.1;
+
+/** This many of the table's items are traced to their actual index keys. */
+const maxTracedItems = 200;
+
+export function computeGsiKeys(
+  table: DescribedTable,
+  { attributes = [], table: tableName }: DrawnWorkload,
+  index: DescribedIndex,
+  keys: TableKeys,
+): GsiKeys {
+  const names = listKeyNames(index.partitionKey);
+  const choices = attributes.filter(({ name }) => names.includes(name));
+  if (names.includes(table.partitionKey)) {
+    const popular = keys.popular.map((key) => ({
+      ...key,
+      fromHotItems: key.write >= hotItemShare ? key.write : 0,
+    }));
+    return { popular, classes: keys.classes };
+  }
+  const values = names
+    .map((name) => {
+      const choice = choices.find((each) => each.name === name);
+      return choice === undefined ? describeSortKeys(keys.sorts) : describeValues(choice);
+    })
+    .reduce(combineValues);
+  const parts = Math.max(1, keys.items * computeCollisionChance(values.classes));
+  const isTraceable = choices.every(({ stays }) => stays) && keys.sorts <= maxTracedItems;
+  const traced = isTraceable ? keys.popular.slice(0, maxTracedItems / keys.sorts) : [];
+  const untraced = Math.max(0, 1 - sumBy(traced, ({ write }) => write));
+  const byName = new Map(
+    values.popular.map(({ name, share }) => [
+      name,
+      { name, read: share, write: share * untraced, parts, fromHotItems: 0, largest: 0 },
+    ]),
+  );
+  for (const { name: key, write } of traced) {
+    for (let sort = 0; sort < keys.sorts; sort += 1) {
+      const item = { key, ...(table.sortKey && { sort }), ...(tableName && { table: tableName }) };
+      const drawn = drawAttributes(item, choices, () => 0, 0 as LocalTime);
+      const name = names.map((each) => drawn[each] ?? sort).join("\t");
+      const entry = byName.get(name) ?? {
+        name,
+        read: 0,
+        write: 0,
+        parts,
+        fromHotItems: 0,
+        largest: 0,
+      };
+      entry.write += write / keys.sorts;
+      entry.largest = Math.max(entry.largest, write / keys.sorts);
+      if (write >= hotItemShare) entry.fromHotItems += write / keys.sorts;
+      byName.set(name, entry);
+    }
+  }
+  // No split can divide the writes to one entry.
+  const popular = [...byName.values()].map(({ largest, ...key }) => ({
+    ...key,
+    parts: Math.max(1, Math.round(largest > 0 ? key.write / largest : parts)),
+  }));
+  return { popular, classes: values.classes };
+}
+
+function describeSortKeys(sorts: number): KeyShares {
+  const count = Math.min(sorts, 1e9);
+  const popular = Array.from({ length: count > maxTracedItems ? 0 : count }, (_, sort) => ({
+    name: String(sort),
+    share: 1 / count,
+  }));
+  return { popular, classes: [{ count, share: 1 / count }], isGenerated: false };
+}
+
+/** Returns the distribution of a key that consists of two independent attributes. */
+const combineValues = (left: KeyShares, right: KeyShares): KeyShares => ({
+  popular: left.popular
+    .slice(0, 32)
+    .flatMap((one) =>
+      right.popular
+        .slice(0, 32)
+        .map(({ name, share }) => ({ name: `${one.name}\t${name}`, share: one.share * share })),
+    ),
+  classes: left.classes
+    .flatMap((one) =>
+      right.classes.map(({ count, share }) => ({
+        count: one.count * count,
+        share: one.share * share,
+      })),
+    )
+    .slice(0, 10_000),
+  isGenerated: false,
+});

@@ -1,0 +1,100 @@
+/** Records which limits throttle requests, and when. */
+
+import type { ReachedLimit } from "../../../properties/capacity-plan.ts";
+import { type ExceededLimit, throttle } from "../../../sim/systems/dynamodb/admission/throttles.ts";
+import { findDominantKey } from "./partitions.ts";
+import type { Resource } from "./resource.ts";
+import type { Throughput } from "./throughput.ts";
+import { toMicroseconds } from "./timeline.ts";
+
+/** The limit that admits the fewest of a flow's requests in a step. */
+export interface Bottleneck {
+  resource: Resource;
+  throughput: Throughput;
+  isPartition: boolean;
+  /** The requests that it admits, with and without its burst capacity and queues. */
+  capacity: number;
+  sustained: number;
+  /** Its units per request. */
+  cost: number;
+}
+
+interface LimitRecord extends Omit<ReachedLimit, "until" | "throttledAttempts"> {
+  readonly throughput: Throughput;
+  until: number;
+  throttledAttempts: number;
+}
+
+export type LimitLog = LimitRecord[];
+
+const kinds = {
+  provisioned: "provisioned",
+  "key-range": "previous-peak",
+  account: "quota",
+  maximum: "maximum",
+} as const satisfies Record<ExceededLimit["limit"], ReachedLimit["kind"]>;
+
+export function recordThrottling(
+  log: LimitLog,
+  bottleneck: Bottleneck,
+  fresh: number,
+  attempts: number,
+  now: number,
+  step: number,
+): void {
+  const { throughput, isPartition } = bottleneck;
+  const kind = isPartition ? "partition" : kinds[throughput.exceeded.limit];
+  let position = 0;
+  while (
+    position < log.length &&
+    (log[position]!.throughput !== throughput || log[position]!.kind !== kind)
+  ) {
+    position += 1;
+  }
+  log[position] ??= createRecord(bottleneck, kind, fresh, now, step);
+  log[position]!.until = toMicroseconds(now + step);
+  log[position]!.throttledAttempts += attempts;
+  throughput.throttleEvents += attempts;
+}
+
+function createRecord(
+  { resource, throughput, isPartition, capacity, sustained, cost }: Bottleneck,
+  kind: ReachedLimit["kind"],
+  fresh: number,
+  now: number,
+  step: number,
+): LimitRecord {
+  const { direction, exceeded } = throughput;
+  const busiest = resource.partitions[direction][0]!;
+  const key = isPartition ? findDominantKey(busiest, direction) : undefined;
+  const limit: ExceededLimit = isPartition ? { mode: exceeded.mode, limit: "key-range" } : exceeded;
+  // Throttling starts when the excess has used up the burst capacity and the queues.
+  const buffered = fresh > capacity ? Math.max(0, capacity - sustained) / (fresh - sustained) : 0;
+  return {
+    throughput,
+    reason: throttle(limit, { direction, resource: resource.spec.name }).reason,
+    resource: resource.name,
+    resourceKind: resource.index === -1 ? "table" : "gsi",
+    direction,
+    kind,
+    ...(key !== undefined && { key }),
+    limit: isPartition ? throughput.partitionLimit : throughput.rate,
+    demand: roundRate(((fresh * cost) / step) * (isPartition ? busiest[direction] : 1)),
+    from: toMicroseconds(now + buffered * step),
+    until: 0,
+    throttledAttempts: 0,
+  };
+}
+
+/** Removes the floating-point error of summing many steps. */
+export const roundRate = (value: number): number => Math.round(value * 1e6) / 1e6;
+
+/** Lists the limits that throttled at least one attempt, with the most throttling first. */
+export const listReachedLimits = (log: LimitLog): readonly ReachedLimit[] =>
+  log
+    .map(({ throughput: _, ...limit }) => ({
+      ...limit,
+      throttledAttempts: Math.ceil(limit.throttledAttempts - 1e-3),
+    }))
+    .filter(({ throttledAttempts }) => throttledAttempts > 0)
+    .sort((left, right) => right.throttledAttempts - left.throttledAttempts);

@@ -1,0 +1,175 @@
+/** Resolves the options of a plan to the table, workload and settings that `run my-table` would use. */
+
+import type { RegionalPrices } from "../../../properties/bills.ts";
+import type { ClientSettings } from "../../../sim/client/settings.ts";
+import {
+  type DrawnWorkload,
+  isRecorded,
+  type RecordedWorkload,
+  type Workload,
+} from "../../../sim/client/workload/workload.ts";
+import type { Duration } from "../../../sim/kernel/time.ts";
+import { type Config, configure } from "../../../sim/systems/dynamodb/config.ts";
+import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
+import myTable from "../../catalog/general/my-table.ts";
+import type { DescribedTable } from "../../engine/described-table.ts";
+import {
+  applyWorkloadOverrides,
+  type WorkloadOverrides,
+} from "../../engine/overrides/workload-overrides.ts";
+import { resolveClientSettings } from "../../engine/runner/client-settings.ts";
+import type { Metrics } from "../../inputs/metrics/metrics-file.ts";
+import { InputError } from "../../inputs/parsing.ts";
+import {
+  parseWorkloadFlags,
+  toFlagName,
+  type WorkloadFlagValues,
+} from "../../inputs/workload/workload-flag-parser.ts";
+import { inferMetricsItemBytes } from "./timeline.ts";
+
+/** The workload of a plan. Without `metrics` and `workload`, it is generated from the flags. */
+export interface PlanDemand {
+  /** The table and workload flags of `quorate plan`, in camel case: `{ rate: "30/s", wcu: "5" }`. */
+  readonly load?: WorkloadFlagValues | undefined;
+  /** CloudWatch metrics, which give the request rates. */
+  readonly metrics?: Metrics | undefined;
+  /** A request log or a preset. */
+  readonly workload?: Workload | undefined;
+  /** Multiplies the rates of `metrics`. A `workload` already includes its scale. Default: 1. */
+  readonly scale?: number | undefined;
+}
+
+export interface PlanOptions extends PlanDemand {
+  /** The table before the flags are applied. Default: an on-demand table without indexes. */
+  readonly table?: Partial<DescribedTable> | undefined;
+  /** Settings, as for `--set`. */
+  readonly changes?: Readonly<Record<string, string>> | undefined;
+  /** Chooses how long each partition split takes. Default: 1. */
+  readonly seed?: number | undefined;
+  /** Default: the prices of us-east-1. */
+  readonly prices?: RegionalPrices | undefined;
+}
+
+export interface PlanInput {
+  /** The table after the flags are applied. */
+  readonly table: DescribedTable;
+  readonly overrides: WorkloadOverrides;
+  /** For a request log, this supplies only the index keys. */
+  readonly workload: DrawnWorkload;
+  readonly log: RecordedWorkload | undefined;
+  readonly metrics: Metrics | undefined;
+  readonly isPreset: boolean;
+  readonly scale: number;
+  /** The duration of a generated workload. */
+  readonly length: Duration;
+  readonly clients: number;
+  readonly config: Config;
+  readonly client: ClientSettings;
+  readonly changes: Readonly<Record<string, string>>;
+}
+
+const defaultTable: DescribedTable = {
+  name: myTable.name,
+  partitionKey: "pk",
+  capacity: { mode: "on-demand" },
+  indexes: [],
+};
+
+const day = 86_400_000_000 as Duration;
+
+/** The flags that describe what CloudWatch metrics leave open. */
+const metricsFlags = "keys itemBytes shards sortKeys attributes reads clients".split(" ");
+
+/**
+ * @param described the table after the flags are applied
+ * @throws InputError for an invalid flag, or RangeError for options that do not fit together
+ */
+export function resolveInput(
+  described: Partial<DescribedTable>,
+  { load = {}, metrics, workload: given, scale = 1, changes = {} }: PlanOptions,
+): PlanInput {
+  const table = { ...defaultTable, ...described };
+  const overrides = parseWorkloadFlags(load).load;
+  validateSources(overrides, { metrics, workload: given, scale });
+  const hasPhases = overrides.rate?.some(({ length }) => length !== undefined) ?? false;
+  const isOpenEnded = !hasPhases || overrides.rate!.some(({ length }) => length === undefined);
+  const itemBytes = metrics && inferMetricsItemBytes(metrics, table);
+  const scenario = applyWorkloadOverrides(myTable.about!(table), {
+    ...(isOpenEnded && { length: day }),
+    ...(itemBytes !== undefined && { itemBytes }),
+    ...overrides,
+  });
+  const { tenants = [], topology } = scenario;
+  const generated = (scenario.workload ?? tenants[0]!.workload) as DrawnWorkload;
+  const isPreset = given !== undefined && !isRecorded(given);
+  const [systemChanges, clientChanges] = splitChanges(changes);
+  const config = configure(parseDynamoDbSettings(configure(), systemChanges));
+  if (config.admission !== "gac") {
+    throw new RangeError(
+      `a plan models only admission=gac, which DynamoDB uses today: use "quorate run my-table" for admission=${config.admission}`,
+    );
+  }
+  // `with` checks the table against the quotas in the settings.
+  const system = scenario.cases[0]!.system.with(systemChanges);
+  const { attributes } = generated;
+  return {
+    table,
+    overrides,
+    workload: isPreset
+      ? { ...given, ...(attributes && { attributes }) }
+      : mergeTenants(generated, tenants.length),
+    log: given !== undefined && isRecorded(given) ? given : undefined,
+    metrics,
+    isPreset,
+    scale,
+    length: scenario.duration,
+    clients: [
+      ...topology.zones.map(({ clients = 0 }) => clients),
+      ...tenants.flatMap(({ zones = {} }) => Object.values(zones)),
+    ].reduce((sum, clients) => sum + clients, 0),
+    config,
+    client: resolveClientSettings(system, scenario, clientChanges),
+    changes,
+  };
+}
+
+function validateSources(overrides: WorkloadOverrides, { metrics, workload, scale }: PlanDemand) {
+  if (metrics !== undefined && workload !== undefined) {
+    throw new RangeError("a plan takes either metrics or a workload, but got both");
+  }
+  if (!(scale! > 0 && scale! < Number.POSITIVE_INFINITY)) {
+    throw new RangeError(`expected a scale above 0, got ${scale}`);
+  }
+  if (metrics === undefined && workload === undefined) {
+    if (scale === 1) return;
+    throw new InputError("--scale requires --workload: use --rate to change a generated workload");
+  }
+  // A log without sizes has been given those of `--item-bytes` when it was read.
+  const fileFlags = workload !== undefined && isRecorded(workload) ? ["itemBytes"] : ["length"];
+  const allowed = metrics === undefined ? fileFlags : metricsFlags;
+  const name = Object.keys(overrides).find((each) => !allowed.includes(each));
+  if (name === undefined) return;
+  const source = metrics === undefined ? "a request log or preset" : "CloudWatch metrics";
+  throw new InputError(
+    `${toFlagName(name)} cannot be combined with ${source}, because the workload defines its own requests`,
+  );
+}
+
+function splitChanges(changes: Readonly<Record<string, string>>) {
+  const system: Record<string, string> = {};
+  const client: Record<string, string> = {};
+  for (const [name, text] of Object.entries(changes)) {
+    if (name.startsWith("client.")) client[name.slice("client.".length)] = text;
+    else system[name] = text;
+  }
+  return [system, client] as const;
+}
+
+/** With `--all-regions`, each Region's clients have the same workload. This returns their sum. */
+function mergeTenants(workload: DrawnWorkload, tenants: number): DrawnWorkload {
+  const { arrivals } = workload;
+  if (tenants === 0 || arrivals.kind === "closed") return workload;
+  const rates = arrivals.rates?.map((step) => ({ ...step, perSecond: step.perSecond * tenants }));
+  const perSecond = arrivals.perSecond * tenants;
+  return { ...workload, arrivals: { ...arrivals, perSecond, ...(rates && { rates }) } };
+}

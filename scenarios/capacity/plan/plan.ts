@@ -1,0 +1,112 @@
+/**
+ * Plans a table's capacity and cost by simulating request counts per partition and time step. See
+ * "How the plan is computed" in docs/model.md.
+ */
+
+import type { CapacityPlan, HotKey, StreamBacklog } from "../../../properties/capacity-plan.ts";
+import { defaultPrices, priceUsage } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import { applyTableOverrides } from "../../inputs/workload/table-overrides.ts";
+import { parseWorkloadFlags } from "../../inputs/workload/workload-flag-parser.ts";
+import { listAssumptions } from "./assumptions.ts";
+import { listCaveats } from "./caveats.ts";
+import { listReachedLimits, roundRate } from "./limits.ts";
+import { type PlanOptions, resolveInput } from "./options.ts";
+import type { Resource } from "./resource.ts";
+import { chooseWindow, toCapacitySeries } from "./series.ts";
+import { createPlanState, type PlanState } from "./setup.ts";
+import { simulate } from "./simulate.ts";
+import { buildTraffic, scaleToFirstRate } from "./starting-capacity.ts";
+import { sumBy, toMicroseconds } from "./timeline.ts";
+import { computeStorage, computeUsage } from "./usage.ts";
+import { describeWorstMoment } from "./worst-moment.ts";
+
+export type { PlanOptions };
+
+/**
+ * Computes how much of a workload a table throttles, at which limit, and what it costs per month.
+ *
+ * @throws InputError for an invalid flag, or RangeError for options that do not fit the table
+ */
+export function planCapacity(options: PlanOptions = {}): CapacityPlan {
+  const { table: described = {}, load = {}, seed = 1, prices = defaultPrices } = options;
+  const input = resolveInput(
+    applyTableOverrides(described, parseWorkloadFlags(load).table),
+    options,
+  );
+  const traffic = buildTraffic(input);
+  const table = scaleToFirstRate(input, traffic);
+  const state = createPlanState({ ...input, table }, traffic, seed);
+  simulate(state);
+
+  const { ends } = traffic.timeline;
+  const length = ends[ends.length - 1]!;
+  const { reads, gsiReads, writes, resources, recorders } = state;
+  const flows = [reads, writes, ...(gsiReads ? [gsiReads] : [])];
+  const requests = Math.round(sumBy(flows, (flow) => flow.requests));
+  const throttledRequests = Math.round(sumBy(flows, ({ failed }) => failed));
+  const limits = listReachedLimits(state.context.limits);
+  const usage = computeUsage(state, length);
+  const bill = priceUsage(usage, prices.list);
+  const { start, end } = computeStorage(state, length);
+  // After `--update-table`, the table's own mode is the one that it ends in.
+  const isOnDemand = writes.throughput.growth !== undefined;
+  return {
+    table: table.name,
+    mode: isOnDemand ? "on-demand" : "provisioned",
+    seed,
+    length: toMicroseconds(length),
+    requests,
+    throttledRequests,
+    throttledShare: requests === 0 ? 0 : throttledRequests / requests,
+    throttledAttempts: sumBy(limits, ({ throttledAttempts }) => throttledAttempts),
+    monthlyCost: isOnDemand ? bill.month.onDemand : bill.month.provisioned,
+    limits,
+    window: toMicroseconds(chooseWindow(length)),
+    resources: resources.map(({ name, index, initialPartitions, partitions }, position) => ({
+      name,
+      kind: index === -1 ? "table" : "gsi",
+      partitions: { start: initialPartitions, end: partitions.write.length },
+      read: toCapacitySeries(recorders[2 * position]!, isOnDemand),
+      write: toCapacitySeries(recorders[2 * position + 1]!, isOnDemand),
+    })),
+    hotKeys: listHotKeys(resources),
+    ...(state.stream && { stream: describeStream(state) }),
+    storedBytes: { start, end },
+    usage,
+    bill,
+    worstMoment: describeWorstMoment(state, load),
+    assumptions: listAssumptions(state, described, load),
+    caveats: listCaveats(state, length),
+  };
+}
+
+const maxHotKeys = 10;
+
+function listHotKeys(resources: readonly Resource[]): readonly HotKey[] {
+  const hotKeys = resources.flatMap(({ name: resource, keys, read, write }) =>
+    [read, write].flatMap(({ direction, peakRate, partitionLimit: limit }) =>
+      (peakRate === 0 ? [] : keys.filter((key) => key[direction] >= 0.001)).map((key) => ({
+        resource,
+        key: key.name,
+        direction,
+        share: roundRate(key[direction]),
+        peak: roundRate(key[direction] * peakRate),
+        limit,
+      })),
+    ),
+  );
+  return hotKeys
+    .sort((left, right) => right.peak / right.limit - left.peak / left.limit)
+    .slice(0, maxHotKeys);
+}
+
+function describeStream({ stream, backlogs }: PlanState): StreamBacklog {
+  const { records, maxAge, expired, behindSince, isFallingBehind } = stream!;
+  return {
+    records: Math.round(records),
+    backlog: backlogs,
+    maxAge: toMicroseconds(maxAge),
+    expired: Math.round(expired),
+    ...(isFallingBehind && { fallsBehindAt: toMicroseconds(behindSince ?? 0) }),
+  };
+}

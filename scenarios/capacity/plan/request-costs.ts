@@ -1,0 +1,206 @@
+/** The mean cost of a generated workload's requests. */
+
+import type { Consistency } from "../../../sim/client/operation.ts";
+import type { MixKind } from "../../../sim/client/workload/mix.ts";
+import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
+import { exp } from "../../../sim/kernel/random/exact-math.ts";
+import {
+  deleteUnits,
+  readUnits,
+  transactReadUnits,
+  transactWriteUnits,
+  writeUnits,
+} from "../../../sim/parts/capacity-units.ts";
+import { addIndexWrites, describeValues, type IndexModel } from "./index-entries.ts";
+import { computeCollisionChance, type KeyClass } from "./key-shares.ts";
+import type { Population, Turnover } from "./population.ts";
+import { sumBy } from "./timeline.ts";
+import { type Costs, createCosts } from "./traffic.ts";
+
+/** The requests that one arrival causes on average. Each item of a batch is a request. */
+export interface RequestCounts {
+  readonly get: number;
+  /** The strongly consistent read of a read-modify-write. */
+  readonly getForUpdate: number;
+  readonly query: number;
+  readonly scan: number;
+  readonly transactGet: number;
+  readonly put: number;
+  readonly putIfAbsent: number;
+  readonly update: number;
+  readonly delete: number;
+  readonly transactWrite: number;
+  readonly read: number;
+  readonly write: number;
+}
+
+export function countRequests({ mix, batch = 1 }: DrawnWorkload): RequestCounts {
+  const unsupported = (["move", "transaction", "addToSet"] as const).find((kind) => mix[kind]);
+  if (unsupported !== undefined) {
+    throw new RangeError(`a plan does not support "${unsupported}" requests: use "quorate run"`);
+  }
+  const total = sumBy(Object.values(mix), (weight) => weight);
+  const share = (...kinds: MixKind[]): number => sumBy(kinds, (kind) => mix[kind] ?? 0) / total;
+  const reads = {
+    get: share("get") * batch,
+    getForUpdate: share("increment", "conditionalIncrement"),
+    query: share("query"),
+    scan: share("scan"),
+    transactGet: share("transactGet"),
+  };
+  const writes = {
+    put: share("put") * batch + share("conditionalPut"),
+    putIfAbsent: share("putIfAbsent"),
+    update: share("update", "conditionalUpdate", "increment", "conditionalIncrement"),
+    delete: share("delete") * batch,
+    transactWrite: share("transactWrite"),
+  };
+  const sum = (counts: object): number => sumBy(Object.values(counts), (count) => count);
+  return { ...reads, ...writes, read: sum(reads), write: sum(writes) };
+}
+
+export interface CostModel {
+  readonly workload: DrawnWorkload;
+  readonly counts: RequestCounts;
+  readonly itemBytes: number;
+  readonly indexes: readonly IndexModel[];
+  /** The index that queries and scans read. */
+  readonly queried: IndexModel | undefined;
+  /** The distribution from which queries draw a partition key. */
+  readonly queryKeys: readonly KeyClass[];
+  /** The number of items under each of those keys if all exist. Absent if it varies by key. */
+  readonly itemsPerKey: number | undefined;
+  /** True if each insert has a new key. */
+  readonly isGenerated: boolean;
+  /** The bytes that a scan reads in addition to the workload's items. */
+  readonly scannedBytes: number;
+}
+
+export const getStrongShare = ({ reads }: Pick<DrawnWorkload, "reads">): number =>
+  typeof reads === "string" ? Number(reads === "strong") : reads.strong;
+
+/** Returns the probability that an existing item meets the conditions of `--condition`. */
+export const computeConditionChance = ({ attributes = [], requires = [] }: DrawnWorkload): number =>
+  attributes
+    .filter(({ name }) => requires.includes(name))
+    .reduce((chance, each) => chance * computeCollisionChance(describeValues(each).classes), 1);
+
+export function computeTurnover(
+  workload: DrawnWorkload,
+  counts: RequestCounts,
+  isGenerated: boolean,
+): Turnover {
+  if (counts.write === 0) return { creates: 0, deletes: 0 };
+  const upserts = counts.put + counts.putIfAbsent + (isGenerated ? 0 : counts.update);
+  // A write with `--condition` needs an existing item.
+  const creates =
+    (workload.requires === undefined ? upserts : 0) +
+    counts.transactWrite * (workload.transactions?.items ?? 1);
+  const deletes = counts.delete * computeConditionChance(workload);
+  return { creates: creates / counts.write, deletes: deletes / counts.write };
+}
+
+export function computeCosts(model: CostModel, population: Population): Costs {
+  const costs = createCosts(model.indexes.length);
+  if (model.counts.read > 0) addReadCosts(costs, model, population);
+  if (model.counts.write > 0) addWriteCosts(costs, model, population);
+  return costs;
+}
+
+function addWriteCosts(costs: Costs, model: CostModel, { found }: Population): void {
+  const { workload, counts, itemBytes: bytes, indexes, isGenerated } = model;
+  const passes = computeConditionChance(workload);
+  const mayCreate = workload.requires === undefined ? 1 : 0;
+  const change = (count: number, before?: number, after?: number): void => {
+    addIndexWrites(costs, indexes, count / counts.write, before, after);
+    costs.replicated += (count / counts.write) * writeUnits(before ?? 0, after ?? 0);
+  };
+  const overwritten = isGenerated ? 0 : found;
+  const transactItems = counts.transactWrite * (workload.transactions?.items ?? 1);
+  change(passes * (counts.put * overwritten + counts.update * found), bytes, bytes);
+  change(mayCreate * (counts.put + counts.putIfAbsent) * (1 - overwritten), undefined, bytes);
+  change(mayCreate * counts.update * (1 - found), undefined, bytes);
+  change(passes * counts.delete * found, bytes, undefined);
+  change(transactItems * found, bytes, bytes);
+  change(transactItems * (1 - found), undefined, bytes);
+  // A write whose condition fails costs as much as one that succeeds, except on a missing item.
+  const [present, missing] = [writeUnits(bytes, bytes), deleteUnits(0)];
+  const single =
+    (counts.put + counts.putIfAbsent) * present +
+    counts.update * (mayCreate ? present : found * present + (1 - found) * missing) +
+    counts.delete * (found * deleteUnits(bytes) + (1 - found) * missing);
+  costs.transactWrite = (transactItems * transactWriteUnits(bytes, bytes)) / counts.write;
+  costs.write = single / counts.write + costs.transactWrite;
+}
+
+function addReadCosts(costs: Costs, model: CostModel, population: Population): void {
+  const { workload, counts, itemBytes, queried } = model;
+  const { found } = population;
+  const perItem = (units: (bytes: number) => number): number =>
+    found * units(itemBytes) + (1 - found) * units(0);
+  const strongGet = perItem((bytes) => readUnits(bytes, "strong"));
+  const isGsi = queried?.index.kind === "global";
+  const strongShare = getStrongShare(workload);
+  const pages =
+    (counts.query === 0 ? 0 : counts.query * computeQueryUnits(model, population)) +
+    counts.scan * computeScanUnits(model, population);
+  const pageUnits = pages * getConsistencyFactor(isGsi ? 0 : strongShare);
+  const transactUnits =
+    counts.transactGet * (workload.transactions?.items ?? 1) * perItem(transactReadUnits);
+  const getUnits =
+    (counts.get * getConsistencyFactor(strongShare) + counts.getForUpdate) * strongGet;
+  const gsiRequests = isGsi ? counts.query + counts.scan : 0;
+  const tableRequests = counts.read - gsiRequests;
+  if (gsiRequests > 0) costs.gsiRead = pageUnits / gsiRequests;
+  if (tableRequests < 1e-12) return;
+  costs.transactRead = transactUnits / tableRequests;
+  costs.lsiRead = queried === undefined || isGsi ? 0 : pageUnits / tableRequests;
+  costs.read = (getUnits + transactUnits + (isGsi ? 0 : pageUnits)) / tableRequests;
+}
+
+const getConsistencyFactor = (strongShare: number): number => {
+  const factor = (consistency: Consistency): number => readUnits(0, consistency);
+  return strongShare * factor("strong") + (1 - strongShare) * factor("eventual");
+};
+
+/** Returns the units of a strongly consistent query for all items of a partition key. */
+function computeQueryUnits(model: CostModel, { items, found }: Population): number {
+  const { queried, itemBytes, queryKeys, itemsPerKey } = model;
+  const bytes = queried?.entryBytes(itemBytes) ?? itemBytes;
+  const coverage = queried?.coverage ?? 1;
+  if (itemsPerKey !== undefined) {
+    const units = computeMeanUnits(itemsPerKey, coverage, bytes);
+    return found * units + (1 - found) * readUnits(0, "strong");
+  }
+  return sumBy(
+    queryKeys,
+    ({ count, share }) => count * share * computeMeanUnits(items, share * coverage, bytes),
+  );
+}
+
+/** Returns the mean units to read the items that each match with probability `chance`. */
+function computeMeanUnits(items: number, chance: number, bytes: number): number {
+  const mean = items * chance;
+  if (chance >= 1) return readUnits(items * bytes, "strong");
+  // With many items, rounding up adds half a unit on average.
+  if (mean > 200) return Math.max(1, readUnits(mean * bytes * 1_000, "strong") / 1_000 + 0.5);
+  // The number of matching items is binomial, or Poisson if there are many candidates.
+  const trials = Math.round(items);
+  const isBinomial = trials <= 200;
+  let probability = isBinomial ? 1 : exp(-mean);
+  for (let trial = 0; isBinomial && trial < trials; trial += 1) probability *= 1 - chance;
+  let units = 0;
+  for (let count = 0; count <= 2 * mean + 20; count += 1) {
+    units += probability * readUnits(count * bytes, "strong");
+    probability *= (isBinomial ? ((trials - count) * chance) / (1 - chance) : mean) / (count + 1);
+  }
+  return units;
+}
+
+function computeScanUnits(
+  { queried, itemBytes, scannedBytes, workload }: CostModel,
+  { items }: Population,
+) {
+  const bytes = (queried?.coverage ?? 1) * (queried?.entryBytes(itemBytes) ?? itemBytes);
+  return Math.max(readUnits(items * bytes + scannedBytes, "strong"), workload.scans?.segments ?? 1);
+}

@@ -1,0 +1,146 @@
+/** A table or GSI during a plan: its throughput, and the limits and splits of its partitions. */
+
+import type { RandomStream } from "../../../sim/kernel/random/random.ts";
+import type { Config } from "../../../sim/systems/dynamodb/config.ts";
+import { countInitialPartitions } from "../../../sim/systems/dynamodb/partitions.ts";
+import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
+import type { DescribedTable } from "../../engine/described-table.ts";
+import { createPartitionMap, type PartitionMap, splitForHeat } from "./partitions.ts";
+import { createThroughput, type Throughput } from "./throughput.ts";
+import type { PopularKey } from "./traffic.ts";
+
+export interface Resource {
+  readonly spec: TableSpec;
+  /** The name of the table, or of the GSI without its table. */
+  readonly name: string;
+  /** The position among the table's indexes, or -1 for the table. */
+  readonly index: number;
+  readonly keys: readonly PopularKey[];
+  readonly partitions: PartitionMap;
+  readonly initialPartitions: number;
+  readonly read: Throughput;
+  readonly write: Throughput;
+  /** For a GSI, the entry writes that wait in the table's partitions, and how many can. */
+  backlog: number;
+  maxBacklog: number;
+  /** For a GSI, the units that it can write in this step. */
+  drainable: number;
+  /** When the next partition splits if it stays busy. */
+  nextSplit: number;
+  /** When a busy partition last split. */
+  lastSplit: number | undefined;
+}
+
+interface ResourceOptions extends Pick<Resource, "spec" | "name" | "index" | "keys"> {
+  readonly strongShare: number;
+  readonly start: DescribedTable["start"];
+}
+
+/** The replicas of a partition, each of which serves eventually consistent reads. */
+const replicas = 3;
+
+export function createResource(
+  { strongShare, start, ...identity }: ResourceOptions,
+  config: Config,
+): Resource {
+  const { spec, keys } = identity;
+  const { partitionReadLimit, partitionWriteLimit, eventualReadsPerReplica } = config;
+  // The leader serves all strongly consistent reads and its part of the others, at half a unit each.
+  const eventualLimit = (replicas * eventualReadsPerReplica) / 2;
+  const readLimit = 1 / (strongShare / partitionReadLimit + (1 - strongShare) / eventualLimit);
+  const initialPartitions = countInitialPartitions(spec);
+  return {
+    ...identity,
+    partitions: createPartitionMap(keys, initialPartitions),
+    initialPartitions,
+    read: createThroughput(spec, "read", config, Math.round(readLimit), start),
+    write: createThroughput(spec, "write", config, partitionWriteLimit, start),
+    backlog: 0,
+    maxBacklog: 0,
+    drainable: 0,
+    nextSplit: Number.POSITIVE_INFINITY,
+    lastSplit: undefined,
+  };
+}
+
+/**
+ * Computes `hotDemand` and `hotCapacity` for a step in which `units` are requested. Only the
+ * overloaded partitions are visited. Each has a token bucket that holds one second of its limit.
+ */
+export function loadPartitions(
+  { partitions }: Resource,
+  throughput: Throughput,
+  units: number,
+  now: number,
+  step: number,
+): void {
+  const { partitionLimit: limit, throttledPartitions } = throughput;
+  const isRead = throughput.direction === "read";
+  const sorted = isRead ? partitions.read : partitions.write;
+  let demand = 0;
+  let capacity = 0;
+  let count = 0;
+  for (; count < sorted.length; count += 1) {
+    const { read, write, spent } = sorted[count]!;
+    const requested = units * (isRead ? read : write);
+    const hasRetries = count < throttledPartitions;
+    if (requested <= limit * step && !hasRetries) break;
+    const idle = now - (isRead ? spent.readAt : spent.writeAt);
+    const tokens = Math.min(limit, limit * (1 + idle) - (isRead ? spent.read : spent.write));
+    const available = tokens + limit * step;
+    const served = hasRetries ? available : Math.min(available, requested);
+    if (isRead) {
+      spent.read = limit - (available - served);
+      spent.readAt = now + step;
+    } else {
+      spent.write = limit - (available - served);
+      spent.writeAt = now + step;
+    }
+    demand += requested;
+    capacity += served;
+  }
+  throughput.hotDemand = demand;
+  throughput.hotCapacity = capacity;
+  throughput.hotPartitions = count;
+}
+
+/**
+ * Splits the partitions that have been above the split threshold for long enough.
+ *
+ * @param rate the units per second that reach the partitions
+ */
+export function watchPartitions(
+  resource: Resource,
+  { direction, partitionLimit }: Throughput,
+  rate: number,
+  now: number,
+  end: number,
+  config: Config,
+  random: RandomStream,
+): void {
+  const threshold = partitionLimit * config.splitThreshold;
+  const isRead = direction === "read";
+  const sorted = isRead ? resource.partitions.read : resource.partitions.write;
+  for (let rank = 0; rank < sorted.length; rank += 1) {
+    const partition = sorted[rank]!;
+    const consumed = Math.min(partitionLimit, rate * (isRead ? partition.read : partition.write));
+    if (consumed <= threshold || !config.splitting) return;
+    if (partition.busyUntil < now) {
+      const untilNoticed = (config.consumptionWindow * threshold) / consumed;
+      const delay = config.splitAfter + config.splitWatch / 2 + drawSplitTime(config, random);
+      partition.splitAt = now + untilNoticed + delay / 1e6;
+    }
+    partition.busyUntil = end;
+    if (partition.splitAt > end + 1e-9) {
+      resource.nextSplit = Math.min(resource.nextSplit, partition.splitAt);
+    } else if (splitForHeat(resource.partitions, partition, direction, config)) {
+      resource.lastSplit = end;
+    } else partition.splitAt = Number.POSITIVE_INFINITY;
+  }
+}
+
+/** Returns how long a split runs in the background, in µs. */
+export const drawSplitTime = (
+  { splitAtLeast, splitAtMost }: Config,
+  random: RandomStream,
+): number => splitAtLeast + random.below(Math.max(0, splitAtMost - splitAtLeast) + 1);

@@ -1,0 +1,143 @@
+/** Creates the state of a plan from its table, settings and traffic. */
+
+import type { CapacityChange } from "../../../properties/dynamodb/billing/capacity.ts";
+import { createStreams } from "../../../sim/kernel/random/random.ts";
+import { evaluateTableChanges } from "../../../sim/systems/dynamodb/control-plane/table-changes.ts";
+import { computeIndexQueueLimit } from "../../../sim/systems/dynamodb/index-propagation/back-pressure.ts";
+import { applyDefaultPeaks } from "../../../sim/systems/dynamodb/partitions.ts";
+import { type TableSpec, withIndexTables } from "../../../sim/systems/dynamodb/tables.ts";
+import type { DescribedTable } from "../../engine/described-table.ts";
+import {
+  buildTableSpec,
+  createStreamConsumers,
+  listTableChanges,
+} from "../../inputs/tables/dynamodb-table.ts";
+import { type CapacityControl, createCapacityControl } from "./capacity-changes.ts";
+import { createFlow, type Flow, type StepContext } from "./flows.ts";
+import type { PlanInput } from "./options.ts";
+import { createResource, type Resource } from "./resource.ts";
+import { createRetryQueue, createRetryQuota } from "./retries.ts";
+import { createRecorder, type SeriesRecorder } from "./series.ts";
+import { createStreamState, type StreamState } from "./stream-backlog.ts";
+import { sumBy } from "./timeline.ts";
+import { type Costs, createCosts, type Traffic } from "./traffic.ts";
+import type { Moment } from "./worst-moment.ts";
+
+export interface PlanState {
+  readonly input: PlanInput;
+  readonly traffic: Traffic;
+  /** The table, followed by its GSIs. A global table is represented by its first Region. */
+  readonly resources: readonly Resource[];
+  readonly controls: readonly CapacityControl[];
+  /** The reads and then the writes of each resource. */
+  readonly recorders: readonly SeriesRecorder[];
+  readonly reads: Flow;
+  readonly gsiReads: Flow | undefined;
+  readonly writes: Flow;
+  readonly context: StepContext;
+  readonly stream: StreamState | undefined;
+  /** The stream backlog at the end of each window. */
+  readonly backlogs: number[];
+  /** The units of all requests served so far, by category. */
+  readonly totals: Costs;
+  /** The `--update-table` changes that DynamoDB would reject, with the reason. */
+  readonly rejectedUpdates: readonly { readonly at: number; readonly refused: string }[];
+  worst: Moment | undefined;
+}
+
+export function createPlanState(input: PlanInput, traffic: Traffic, seed: number): PlanState {
+  const { table, config, client, workload } = input;
+  const { regions: _regions, strong: _strong, ...inOneRegion } = table;
+  const specs = listSpecs(input, inOneRegion, traffic);
+  const gsis = table.indexes.filter(({ kind }) => kind === "global");
+  const resources = specs.map((spec, position) => {
+    const gsi = gsis[position - 1];
+    const options = {
+      spec,
+      name: gsi?.name ?? table.name,
+      index: gsi === undefined ? -1 : table.indexes.indexOf(gsi),
+      keys: traffic.keys[position]!,
+      strongShare: gsi === undefined ? traffic.strongShare : 0,
+      start: table.start,
+    };
+    return createResource(options, config);
+  });
+  const updates = evaluateTableChanges(
+    listTableChanges(inOneRegion),
+    new Map(specs.map((spec) => [spec.name, spec])),
+    config,
+  );
+  const accepted = updates.flatMap((update): CapacityChange[] =>
+    "rates" in update ? [{ ...update, at: update.at + config.tableUpdate }] : [],
+  );
+  const isBatched = (workload.batch ?? 1) > 1;
+  const attempts = isBatched ? (client.batchAttempts ?? 1) : client.retries ? client.attempts : 1;
+  const createQueue = () =>
+    createRetryQueue(client, (input.log ?? workload).retries ? attempts : 1);
+  const [base, ...indexes] = resources as [Resource, ...Resource[]];
+  const queried = indexes.find(({ name }) => name === input.overrides.index);
+  const [consumer] = createStreamConsumers(table);
+  return {
+    input,
+    traffic,
+    resources,
+    controls: resources.map((resource) =>
+      createCapacityControl(
+        resource,
+        accepted.filter((change) => change.table === resource.spec.name),
+      ),
+    ),
+    recorders: resources.flatMap(({ read, write }) => [
+      createRecorder(read),
+      createRecorder(write),
+    ]),
+    reads: createFlow(base, base.read, [], createQueue()),
+    gsiReads: queried && createFlow(queried, queried.read, [], createQueue()),
+    writes: createFlow(base, base.write, indexes, createQueue()),
+    context: {
+      config,
+      random: createStreams(seed)("splits"),
+      quota: createRetryQuota(client, input.clients, isBatched),
+      limits: [],
+      costs: traffic.costsAfter(0),
+      now: 0,
+      step: 0,
+      excess: 0,
+      utilization: 0,
+    },
+    stream: consumer && createStreamState(consumer, computeRecordBytes(table, traffic), config),
+    backlogs: [],
+    totals: createCosts(table.indexes.length),
+    rejectedUpdates: updates.flatMap((update) =>
+      "refused" in update && update.table === table.name ? [update] : [],
+    ),
+    worst: undefined,
+  };
+}
+
+/** A table whose traffic was recorded has served that traffic before. */
+function listSpecs(
+  { config, changes }: PlanInput,
+  table: DescribedTable,
+  { previousPeak = { read: 0, write: 0 } }: Traffic,
+): readonly TableSpec[] {
+  return applyDefaultPeaks(withIndexTables([buildTableSpec(table)]), {
+    tableQuota: config.tableQuota,
+    peakRead: Math.max(config.peakRead, "peakRead" in changes ? 0 : previousPeak.read),
+    peakWrite: Math.max(config.peakWrite, "peakWrite" in changes ? 0 : previousPeak.write),
+  });
+}
+
+const computeRecordBytes = ({ stream }: DescribedTable, { itemBytes }: Traffic): number =>
+  stream === "keys-only" ? 1 : itemBytes * (stream === "new-and-old-images" ? 2 : 1);
+
+/** Each partition of the table has its own queue to each GSI. Only those with writes fill up. */
+export function resizeIndexQueues({ resources, input: { config } }: PlanState): void {
+  const [table, ...gsis] = resources as [Resource, ...Resource[]];
+  const queues = 1 / sumBy(table.partitions.write, ({ write }) => write * write);
+  for (const gsi of gsis) {
+    gsi.maxBacklog = config.indexBackPressure
+      ? queues * computeIndexQueueLimit(config, table.spec.indexes![gsi.index]!)
+      : Number.POSITIVE_INFINITY;
+  }
+}

@@ -1,0 +1,234 @@
+/**
+ * Advances a plan through its timeline. A step lasts up to a minute, which is exact while rates are
+ * constant and nothing waits. After a change of rate, steps start short and grow, to follow retries.
+ */
+
+import { advanceControl } from "./capacity-changes.ts";
+import { advanceFlow } from "./flows.ts";
+import { splitEvenly } from "./partitions.ts";
+import { chooseWindow, closeMinute, closeWindow } from "./series.ts";
+import { type PlanState, resizeIndexQueues } from "./setup.ts";
+import { advanceStream } from "./stream-backlog.ts";
+import { getNextGrowthTime } from "./throughput.ts";
+import { captureMoment } from "./worst-moment.ts";
+
+const minute = 60;
+
+/** A step is at most this fraction of the time since the rate changed. */
+const stepGrowth = 1 / 16;
+
+/** Times that differ by less than this are the same. */
+const epsilon = 1e-7;
+
+/** The state of the loop. */
+interface Clock {
+  /** The units per request on the table, in one Region. */
+  readCost: number;
+  writeCost: number;
+  /** The served requests when the costs were last added to the totals. */
+  reads: number;
+  gsiReads: number;
+  writes: number;
+  /** The number of served writes at which the costs and the storage are computed again. */
+  refreshAt: number;
+  partitions: number;
+  partitionsForSize: number;
+}
+
+export function simulate(state: PlanState): void {
+  const { context, recorders, traffic, stream } = state;
+  const { ends, read, write, readSize, writeSize } = traffic.timeline;
+  const length = ends[ends.length - 1]!;
+  const window = chooseWindow(length);
+  // With many segments, such as a month of metrics, the details of each change do not matter.
+  const shortest = Math.min(minute, Math.max(0.05, Math.min(ends.length / 50, length / 2_000)));
+  const clock: Clock = {
+    readCost: 0,
+    writeCost: 0,
+    reads: 0,
+    gsiReads: 0,
+    writes: 0,
+    refreshAt: 0,
+    partitions: 0,
+    partitionsForSize: state.resources[0]!.initialPartitions,
+  };
+  let [now, segment, changedAt, windowStart, minuteStart] = [0, 0, 0, 0, 0];
+  while (segment < ends.length) {
+    const boundary = Math.min(ends[segment]!, windowStart + window, minuteStart + minute);
+    const longest = Math.max(shortest, (now - changedAt) * stepGrowth);
+    const end = Math.min(
+      findNextEvent(state, now),
+      boundary - now < 1.5 * longest ? boundary : now + longest,
+    );
+    context.now = now;
+    context.step = end - now;
+    advance(
+      state,
+      clock,
+      read[segment]!,
+      write[segment]!,
+      readSize?.[segment] ?? 1,
+      writeSize?.[segment] ?? 1,
+    );
+    now = end;
+    if (now > ends[segment]! - epsilon) {
+      segment += 1;
+      changedAt = now;
+    }
+    const isOver = segment === ends.length;
+    if (isOver || now > windowStart + window - epsilon) {
+      for (const recorder of recorders) closeWindow(recorder, now - windowStart);
+      if (stream !== undefined) state.backlogs.push(Math.round(stream.backlog));
+      windowStart = now;
+    }
+    if (isOver || now > minuteStart + minute - epsilon) {
+      for (let each = 0; each < recorders.length; each += 1) {
+        closeMinute(recorders[each]!, Math.min(minute, length));
+      }
+      minuteStart = now;
+    }
+  }
+  finishRetries(state, clock, length);
+  addToTotals(state, clock);
+}
+
+/** Applies the capacity changes that are due, and returns the time of the next change or split. */
+function findNextEvent({ controls, context }: PlanState, now: number): number {
+  const { config, random } = context;
+  let next = Number.POSITIVE_INFINITY;
+  for (let position = 0; position < controls.length; position += 1) {
+    const control = controls[position]!;
+    const { resource } = control;
+    if (control.next < now + epsilon) advanceControl(control, controls, now, config, random);
+    next = Math.min(
+      next,
+      control.next,
+      resource.nextSplit,
+      getNextGrowthTime(resource.read, config),
+      getNextGrowthTime(resource.write, config),
+    );
+    resource.nextSplit = Number.POSITIVE_INFINITY;
+  }
+  return Math.max(next, now + 1e-3);
+}
+
+function advance(
+  state: PlanState,
+  clock: Clock,
+  readRate: number,
+  writeRate: number,
+  readSize: number,
+  writeSize: number,
+): void {
+  const { context, reads, gsiReads, writes, stream, traffic } = state;
+  const { step, now } = context;
+  const { partitions } = writes.resource;
+  const servedBefore = writes.served;
+  // The costs in the middle of the step stand for all of it.
+  const expected = servedBefore + (Math.min(writeRate, writes.throughput.rate) * step) / 2;
+  if (expected >= clock.refreshAt) refreshCosts(state, clock, expected);
+  if (partitions.write.length !== clock.partitions) {
+    clock.partitions = partitions.write.length;
+    resizeIndexQueues(state);
+  }
+  context.excess = 0;
+  context.utilization = 0;
+  const onGsi = readRate * traffic.gsiReadShare;
+  advanceFlow(reads, (readRate - onGsi) * step, clock.readCost * readSize, 1, context);
+  if (gsiReads !== undefined) {
+    advanceFlow(
+      gsiReads,
+      onGsi * step,
+      context.costs.gsiRead / countClientRegions(state),
+      1,
+      context,
+    );
+  }
+  for (let position = 0; position < writes.gsis.length; position += 1) {
+    const gsi = writes.gsis[position]!;
+    if (gsi !== gsiReads?.resource) gsi.read.capacity += gsi.read.rate * step;
+  }
+  advanceFlow(writes, writeRate * step, clock.writeCost * writeSize, writeSize, context);
+  if (stream !== undefined) {
+    const records = (writes.served - servedBefore) * context.costs.changes;
+    advanceStream(stream, partitions, records, now, step, context.config);
+  }
+  const severity = context.excess > 0 ? 1e9 * (1 + context.excess) : context.utilization;
+  if (severity > (state.worst?.severity ?? -1) * 1.001) {
+    state.worst = captureMoment(state, severity, { read: readRate, write: writeRate });
+  }
+}
+
+/** With `--all-regions`, each Region serves its own part of the reads, and all of the writes. */
+export const countClientRegions = ({ input: { table } }: PlanState): number =>
+  table.everywhere ? (table.regions?.length ?? 1) : 1;
+
+function refreshCosts(state: PlanState, clock: Clock, writes: number): void {
+  const { context, traffic, input, resources } = state;
+  addToTotals(state, clock);
+  const costs = traffic.costsAfter(writes);
+  context.costs = costs;
+  clock.refreshAt = writes * 1.02 + 1;
+  clock.readCost = costs.read / countClientRegions(state);
+  clock.writeCost = input.table.indexes.reduce(
+    (sum, { kind }, position) => sum + (kind === "local" ? costs.indexUnits[position]! : 0),
+    costs.write,
+  );
+  const bytes = (input.table.bytes ?? 0) + traffic.bytesAfter(writes) * getTableByteShare(state);
+  if (!context.config.splitting || bytes <= clock.partitionsForSize * context.config.splitSize)
+    return;
+  while (
+    bytes > clock.partitionsForSize * context.config.splitSize &&
+    clock.partitionsForSize < maxPartitions
+  ) {
+    clock.partitionsForSize *= 2;
+  }
+  if (resources[0]!.partitions.write.length < clock.partitionsForSize) {
+    splitEvenly(resources[0]!.partitions, clock.partitionsForSize);
+  }
+}
+
+/** More partitions cannot add throughput, because the table quota limits it first. */
+const maxPartitions = 16_384;
+
+/** Returns the fraction of the billed bytes that is not in GSIs, if they project all attributes. */
+const getTableByteShare = ({ input: { table } }: PlanState): number =>
+  1 /
+  (1 +
+    table.indexes.filter((index) => index.kind === "global" && index.projection === "all").length);
+
+function addToTotals(
+  { totals, context: { costs }, reads, gsiReads, writes }: PlanState,
+  clock: Clock,
+): void {
+  const [read, write] = [reads.served - clock.reads, writes.served - clock.writes];
+  totals.read += read * costs.read;
+  totals.transactRead += read * costs.transactRead;
+  totals.lsiRead += read * costs.lsiRead;
+  totals.gsiRead += ((gsiReads?.served ?? 0) - clock.gsiReads) * costs.gsiRead;
+  totals.write += write * costs.write;
+  totals.transactWrite += write * costs.transactWrite;
+  totals.replicated += write * costs.replicated;
+  for (const [position, units] of costs.indexUnits.entries()) {
+    totals.indexUnits[position]! += write * units;
+  }
+  clock.reads = reads.served;
+  clock.gsiReads = gsiReads?.served ?? 0;
+  clock.writes = writes.served;
+}
+
+/** Lets the retries that are waiting at the end of the workload succeed or fail. */
+function finishRetries(state: PlanState, clock: Clock, length: number): void {
+  const { context, reads, gsiReads, writes } = state;
+  const isWaiting = () =>
+    [reads, gsiReads, writes].some((flow) => flow && flow.retries.waiting > 0);
+  const quiet = { ...state, stream: undefined };
+  for (let now = length; isWaiting(); now += context.step) {
+    context.now = now;
+    context.step = Math.min(
+      findNextEvent(state, now) - now,
+      Math.max(0.05, (now - length) * stepGrowth),
+    );
+    advance(quiet, clock, 0, 0, 1, 1);
+  }
+}

@@ -1,0 +1,85 @@
+/** The capacity with which a table meets the start of a workload. */
+
+import { admissionSettings } from "../../../sim/systems/dynamodb/admission/settings.ts";
+import { computeTargetCapacity } from "../../../sim/systems/dynamodb/auto-scaling/target-tracking.ts";
+import type { DescribedCapacity, DescribedTable } from "../../engine/described-table.ts";
+import { buildGeneratedTraffic } from "./generated-traffic.ts";
+import { buildLogTraffic } from "./log-traffic.ts";
+import { type PlanDemand, type PlanInput, resolveInput } from "./options.ts";
+import { type ByDirection, sumBy } from "./timeline.ts";
+import type { Traffic } from "./traffic.ts";
+
+export const buildTraffic = (input: PlanInput): Traffic =>
+  input.log === undefined ? buildGeneratedTraffic(input) : buildLogTraffic(input, input.log);
+
+export const hasAutoScaling = ({ capacity, indexes = [] }: Partial<DescribedTable>): boolean =>
+  [capacity, ...indexes.map((index) => index.capacity)].some((each) => each?.scaling !== undefined);
+
+/**
+ * Returns a table with auto scaling as the first rate of the workload would have left it, unless
+ * its `start` is "new". Any other table is returned unchanged.
+ *
+ * @param table the table after the flags are applied
+ */
+export function withStartingCapacity<Table extends Partial<DescribedTable>>(
+  table: Table,
+  demand: PlanDemand,
+): Table {
+  if (table.start === "new" || !hasAutoScaling(table)) return table;
+  const input = resolveInput(table, demand);
+  const { capacity, indexes } = scaleToFirstRate(input, buildTraffic(input));
+  return { ...table, capacity, indexes };
+}
+
+/** A request log is too uneven for its first second to stand for its rate. */
+const logStartSeconds = 60;
+
+export function scaleToFirstRate(
+  { table, log, overrides }: PlanInput,
+  traffic: Traffic,
+): DescribedTable {
+  if (table.start === "new" || !hasAutoScaling(table)) return table;
+  const { ends } = traffic.timeline;
+  let count = 1;
+  while (log !== undefined && count < ends.length && ends[count]! <= logStartSeconds) count += 1;
+  const mean = (rates: ArrayLike<number>): number =>
+    sumBy(
+      Array.from({ length: count }, (_, segment) => rates[segment]!),
+      (rate) => rate,
+    ) / count;
+  const regions = table.everywhere ? (table.regions?.length ?? 1) : 1;
+  const [reads, writes] = [mean(traffic.timeline.read) / regions, mean(traffic.timeline.write)];
+  const costs = traffic.costsAfter(0);
+  const lsiUnits = sumBy([...table.indexes.entries()], ([position, { kind }]) =>
+    kind === "local" ? costs.indexUnits[position]! : 0,
+  );
+  return {
+    ...table,
+    capacity: scaleCapacity(table.capacity, {
+      read: reads * (1 - traffic.gsiReadShare) * costs.read,
+      write: writes * (costs.write + lsiUnits),
+    }),
+    indexes: table.indexes.map((index, position) => {
+      if (index.capacity === undefined) return index;
+      const read =
+        index.name === overrides.index ? reads * traffic.gsiReadShare * costs.gsiRead : 0;
+      const write = writes * costs.indexUnits[position]!;
+      return { ...index, capacity: scaleCapacity(index.capacity, { read, write }) };
+    }),
+  };
+}
+
+function scaleCapacity(capacity: DescribedCapacity, used: ByDirection): DescribedCapacity {
+  const scale = (direction: keyof ByDirection) => {
+    const policy = capacity.scaling?.[direction];
+    if (policy === undefined) return {};
+    const current = Math.min(policy.most, Math.max(policy.least, capacity[direction] ?? 0));
+    const atOnce = { scaleOutAfter: 1, scaleInAfter: 1 };
+    const units = computeTargetCapacity([used[direction]], current, policy, atOnce);
+    // The control plane rejects an increase beyond the table quota.
+    return {
+      [direction]: Math.min(units, Math.max(current, admissionSettings.tableQuota.default)),
+    };
+  };
+  return { ...capacity, ...scale("read"), ...scale("write") };
+}

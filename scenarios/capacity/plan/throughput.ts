@@ -1,0 +1,171 @@
+/** The read or write throughput of a table or GSI: its token bucket, its growth and its totals. */
+
+import type { LocalTime } from "../../../sim/kernel/time.ts";
+import {
+  getOnDemandMaximum,
+  tableRate,
+} from "../../../sim/systems/dynamodb/admission/allocation.ts";
+import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
+import { computeBucketCapacity } from "../../../sim/systems/dynamodb/admission/global-admission-control.ts";
+import {
+  computeOnDemandLimit,
+  type OnDemandGrowth,
+  onDemandGrowth,
+  trackOnDemandPeak,
+} from "../../../sim/systems/dynamodb/admission/on-demand-growth.ts";
+import type { ExceededLimit } from "../../../sim/systems/dynamodb/admission/throttles.ts";
+import { consume } from "../../../sim/systems/dynamodb/admission/throughput-window.ts";
+import type { Config } from "../../../sim/systems/dynamodb/config.ts";
+import { getPreviousPeak } from "../../../sim/systems/dynamodb/partitions.ts";
+import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
+import type { DescribedTable } from "../../engine/described-table.ts";
+
+export interface Throughput {
+  readonly direction: Direction;
+  /** The units per second that the table or GSI, and one of its partitions, can serve. */
+  rate: number;
+  readonly partitionLimit: number;
+  tokens: number;
+  bucketSize: number;
+  exceeded: ExceededLimit;
+  readonly maximum: number;
+  /** Set only in on-demand mode. */
+  growth: OnDemandGrowth | undefined;
+  /** The time up to which `growth` has been told the consumption. */
+  trackedUntil: number;
+  /** The consumed units per second in the last step. */
+  lastRate: number;
+  /** The number of busiest partitions that have been throttled while retries are still waiting. */
+  throttledPartitions: number;
+  /** The units requested from overloaded partitions in this step, and the units they can serve. */
+  hotDemand: number;
+  hotCapacity: number;
+  hotPartitions: number;
+  /** Running totals. `capacity` is the integral of `rate`. */
+  requested: number;
+  consumed: number;
+  capacity: number;
+  throttleEvents: number;
+  /** The highest demand of any step, in units per second. */
+  peakRate: number;
+}
+
+export function createThroughput(
+  spec: TableSpec,
+  direction: Direction,
+  config: Config,
+  partitionLimit: number,
+  start: DescribedTable["start"],
+): Throughput {
+  const { capacity } = spec;
+  const throughput: Throughput = {
+    direction,
+    rate: 0,
+    partitionLimit,
+    tokens: 0,
+    bucketSize: 0,
+    exceeded: provisionedLimit,
+    maximum: getOnDemandMaximum(capacity, direction),
+    growth: undefined,
+    trackedUntil: 0,
+    lastRate: 0,
+    throttledPartitions: 0,
+    hotDemand: 0,
+    hotCapacity: 0,
+    hotPartitions: 0,
+    requested: 0,
+    consumed: 0,
+    capacity: 0,
+    throttleEvents: 0,
+    peakRate: 0,
+  };
+  if (capacity.mode === "on-demand") {
+    setOnDemand(throughput, getPreviousPeak(capacity, direction), 0, config);
+  } else setProvisioned(throughput, tableRate(spec, direction, config.tableQuota), config);
+  const isScaled = capacity.mode === "provisioned" && capacity.scaling?.[direction] !== undefined;
+  throughput.tokens = (start === undefined ? isScaled : start === "in-service")
+    ? throughput.bucketSize
+    : Math.min(throughput.bucketSize, (throughput.rate * config.tokenInterval) / 1e6);
+  return throughput;
+}
+
+const provisionedLimit: ExceededLimit = { mode: "provisioned", limit: "provisioned" };
+
+export function setProvisioned(throughput: Throughput, rate: number, config: Config): void {
+  throughput.growth = undefined;
+  throughput.exceeded = provisionedLimit;
+  setRate(throughput, rate, computeBucketCapacity(config, rate, config.burstSeconds));
+}
+
+export function setOnDemand(throughput: Throughput, peak: number, at: number, config: Config) {
+  throughput.growth = onDemandGrowth(config, peak, toTime(Math.floor(at)));
+  throughput.trackedUntil = Math.floor(at);
+  applyOnDemandLimit(throughput, throughput.growth, config);
+}
+
+function applyOnDemandLimit(throughput: Throughput, growth: OnDemandGrowth, config: Config): void {
+  const { rate, limit } = computeOnDemandLimit(growth, config, throughput.maximum);
+  throughput.exceeded = { mode: "on-demand", limit };
+  setRate(throughput, rate, computeBucketCapacity(config, rate, 0));
+}
+
+function setRate(throughput: Throughput, rate: number, bucketSize: number): void {
+  throughput.rate = rate;
+  throughput.bucketSize = bucketSize;
+  throughput.tokens = Math.min(throughput.tokens, bucketSize);
+}
+
+const toTime = (seconds: number): LocalTime => (seconds * 1e6) as LocalTime;
+
+/** Records the units that were requested and consumed in the step that starts at `now`. */
+export function recordStep(
+  throughput: Throughput,
+  requested: number,
+  consumed: number,
+  now: number,
+  step: number,
+  config: Config,
+): void {
+  const refill = throughput.rate * step;
+  const { growth, tokens, bucketSize } = throughput;
+  throughput.tokens = Math.max(0, Math.min(bucketSize, tokens + refill - consumed));
+  throughput.requested += requested;
+  throughput.consumed += consumed;
+  throughput.capacity += refill;
+  if (requested > throughput.peakRate * step) throughput.peakRate = requested / step;
+  const rate = consumed / step;
+  // Below its previous peak, an on-demand table has nothing to track.
+  if (growth !== undefined && (growth.higher !== undefined || rate > growth.peak + 0.01)) {
+    trackGrowth(throughput, growth, rate, now, now + step, config);
+  }
+  throughput.lastRate = rate;
+}
+
+function trackGrowth(
+  throughput: Throughput,
+  growth: OnDemandGrowth,
+  rate: number,
+  from: number,
+  to: number,
+  config: Config,
+): void {
+  const { peak } = growth;
+  // The mean includes the seconds before the peak was exceeded.
+  const skipped = Math.max(throughput.trackedUntil, Math.floor(from) - config.onDemandPeakWindow);
+  for (let second = skipped; second < Math.floor(from); second += 1) {
+    consume(growth.consumed, throughput.lastRate, toTime(second));
+  }
+  for (let second = Math.floor(from); second < to; second += 1) {
+    const units = rate * (Math.min(to, second + 1) - Math.max(from, second));
+    consume(growth.consumed, units, toTime(second));
+    if (second + 1 <= to) trackOnDemandPeak(growth, 0, toTime(second + 1), config);
+  }
+  throughput.trackedUntil = Math.floor(to);
+  if (growth.peak !== peak) applyOnDemandLimit(throughput, growth, config);
+}
+
+/** Returns when an on-demand table's limit rises next. */
+export const getNextGrowthTime = ({ growth }: Throughput, { onDemandDoubling }: Config): number =>
+  growth?.higher === undefined
+    ? Number.POSITIVE_INFINITY
+    : Math.ceil((growth.higher.since + onDemandDoubling) / 1e6);

@@ -1,0 +1,78 @@
+/** What a plan needs to know about a workload: its rates, its costs and its popular keys. */
+
+import type { ByDirection, Timeline } from "./timeline.ts";
+
+export interface Traffic {
+  readonly timeline: Timeline;
+  /** The mean costs after this many write requests have been served. */
+  readonly costsAfter: (writes: number) => Costs;
+  /** The billed bytes of the items and their index entries in one Region, without `--stored`. */
+  readonly bytesAfter: (writes: number) => number;
+  /** The mean item size. */
+  readonly itemBytes: number;
+  /** The popular keys of the table, followed by those of each GSI. */
+  readonly keys: readonly (readonly PopularKey[])[];
+  /** The fraction of the table's read units that is strongly consistent. */
+  readonly strongShare: number;
+  /** The fraction of read requests that go to the GSI named by `--index`. */
+  readonly gsiReadShare: number;
+  /** The units per second that the table has served before, if the workload was recorded. */
+  readonly previousPeak?: ByDirection;
+  /** Returns the caveats that follow from the workload, given the outcome of the plan. */
+  readonly listCaveats: (outcome: TrafficOutcome) => readonly string[];
+}
+
+export interface TrafficOutcome {
+  readonly writes: number;
+  readonly isThrottled: boolean;
+  readonly isPartitionThrottled: boolean;
+}
+
+/** Capacity units per request. */
+export interface Costs {
+  /** A read of the table or of an LSI. */
+  read: number;
+  /** The parts of `read` that are due to transactions and to an LSI. */
+  transactRead: number;
+  lsiRead: number;
+  /** A read of a GSI. */
+  gsiRead: number;
+  /** A write to the table, without its indexes. */
+  write: number;
+  /** The part of `write` that is due to transactions. */
+  transactWrite: number;
+  /** The same write in another Region, without its indexes. */
+  replicated: number;
+  /** The number of changed items, each of which is a stream record. */
+  changes: number;
+  /** The units and the number of entry writes in each index, in the order of the table's indexes. */
+  readonly indexUnits: number[];
+  readonly indexEntries: number[];
+}
+
+export const createCosts = (indexes: number): Costs => ({
+  read: 0,
+  transactRead: 0,
+  lsiRead: 0,
+  gsiRead: 0,
+  write: 0,
+  transactWrite: 0,
+  replicated: 0,
+  changes: 0,
+  indexUnits: new Array<number>(indexes).fill(0),
+  indexEntries: new Array<number>(indexes).fill(0),
+});
+
+/** A partition key and its fractions of the read and write units of a table or GSI. */
+export interface PopularKey {
+  readonly name: string;
+  readonly read: number;
+  readonly write: number;
+  /** The number of parts into which splits can divide the key's load. */
+  readonly parts: number;
+  /**
+   * For a GSI, the part of `write` that comes from hot items of the table. Its backpressure
+   * throttles only their partitions.
+   */
+  readonly fromHotItems?: number;
+}

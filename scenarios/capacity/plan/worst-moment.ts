@@ -1,0 +1,135 @@
+/** Finds the flags with which `run my-table` shows a plan's worst moment in a few seconds. */
+
+import type { WorstMoment } from "../../../properties/capacity-plan.ts";
+import { initialOnDemandPeaks } from "../../../sim/systems/dynamodb/partitions.ts";
+import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
+import { countRequests } from "./request-costs.ts";
+import type { PlanState } from "./setup.ts";
+import { type ByDirection, toMicroseconds } from "./timeline.ts";
+
+export interface Moment {
+  readonly at: number;
+  /** Any throttling ranks above any utilization. */
+  readonly severity: number;
+  readonly isThrottled: boolean;
+  /** The highest ratio of demand to a limit. */
+  readonly utilization: number;
+  /** Requests per second. */
+  readonly requests: ByDirection;
+  readonly isOnDemand: boolean;
+  /** The units per second that the table and each GSI can serve. */
+  readonly capacities: readonly ByDirection[];
+}
+
+export const captureMoment = (
+  { context, resources }: PlanState,
+  severity: number,
+  requests: ByDirection,
+): Moment => ({
+  at: context.now,
+  severity,
+  isThrottled: context.excess > 0,
+  utilization: context.utilization,
+  requests,
+  isOnDemand: resources[0]!.write.growth !== undefined,
+  capacities: resources.map(({ read, write }) => ({ read: read.rate, write: write.rate })),
+});
+
+/** The event simulation takes a few CPU seconds for this many requests. */
+const requestBudget = 10_000;
+
+const formatNumber = (value: number): string => String(Number(value.toPrecision(4)));
+
+export function describeWorstMoment(state: PlanState, flags: WorkloadFlagValues): WorstMoment {
+  const { input, context } = state;
+  const moment = state.worst!;
+  const { read, write } = moment.requests;
+  const counts = countRequests(input.workload);
+  const isRecorded = input.metrics !== undefined || input.log !== undefined;
+  // `--rate` counts the items of a batch, but a read-then-put only once.
+  const perArrival = isRecorded ? 1 : (input.workload.batch ?? 1) / (counts.read + counts.write);
+  const rate = Math.max(1, (read + write) * perArrival);
+  const seconds = Math.max(3, Math.min(10, Math.floor(requestBudget / rate)));
+  const { length: _length, updateTable: _updates, ...kept } = flags;
+  const load = {
+    ...replaceCapacityFlags(state, kept, moment),
+    ...((isRecorded || input.isPreset) && describeRequests(state, moment)),
+    rate: `${formatNumber(rate)}/s`,
+    length: `${seconds}s`,
+  };
+  // The tokens and queues that a run starts with would hide an overload for this many seconds.
+  const hiddenFor = context.config.tokenInterval / 1e6 / (moment.utilization - 1);
+  const hasBackpressure = context.limits.some(
+    ({ resourceKind, direction }) => resourceKind === "gsi" && direction === "write",
+  );
+  const changes = {
+    ...(moment.isThrottled &&
+      hiddenFor > seconds / 3 && { tokenInterval: "200ms", tokenExpiry: "400ms" }),
+    ...(hasBackpressure && { indexBacklogLeast: "10", indexBacklogTime: "10ms" }),
+  };
+  const from = Math.min(...context.limits.map((limit) => limit.from));
+  return {
+    at: moment.isThrottled ? Math.max(from, toMicroseconds(moment.at)) : toMicroseconds(moment.at),
+    load,
+    changes,
+  };
+}
+
+/** Fixes the capacity at what auto scaling, updates and on-demand growth had made it. */
+function replaceCapacityFlags(
+  { input: { table }, resources }: PlanState,
+  flags: WorkloadFlagValues,
+  { isOnDemand, isThrottled, capacities }: Moment,
+): WorkloadFlagValues {
+  const [own, ...gsis] = capacities as [ByDirection, ...ByDirection[]];
+  const wasOnDemand = table.capacity.mode === "on-demand";
+  const without = (...names: string[]): WorkloadFlagValues =>
+    Object.fromEntries(Object.entries(flags).filter(([name]) => !names.includes(name)));
+  const format = (units: number): string => String(Math.round(units));
+  if (isOnDemand) {
+    const initial = { read: 2 * initialOnDemandPeaks.read, write: 2 * initialOnDemandPeaks.write };
+    const warm = (name: string, rates: readonly ByDirection[], direction: keyof ByDirection) => {
+      const units = Math.max(...rates.map((each) => each[direction]));
+      return units > initial[direction] && { [name]: format(units) };
+    };
+    return {
+      ...(wasOnDemand ? flags : { ...without("wcu", "rcu", "indexWcu", "indexRcu"), onDemand: "" }),
+      ...warm("warmWcu", [own], "write"),
+      ...warm("warmRcu", [own], "read"),
+      ...warm("indexWarmWcu", gsis, "write"),
+      ...warm("indexWarmRcu", gsis, "read"),
+    };
+  }
+  const perIndex = (direction: keyof ByDirection): string =>
+    gsis.every((each) => each[direction] === gsis[0]![direction])
+      ? format(gsis[0]![direction])
+      : gsis.map((each, gsi) => `${resources[gsi + 1]!.name}=${format(each[direction])}`).join(",");
+  return {
+    ...without("onDemand", "maxWcu", "maxRcu", "start"),
+    wcu: format(own.write),
+    rcu: format(own.read),
+    ...(gsis.length > 0 && { indexWcu: perIndex("write"), indexRcu: perIndex("read") }),
+    ...(!isThrottled &&
+      (table.start ?? (table.capacity.scaling && "in-service")) === "in-service" && {
+        start: "in-service",
+      }),
+  };
+}
+
+/** Describes the requests of a workload file as gets and puts. */
+function describeRequests({ input, traffic }: PlanState, { requests }: Moment): WorkloadFlagValues {
+  const { read, write } = requests;
+  const { keys } = input.workload;
+  const [hottest] = traffic.keys[0]!;
+  const hotShare =
+    ((hottest?.read ?? 0) * read + (hottest?.write ?? 0) * write) / (read + write || 1);
+  const logKeys = input.log?.arrivals.log.keyNames.length;
+  return {
+    writes: (write / (read + write || 1)).toFixed(4),
+    itemBytes: `${traffic.itemBytes}B`,
+    ...(traffic.strongShare >= 0.5 && { reads: "strong" }),
+    ...(logKeys !== undefined && { keys: `hot:${hotShare.toFixed(4)}:${logKeys}` }),
+    ...(input.isPreset &&
+      "exponent" in keys && { keys: `${keys.kind}:${keys.exponent}:${keys.keys}` }),
+  };
+}

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
-import { bytesText } from "../../properties/number-text.ts";
+import { bytesText, countText } from "../../properties/number-text.ts";
 import { averageItemBytes, type DescribedTable } from "../../scenarios/engine/described-table.ts";
 import { detectFileKind, type FileKind } from "../../scenarios/inputs/file-kind.ts";
 import { metricsAsLog } from "../../scenarios/inputs/metrics/metrics-as-log.ts";
@@ -49,6 +49,10 @@ export interface LogParseStats {
 
 const presetPrefix = "preset:";
 
+/** Above this many requests or µs of metrics, the user is told of the faster command. */
+const slowRequests = 500_000;
+const slowLength = 86_400_000_000;
+
 /** With a larger scale, a run would take days. */
 const maxScale = 1_000;
 
@@ -82,8 +86,13 @@ export function chooseWorkload(
   const { metrics, source } = input;
   const log = withFileErrors(from, () => {
     const { keys, itemBytes = averageItemBytes(table ?? {}), ...unused } = parseLoad(flags);
-    const { pieces, remark, length } = metricsAsLog(metrics, { keys, itemBytes });
+    const { pieces, remark, length, requests } = metricsAsLog(metrics, { keys, itemBytes });
     rejectLongLog(length, from, scale);
+    if (requests > slowRequests || length / scale > slowLength) {
+      io.err.write(
+        `quorate: simulating the ${countText(requests)} requests of ${from} can take minutes or hours; \`quorate plan\` takes the same options and answers in seconds\n`,
+      );
+    }
     const converted = readLogText(pieces, { scratch: scratchFile(), length });
     if (converted.times.length === 0) throw new RangeError("its metrics imply no requests");
     const ignored = Object.keys(unused).map(toFlagName).join(", ");
@@ -198,7 +207,7 @@ function readContent(
     { isForPieces: (beginning) => !looksLikeMetrics(beginning) },
     { onBytes, onRemark: (sentence) => remarks.push(sentence) },
   );
-  if (typeof text === "string" && looksLikeMetrics(text)) {
+  if (typeof text === "string" && text !== "") {
     const metrics = readMetrics(text, table);
     return { ...metrics, remarks: [...remarks, ...(metrics.remarks ?? [])] };
   }

@@ -21,6 +21,7 @@ export interface MetricsLog {
   readonly pieces: Iterable<string>;
   /** The length of the metrics in µs, including idle periods. Log times count from their start. */
   readonly length: number;
+  readonly requests: number;
   /** The assumptions that the conversion made. */
   readonly remark: string;
 }
@@ -58,6 +59,7 @@ export function metricsAsLog(
       : `its consumed capacity and ${countOf(events, "throttle event")} were`;
   const last = minutes.at(-1);
   return {
+    requests: gets + puts,
     length: last === undefined ? 0 : last.from + last.length - minutes[0]!.from,
     pieces: generateLogLines(
       minutes,

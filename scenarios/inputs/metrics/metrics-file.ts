@@ -78,10 +78,8 @@ function mergeSeries(
   metric: DemandMetric,
   remarks: string[],
 ): readonly Consumption[] {
-  const points = series
-    .filter((one) => one.metric === metric)
-    .flatMap((one) => one.readPoints())
-    .sort((one, other) => one.time - other.time);
+  const pages = series.filter((one) => one.metric === metric).map((one) => one.readPoints());
+  const points = concat(pages).sort((one, other) => one.time - other.time);
   const distinct = points.filter(({ time, units }, at) => {
     const previous = points[at - 1];
     if (previous?.time !== time) return true;
@@ -95,10 +93,14 @@ function mergeSeries(
   return distinct;
 }
 
+/** Much faster than `flat` for long lists. */
+const concat = <Item>(lists: readonly (readonly Item[])[]): Item[] =>
+  ([] as Item[]).concat(...lists);
+
 type PointLists = readonly (readonly Consumption[])[];
 
 const listGaps = (lists: PointLists): readonly number[] =>
-  lists.flatMap((points) => points.slice(1).map(({ time }, at) => time - points[at]!.time));
+  concat(lists.map((points) => points.slice(1).map(({ time }, at) => time - points[at]!.time)));
 
 function findStatedPeriod(series: readonly MetricSeries[], lists: PointLists): number | undefined {
   const periods = [...new Set(series.flatMap(({ period }) => period ?? []))];
@@ -128,6 +130,6 @@ export function inferPeriod(lists: PointLists): number {
   if (gaps.length === 0) return minute;
   const starts = lists.flatMap((points) => points[0]?.time ?? []);
   const offsets = starts.map((time) => Math.abs(time - starts[0]!));
-  const divisor = [...gaps, ...offsets].reduce(gcd);
+  const divisor = offsets.reduce(gcd, gaps.reduce(gcd));
   return divisor % minute === 0 ? divisor : gaps.reduce((min, gap) => Math.min(min, gap));
 }

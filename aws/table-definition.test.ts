@@ -59,6 +59,7 @@ test("describe-table output gives the table class, index sizes, item size and sp
     "global index full: key owner; projection all; on demand; 100 GB stored",
     "global index sparse: key owner; projection all; on demand; 10 GB stored; holds 10 % of items (--index-coverage)",
     "global index building: key owner; projection all; on demand",
+    "Assumed that every item is in full, building (--index-coverage).",
   ]);
   t.throws(() => read({ ...onDemand, TableClass: "IA" }), { message: /invalid TableClass "IA"/ });
 });
@@ -253,6 +254,10 @@ test("unknown and unsimulated fields are reported, and irrelevant or disabled on
   t.throws(() => read({ ...onDemand, GlobalSecondaryIndexes: gsi("by-owner") }), {
     message: /expected a list of indexes/,
   });
+});
+
+test("an invalid table name in a template is rejected, not replaced", (t) => {
+  t.throws(() => read(template({ ...onDemand, TableName: "заметки" })), { message: /tableName/ });
 });
 
 test("Fn::ForEach defines a table for each element", (t) => {

@@ -109,7 +109,8 @@ const asNonEmptyString = (value: unknown): string | undefined =>
 function parseOptionalNumber(value: unknown, name: string, at: string): number | undefined {
   if (value === undefined || value === null) return undefined;
   const number = typeof value === "string" && value.trim() !== "" ? Number(value) : value;
-  if (typeof number === "number" && Number.isFinite(number) && number >= -1) return number;
+  const min = name.startsWith("Max") ? -1 : 0;
+  if (typeof number === "number" && Number.isFinite(number) && number >= min) return number;
   const source = String(value).includes("${var.")
     ? "a variable with a default or a value in terraform.tfvars"
     : "a parameter with a default";

@@ -11,6 +11,7 @@ import { convertGlobalTable, trackingFields } from "./global-table.ts";
 import { createResolver, expandLoops } from "./intrinsic-functions.ts";
 import {
   type AddNote,
+  isUnresolved,
   quote,
   streamConsumerNote,
   type TableResource,
@@ -55,7 +56,9 @@ export function findTemplateTables(
     if (!table.isCreated) note("The table's condition is false, but the table is read anyway.");
     const { shape, scaling = [] } = converters[type]!(properties, note);
     const { TableName } = shape;
-    const hasName = typeof TableName === "string" && sanitizeName(TableName) !== undefined;
+    const hasName =
+      typeof TableName === "string" &&
+      (!isUnresolved(TableName) || sanitizeName(TableName) !== undefined);
     if (!hasName && TableName !== undefined) {
       note(
         `TableName is ${quote(TableName)}, which the file does not resolve, so the logical ID is used.`,

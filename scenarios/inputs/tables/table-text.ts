@@ -22,7 +22,23 @@ export function formatTableLines(table: DescribedTable): readonly string[] {
       ? []
       : [`${strong ? "strongly consistent across" : "in"} ${regions.join(", ")}`]),
   ];
-  return [`${name}: ${facts.join("; ")}`, ...indexes.map(formatIndex), ...notes];
+  return [
+    `${name}: ${facts.join("; ")}`,
+    ...indexes.map(formatIndex),
+    ...describeCoverage(table),
+    ...notes,
+  ];
+}
+
+/** A definition does not say whether an index is sparse, unless the index uses only table keys. */
+function describeCoverage({ partitionKey, sortKey, indexes }: DescribedTable): readonly string[] {
+  const isTableKey = (key: string | undefined) => [undefined, partitionKey, sortKey].includes(key);
+  const names = indexes
+    .filter((index) => index.coverage === undefined)
+    .filter((index) => !isTableKey(index.partitionKey) || !isTableKey(index.sortKey))
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [`Assumed that every item is in ${names.join(", ")} (--index-coverage).`];
 }
 
 function formatIndex(index: DescribedIndex): string {

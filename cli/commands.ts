@@ -41,7 +41,7 @@ export const commands: readonly ListedCommand[] = [
   {
     name: "advise",
     group: "Run scenarios",
-    summary: "rerun a workload with each possible DynamoDB fix, and compare the costs",
+    summary: "find the cheapest DynamoDB configuration that serves a workload",
     load: async () => (await import("./commands/advise/advise.ts")).adviseCommand,
   },
   {

@@ -1,6 +1,6 @@
 /** Formats a bill as rows and sentences, for the terminal and for reports. */
 
-import { binaryGigabyte, commitments } from "../sim/parts/prices.ts";
+import { binaryGigabyte, commitments, freeCapacityUnits } from "../sim/parts/prices.ts";
 import type { Bills, CaseBill, CommitmentCost, MonthlyLine } from "./bills.ts";
 import { bytesText, countOf, countText, dollarText, plainText } from "./number-text.ts";
 
@@ -43,13 +43,15 @@ const committedRow = ({ what, onDemand, provisioned }: CommitmentCost): readonly
 ];
 
 /**
- * Formats the amounts for the run and the month. Storage does not accumulate over time, so it has
- * only one amount.
+ * Formats the amounts for the run and the month. Storage has an amount for the month only if its
+ * mean size differs from its size in the run.
  */
 const formatAmounts = ({ unit, run, month }: MonthlyLine): readonly string[] =>
   unit === "GB"
-    ? [bytesText(run * binaryGigabyte), ""]
+    ? [formatGigabytes(run), month === run ? "" : formatGigabytes(month)]
     : [`${plainText(run)} ${unit}`, formatLargeCount(month)];
+
+const formatGigabytes = (gigabytes: number): string => bytesText(gigabytes * binaryGigabyte);
 
 const formatLargeCount = (count: number): string =>
   count >= 1_000_000 ? `${plainText(count / 1_000_000)} million` : plainText(count);
@@ -59,11 +61,24 @@ const formatLargeCount = (count: number): string =>
  * be estimated from the run (`untold`).
  */
 export function describeBillCapacity(bill: CaseBill): readonly string[] {
-  const { capacity, use, throttled, attempts, untold } = bill;
+  const { capacity, use, throttled, attempts, untold, freeCapacity, growth, tableClass } = bill;
   const units = `${plainText(capacity.write)} WCU and ${plainText(capacity.read)} RCU`;
   return [
     `Provisioned: ${units}, ${capacityBasisText[capacity.basis]}.`,
     `Provisioned mode is cheaper above ${percent(use.breakEven)} utilization (weighted by price). This run's utilization is ${percent(use.now)}.`,
+    ...(freeCapacity === undefined
+      ? []
+      : [
+          `The free tier's ${freeCapacityUnits} WCU and ${freeCapacityUnits} RCU per Region are not deducted. Unless other tables use them, they lower the provisioned cost by ${dollarText(freeCapacity)}.`,
+        ]),
+    ...(tableClass === undefined
+      ? []
+      : ["The table class is Standard-IA, which has no free tier."]),
+    ...(growth === undefined
+      ? []
+      : [
+          `Storage grows from ${formatGigabytes(growth.from)} to ${formatGigabytes(growth.to)} in the first month, which is billed by its mean size.`,
+        ]),
     ...(throttled === 0
       ? []
       : [
@@ -84,12 +99,18 @@ export function describeBillPrices(bills: Bills): readonly string[] {
   const priceDates = pricesFrom === pricesTo ? pricesTo : `${pricesFrom} to ${pricesTo}`;
   const hasLine = (what: string): boolean =>
     cases.some(({ lines }) => lines.some((line) => line.what === what));
+  const basis = cases.some(({ atConfiguredRates }) => atConfiguredRates)
+    ? "the configured request rates"
+    : "this run";
+  const hasFixedStorage = hasLine("storage") && cases.every(({ growth }) => growth === undefined);
   const freeTier = [
-    ...(free["storage-gigabyte-month"] ? [`${free["storage-gigabyte-month"]} GB of storage`] : []),
+    ...(free["storage-gigabyte-month"]
+      ? [`${free["storage-gigabyte-month"]} GB of storage per Region`]
+      : []),
     ...(free["streams-read"] ? [`${countText(free["streams-read"])} stream reads`] : []),
   ];
   return [
-    `Monthly costs extrapolate this run to 730 hours${hasLine("storage") ? ", with the storage size at the end of the run" : ""}.`,
+    `Monthly costs extrapolate ${basis} to 730 hours${hasFixedStorage ? ", with the storage size at the end of the run" : ""}.`,
     `Prices are for ${region}, as of ${priceDates}.`,
     ...(cases.some(({ committed }) => committed.length > 0)
       ? [`Commitment discounts are the maximum that AWS advertises (${formatDates(commitments)}).`]

@@ -31,6 +31,8 @@ export interface WorkloadInput {
   readonly workload: Workload;
   /** The request log that it was read from. Absent for a preset. */
   readonly log?: RecordedLog;
+  /** The CloudWatch metrics from which the log was generated, if any. */
+  readonly sourceMetrics?: Metrics;
 }
 
 /** Statistics from parsing a request log, for `--json`. */
@@ -100,7 +102,7 @@ export function chooseWorkload(
       ignored === "" ? [] : [`ignored ${ignored}: the metrics define the requests`];
     return { ...converted, remarks: [...(metrics.remarks ?? []), remark, ...flagRemarks] };
   });
-  return toWorkloadInput(log, source);
+  return { ...toWorkloadInput(log, source), sourceMetrics: metrics };
 }
 
 /**

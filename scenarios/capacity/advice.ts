@@ -1,39 +1,25 @@
-/**
- * Reruns a workload with each possible fix and the same seed, and reports the result and cost of
- * each.
- */
+/** Turns the capacity search into advice: which configurations are improvements, and what was assumed. */
 
 import type { RegionalPrices } from "../../properties/bills.ts";
-import { defaultPrices, monthlyBill } from "../../properties/dynamodb/billing/monthly-bill.ts";
-import type { CaseRecording } from "../../properties/result.ts";
-import myTable from "../catalog/general/my-table.ts";
+import type { CapacityPlan } from "../../properties/capacity-plan.ts";
+import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { DescribedTable } from "../engine/described-table.ts";
-import { applyWorkloadOverrides } from "../engine/overrides/workload-overrides.ts";
-import { runScenario } from "../engine/run.ts";
-import { applyTableOverrides } from "../inputs/workload/table-overrides.ts";
-import {
-  parseWorkloadFlags,
-  type WorkloadFlagValues,
-} from "../inputs/workload/workload-flag-parser.ts";
-import {
-  type FixContext,
-  listCostSavings,
-  listFixes,
-  type ThrottlingFix,
-  type ThrottlingSummary,
-} from "./fixes.ts";
+import type { Metrics } from "../inputs/metrics/metrics-file.ts";
+import type { WorkloadFlagValues } from "../inputs/workload/workload-flag-parser.ts";
+import { planCapacity } from "./plan/plan.ts";
+import { defaultMaxThrottled, searchCapacity, type TriedConfiguration } from "./search.ts";
 
-/** The result of running the workload with one table configuration. */
+/** The result of planning the workload with one table configuration. */
 export interface TrialOutcome {
   readonly requests: number;
   readonly served: number;
-  /** The p99 latency in ms, including retries. Undefined if no request was served. */
+  /** Always undefined, because a plan has no latencies. `run my-table` measures them. */
   readonly waited: number | undefined;
-  /**
-   * The monthly cost in dollars if the workload continued, in the table's capacity mode. Undefined
-   * if there was no usage.
-   */
+  /** The monthly cost in dollars, in the table's capacity mode. */
   readonly month: number | undefined;
+  /** The fraction of requests that were still throttled after their last retry. */
+  readonly throttledShare: number;
+  readonly meetsTarget: boolean;
 }
 
 /** A possible fix, and the outcome of the workload with it. */
@@ -42,22 +28,28 @@ export interface TestedFix extends TrialOutcome {
   readonly what: string;
   /** The flags that the fix sets. */
   readonly flags: WorkloadFlagValues;
-  /** All workload and capacity flags of the run with the fix. */
+  /** All workload and capacity flags of the plan with the fix. */
   readonly load: WorkloadFlagValues;
+  /** Set if the application must change too, as for write sharding. */
+  readonly changesApplication?: true;
 }
 
 export interface CapacityAdvice<Fix = TestedFix> {
   /** The outcome of the workload without any fix. */
   readonly asItIs: TrialOutcome;
-  /** Fixes that serve more requests, or as many at a lower cost. The best is first. */
+  /**
+   * Fixes that serve more requests or, if the table already meets the target, that meet it at a
+   * lower cost. The best is first.
+   */
   readonly cures: readonly Fix[];
   /** Fixes that were tried but brought no improvement. */
   readonly others: readonly Fix[];
-}
-
-interface Trial extends TrialOutcome {
-  /** The throttling in this run, and the capacity that would have avoided it. */
-  readonly suffered: ThrottlingSummary;
+  /** The throttling target, as a fraction of requests. */
+  readonly maxThrottled: number;
+  /** The duration of the workload, in µs. */
+  readonly length: number;
+  /** Sentences about assumptions and about what the advice does not cover. */
+  readonly notes: readonly string[];
 }
 
 export interface AdviceOptions {
@@ -65,149 +57,96 @@ export interface AdviceOptions {
   readonly table?: Partial<DescribedTable> | undefined;
   /** The workload and capacity flags of `quorate advise`, in camel case: `{ rate: "30/s", wcu: "5" }`. */
   readonly load?: WorkloadFlagValues | undefined;
+  /** CloudWatch metrics from `readMetrics`, which replace the request rate. */
+  readonly metrics?: Metrics | undefined;
+  /** A request log or preset, which replaces the generated workload. */
+  readonly workload?: Workload | undefined;
+  /** Multiplies the rates of `metrics`. Default: 1. */
+  readonly scale?: number | undefined;
+  /** Settings, as for `--set`. */
+  readonly changes?: Readonly<Record<string, string>> | undefined;
+  /** The highest acceptable fraction of requests that are throttled after retries. Default: 0.001. */
+  readonly maxThrottled?: number | undefined;
   /** Default: 1. */
   readonly seed?: number;
   /** Default: the prices of us-east-1. */
   readonly prices?: RegionalPrices | undefined;
-  /** Called with the description of each fix before it is simulated. */
+  /** Called with the description of each configuration before it is planned. */
   readonly onTrial?: ((what: string) => void) | undefined;
 }
 
-/** Simulates the workload with a given set of flags. */
-export interface TrialRunner {
-  /**
-   * True for a randomly generated workload. False for a request log or a preset, whose keys and
-   * read consistency a fix cannot change.
-   */
-  readonly isDrawn: boolean;
-  /** The run without a fix, if it has already been simulated. */
-  readonly before?: CaseRecording | undefined;
-  run(load: WorkloadFlagValues): CaseRecording;
-}
-
 /**
- * Simulates a workload on a table, and then again with each fix that could reduce throttling or cost.
+ * Searches for the cheapest configuration of a table that meets the throttling target.
  *
  * @throws InputError for an invalid flag, or RangeError for flags that do not fit the table
  */
 export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
-  const { table = {}, seed = 1 } = options;
-  return testFixes(options, {
-    isDrawn: true,
-    run(load) {
-      const told = parseWorkloadFlags(load);
-      // `about` builds the my-table scenario for the given table.
-      const tableScenario = myTable.about!(applyTableOverrides(table, told.table));
-      const scenario =
-        Object.keys(told.load).length === 0
-          ? tableScenario
-          : applyWorkloadOverrides(tableScenario, told.load);
-      const settings = { seed, changes: {}, mode: "fast", record: false, usage: true } as const;
-      return runScenario(scenario, settings).recording.cases[0]!;
-    },
+  const { maxThrottled = defaultMaxThrottled, onTrial, ...planOptions } = options;
+  const current = planCapacity(planOptions);
+  const tried = searchCapacity(planOptions, { maxThrottled, onTrial, current });
+  const summarize = (plan: CapacityPlan): TrialOutcome => ({
+    requests: Math.round(plan.requests),
+    served: Math.round(plan.requests) - Math.round(plan.throttledRequests),
+    waited: undefined,
+    month: plan.monthlyCost,
+    throttledShare: plan.throttledShare,
+    meetsTarget: plan.throttledShare <= maxThrottled,
   });
-}
-
-/** Like `adviseOnCapacity`, but the caller runs the simulations. */
-export function testFixes(
-  options: Omit<AdviceOptions, "seed">,
-  { isDrawn, before, run }: TrialRunner,
-): CapacityAdvice {
-  const { table, load = {}, prices = defaultPrices, onTrial } = options;
-  const told = createFixContext(table, load, isDrawn);
-  const baseline = summarizeTrial(before ?? run(load), told, prices);
-  const { suffered, ...asItIs } = baseline;
-  const isFullyServed = baseline.served === baseline.requests;
-  const cures = isFullyServed ? listCostSavings(suffered, told) : listFixes(suffered, told);
-  const tried = cures.map((cure): TestedFix => {
-    onTrial?.(cure.what);
-    const fixedLoad = applyFix(load, cure);
-    const { suffered: _, ...outcome } = summarizeTrial(
-      run(fixedLoad),
-      createFixContext(table, fixedLoad, isDrawn),
-      prices,
-    );
-    return { what: cure.what, flags: cure.flags, load: fixedLoad, ...outcome };
+  const asItIs = summarize(current);
+  const helps = ({ meetsTarget, monthlyCost, throttledShare }: TriedConfiguration): boolean =>
+    asItIs.meetsTarget
+      ? meetsTarget && monthlyCost < current.monthlyCost * 0.99
+      : meetsTarget || throttledShare < current.throttledShare - 0.001;
+  const toFix = ({
+    what,
+    flags,
+    load,
+    changesApplication,
+    plan,
+  }: TriedConfiguration): TestedFix => ({
+    what,
+    flags,
+    load,
+    ...(changesApplication && { changesApplication }),
+    ...summarize(plan),
   });
-  // A fix helps if it serves over 0.1% more requests, or at least as many at over 1% less cost.
-  const helps = (one: TrialOutcome): boolean =>
-    one.served > baseline.served * 1.001 ||
-    (one.served >= baseline.served && (one.month ?? 0) < (baseline.month ?? 0) * 0.99);
   return {
     asItIs,
-    cures: tried.filter(helps).sort(compareOutcomes),
-    others: tried.filter((one) => !helps(one)),
+    cures: tried.filter(helps).map(toFix),
+    others: tried.filter((one) => !helps(one)).map(toFix),
+    maxThrottled,
+    length: current.length,
+    notes: [
+      ...current.assumptions.map(({ text, flag }) => `${text.replace(/\.$/, "")} (${flag}).`),
+      ...current.caveats,
+      ...listNotes(current, tried),
+    ],
   };
 }
 
-/**
- * Sorts by the share of requests served, highest first. If the shares differ by less than 0.05
- * percentage points, the cheaper outcome comes first.
- */
-const compareOutcomes = (one: TrialOutcome, other: TrialOutcome): number =>
-  Math.round(1_000 * (other.served / other.requests - one.served / one.requests)) ||
-  (one.month ?? 0) - (other.month ?? 0);
+const hour = 3_600_000_000;
 
-function applyFix(load: WorkloadFlagValues, { flags, without }: ThrottlingFix): WorkloadFlagValues {
-  const kept = Object.entries(load).filter(([name]) => !without.includes(name));
-  return { ...Object.fromEntries(kept), ...flags };
+function listNotes(
+  { resources, length }: CapacityPlan,
+  tried: readonly TriedConfiguration[],
+): readonly string[] {
+  const sets = (pattern: RegExp): boolean =>
+    tried.some(({ flags }) => Object.keys(flags).some((name) => pattern.test(name)));
+  const [table, ...indexes] = resources;
+  const unread = indexes.filter(({ read }) => read.requestedUnits === 0).map(({ name }) => name);
+  const unchanged = "keeps its current value, or is 1 if the table is on-demand now";
+  return [
+    unread.length > 0 &&
+      `No index queries were given for ${unread.join(", ")} (--index), so --index-rcu is not sized: it ${unchanged}.`,
+    table!.read.requestedUnits === 0 &&
+      `The workload does not read the table, so --rcu ${unchanged}.`,
+    table!.write.requestedUnits === 0 && `The workload has no writes, so --wcu ${unchanged}.`,
+    length < hour &&
+      "The workload is shorter than an hour, so burst capacity can hide throttling and auto scaling has little time to react (--length).",
+    sets(/warm/i) && "The one-time charge for raising warm throughput is not included.",
+    sets(/^(shards|attributes)$/) &&
+      "A client that does not know an item's shard must read all shards. Those reads are not included.",
+    sets(/^projection$/) &&
+      "With KEYS_ONLY, a query must fetch other attributes from the table. Those reads are not included.",
+  ].filter((note) => note !== false);
 }
-
-function createFixContext(
-  described: AdviceOptions["table"],
-  load: WorkloadFlagValues,
-  isDrawn: boolean,
-): FixContext {
-  const defaultTable = { name: "my-table", capacity: { mode: "on-demand" }, indexes: [] } as const;
-  const table = applyTableOverrides(
-    { ...defaultTable, ...described },
-    parseWorkloadFlags(load).table,
-  );
-  return { table, load, isDrawn };
-}
-
-function summarizeTrial(
-  { result: { measures }, usage }: CaseRecording,
-  { table }: FixContext,
-  { list }: RegionalPrices,
-): Trial {
-  const requests = measures.requests?.value ?? 0;
-  const served = Math.round(requests * (measures.requestsServed?.value ?? 0));
-  const p99Latencies = [
-    "writeLatencyP99",
-    "eventualReadLatencyP99",
-    "strongReadLatencyP99",
-  ].flatMap((name) => measures[name]?.value ?? []);
-  const bill = usage && monthlyBill(usage, list);
-  const billingMode = table.capacity.mode === "provisioned" ? "provisioned" : "onDemand";
-  // Usage is scaled up by this factor to estimate the capacity needed to serve every request.
-  const demandFactor = served === 0 ? 1 : requests / served;
-  return {
-    requests,
-    served,
-    waited: p99Latencies.length === 0 ? undefined : Math.max(...p99Latencies),
-    month: bill?.month[billingMode],
-    suffered: {
-      refused: countThrottlesByReason(measures),
-      needs: new Map(
-        (usage?.busiest ?? []).map(({ of, read, write }) => [
-          of,
-          { read: read * demandFactor, write: write * demandFactor },
-        ]),
-      ),
-    },
-  };
-}
-
-/**
- * Collects the nonzero throttle counts from the metrics named `refusedTable…` and `refusedIndex…`.
- */
-const countThrottlesByReason = (
-  measures: CaseRecording["result"]["measures"],
-): ThrottlingSummary["refused"] =>
-  new Map(
-    Object.entries(measures).flatMap(([name, { value }]) => {
-      const [, reason] = /^refused((?:Table|Index)\w+)$/.exec(name) ?? [];
-      return reason === undefined || value === 0 ? [] : [[reason, value] as const];
-    }),
-  );

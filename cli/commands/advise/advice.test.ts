@@ -1,5 +1,6 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import test from "ava";
-import { type FixContext, listFixes } from "../../../scenarios/capacity/fixes.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import type { Advice } from "./advice.ts";
 
@@ -19,8 +20,7 @@ test("each fix is tried on the same workload, and its command reproduces the tri
   t.true(onDemand.month! > asItIs.month!);
   const words = onDemand.replay.split(" ").slice(2);
   const again = JSON.parse((await type(...words, "--json", "--no-report")).out);
-  const { requests, requestsServed } = again.cases[0].measures;
-  t.is(requests.value * requestsServed.value, onDemand.served);
+  t.like(again, { throttledShare: 0, monthlyCost: onDemand.month });
 });
 
 test("advice is available at the end of a run and for a stored run [long]", async (t) => {
@@ -44,47 +44,26 @@ test("a run that advise does not support is rejected with the reason", async (t)
   t.regex(none.err, /nowhere\.csv: no such file or directory/);
 });
 
-const told = (about: Partial<FixContext["table"]>, flags: FixContext["load"] = {}): FixContext => ({
-  table: { name: "t", capacity: { mode: "on-demand" }, indexes: [], ...about },
-  load: flags,
-  isDrawn: true,
+test("a metrics file is planned for its own length, with the given target", async (t) => {
+  const { type, directory } = createTestCli(t).with({ scenarios });
+  // 600 million writes, far more than could be converted to requests.
+  const Datapoints = Array.from({ length: 600 }, (_, minute) => ({
+    Timestamp: new Date(Date.UTC(2026, 0, 1, 0, minute)).toISOString(),
+    Sum: 1_000_000,
+  }));
+  const metrics = JSON.stringify({ Label: "ConsumedWriteCapacityUnits", Datapoints });
+  writeFileSync(join(directory, "metrics.json"), metrics);
+  const { out } = await type(
+    "advise",
+    "metrics.json",
+    "--keys",
+    "1M",
+    "--max-throttled",
+    "1%",
+    "--json",
+  );
+  const { length, maxThrottled, cures } = JSON.parse(out) as Advice;
+  t.deepEqual([length, maxThrottled], [600 * 60_000_000, 0.01]);
+  t.regex(cures[0]!.replay, /^npx quorate plan --workload metrics\.json /);
+  t.is((await type("advise", "--max-throttled", "lots")).code, 254);
 });
-
-/** The reasons are the throttling reasons that DynamoDB reports. */
-for (const [reason, asked, expected] of [
-  [
-    "TableWriteProvisionedThroughputExceeded",
-    told({ capacity: { mode: "provisioned" } }),
-    "onDemand",
-  ],
-  [
-    "TableWriteMaxOnDemandThroughputExceeded",
-    told({ capacity: { mode: "on-demand", maxWrite: 5 } }),
-    "onDemand",
-  ],
-  ["TableWriteKeyRangeThroughputExceeded", told({}), "warmWcu"],
-  ["TableWriteKeyRangeThroughputExceeded", told({}), "shards"],
-  ["TableReadKeyRangeThroughputExceeded", told({}, { reads: "strong" }), "reads"],
-  [
-    "IndexWriteKeyRangeThroughputExceeded",
-    told(
-      { indexes: [{ name: "i", kind: "global", partitionKey: "state", projection: "all" }] },
-      { attributes: "state=1" },
-    ),
-    "attributes",
-  ],
-  [
-    "IndexWriteProvisionedThroughputExceeded",
-    told({
-      capacity: { mode: "provisioned" },
-      indexes: [{ name: "i", kind: "global", partitionKey: "state", projection: "all" }],
-    }),
-    "indexWcu",
-  ],
-] as const) {
-  test(`${expected} is tried as a fix for ${reason}`, (t) => {
-    const needs = new Map([["t", { read: 20_000, write: 6_000 }]]);
-    const cures = listFixes({ refused: new Map([[reason, 1]]), needs }, asked);
-    t.true(cures.some(({ flags }) => expected in flags));
-  });
-}

@@ -1,4 +1,3 @@
-import { computeBills } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import { countText, lengthText, plainText } from "../../../properties/number-text.ts";
 import type { RunResult } from "../../../properties/result.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
@@ -15,6 +14,7 @@ import { renderBills } from "./bill-block.ts";
 import { renderCasesTable } from "./cases-table.ts";
 import { renderRunHeader } from "./header.ts";
 import { formatRequestedMetrics } from "./metric-lines.ts";
+import { billRun, describeUnscannedBytes, toPlanOptions } from "./run-bill.ts";
 import type { RunRequest } from "./run-request.ts";
 import { runSeed, type SeedRunResult } from "./run-seed.ts";
 import { shrinkForReport } from "./shrink-for-report.ts";
@@ -42,10 +42,9 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
   const milliseconds = io.now().getTime() - started;
   const { cases } = output.recording;
   const isBilled = flags.bill === true || flags.prices !== undefined;
-  const bills = isBilled && request.prices ? computeBills(cases, request.prices) : undefined;
+  const bills = isBilled ? billRun(request, cases) : undefined;
   const result = { ...output.recording.result, ...(bills && { bill: bills }) };
-  // `request.base` is the scenario before flags were applied. It is set only with `--advise`.
-  const advice = request.base && computeAdvice(request.base, request, cases[0]);
+  const advice = flags.advise && computeAdvice(toPlanOptions(request), request.asked, flags.prices);
   const width = getOutputWidth(io.out);
   if (printsDetails) {
     io.out.write(renderWorkloadSummary(request, result, width));
@@ -108,12 +107,16 @@ interface RunSummary {
 /** Renders the summary, which comes last so that it is visible without scrolling. */
 function renderSummary(
   io: Io,
-  { flags, input }: RunRequest,
+  request: RunRequest,
   { result, replay, folder, milliseconds }: RunSummary,
   paint: Paint,
 ): string {
+  const { flags, input } = request;
   const verdict = verdictLine(result, paint);
-  const metrics = formatRequestedMetrics(result, flags.figures);
+  const metrics = [
+    ...formatRequestedMetrics(result, flags.figures),
+    ...describeUnscannedBytes(request),
+  ];
   if (flags.quiet) {
     const metricLines = metrics.length === 0 ? "" : renderFields(metrics, getOutputWidth(io.out));
     const replayLine = result.verdict === "holds" ? "" : `replay   ${printable(replay)}\n`;

@@ -58,11 +58,6 @@ export interface RunRequest {
   readonly input: WorkloadInput | undefined;
   /** The prices for the bill. Absent if no bill was requested. */
   readonly prices?: RegionalPrices;
-  /**
-   * The scenario before flags were applied, which `--advise` needs to try other flags. Absent
-   * without `--advise`.
-   */
-  readonly base?: Scenario;
   readonly flags: RunFlags;
 }
 
@@ -84,7 +79,7 @@ export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunReq
   const scale = parseScale(flags);
   if (flags.out === "") throw new UsageError("--out is empty: expected the path of a folder");
   const prices = flags.prices === undefined ? defaultPrices : readPrices(io, flags.prices);
-  const isBilled = flags.bill === true || flags.advise === true || flags.prices !== undefined;
+  const isBilled = flags.bill === true || flags.prices !== undefined;
   // Only a scenario that can be built around the user's table has an `about` function.
   if (flags.advise && scenario.about === undefined) {
     throw new UsageError(
@@ -121,7 +116,6 @@ export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunReq
     seeds,
     input,
     ...(isBilled && { prices }),
-    ...(flags.advise && { base: scenario }),
     flags,
   };
 }

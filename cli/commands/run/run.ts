@@ -70,7 +70,7 @@ export const runCommand: CommandFactory = (io, done) =>
       .addOption(
         new Option(
           "--advise",
-          "rerun my-table with each possible DynamoDB fix, and compare the costs",
+          "also search for the cheapest configuration of my-table, as quorate advise does",
         ).conflicts(["seeds", "claims"]),
       )
       .addOption(

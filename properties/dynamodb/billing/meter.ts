@@ -15,6 +15,7 @@ import { soleTable, type TableSpec } from "../../../sim/systems/dynamodb/tables.
 import { isLedger } from "../../../sim/systems/dynamodb/transactions/ledger.ts";
 import type { Usage } from "../../bills.ts";
 import type { Meter, MeteredRun } from "../../system-checks.ts";
+import { listBilledReplicas } from "./billed-replicas.ts";
 import { type CapacityChange, computeBilledCapacity } from "./capacity.ts";
 import { computeConsumption, type Tables } from "./consumption.ts";
 import { computeStoredBytes } from "./stored-bytes.ts";
@@ -66,8 +67,10 @@ function computeUsage(
   const tables = listBilledTables(world);
   const { units, busiest } = computeConsumption(history.operations, tables, length, gsiUnits);
   const operations = history.operations.filter(({ phase }) => phase === "load");
+  const regions = Math.max(...[...tables.values()].map(countRegions));
   return {
     length,
+    ...(regions > 1 && { regions }),
     units,
     storedBytes: computeStoredBytes(world, tables, stored),
     capacity: computeBilledCapacity(tables, busiest, { changes, length }),
@@ -79,6 +82,9 @@ function computeUsage(
       : [],
   };
 }
+
+const countRegions = (table: TableSpec): number =>
+  table.replica?.regions.length ?? listBilledReplicas(table).length;
 
 /** Whether the table has indexes and started the run with existing data. */
 const hadIndexes = ({ bytes = 0, indexes = [] }: TableSpec): boolean =>

@@ -1,0 +1,81 @@
+/** Computes the bill of a run. For `my-table`, a capacity plan adds what the run is too short to show. */
+
+import type { Bills, RegionalPrices } from "../../../properties/bills.ts";
+import { computeBills, defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import { bytesText } from "../../../properties/number-text.ts";
+import type { CaseRecording } from "../../../properties/result.ts";
+import { type PlanOptions, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
+import { completeRunUsage, hasUnscannedBytes } from "../../../scenarios/capacity/run-usage.ts";
+import { applyTableOverrides } from "../../../scenarios/inputs/workload/table-overrides.ts";
+import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import type { Workload } from "../../../sim/client/workload/workload.ts";
+import type { MetricsInput, WorkloadInput } from "../../options/workload-input.ts";
+import type { RunParameters } from "../../run-store/replay-command.ts";
+import { withUsageErrors } from "../../usage-error.ts";
+import type { RunRequest } from "./run-request.ts";
+
+export function billRun(request: RunRequest, cases: readonly CaseRecording[]): Bills {
+  const { scenario, asked, input, prices = defaultPrices } = request;
+  if (scenario.about === undefined) return computeBills(cases, prices);
+  const options = toPlanOptions(request);
+  const completed = cases.map((recording) => {
+    const { usage, operations } = recording;
+    if (usage === undefined) return recording;
+    // A workload file has its own length, and --for can end a workload before its phases do.
+    const length = (input ?? asked.for) === undefined ? { length: `${usage.length}us` } : {};
+    const load = { ...length, ...options.load };
+    const planned = withUsageErrors(() => planCapacity({ ...options, load })).usage;
+    const run = { table: resolveTable(asked), workloads: listWorkloads(request), operations };
+    return { ...recording, usage: completeRunUsage({ ...run, usage, planned }) };
+  });
+  return computeBills(completed, prices);
+}
+
+interface PlannedRun {
+  readonly asked: RunParameters;
+  readonly input: WorkloadInput | MetricsInput | undefined;
+  readonly prices?: RegionalPrices | undefined;
+}
+
+/** Returns the options with which `planCapacity` plans the table and workload of a run. */
+export function toPlanOptions({ asked, input, prices }: PlannedRun): PlanOptions {
+  const { table, load = {}, changes, seed } = asked;
+  const options = {
+    load,
+    changes,
+    seed,
+    ...(table && { table: table.described }),
+    ...(prices && { prices }),
+  };
+  if (input === undefined) return options;
+  const { scale } = input.source;
+  if ("metrics" in input) return { ...options, metrics: input.metrics, scale };
+  const { sourceMetrics: metrics, workload } = input;
+  return { ...options, ...(metrics === undefined ? { workload } : { metrics, scale }) };
+}
+
+/** Returns a summary line if the run's scans skip the table's existing data. */
+export function describeUnscannedBytes(
+  request: RunRequest,
+): readonly (readonly [string, string])[] {
+  if (request.scenario.about === undefined) return [];
+  const table = resolveTable(request.asked);
+  if (!hasUnscannedBytes(table, listWorkloads(request))) return [];
+  return [
+    [
+      "not scanned",
+      `Scans read only the simulated items, not the ${bytesText(table.bytes!)} that existed before the run, so their units are far too low.`,
+    ],
+  ];
+}
+
+const resolveTable = ({ table, load = {} }: RunParameters) =>
+  applyTableOverrides(table?.described ?? {}, parseWorkloadFlags(load).table);
+
+function listWorkloads({
+  scenario: { workload, tenants = [] },
+  input,
+}: RunRequest): readonly Workload[] {
+  if (input !== undefined) return [input.workload];
+  return workload === undefined ? tenants.map((tenant) => tenant.workload) : [workload];
+}

@@ -1,0 +1,141 @@
+import test from "ava";
+import type { DescribedIndex, DescribedTable } from "../engine/described-table.ts";
+import { adviseOnCapacity, type CapacityAdvice } from "./advice.ts";
+import { planCapacity } from "./plan/plan.ts";
+import { searchCapacity } from "./search.ts";
+
+const named = ({ cures, others }: CapacityAdvice, what: string) =>
+  [...cures, ...others].find((fix) => fix.what.startsWith(what))!;
+
+const provisioned = (write: number, read: number) =>
+  ({ mode: "provisioned", write, read }) as const;
+
+const gsi = (name: string, about: Partial<DescribedIndex>): DescribedIndex => ({
+  name,
+  kind: "global",
+  partitionKey: name,
+  projection: "all",
+  ...about,
+});
+
+test("advice covers a day, so burst capacity does not hide a shortage", (t) => {
+  const { asItIs, cures, length } = adviseOnCapacity({
+    load: { wcu: "100", rate: "120/s", writes: "1" },
+  });
+  t.is(length, 86_400_000_000);
+  t.true(Math.abs(asItIs.throttledShare - 1 / 6) < 0.005);
+  const [best] = cures;
+  t.true(best!.meetsTarget);
+  t.true(Number(best!.flags.wcu) >= 120 && Number(best!.flags.wcu) <= 125);
+  t.true(cures.every(({ served }) => served > asItIs.served));
+});
+
+test("reads and writes are sized separately", (t) => {
+  const advice = adviseOnCapacity({ load: { wcu: "5", rcu: "1000", writes: "0.2", keys: "100" } });
+  // 40 writes and 160 eventually consistent reads per second.
+  const usual = named(advice, "fixed capacity with the peak at 70");
+  t.like(usual, { flags: { wcu: "58", rcu: "115" }, meetsTarget: true });
+  const { wcu, rcu } = advice.cures[0]!.flags;
+  t.true(Number(wcu) >= 40 && Number(wcu) <= 42 && Number(rcu) >= 80 && Number(rcu) <= 83);
+});
+
+test("a table's maximum throughput is removed or raised", (t) => {
+  const advice = adviseOnCapacity({
+    table: { capacity: { mode: "on-demand", maxWrite: 10 } },
+    load: { rate: "30/s", writes: "1", length: "1h" },
+  });
+  t.false(advice.asItIs.meetsTarget);
+  t.like(named(advice, "on-demand mode without"), { throttledShare: 0 });
+  t.like(named(advice, "a maximum throughput"), { flags: { maxWcu: "43" }, meetsTarget: true });
+});
+
+test("a looser target allows less capacity", (t) => {
+  const load = { wcu: "500", rate: "100/s", writes: "1", length: "6h" };
+  const [best] = adviseOnCapacity({ load, maxThrottled: 0.2 }).cures;
+  t.true(best!.throttledShare <= 0.2);
+  t.true(Number(best!.flags.wcu) >= 80 && Number(best!.flags.wcu) <= 83);
+});
+
+test("each GSI gets its own capacity, and an index without queries keeps its RCU", (t) => {
+  const capacity = provisioned(5, 70);
+  const table: Partial<DescribedTable> = {
+    capacity,
+    indexes: [gsi("full", { capacity }), gsi("keys", { capacity, projection: "keys-only" })],
+  };
+  const load = { rate: "100/s", writes: "1", itemBytes: "4KB", sortKeys: "time", length: "2h" };
+  const { cures, notes } = adviseOnCapacity({ table, load });
+  t.regex(cures[0]!.flags.indexWcu!, /^full=4[01]\d,keys=10\d$/);
+  t.is(cures[0]!.flags.indexRcu, "70");
+  t.regex(notes.join(), /No index queries were given for full, keys \(--index\)/);
+});
+
+test("auto scaling is tuned for a daily cycle, and every result can be reproduced", (t) => {
+  const load = { rate: "50/s:8h,50..1000/s:4h,1000..50/s:4h,50/s:8h", writes: "1" };
+  let plans = 0;
+  const advice = adviseOnCapacity({ load, onTrial: () => (plans += 1) });
+  const [best] = advice.cures;
+  t.like(best, { what: "tuned auto scaling", meetsTarget: true });
+  t.true(best!.month! < 0.5 * named(advice, "lowest fixed").month!);
+  t.true(plans <= 40, `${plans}`);
+  for (const fix of advice.cures) {
+    const { throttledShare, monthlyCost } = planCapacity({ load: fix.load });
+    t.deepEqual([throttledShare, monthlyCost], [fix.throttledShare, fix.month]);
+  }
+});
+
+test("sudden traffic on a new on-demand table needs warm throughput", (t) => {
+  const advice = adviseOnCapacity({
+    load: { rate: "20000/s", writes: "1", keys: "1M", length: "10min" },
+  });
+  t.false(advice.asItIs.meetsTarget);
+  t.like(named(advice, "on-demand mode, warm"), { flags: { warmWcu: "25000" }, meetsTarget: true });
+});
+
+test("only sharding fixes a hot key, and it is labeled as a change to the application", (t) => {
+  const { cures } = adviseOnCapacity({
+    load: { rate: "2500/s", writes: "1", keys: "hot:0.9:1000", length: "1h" },
+  });
+  const fixes = cures.filter(({ meetsTarget }) => meetsTarget);
+  t.true(fixes.length > 0);
+  t.true(
+    fixes.every(({ flags, changesApplication }) => changesApplication && Number(flags.shards) >= 3),
+  );
+});
+
+test("a hot GSI key is sharded", (t) => {
+  const table = { indexes: [gsi("state", { capacity: { mode: "on-demand" } })] };
+  const load = { rate: "1500/s", writes: "1", keys: "1M", attributes: "state=1", length: "1h" };
+  const [best] = adviseOnCapacity({ table, load }).cures;
+  t.like(best, { meetsTarget: true, changesApplication: true });
+  t.regex(best!.flags.attributes!, /^state=\d+$/);
+});
+
+test("eventually consistent reads are a change to the application, and are never first", (t) => {
+  const { cures } = adviseOnCapacity({ load: { writes: "0", reads: "strong", length: "1h" } });
+  t.like(cures.at(-1), { flags: { reads: "eventual" }, changesApplication: true });
+  t.is(cures[0]!.changesApplication, undefined);
+});
+
+test("Standard-IA is recommended only if storage dominates the bill", (t) => {
+  const load = { rate: "10/s", length: "1h" };
+  t.is(
+    adviseOnCapacity({ load: { ...load, stored: "2000GB" } }).cures[0]!.flags.tableClass,
+    "standard-ia",
+  );
+  t.is(adviseOnCapacity({ load }).cures[0]!.flags.tableClass, undefined);
+});
+
+test("a quick search plans a few alternatives, with the cheapest first", (t) => {
+  let plans = 0;
+  const load = { wcu: "100", rate: "120/s", length: "1h", writes: "1" };
+  const tried = searchCapacity({ load }, { quick: true, onTrial: () => (plans += 1) });
+  t.true(plans <= 5 && tried.length >= 3);
+  const costs = tried.map(({ monthlyCost }) => monthlyCost);
+  t.deepEqual(
+    costs,
+    costs.toSorted((one, other) => one - other),
+  );
+  t.throws(() => searchCapacity({ load }, { maxThrottled: 5 }), {
+    message: /fraction from 0 to 1/,
+  });
+});

@@ -1,0 +1,149 @@
+/**
+ * Finds what an on-demand table needs to meet the throttling target: warm throughput for sudden
+ * traffic, and sharding for a hot key. A hot key throttles in every capacity mode.
+ */
+
+import type { CapacityPlan } from "../../properties/capacity-plan.ts";
+import { countText } from "../../properties/number-text.ts";
+import { type Change, combineChanges, type Trial, type TrialRunner } from "./trials.ts";
+
+export interface OnDemandResult {
+  /** In the order in which they were tried. The last one throttles least. */
+  readonly trials: readonly Trial[];
+  /** The changes that the last trial needed, which a provisioned table may need too. */
+  readonly warming: Change | undefined;
+  readonly sharding: Change | undefined;
+}
+
+export function searchOnDemand(runner: TrialRunner): OnDemandResult {
+  const { current, table } = runner;
+  const hasMaximum = [table, ...(table.indexes ?? [])].some(
+    ({ capacity }) => (capacity?.maxWrite ?? capacity?.maxRead) !== undefined,
+  );
+  const what = hasMaximum ? "on-demand mode without a maximum throughput" : "on-demand mode";
+  const isOnDemand = current.plan.mode === "on-demand" && !hasMaximum && !table.updates;
+  const mode: Change = { what, flags: { onDemand: "" } };
+  let best = isOnDemand ? current : runner.run(mode);
+  const trials = [best];
+  let warming: Change | undefined;
+  let sharding: Change | undefined;
+  const tryChanges = (warm: Change | undefined, shards: Change | undefined): Trial =>
+    runner.run(
+      [warm, shards].reduce<Change>((all, one) => (one ? combineChanges(all, one) : all), mode),
+    );
+  const improves = ({ plan }: Trial): boolean =>
+    plan.throttledShare < best.plan.throttledShare * 0.99;
+
+  // Keys are never spread evenly over partitions, so the first guess already has headroom.
+  const demand = best.plan;
+  const tryWarming = (): void => {
+    for (const headroom of [1.25, 2.5]) {
+      const warm = runner.meetsTarget(best) ? undefined : warmUp(demand, headroom);
+      const trial = warm && tryChanges(warm, sharding);
+      if (trial === undefined || !improves(trial)) return;
+      trials.push(trial);
+      [best, warming] = [trial, warm];
+    }
+  };
+  tryWarming();
+  for (const headroom of runner.isGenerated ? [1.25, 2.5, 10] : []) {
+    const shards = runner.meetsTarget(best) ? undefined : shardHotKeys(runner, demand, headroom);
+    if (shards === undefined) break;
+    const trial = tryChanges(warming, shards);
+    if (!improves(trial)) continue;
+    // Only the best number of shards is reported.
+    if (sharding !== undefined) trials.pop();
+    trials.push(trial);
+    [best, sharding] = [trial, shards];
+    if (warming === undefined) tryWarming();
+  }
+  return { trials, warming, sharding };
+}
+
+/** What a new on-demand table can serve immediately, in units per second. */
+const newTableThroughput = { write: 4_000, read: 12_000 };
+
+const warmFlags = {
+  table: { write: "warmWcu", read: "warmRcu" },
+  gsi: { write: "indexWarmWcu", read: "indexWarmRcu" },
+} as const;
+
+const unitNames = { write: "WCU", read: "RCU" } as const;
+
+function warmUp({ resources }: CapacityPlan, headroom: number): Change | undefined {
+  const flags: Record<string, string> = {};
+  const parts: string[] = [];
+  for (const kind of ["table", "gsi"] as const) {
+    for (const direction of ["write", "read"] as const) {
+      const peaks = resources.flatMap((one) =>
+        one.kind === kind ? one[direction].peakRequested : [],
+      );
+      const units = Math.ceil((Math.max(0, ...peaks) * headroom) / 1_000) * 1_000;
+      if (units <= newTableThroughput[direction]) continue;
+      flags[warmFlags[kind][direction]] = `${units}`;
+      parts.push(`${countText(units)} ${unitNames[direction]}${kind === "gsi" ? " per GSI" : ""}`);
+    }
+  }
+  return parts.length === 0
+    ? undefined
+    : { what: `warm throughput of ${parts.join(" and ")}`, flags };
+}
+
+const maxShards = 1_000;
+
+/** Spreads each resource's keys over enough shards for its hottest key to fit in a partition. */
+function shardHotKeys(
+  { current: { load }, table }: TrialRunner,
+  { resources, hotKeys, limits }: CapacityPlan,
+  headroom: number,
+): Change | undefined {
+  let change: Change | undefined;
+  let attributes = (load.attributes ?? "").split(",").map((part) => part.trim());
+  for (const { name, kind } of resources) {
+    if (!limits.some((limit) => limit.resource === name && limit.kind === "partition")) continue;
+    const loads = hotKeys.flatMap((key) => (key.resource === name ? key.peak / key.limit : []));
+    const shards = Math.ceil(Math.max(0, ...loads) * headroom);
+    if (shards < 2) continue;
+    const key = table.indexes?.find((index) => index.name === name)?.partitionKey;
+    if (kind === "table" || key === table.partitionKey) {
+      if (change?.flags.shards !== undefined) continue;
+      const total = Math.min(maxShards, shards * Number(load.shards ?? 1));
+      change = combineChanges(change, {
+        what: `${total} shards per partition key`,
+        flags: { shards: `${total}` },
+        changesApplication: true,
+      });
+      continue;
+    }
+    // Sharding multiplies the number of values, which can be expressed only for a uniform key.
+    const values = Number(attributes.find((part) => part.startsWith(`${key}=`))?.split("=")[1]);
+    if (!Number.isInteger(values)) continue;
+    attributes = attributes.map((part) =>
+      part.startsWith(`${key}=`) ? `${key}=${values * shards}` : part,
+    );
+    change = combineChanges(change, {
+      what: `${shards} shards per value of the GSI key ${key}`,
+      flags: { attributes: attributes.join(",") },
+      changesApplication: true,
+    });
+  }
+  return change;
+}
+
+/** Returns a maximum throughput that limits the cost but is above the peak, if the table has one. */
+export function raiseMaximum(
+  { table }: TrialRunner,
+  { resources }: CapacityPlan,
+): Change | undefined {
+  const { maxWrite, maxRead } = table.capacity ?? {};
+  if (maxWrite === undefined && maxRead === undefined) return undefined;
+  const raise = (maximum: number, direction: "read" | "write"): number =>
+    Math.max(maximum, Math.ceil(resources[0]![direction].peakRequested / 0.7));
+  const [write, read] = [maxWrite && raise(maxWrite, "write"), maxRead && raise(maxRead, "read")];
+  if (write === maxWrite && read === maxRead) return undefined;
+  const parts = [write && `${countText(write)} WCU`, read && `${countText(read)} RCU`];
+  return {
+    what: `a maximum throughput of ${parts.filter(Boolean).join(" and ")}`,
+    flags: { ...(write && { maxWcu: `${write}` }), ...(read && { maxRcu: `${read}` }) },
+  };
+}

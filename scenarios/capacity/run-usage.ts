@@ -1,0 +1,149 @@
+/**
+ * Completes the usage of a `my-table` run with the facts that a few simulated seconds cannot show:
+ * the long-run request rates, storage growth, the table class and the size of existing indexes.
+ */
+
+import type { Usage, UsedUnits } from "../../properties/bills.ts";
+import { billedUnits } from "../../properties/metrics/cost-measures.ts";
+import { bytesText } from "../../properties/number-text.ts";
+import type { Operation } from "../../sim/client/history.ts";
+import { type OpenArrivals, rateAt } from "../../sim/client/workload/arrivals.ts";
+import type { MixKind } from "../../sim/client/workload/mix.ts";
+import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
+import type { LocalTime } from "../../sim/kernel/time.ts";
+import type { DescribedTable } from "../engine/described-table.ts";
+
+export interface TableRun {
+  /** The table after flags were applied. */
+  readonly table: Partial<DescribedTable>;
+  readonly workloads: readonly Workload[];
+  readonly operations: readonly Operation[];
+  readonly usage: Usage;
+  /** The usage that `planCapacity` computes for the same table and workload. */
+  readonly planned: Usage;
+}
+
+export function completeRunUsage(run: TableRun): Usage {
+  const { table, workloads, usage, planned } = run;
+  const { tableClass, indexes = [], bytes = 0 } = table;
+  // The event simulation has the size of each GSI, but not of LSIs.
+  const lsiBytes = indexes.reduce(
+    (sum, index) => sum + (index.kind === "local" ? (index.bytes ?? 0) : 0),
+    0,
+  );
+  const storedBytes = usage.storedBytes + lsiBytes * (usage.regions ?? 1);
+  const unsized = indexes.filter((index) => bytes > 0 && index.bytes === undefined);
+  const { storageGrowth } = planned;
+  return {
+    ...usage,
+    units: computeExpectedUnits(run),
+    storedBytes,
+    ...(storageGrowth && { storageGrowth }),
+    ...(tableClass && { tableClass }),
+    streamReader: "lambda",
+    untold: [
+      ...(unsized.length === 0 ? [] : ["the index storage that existed before the run"]),
+      ...(hasUnscannedBytes(table, workloads)
+        ? [`the cost of scanning the ${bytesText(bytes)} that existed before the run`]
+        : []),
+    ],
+  };
+}
+
+/** The event simulation counts a table's initial size toward partitions and storage only. */
+export const hasUnscannedBytes = (
+  { bytes = 0 }: Partial<DescribedTable>,
+  workloads: readonly Workload[],
+): boolean => bytes > 0 && workloads.some((one) => !isRecorded(one) && (one.mix.scan ?? 0) > 0);
+
+/**
+ * Weights each operation by how much more or less often its type was drawn than its rate implies.
+ * If a type was never drawn, its cost was not measured, so the plan's units are used instead.
+ */
+function computeExpectedUnits({
+  workloads,
+  operations,
+  usage,
+  planned,
+}: TableRun): readonly UsedUnits[] {
+  const expected = countExpectedRequests(workloads, usage.length);
+  if (expected === undefined) return usage.units;
+  const drawn = new Map<OperationKind, number>();
+  for (const { kind, phase, retryOf, range } of operations) {
+    if (phase !== "load" || retryOf !== undefined || range?.pageOf !== undefined) continue;
+    drawn.set(kind, (drawn.get(kind) ?? 0) + 1);
+  }
+  if ([...expected].some(([kind, count]) => count > 0 && !drawn.has(kind))) {
+    return planned.units.map((line) => ({
+      ...line,
+      units: usage.units.find(({ what, of }) => what === line.what && of === line.of)?.units ?? 0,
+      expected: (line.units * usage.length) / planned.length,
+    }));
+  }
+  const measured = { read: 0, write: 0 };
+  const weighted = { read: 0, write: 0 };
+  for (const operation of operations) {
+    const count = operation.phase === "load" ? expected.get(operation.kind) : undefined;
+    const weight = count === undefined ? 1 : count / drawn.get(operation.kind)!;
+    const units = billedUnits(operation);
+    for (const direction of ["read", "write"] as const) {
+      measured[direction] += units[direction];
+      weighted[direction] += units[direction] * weight;
+    }
+  }
+  return usage.units.map((line) => ({
+    ...line,
+    expected: (line.units * weighted[line.kind]) / measured[line.kind],
+  }));
+}
+
+type OperationKind = Operation["kind"];
+
+/** The request types that send exactly one operation, not counting retries and later pages. */
+const operationKinds: { readonly [Kind in MixKind]?: OperationKind } = {
+  get: "get",
+  put: "put",
+  putIfAbsent: "put",
+  update: "update",
+  delete: "delete",
+  query: "query",
+  scan: "scan",
+  transactWrite: "transact-write",
+  transactGet: "transact-get",
+};
+
+/**
+ * Returns the mean number of operations of each kind. Returns undefined for a request log, a closed
+ * loop, or requests whose number of operations depends on their responses.
+ */
+function countExpectedRequests(
+  workloads: readonly Workload[],
+  length: number,
+): ReadonlyMap<OperationKind, number> | undefined {
+  const counts = new Map<OperationKind, number>();
+  for (const workload of workloads) {
+    if (isRecorded(workload) || workload.arrivals.kind !== "open") return undefined;
+    const weights = (Object.entries(workload.mix) as [MixKind, number][]).filter(
+      ([, weight]) => weight > 0,
+    );
+    const total = weights.reduce((sum, [, weight]) => sum + weight, 0);
+    const requests = countArrivals(workload.arrivals, length);
+    for (const [type, weight] of weights) {
+      const kind = operationKinds[type];
+      if (kind === undefined) return undefined;
+      const segments = type === "scan" ? (workload.scans?.segments ?? 1) : 1;
+      counts.set(kind, (counts.get(kind) ?? 0) + (requests * segments * weight) / total);
+    }
+  }
+  return counts;
+}
+
+function countArrivals(arrivals: OpenArrivals, length: number): number {
+  let count = 0;
+  for (let at = 0; at < length; ) {
+    const { perSecond, until } = rateAt(arrivals, at as LocalTime);
+    count += (perSecond * (Math.min(until, length) - at)) / 1_000_000;
+    at = until;
+  }
+  return count;
+}

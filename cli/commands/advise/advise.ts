@@ -10,6 +10,7 @@ import { sdkOption } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { collect } from "../../options/settings.ts";
 import { readTableAndWorkload, withLoadFlags } from "../../options/workload/load-flags.ts";
+import { describeUserTable } from "../../options/workload/user-table.ts";
 import { readWorkloadFile } from "../../options/workload-input.ts";
 import { readText } from "../../reading/text-file.ts";
 import type { RunParameters } from "../../run-store/replay-command.ts";
@@ -61,7 +62,8 @@ export const adviseCommand: CommandFactory = (io, done) =>
       } finally {
         progress.done();
       }
-      advice = { ...advice, notes: [...inputNotes, ...advice.notes] };
+      const tableNotes = describeUserTable(parameters);
+      advice = { ...advice, notes: [...tableNotes, ...inputNotes, ...advice.notes] };
       io.out.write(
         flags.json
           ? `${printableJson(advice, 2)}\n`

@@ -122,7 +122,7 @@ test("Standard-IA is recommended only if storage dominates the bill", (t) => {
     adviseOnCapacity({ load: { ...load, stored: "2000GB" } }).cures[0]!.flags.tableClass,
     "standard-ia",
   );
-  t.is(adviseOnCapacity({ load }).cures[0]!.flags.tableClass, undefined);
+  t.false(adviseOnCapacity({ load }).cures.some(({ flags }) => "tableClass" in flags));
 });
 
 test("a quick search plans a few alternatives, with the cheapest first", (t) => {

@@ -8,6 +8,7 @@ import type { Metrics } from "../inputs/metrics/metrics-file.ts";
 import type { WorkloadFlagValues } from "../inputs/workload/workload-flag-parser.ts";
 import { planCapacity } from "./plan/plan.ts";
 import { defaultMaxThrottled, searchCapacity, type TriedConfiguration } from "./search.ts";
+import { toCacheKey } from "./trials.ts";
 
 /** The result of planning the workload with one table configuration. */
 export interface TrialOutcome {
@@ -93,10 +94,12 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
     meetsTarget: plan.throttledShare <= maxThrottled,
   });
   const asItIs = summarize(current);
-  const helps = ({ meetsTarget, monthlyCost, throttledShare }: TriedConfiguration): boolean =>
+  const beatsCurrent = ({ meetsTarget, monthlyCost, throttledShare }: TriedConfiguration): boolean =>
     asItIs.meetsTarget
       ? meetsTarget && monthlyCost < current.monthlyCost * 0.99
       : meetsTarget || throttledShare < current.throttledShare - 0.001;
+  const helps = (one: TriedConfiguration): boolean =>
+    beatsCurrent(one) && !hasCostlierClass(one, tried);
   const toFix = ({
     what,
     flags,
@@ -122,6 +125,18 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
       ...listNotes(current, tried),
     ],
   };
+}
+
+/** True if the same configuration costs less in the table's current class. */
+function hasCostlierClass(
+  { flags: { tableClass, ...rest }, monthlyCost }: TriedConfiguration,
+  tried: readonly TriedConfiguration[],
+): boolean {
+  const key = toCacheKey(rest);
+  return (
+    tableClass !== undefined &&
+    tried.some((other) => toCacheKey(other.flags) === key && other.monthlyCost < monthlyCost)
+  );
 }
 
 const hour = 3_600_000_000;

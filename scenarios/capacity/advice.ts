@@ -94,7 +94,11 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
     meetsTarget: plan.throttledShare <= maxThrottled,
   });
   const asItIs = summarize(current);
-  const beatsCurrent = ({ meetsTarget, monthlyCost, throttledShare }: TriedConfiguration): boolean =>
+  const beatsCurrent = ({
+    meetsTarget,
+    monthlyCost,
+    throttledShare,
+  }: TriedConfiguration): boolean =>
     asItIs.meetsTarget
       ? meetsTarget && monthlyCost < current.monthlyCost * 0.99
       : meetsTarget || throttledShare < current.throttledShare - 0.001;

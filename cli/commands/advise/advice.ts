@@ -112,7 +112,9 @@ export function renderAdvice(advice: Advice, paint: Paint, width: number): strin
     `\n${paint.bold("possible fixes")}\n`,
     `  ${paint.dim(formatColumns("throttled", "per month"))}\n`,
     `${lines.join("\n")}\n`,
-    notes.length === 0 ? "" : `\n${paint.bold("notes")}\n${notes.map((note) => paragraph([note])).join("")}`,
+    notes.length === 0
+      ? ""
+      : `\n${paint.bold("notes")}\n${notes.map((note) => paragraph([note])).join("")}`,
   ].join("");
 }
 

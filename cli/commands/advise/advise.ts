@@ -1,17 +1,25 @@
 import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { readTargets } from "../../options/capacity-targets.ts";
-import { sdkOption } from "../../options/sdk-flag.ts";
+import { parseScale } from "../../options/scale-flag.ts";
+import { type SdkFlag, sdkOption, sdkSetting } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
-import { collect } from "../../options/settings.ts";
-import { readTableAndWorkload, withLoadFlags } from "../../options/workload/load-flags.ts";
+import { collect, parseChanges } from "../../options/settings.ts";
+import {
+  type LoadFlags,
+  readTableAndWorkload,
+  withLoadFlags,
+} from "../../options/workload/load-flags.ts";
 import { describeUserTable } from "../../options/workload/user-table.ts";
-import { readWorkloadFile } from "../../options/workload-input.ts";
+import {
+  type MetricsInput,
+  readWorkloadFile,
+  type WorkloadInput,
+} from "../../options/workload-input.ts";
 import { readText } from "../../reading/text-file.ts";
 import type { RunParameters } from "../../run-store/replay-command.ts";
 import { parseRunFile } from "../../run-store/run-file.ts";
@@ -19,13 +27,21 @@ import { displayPath } from "../../run-store/store.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
+import { workloadLines } from "../../terminal/workload-lines.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";
-import { type PlanFlags, readPlanRequest } from "../plan/plan-request.ts";
 import { readPrices } from "../run/price-file.ts";
 import { toPlanOptions } from "../run/run-bill.ts";
 import { type Advice, computeAdvice, renderAdvice } from "./advice.ts";
 
-type Flags = Omit<PlanFlags, "workload" | "report" | "out" | "quiet" | "maxCost">;
+interface Flags extends LoadFlags, SdkFlag {
+  readonly maxThrottled?: string;
+  readonly scale?: string;
+  readonly prices?: string;
+  readonly seed?: string;
+  readonly set?: readonly string[];
+  readonly json?: true;
+  readonly color: boolean;
+}
 
 /** `quorate advise`: searches for the cheapest configuration that meets a throttling target. */
 export const adviseCommand: CommandFactory = (io, done) =>
@@ -53,7 +69,9 @@ export const adviseCommand: CommandFactory = (io, done) =>
     )
     .action(async (source: string | undefined, flags: Flags) => {
       const { maxThrottled } = readTargets(flags);
-      const { options, parameters, inputNotes = [] } = await readAdviceRequest(io, source, flags);
+      const { parameters, input, notes } = await readAdviceRequest(io, source, flags);
+      const prices = flags.prices === undefined ? undefined : readPrices(io, flags.prices);
+      const options = toPlanOptions({ asked: parameters, input, prices });
       const progress = createProgress(io, true);
       let advice: Advice;
       try {
@@ -62,8 +80,8 @@ export const adviseCommand: CommandFactory = (io, done) =>
       } finally {
         progress.done();
       }
-      const tableNotes = describeUserTable(parameters);
-      advice = { ...advice, notes: [...tableNotes, ...inputNotes, ...advice.notes] };
+      const inputNotes = [...notes, ...describeUserTable(parameters), ...describeInput(input)];
+      advice = { ...advice, notes: [...inputNotes, ...advice.notes] };
       io.out.write(
         flags.json
           ? `${printableJson(advice, 2)}\n`
@@ -73,9 +91,9 @@ export const adviseCommand: CommandFactory = (io, done) =>
     });
 
 interface AdviceRequest {
-  readonly options: PlanOptions;
   readonly parameters: RunParameters;
-  readonly inputNotes?: readonly string[];
+  readonly input: WorkloadInput | MetricsInput | undefined;
+  readonly notes: readonly string[];
 }
 
 async function readAdviceRequest(
@@ -83,45 +101,54 @@ async function readAdviceRequest(
   source: string | undefined,
   flags: Flags,
 ): Promise<AdviceRequest> {
+  const overrides = readTableAndWorkload(io, flags);
   const run = source === undefined ? undefined : readStoredRunFile(io, source);
   if (run === undefined) {
     const { seed, seedFrom } = chooseSeed(io, flags.seed);
-    return readPlanRequest(io, {
-      ...flags,
-      seed: seedFrom === "drawn" ? "1" : `${seed}`,
-      report: false,
-      ...(source !== undefined && { workload: source }),
-    });
+    const scale = parseScale({ ...flags, ...(source !== undefined && { workload: source }) });
+    const input = source === undefined ? undefined : readInput(io, source, scale, overrides);
+    const parameters: RunParameters = {
+      scenario: "my-table",
+      seed: seedFrom === "drawn" ? 1 : seed,
+      mode: "fast",
+      changes: parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]),
+      ...overrides,
+      ...(input && { workload: input.source }),
+    };
+    return { parameters, input, notes: [] };
   }
-  const asked = parseRunFile(run.text, run.name).run;
-  const { name, about } = await findScenario(io, asked.scenario);
+  const parameters = parseRunFile(run.text, run.name).run;
+  const { name, about } = await findScenario(io, parameters.scenario);
   if (about === undefined) {
     throw new UsageError(
       `cannot advise on ${name}, because it defines its own tables: expected a run of my-table`,
     );
   }
-  const { workload, load = {}, table } = asked;
-  const input =
-    workload &&
-    readWorkloadFile(io, workload.from, {
-      scale: workload.scale,
-      flags: load,
-      table: table?.described,
-    });
-  const prices = flags.prices === undefined ? undefined : readPrices(io, flags.prices);
+  const { workload } = parameters;
   const hasOwnFlags =
-    Object.keys(readTableAndWorkload(io, flags)).length > 0 ||
+    Object.keys(overrides).length > 0 ||
     (flags.set ?? flags.sdk ?? flags.scale ?? flags.seed) !== undefined;
+  const ignored =
+    "The stored run defines the table, workload, settings and seed, so flags for them were ignored.";
   return {
-    options: toPlanOptions({ asked, input, prices }),
-    parameters: asked,
-    inputNotes: hasOwnFlags
-      ? [
-          "The stored run defines the table, workload, settings and seed, so flags for them were ignored.",
-        ]
-      : [],
+    parameters,
+    input: workload && readInput(io, workload.from, workload.scale, parameters),
+    notes: hasOwnFlags ? [ignored] : [],
   };
 }
+
+const readInput = (
+  io: Io,
+  from: string,
+  scale: number,
+  { table, load = {} }: Pick<RunParameters, "table" | "load">,
+): WorkloadInput | MetricsInput =>
+  readWorkloadFile(io, from, { scale, flags: load, table: table?.described });
+
+const describeInput = (input: AdviceRequest["input"]): readonly string[] =>
+  input !== undefined && "metrics" in input
+    ? (input.metrics.remarks ?? [])
+    : workloadLines(input).map(([, text]) => text);
 
 /**
  * Reads the config.json of a stored run. Returns undefined if the path is not a run, in which case

@@ -69,7 +69,7 @@ export interface AdviceOptions {
   /** The highest acceptable fraction of requests that are throttled after retries. Default: 0.001. */
   readonly maxThrottled?: number | undefined;
   /** Default: 1. */
-  readonly seed?: number;
+  readonly seed?: number | undefined;
   /** Default: the prices of us-east-1. */
   readonly prices?: RegionalPrices | undefined;
   /** Called with the description of each configuration before it is planned. */

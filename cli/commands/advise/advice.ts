@@ -4,13 +4,8 @@
  * fixes that did not.
  */
 
-import {
-  countText,
-  dollarText,
-  lengthText,
-  plainText,
-  shareText,
-} from "../../../properties/number-text.ts";
+import { formatLongTime } from "../../../properties/capacity-answer.ts";
+import { countText, dollarText, shareText } from "../../../properties/number-text.ts";
 import {
   type AdviceOptions,
   adviseOnCapacity,
@@ -106,7 +101,7 @@ export function renderAdvice(advice: Advice, paint: Paint, width: number): strin
     `\n${paint.bold("advice")}\n`,
     paragraph([
       ...describeRecommendation(advice),
-      `The target is at most ${plainText(maxThrottled * 100)} % of requests throttled after retries (--max-throttled), in a workload of ${countText(asItIs.requests)} requests over ${lengthText(length)}.`,
+      `The target is at most ${Number((maxThrottled * 100).toPrecision(6))}% of requests throttled after retries (--max-throttled), in a workload of ${countText(asItIs.requests)} requests over ${formatLongTime(length)}.`,
     ]),
     best === undefined ? "" : `  ${printable(best.replay)}\n`,
     `\n${paint.bold("possible fixes")}\n`,

@@ -6,6 +6,7 @@ import { bytesText } from "../../../properties/number-text.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
 import { type PlanOptions, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import { completeRunUsage, hasUnscannedBytes } from "../../../scenarios/capacity/run-usage.ts";
+import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
 import { applyTableOverrides } from "../../../scenarios/inputs/workload/table-overrides.ts";
 import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";
@@ -69,7 +70,7 @@ export function describeUnscannedBytes(
   ];
 }
 
-const resolveTable = ({ table, load = {} }: RunParameters) =>
+const resolveTable = ({ table, load = {} }: RunParameters): Partial<DescribedTable> =>
   applyTableOverrides(table?.described ?? {}, parseWorkloadFlags(load).table);
 
 function listWorkloads({

@@ -27,7 +27,7 @@ function run(table: Partial<DescribedTable>, rate: readonly [from: number, lengt
 test("an overloaded table scales up in steps and scales down when the load ends [long]", (t) => {
   const write = { least: 2, most: 25 };
   const capacity = { mode: "provisioned", read: 5, write: 2, scaling: { write } } as const;
-  const { value, verdict, usage } = run({ capacity }, [
+  const { value, verdict, usage } = run({ capacity, start: "new" }, [
     [8, 180],
     [1, 120],
   ]);

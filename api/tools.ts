@@ -6,6 +6,7 @@ export {
   parseTables,
   type TableDefinition,
 } from "../aws/table-definition.ts";
+export type { CapacityPlan } from "../properties/capacity-plan.ts";
 export { elle } from "../properties/export/elle.ts";
 export type { ExportFormat } from "../properties/export/export-format.ts";
 export {
@@ -21,6 +22,7 @@ export {
   type CapacityAdvice,
   type TestedFix,
 } from "../scenarios/capacity/advice.ts";
+export { type PlanOptions, planCapacity } from "../scenarios/capacity/plan/plan.ts";
 export type { DescribedTable } from "../scenarios/engine/described-table.ts";
 export { metricsAsLog } from "../scenarios/inputs/metrics/metrics-as-log.ts";
 export { type Metrics, readMetrics } from "../scenarios/inputs/metrics/metrics-file.ts";

@@ -9,6 +9,7 @@ import { holdModel } from "./hold-model.ts";
 import { judging } from "./judging.ts";
 import { longLog } from "./long-log.ts";
 import { memory } from "./memory.ts";
+import { plan } from "./plan.ts";
 import { ring } from "./ring.ts";
 import { scale, terabyte } from "./scale.ts";
 import { sdk } from "./sdk.ts";
@@ -21,6 +22,7 @@ import { traceCost } from "./trace-cost.ts";
 export const benchmarks: readonly Benchmark[] = [
   holdModel,
   startUp,
+  plan,
   bare,
   invariants,
   asRun,

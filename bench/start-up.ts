@@ -3,23 +3,9 @@
  * Node.js process.
  */
 
-import { spawnSync } from "node:child_process";
-import { extname } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { Benchmark, BenchmarkResult } from "./benchmark.ts";
 import { median } from "./measure.ts";
-
-/** Locates the compiled CLI, whether the benchmarks run from source or compiled. */
-const root = extname(import.meta.url) === ".ts" ? "../" : "../../";
-const program = fileURLToPath(new URL(`${root}dist/cli/main.js`, import.meta.url));
-
-/**
- * The child reports its own CPU time, because Node.js cannot query the CPU time of a single child.
- */
-const reportCpuHook = `process.on("exit", () => {
-  const { user, system } = process.cpuUsage();
-  process.stderr.write("cpu " + (user + system) / 1000 + "\\n");
-})`;
+import { measureProcess, program } from "./process-usage.ts";
 
 /**
  * Each command may take twice the CPU time of an empty Node.js process, plus `more` milliseconds.
@@ -35,8 +21,8 @@ export const startUp: Benchmark = {
   about: "startup time of commands that load no simulated system",
   run({ repetitions }) {
     const rounds = Array.from({ length: repetitions + 1 }, () => ({
-      bare: measureCpuMs(["--eval", "0"]),
-      taken: commands.map(({ words }) => measureCpuMs([program, ...words])),
+      bare: measureProcess(["--eval", "0"]).cpuMs,
+      taken: commands.map(({ words }) => measureProcess([program, ...words]).cpuMs),
     })).slice(1); // The first round is discarded because it reads the files from disk.
     return commands.map(({ name, more }, index): BenchmarkResult => {
       const values = rounds.map(({ taken }) => taken[index]!);
@@ -53,16 +39,3 @@ export const startUp: Benchmark = {
     });
   },
 };
-
-/** Returns the CPU time of a Node.js process in milliseconds. */
-function measureCpuMs(words: readonly string[]): number {
-  const { stderr } = spawnSync(
-    process.execPath,
-    ["--import", `data:text/javascript,${encodeURIComponent(reportCpuHook)}`, ...words],
-    { encoding: "utf8" },
-  );
-  const [, cpuMsText] = /^cpu ([\d.]+)$/m.exec(stderr) ?? [];
-  if (cpuMsText === undefined)
-    throw new Error(`the child process did not report its CPU time: ${stderr}`);
-  return Number(cpuMsText);
-}

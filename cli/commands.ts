@@ -39,6 +39,12 @@ export const commands: readonly ListedCommand[] = [
     load: async () => (await import("./commands/schedule/schedule.ts")).scheduleCommand,
   },
   {
+    name: "plan",
+    group: "Run scenarios",
+    summary: "find out whether a table serves days of traffic, and what it costs",
+    load: async () => (await import("./commands/plan/plan.ts")).planCommand,
+  },
+  {
     name: "advise",
     group: "Run scenarios",
     summary: "find the cheapest DynamoDB configuration that serves a workload",

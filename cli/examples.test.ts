@@ -11,6 +11,7 @@ for (const words of [
   [],
   ["list"],
   ["run"],
+  ["plan"],
   ["advise"],
   ["film"],
   ["compare"],
@@ -40,6 +41,7 @@ for (const words of [
 for (const page of [
   "command-line",
   "my-table",
+  "plan",
   "comparison",
   "schedules",
   "animations",

@@ -5,6 +5,7 @@
 
 import type { Operation } from "../sim/client/history.ts";
 import type { Bills, Usage } from "./bills.ts";
+import type { CapacityAnswer } from "./capacity-answer.ts";
 import type { StatusInterval, Window } from "./diagram-data.ts";
 import type { Film } from "./film.ts";
 import type { SkippedCheck } from "./guarantee.ts";
@@ -240,6 +241,17 @@ export interface RunResult {
   readonly cases: readonly CaseResult[];
   /** Absent if no bill was requested. */
   readonly bill?: Bills;
+  /** The answer for a user's table. It does not affect `verdict`, which is about the checks. */
+  readonly capacity?: RunCapacity;
+}
+
+export interface RunCapacity extends CapacityAnswer {
+  /** The fraction of this run's requests that were still throttled after their retries. */
+  readonly throttledShare: number;
+  /** Dollars per month in the table's own mode. Absent if the workload cannot be planned. */
+  readonly monthlyCost?: number;
+  /** True if `--max-throttled` or `--max-cost` was exceeded. */
+  readonly missesTargets: boolean;
 }
 
 export interface RunRecording {

@@ -26,7 +26,8 @@ export function renderReport(recording: RunRecording): string {
     createCaseView(one, index + 1, result.figures, recording.cases.length),
   );
   const film = chooseBestAnimation(recording.cases);
-  const title = `${getVerdictGlyph(result.verdict)} ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
+  const outcome = result.capacity?.isYes === false ? "broken" : result.verdict;
+  const title = `${getVerdictGlyph(outcome)} ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
   const content = markup`${renderBanner(result, cases)}${film && renderAnimationSection(film)}${recording.leastRun && renderFailureExplanation(recording.leastRun)}${cases.length > 1 && renderCaseComparison(cases)}
 ${cases.map((view) => renderCaseSection(view, cases.length))}${result.bill && renderBillSection(result.bill)}${renderDefaults(result.cases)}${renderRunFacts(result)}${renderRawResults(result)}${footer}`;
   return renderChartPage(title, content).markup;

@@ -36,3 +36,8 @@ export function readTargets({ maxThrottled, maxCost }: TargetFlags): CapacityTar
   }
   return { maxThrottled: share, maxCost: dollars };
 }
+
+export const missesTargets = (
+  { maxThrottled = 1, maxCost = Number.POSITIVE_INFINITY }: CapacityTargets,
+  outcome: { readonly throttledShare: number; readonly monthlyCost: number | undefined },
+): boolean => outcome.throttledShare > maxThrottled || (outcome.monthlyCost ?? 0) > maxCost;

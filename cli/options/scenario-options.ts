@@ -1,3 +1,5 @@
+import type { PlanDemand } from "../../scenarios/capacity/plan/options.ts";
+import { withStartingCapacity } from "../../scenarios/capacity/plan/starting-capacity.ts";
 import { replaceFaults } from "../../scenarios/engine/overrides/fault-replacement.ts";
 import { withoutControlRuns } from "../../scenarios/engine/overrides/main-cases.ts";
 import { shortenScenario } from "../../scenarios/engine/overrides/shorten-scenario.ts";
@@ -15,7 +17,9 @@ import {
 import {
   parseWorkloadFlags,
   toFlagName,
+  type WorkloadFlagValues,
 } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
+import type { Workload } from "../../sim/client/workload/workload.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import type { RunParameters } from "../run-store/replay-command.ts";
 import type { UserTable } from "../run-store/stored-table.ts";
@@ -33,9 +37,14 @@ type ScenarioOptions = Partial<
  * the run (`for`), add random faults (`weather`), replace the faults (`schedule`), give servers
  * random priorities (`pct`), and change the table or workload.
  *
+ * @param recorded the contents of `options.workload`
  * @throws UsageError if an option does not apply or no case remains
  */
-export function applyScenarioOptions(scenario: Scenario, options: ScenarioOptions): Scenario {
+export function applyScenarioOptions(
+  scenario: Scenario,
+  options: ScenarioOptions,
+  recorded?: Workload,
+): Scenario {
   const { schedule, table, load, workload, for: length } = options;
   if (
     scenario.generate !== undefined &&
@@ -45,18 +54,19 @@ export function applyScenarioOptions(scenario: Scenario, options: ScenarioOption
       `${scenario.name} generates its own machines, workload and duration for each seed, so it does not accept a fault file, workload flags or --for`,
     );
   }
-  return mapScenario(scenario, (each) => applyOptions(each, options));
+  return mapScenario(scenario, (each) => applyOptions(each, options, recorded));
 }
 
 function applyOptions(
   scenario: Scenario,
   { mainOnly, for: length, weather, schedule, pct, table, load, workload }: ScenarioOptions,
+  recorded: Workload | undefined,
 ): Scenario {
   const base = mainOnly ? withoutControlRuns(scenario) : scenario;
   let current = base;
   const overrides = withUsageErrors(() => parseWorkloadFlags(load ?? {}));
   if (table !== undefined || hasAny(overrides.table))
-    current = applyTableOptions(current, table, overrides.table);
+    current = applyTableOptions(current, table, overrides.table, toDemand(load, recorded));
   if (hasAny(overrides.load))
     current = convertRangeError(() => applyWorkloadOverrides(current, overrides.load));
   if (workload !== undefined) current = prepareForOtherWorkload(current);
@@ -74,6 +84,14 @@ function applyOptions(
   );
 }
 
+/** A recorded workload already reflects the workload flags, so only the table flags remain. */
+export function toDemand(load: WorkloadFlagValues = {}, workload?: Workload): PlanDemand {
+  if (workload === undefined) return { load };
+  const used = parseWorkloadFlags(load).load;
+  const tableFlags = Object.entries(load).filter(([name]) => !(name in used));
+  return { load: Object.fromEntries(tableFlags), workload };
+}
+
 const hasAny = (overrides: object): boolean => Object.keys(overrides).length > 0;
 
 /**
@@ -84,10 +102,13 @@ function applyTableOptions(
   current: Scenario,
   table: UserTable | undefined,
   quantities: TableOverrides,
+  demand: PlanDemand,
 ): Scenario {
   const { name, about } = current;
   if (about !== undefined) {
-    return convertRangeError(() => about(applyTableOverrides(table?.described ?? {}, quantities)));
+    return convertRangeError(() =>
+      about(withStartingCapacity(applyTableOverrides(table?.described ?? {}, quantities), demand)),
+    );
   }
   // A scenario with its own tables decides for itself whether they support transactions.
   if (table === undefined && Object.keys(quantities).join() === "transactions") return current;

@@ -12,10 +12,20 @@ export function renderBanner(result: RunResult, cases: readonly CaseView[]): Mar
   return markup`<header>
 <p class="eyebrow">${result.tool} · <b>${result.scenario}</b></p>
 <h1>${result.question}</h1>
-${renderAnnouncements(result)}<div class="verdict ${result.verdict}">${renderVerdictBadge(result.verdict, capitalizeFirst(result.verdict))}<div><p class="answer">${result.sentence}</p>${result.cause !== undefined && markup`<p class="cause">${result.cause}</p>`}${renderExpectedFailureNote(result.cases.flatMap(({ properties }) => properties))}${renderViolationLink(cases)}</div></div>
+${renderAnnouncements(result)}${renderCapacityAnswer(result) ?? renderVerdict(result, cases)}
 <p class="replay"><code id="replay">${result.replay}</code><button type="button" data-copy="replay" hidden>Copy</button><span class="small soft">reproduces this run exactly</span></p>
 ${result.verdict === "broken" && renderNextSteps(result)}</header>
 `;
+}
+
+const renderVerdict = (result: RunResult, cases: readonly CaseView[]): Markup =>
+  markup`<div class="verdict ${result.verdict}">${renderVerdictBadge(result.verdict, capitalizeFirst(result.verdict))}<div><p class="answer">${result.sentence}</p>${result.cause !== undefined && markup`<p class="cause">${result.cause}</p>`}${renderExpectedFailureNote(result.cases.flatMap(({ properties }) => properties))}${renderViolationLink(cases)}</div></div>`;
+
+/** For a user's table, the answer replaces a passing verdict, which is only about consistency. */
+function renderCapacityAnswer({ capacity, verdict, sentence }: RunResult): Markup | undefined {
+  if (capacity === undefined || verdict !== "holds") return undefined;
+  const [style, word] = capacity.isYes ? (["holds", "Yes"] as const) : (["broken", "No"] as const);
+  return markup`<div class="verdict ${style}">${renderVerdictBadge(style, word)}<div><p class="answer">${capacity.sentence.slice(word.length + 2)}</p><p class="cause">No consistency check failed: ${sentence}</p></div></div>`;
 }
 
 /**

@@ -3,6 +3,7 @@ import { dirname, resolve } from "node:path";
 import { type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import type { Io } from "../../io.ts";
+import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { checkChanges } from "../../options/settings.ts";
 import { chooseWorkload, type WorkloadInput } from "../../options/workload-input.ts";
 import { OwnCrash } from "../../own-crash.ts";
@@ -53,18 +54,18 @@ export interface ReplayOutcome {
 /**
  * Repeats the run that a run file describes.
  *
+ * @param base the scenario before the run's options are applied
  * @param folder the run file's folder, which may also contain its workload
  * @throws UsageError if a setting or the workload does not exist
  */
 export function runAgain(
   io: Io,
-  scenario: Scenario,
+  base: Scenario,
   run: RunFile,
   folder: string,
   showProgress: boolean,
 ): Rerun {
   if (run.cases.length === 0) throw new UsageError('the run file is corrupt: "cases" is empty');
-  checkChanges(scenario, run.changes);
   const input =
     run.workload &&
     chooseWorkload(
@@ -74,6 +75,8 @@ export function runAgain(
       run.load,
       run.table?.described,
     );
+  const scenario = applyScenarioOptions(base, run, input?.workload);
+  checkChanges(scenario, run.changes);
   const { options } = createRunOptions({ asked: run, input }, run.seed, true);
   const progress = createProgress(io, showProgress);
   try {

@@ -4,7 +4,6 @@ import { findScenario } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { readText } from "../../reading/text-file.ts";
 import { type ParsedRunFile, parseRunFile } from "../../run-store/run-file.ts";
 import { displayPath } from "../../run-store/store.ts";
@@ -49,7 +48,7 @@ export const replayCommand: CommandFactory = (io, done) =>
         file: input.file,
         read: parseRunFile(input.text, displayPath(io, input.file)),
       };
-      const scenario = applyScenarioOptions(await findScenario(io, read.run.scenario), read.run);
+      const scenario = await findScenario(io, read.run.scenario);
       const rerun = runAgain(io, scenario, read.run, dirname(file), !flags.quiet);
       const outcome = compareWithRecording(file, read, rerun);
       io.out.write(

@@ -10,7 +10,9 @@ import { createProgress } from "../../terminal/progress.ts";
 import { createPaint, getOutputWidth, type Paint, renderFields } from "../../terminal/terminal.ts";
 import { describeSkippedLines, renderLogSummary } from "../../terminal/workload-lines.ts";
 import { computeAdvice, renderAdvice } from "../advise/advice.ts";
+import { renderAnswerLine } from "../plan/plan-summary.ts";
 import { renderBills } from "./bill-block.ts";
+import { answerCapacity } from "./capacity-verdict.ts";
 import { renderCasesTable } from "./cases-table.ts";
 import { renderRunHeader } from "./header.ts";
 import { formatRequestedMetrics } from "./metric-lines.ts";
@@ -43,10 +45,16 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
   const { cases } = output.recording;
   const isBilled = flags.bill === true || flags.prices !== undefined;
   const bills = isBilled ? billRun(request, cases) : undefined;
-  const result = { ...output.recording.result, ...(bills && { bill: bills }) };
+  const capacity = answerCapacity(request, output.recording.result);
+  const result = {
+    ...output.recording.result,
+    ...(bills && { bill: bills }),
+    ...(capacity && { capacity }),
+  };
   const advice = flags.advise && computeAdvice(toPlanOptions(request), request.asked, flags.prices);
   const width = getOutputWidth(io.out);
   if (printsDetails) {
+    if (capacity !== undefined) io.out.write(`${renderAnswerLine(capacity, paint)}\n`);
     io.out.write(renderWorkloadSummary(request, result, width));
     io.out.write(renderVerdictBlock(result, { paint, width, verbose: flags.verbose === true }));
     io.out.write(renderCasesTable(result, paint, width));
@@ -63,7 +71,7 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
       ? formatJson(io, request, { ...result, ...(advice && { advice }) }, folder)
       : renderSummary(io, request, { result, replay, folder, milliseconds }, paint),
   );
-  return exitCode[result.verdict];
+  return capacity?.missesTargets ? exitCode.broken : exitCode[result.verdict];
 }
 
 function runWithProgress(io: Io, request: RunRequest): SeedRunResult {
@@ -112,7 +120,8 @@ function renderSummary(
   paint: Paint,
 ): string {
   const { flags, input } = request;
-  const verdict = verdictLine(result, paint);
+  const answer = result.capacity === undefined ? "" : renderAnswerLine(result.capacity, paint);
+  const verdict = answer + verdictLine(result, paint);
   const metrics = [
     ...formatRequestedMetrics(result, flags.figures),
     ...describeUnscannedBytes(request),

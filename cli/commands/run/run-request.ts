@@ -1,10 +1,13 @@
 import type { RegionalPrices } from "../../../properties/bills.ts";
+import type { CapacityTargets } from "../../../properties/capacity-answer.ts";
 import { defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import type { RunOptions } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { formatDuration } from "../../../sim/parts/duration-text.ts";
 import type { Io } from "../../io.ts";
+import { readTargets, type TargetFlags } from "../../options/capacity-targets.ts";
 import { type FaultFlags, readFaultFlags, rejectLateFaults } from "../../options/fault-flags.ts";
+import { parseScale } from "../../options/scale-flag.ts";
 import { applyScenarioOptions, parseLength } from "../../options/scenario-options.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { type ChosenSeed, chooseSeed, parseSeedRange, type SeedRange } from "../../options/seed.ts";
@@ -17,7 +20,7 @@ import { UsageError } from "../../usage-error.ts";
 import { readPrices } from "./price-file.ts";
 
 /** The flags of `quorate run`, as parsed by Commander. */
-export interface RunFlags extends FaultFlags, LoadFlags, SdkFlag, SystemFlag {
+export interface RunFlags extends FaultFlags, LoadFlags, SdkFlag, SystemFlag, TargetFlags {
   readonly claims?: readonly string[];
   readonly seed?: string;
   readonly seeds?: string;
@@ -58,6 +61,9 @@ export interface RunRequest {
   readonly input: WorkloadInput | undefined;
   /** The prices for the bill. Absent if no bill was requested. */
   readonly prices?: RegionalPrices;
+  /** True if the scenario is built around the user's table, like `my-table`. */
+  readonly isAboutTable?: boolean;
+  readonly targets?: CapacityTargets;
   readonly flags: RunFlags;
 }
 
@@ -86,6 +92,12 @@ export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunReq
       `--advise works only with my-table: ${scenario.name} defines its own tables`,
     );
   }
+  const targets = readTargets(flags);
+  if ((flags.maxThrottled ?? flags.maxCost) !== undefined && scenario.about === undefined) {
+    throw new UsageError(
+      `--max-throttled and --max-cost work only with my-table: ${scenario.name} defines its own tables`,
+    );
+  }
   const overrides = readTableAndWorkload(io, flags);
   const input =
     flags.workload === undefined
@@ -105,7 +117,7 @@ export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunReq
     ...(flags.mainOnly ? { mainOnly: true } : {}),
     ...(maxEvents === undefined ? {} : { maxEvents }),
   };
-  const chosen = applyScenarioOptions(scenario, asked);
+  const chosen = applyScenarioOptions(scenario, asked, input?.workload);
   if (asked.schedule !== undefined) {
     rejectLateFaults(asked.schedule, checkChanges(chosen, changes, input?.workload));
   }
@@ -116,6 +128,8 @@ export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunReq
     seeds,
     input,
     ...(isBilled && { prices }),
+    isAboutTable: scenario.about !== undefined,
+    targets,
     flags,
   };
 }
@@ -151,14 +165,4 @@ export function parseDepth(text: string): number {
   throw new UsageError(
     `invalid --pct "${text}": expected the number of priority orders per run, at least 1`,
   );
-}
-
-function parseScale({ scale, workload }: RunFlags): number {
-  if (scale === undefined) return 1;
-  if (workload === undefined) {
-    throw new UsageError("--scale requires --workload");
-  }
-  const factor = /^\d+(\.\d+)?$/.test(scale) ? Number(scale) : 0;
-  if (factor > 0 && Number.isFinite(factor)) return factor;
-  throw new UsageError(`invalid --scale "${scale}": expected a number above 0, such as 2 or 0.5`);
 }

@@ -3,6 +3,7 @@ import { findScenario, loadAllScenarios } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import type { ExitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
+import { maxCostOption, maxThrottledOption } from "../../options/capacity-targets.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
 import { collect } from "../../options/settings.ts";
 import { systemOption, withSystemSuffix } from "../../options/system-flag.ts";
@@ -67,6 +68,8 @@ export const runCommand: CommandFactory = (io, done) =>
           "show the workload's cost for this run and per month, in both capacity modes",
         ).conflicts(["seeds", "claims"]),
       )
+      .addOption(maxThrottledOption().conflicts(["seeds", "claims"]))
+      .addOption(maxCostOption().conflicts(["seeds", "claims"]))
       .addOption(
         new Option(
           "--advise",

@@ -1,0 +1,33 @@
+/** Measures the CPU time and memory of a whole Node.js process. */
+
+import { spawnSync } from "node:child_process";
+import { extname } from "node:path";
+import { fileURLToPath } from "node:url";
+
+/** Locates the compiled CLI, whether the benchmarks run from source or compiled. */
+const root = extname(import.meta.url) === ".ts" ? "../" : "../../";
+export const program = fileURLToPath(new URL(`${root}dist/cli/main.js`, import.meta.url));
+
+/** The child reports its own usage, because Node.js cannot query that of a single child. */
+const reportHook = `process.on("exit", () => {
+  const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
+  process.stderr.write("usage " + (userCPUTime + systemCPUTime) / 1000 + " " + maxRSS + "\\n");
+})`;
+
+export interface ProcessUsage {
+  readonly cpuMs: number;
+  /** The peak resident set size. */
+  readonly megabytes: number;
+}
+
+/** @throws Error if the process fails */
+export function measureProcess(args: readonly string[], cwd?: string): ProcessUsage {
+  const { stderr, status } = spawnSync(
+    process.execPath,
+    ["--import", `data:text/javascript,${encodeURIComponent(reportHook)}`, ...args],
+    { encoding: "utf8", cwd },
+  );
+  const [, cpuMs, kilobytes] = /^usage ([\d.]+) (\d+)$/m.exec(stderr) ?? [];
+  if (status !== 0 || cpuMs === undefined) throw new Error(`the child process failed: ${stderr}`);
+  return { cpuMs: Number(cpuMs), megabytes: Number(kilobytes) / 1_024 };
+}

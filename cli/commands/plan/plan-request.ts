@@ -1,0 +1,113 @@
+/** Reads the flags of `quorate plan`, and formats the commands that its output suggests. */
+
+import type { CapacityTargets } from "../../../properties/capacity-answer.ts";
+import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
+import { type PlanOptions, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
+import type { Io } from "../../io.ts";
+import { readTargets, type TargetFlags } from "../../options/capacity-targets.ts";
+import { parseScale } from "../../options/scale-flag.ts";
+import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
+import { chooseSeed } from "../../options/seed.ts";
+import { parseChanges } from "../../options/settings.ts";
+import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
+import { readWorkloadFile } from "../../options/workload-input.ts";
+import {
+  formatRunOptions,
+  type RunParameters,
+  replayCommand,
+  shellQuote,
+} from "../../run-store/replay-command.ts";
+import { workloadLines } from "../../terminal/workload-lines.ts";
+import { UsageError, withUsageErrors } from "../../usage-error.ts";
+import { readPrices } from "../run/price-file.ts";
+
+export interface PlanFlags extends LoadFlags, SdkFlag, TargetFlags {
+  readonly workload?: string;
+  readonly scale?: string;
+  readonly prices?: string;
+  readonly set?: readonly string[];
+  readonly seed?: string;
+  readonly out?: string;
+  readonly report: boolean;
+  readonly json?: true;
+  readonly quiet?: true;
+  readonly color: boolean;
+}
+
+export interface PlanRequest {
+  readonly options: PlanOptions;
+  /** The same input as the parameters of `run my-table`. */
+  readonly parameters: RunParameters;
+  readonly targets: CapacityTargets;
+  /** Sentences about how the workload file was read. */
+  readonly inputNotes: readonly string[];
+  readonly flags: PlanFlags;
+}
+
+/** @throws UsageError for invalid input */
+export function readPlanRequest(io: Io, flags: PlanFlags): PlanRequest {
+  const targets = readTargets(flags);
+  const changes = parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]);
+  const { seed } = chooseSeed(io, flags.seed ?? "1");
+  const scale = parseScale(flags);
+  const overrides = readTableAndWorkload(io, flags);
+  const table = overrides.table?.described;
+  const { load = {} } = overrides;
+  const input =
+    flags.workload === undefined
+      ? undefined
+      : readWorkloadFile(io, flags.workload, { scale, flags: load, table });
+  const hasMetrics = input !== undefined && "metrics" in input;
+  return {
+    options: {
+      load,
+      changes,
+      seed,
+      ...(table && { table }),
+      ...(input && (hasMetrics ? { metrics: input.metrics, scale } : { workload: input.workload })),
+      ...(flags.prices !== undefined && { prices: readPrices(io, flags.prices) }),
+    },
+    parameters: {
+      scenario: "my-table",
+      seed,
+      mode: "fast",
+      changes,
+      ...overrides,
+      ...(input && { workload: input.source }),
+    },
+    targets,
+    inputNotes: hasMetrics
+      ? (input.metrics.remarks ?? [])
+      : workloadLines(input).map(([, text]) => text),
+    flags,
+  };
+}
+
+/** @throws UsageError if the options do not fit together */
+export function runPlan(options: PlanOptions): CapacityPlan {
+  try {
+    return withUsageErrors(() => planCapacity(options));
+  } catch (error) {
+    throw error instanceof RangeError ? new UsageError(error.message) : error;
+  }
+}
+
+export const formatPlanCommand = ({ parameters, flags }: PlanRequest): string =>
+  [
+    "npx quorate plan",
+    formatRunOptions(parameters),
+    flags.seed === undefined ? "" : `--seed ${parameters.seed}`,
+    flags.prices === undefined ? "" : `--prices ${shellQuote(flags.prices)}`,
+  ]
+    .filter((part) => part !== "")
+    .join(" ");
+
+/** Returns the `run` command that simulates the plan's worst moment message by message. */
+export function formatWorstMomentCommand(
+  { parameters }: PlanRequest,
+  { worstMoment }: CapacityPlan,
+): string {
+  const { workload: _, ...withoutFile } = parameters;
+  const changes = { ...parameters.changes, ...worstMoment.changes };
+  return replayCommand({ ...withoutFile, load: worstMoment.load, changes });
+}

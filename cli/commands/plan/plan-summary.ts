@@ -1,0 +1,146 @@
+/** The terminal output of `quorate plan`. */
+
+import {
+  type CapacityAnswer,
+  describeShortfall,
+  formatLongTime,
+} from "../../../properties/capacity-answer.ts";
+import type { CapacityPlan, CapacitySeries } from "../../../properties/capacity-plan.ts";
+import {
+  bytesText,
+  countText,
+  dollarText,
+  plainText,
+  shareText,
+} from "../../../properties/number-text.ts";
+import { describeUserTable } from "../../options/workload/user-table.ts";
+import { printable } from "../../terminal/printable.ts";
+import { type Paint, renderFields, table } from "../../terminal/terminal.ts";
+import type { PlanRequest } from "./plan-request.ts";
+
+type Line = readonly [name: string, value: string];
+
+export interface PlanDisplay {
+  readonly paint: Paint;
+  readonly width: number;
+  readonly quiet: boolean;
+  /** The path of the page, if one was written. */
+  readonly report: string | undefined;
+  readonly worstMomentCommand: string;
+}
+
+export function renderAnswerLine({ isYes, sentence }: CapacityAnswer, paint: Paint): string {
+  const [word = "", ...rest] = sentence.split(" ");
+  const color = paint.verdict[isYes ? "holds" : "broken"];
+  return `answer: ${color(paint.bold(word))} ${printable(rest.join(" "))}\n`;
+}
+
+/** Quiet output keeps the notes and caveats, because they qualify the answer. */
+export function renderPlanSummary(
+  { parameters, inputNotes }: PlanRequest,
+  plan: CapacityPlan,
+  { paint, width, quiet, report, worstMomentCommand }: PlanDisplay,
+): string {
+  const caveats = label("caveat", plan.caveats);
+  if (quiet) {
+    const tableNotes = label("table", parameters.table?.described.notes ?? []);
+    const lines = [...tableNotes, ...label("workload", inputNotes), ...caveats];
+    return lines.length === 0 ? "" : renderFields(lines, width);
+  }
+  const { month } = plan.bill;
+  const lines: readonly Line[] = [
+    ...label("limit", plan.limits.slice(0, 5).map(describeLimit)),
+    ...label("hot keys", describeHotKeys(plan)),
+    ...label("stream", describeStream(plan)),
+    ["storage", describeRange(plan.storedBytes.start, plan.storedBytes.end, bytesText)],
+    [
+      "per month",
+      `${dollarText(month.onDemand)} in on-demand mode, ${dollarText(month.provisioned)} in provisioned mode${plan.throttledShare > 0.001 ? ", for the requests that were served" : ""}`,
+    ],
+    ...label("not billed", plan.usage.untold),
+    ...label("table", describeUserTable(parameters)),
+    ...label("workload", inputNotes),
+    ...label(
+      "assumed",
+      plan.assumptions.map(({ text, flag }) => `${text} (${flag})`),
+    ),
+    ...caveats,
+    ...label("report", report === undefined ? [] : [report]),
+  ];
+  return [
+    "",
+    renderResources(plan, paint, width),
+    renderFields(lines, width),
+    `A plan does not check consistency. To see its worst moment, at ${formatLongTime(plan.worstMoment.at)}, message by message:\n${printable(worstMomentCommand)}\n`,
+  ].join("\n");
+}
+
+const label = (name: string, texts: readonly string[]): readonly Line[] =>
+  texts.map((text, index) => [index === 0 ? name : "", text]);
+
+const describeLimit = (limit: CapacityPlan["limits"][number]): string =>
+  `${limit.reason} from ${formatLongTime(limit.from)} to ${formatLongTime(limit.until)}: ${describeShortfall(limit)}`;
+
+/** Lists the keys that need at least half of a partition's throughput. */
+const describeHotKeys = ({ hotKeys }: CapacityPlan): readonly string[] =>
+  hotKeys
+    .filter(({ peak, limit }) => peak >= limit / 2)
+    .slice(0, 3)
+    .map(
+      ({ key, resource, direction, share, peak, limit }) =>
+        `${key} gets ${shareText(share)} of the ${direction}s of ${resource}: up to ${plainText(peak)} of a partition's ${plainText(limit)} ${getUnit(direction)}`,
+    );
+
+function describeStream({ stream }: CapacityPlan): readonly string[] {
+  if (stream === undefined) return [];
+  const { records, maxAge, expired, backlog } = stream;
+  const lost = expired >= 0.5 ? `; ${countText(expired)} expired unprocessed` : "";
+  return [
+    `${countText(records)} records, ${countText(backlog.at(-1) ?? 0)} unprocessed at the end; the oldest waited ${formatLongTime(maxAge)}${lost}`,
+  ];
+}
+
+const getUnit = (direction: "read" | "write"): string => (direction === "read" ? "RCU" : "WCU");
+
+function describeRange(from: number, to: number, format: (value: number) => string): string {
+  const [first, last] = [format(from), format(to)];
+  return first === last ? first : `${first} to ${last}`;
+}
+
+function renderResources({ resources, length }: CapacityPlan, paint: Paint, width: number): string {
+  const head = [
+    "",
+    "",
+    "requested",
+    "peak",
+    "consumed",
+    "capacity",
+    "throttle events",
+    "partitions",
+  ];
+  const perSecond = (units: number): string => plainText(units / (length / 1e6));
+  const rows = resources.flatMap((resource) =>
+    (["write", "read"] as const).map((direction, index) => {
+      const series = resource[direction];
+      const { start, end } = resource.partitions;
+      return [
+        index === 0 ? `${resource.kind === "gsi" ? "GSI" : "table"} ${resource.name}` : "",
+        getUnit(direction),
+        perSecond(series.requestedUnits),
+        plainText(series.peakRequested),
+        perSecond(series.consumedUnits),
+        describeCapacity(series),
+        countText(series.throttleEvents.reduce((sum, events) => sum + events, 0)),
+        index === 0 ? describeRange(start, end, countText) : "",
+      ];
+    }),
+  );
+  const cells = rows.map((row) => row.map((text) => ({ text })));
+  return table([head.map((text) => ({ text, paint: paint.dim })), ...cells], width);
+}
+
+function describeCapacity({ provisioned, ceiling }: CapacitySeries): string {
+  const values = provisioned ?? ceiling ?? [];
+  if (values.length === 0) return "–";
+  return describeRange(Math.min(...values), Math.max(...values), countText);
+}

@@ -1,0 +1,96 @@
+import { mkdirSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { Option } from "commander";
+import { formatPlanAnswer } from "../../../properties/capacity-answer.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
+import { type ExitCode, exitCode } from "../../exit-code.ts";
+import type { Io } from "../../io.ts";
+import {
+  maxCostOption,
+  maxThrottledOption,
+  missesTargets,
+} from "../../options/capacity-targets.ts";
+import { sdkOption } from "../../options/sdk-flag.ts";
+import { collect } from "../../options/settings.ts";
+import { withLoadFlags } from "../../options/workload/load-flags.ts";
+import { checkFolder, displayPath, withFolderWriteError } from "../../run-store/store.ts";
+import { replaceFile } from "../../run-store/write-file.ts";
+import { printableJson } from "../../terminal/printable.ts";
+import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
+import { UsageError } from "../../usage-error.ts";
+import {
+  formatPlanCommand,
+  formatWorstMomentCommand,
+  type PlanFlags,
+  readPlanRequest,
+  runPlan,
+} from "./plan-request.ts";
+import { renderAnswerLine, renderPlanSummary } from "./plan-summary.ts";
+
+/** `quorate plan`: simulates days or months of traffic as request counts. */
+export const planCommand: CommandFactory = (io, done) =>
+  withLoadFlags(
+    createCommand(io, "plan", "find out whether a table serves days of traffic, and what it costs")
+      .optionsGroup("Options:")
+      .option("--workload <file>", "CloudWatch metrics, a request log, or preset:<name>")
+      .option("--scale <x>", "multiply the file's request rate by x; default 1")
+      .addOption(maxThrottledOption())
+      .addOption(maxCostOption())
+      .option("--prices <file>", "a file with a Region's prices; default us-east-1")
+      .option("--set <name=value>", "change a setting; may be repeated", collect)
+      .addOption(sdkOption())
+      .option("--seed <n>", "the random seed; default 1")
+      .option("--out <file>", "write the page to this file; default store/plan/<instant>.html")
+      .addOption(new Option("--no-report", "do not write a page").conflicts("out"))
+      .option("--json", "print only one JSON document on standard output")
+      .option("--quiet", "print only the answer and any warnings")
+      .option("--no-color", "disable colors, like the NO_COLOR environment variable"),
+  )
+    .addHelpText(
+      "after",
+      formatExamples({
+        type: "npx quorate plan --wcu 100 --rate 120/s --writes 1 --quiet",
+        get: ["answer: No. …"],
+      }),
+    )
+    .action(async (flags: PlanFlags) => done(await planAndPrint(io, flags)));
+
+async function planAndPrint(io: Io, flags: PlanFlags): Promise<ExitCode> {
+  const page = flags.report ? choosePage(io, flags.out) : undefined;
+  const request = readPlanRequest(io, flags);
+  const plan = runPlan(request.options);
+  const answer = formatPlanAnswer(plan, request.targets);
+  const command = formatPlanCommand(request);
+  const worstMomentCommand = formatWorstMomentCommand(request, plan);
+  if (page !== undefined) {
+    const { renderPlanPage } = await import("./plan-page.ts");
+    const html = renderPlanPage(request, plan);
+    withFolderWriteError(io, dirname(page), () => {
+      mkdirSync(dirname(page), { recursive: true });
+      replaceFile(page, [html]);
+    });
+  }
+  const report = page === undefined ? undefined : displayPath(io, page);
+  const paint = createPaint(io.out, io, flags.color);
+  if (flags.json) {
+    const { inputNotes } = request;
+    const extras = { inputNotes, worstMomentCommand, command, report: report ?? null };
+    io.out.write(`${printableJson({ answer, ...plan, ...extras }, 2)}\n`);
+  } else {
+    const display = { paint, width: getOutputWidth(io.out), quiet: flags.quiet === true };
+    io.out.write(renderAnswerLine(answer, paint));
+    io.out.write(renderPlanSummary(request, plan, { ...display, report, worstMomentCommand }));
+  }
+  return missesTargets(request.targets, plan) ? exitCode.broken : exitCode.holds;
+}
+
+/** The folder is checked first, so that a plan is not computed in vain. */
+function choosePage(io: Io, out: string | undefined): string {
+  if (out !== undefined && !/\.html?$/i.test(out)) {
+    throw new UsageError(`invalid --out "${out}": expected a file name that ends in .html`);
+  }
+  const timestamp = io.now().toISOString().replaceAll(/[-:]/g, "");
+  const page = resolve(io.directory, out ?? join("store", "plan", `${timestamp}.html`));
+  checkFolder(io, dirname(page));
+  return page;
+}

@@ -1,0 +1,101 @@
+/** The answer of `run my-table`: whether the table serves the workload, and whether that can last. */
+
+import {
+  formatPlanAnswer,
+  formatRunAnswer,
+  type RunOutcome,
+} from "../../../properties/capacity-answer.ts";
+import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
+import type { Measures } from "../../../properties/property.ts";
+import type { RunCapacity, RunResult } from "../../../properties/result.ts";
+import { planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
+import { InputError } from "../../../scenarios/inputs/parsing.ts";
+import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { missesTargets } from "../../options/capacity-targets.ts";
+import { toDemand } from "../../options/scenario-options.ts";
+import { checkChanges } from "../../options/settings.ts";
+import { UsageError } from "../../usage-error.ts";
+import type { RunRequest } from "./run-request.ts";
+
+/** Returns undefined for a scenario that is not about the user's table. */
+export function answerCapacity(request: RunRequest, result: RunResult): RunCapacity | undefined {
+  const { scenario, asked, input, targets = {} } = request;
+  const measures = result.cases[0]?.measures;
+  if (!request.isAboutTable || measures === undefined) return undefined;
+  const length = checkChanges(scenario, asked.changes, input?.workload);
+  const run = summarizeOutcome(measures, length);
+  const plan = tryPlan(request, length);
+  if (run.requests === 0 && plan === undefined) return undefined;
+  const lasting = plan !== undefined && plan.length > length ? plan.throttledShare : 0;
+  const throttledShare = run.requests === 0 ? 0 : run.throttled / run.requests;
+  const worst = {
+    throttledShare: Math.max(throttledShare, lasting),
+    monthlyCost: plan?.monthlyCost,
+  };
+  return {
+    ...(run.requests === 0
+      ? formatPlanAnswer(plan!, targets)
+      : formatRunAnswer(run, plan, targets)),
+    throttledShare,
+    ...(plan && { monthlyCost: plan.monthlyCost }),
+    missesTargets: missesTargets(targets, worst),
+  };
+}
+
+/** The metrics named `refused…` and `unanswered…` count requests by the error of their last attempt. */
+function summarizeOutcome(measures: Measures, length: number): RunOutcome {
+  const requests = measures.requests?.value ?? 0;
+  const unserved = requests - Math.round(requests * (measures.requestsServed?.value ?? 1));
+  const reasons = Object.entries(measures)
+    .flatMap(([name, { value }]) => {
+      const [, reason] = /^(?:refused|unanswered)(?!ByIndex$)(.+)$/.exec(name) ?? [];
+      return reason === undefined || value === 0 ? [] : [{ reason, value }];
+    })
+    .sort((one, other) => other.value - one.value);
+  const isThrottling = ({ reason }: { reason: string }) =>
+    /^(Table|Index)(Read|Write)/.test(reason);
+  const throttled = reasons.filter(isThrottling).reduce((sum, { value }) => sum + value, 0);
+  return {
+    length,
+    requests,
+    throttled,
+    failed: unserved - throttled,
+    throttlingReason: reasons.find(isThrottling)?.reason,
+    failureReason: reasons.find((each) => !isThrottling(each))?.reason,
+  };
+}
+
+const oneDay = 86_400e6;
+
+/**
+ * Plans the run's workload. A constant rate is continued for a day, because burst capacity and
+ * queues hide an overload in a short run.
+ */
+function tryPlan(
+  { asked, input, prices, targets }: RunRequest,
+  length: number,
+): CapacityPlan | undefined {
+  const { load = {}, changes, seed } = asked;
+  const told = parseWorkloadFlags(load).load;
+  const [phase, ...laterPhases] = told.rate ?? [];
+  const isConstant = laterPhases.length === 0 && phase?.from === phase?.to;
+  const continued = {
+    ...load,
+    ...(isConstant && phase && { rate: load.rate!.split(":")[0]! }),
+    length: `${Math.max(isConstant ? oneDay : 0, length)}us`,
+  };
+  try {
+    return planCapacity({
+      ...toDemand(input ? load : continued, input?.workload),
+      changes,
+      seed,
+      ...(asked.table && { table: asked.table.described }),
+      ...(prices && { prices }),
+    });
+  } catch (error) {
+    if (!(error instanceof RangeError || error instanceof InputError)) throw error;
+    // The event simulation accepts options that the plan does not. The answer then has no cost.
+    if (targets?.maxCost === undefined) return undefined;
+    throw new UsageError(`--max-cost cannot be checked: ${error.message}`);
+  }
+}

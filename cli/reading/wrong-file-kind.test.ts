@@ -34,7 +34,7 @@ const files: readonly (readonly [name: string, text: string, said: RegExp])[] = 
   [
     "main.tf",
     'resource "aws_dynamodb_table" "orders" {\n  hash_key = "pk"\n}\n',
-    /Terraform source code \(HCL\): expected its plan, .* passed with --table/,
+    /Terraform source code \(HCL\): expected it to be passed with --table/,
   ],
   ["export.json", '{"Item":{"pk":{"S":"a"}}}\n{"Item":{"pk":{"S":"b"}}}\n', /a table export/],
   ["app.log", "2026-01-02 10:00:00,123 INFO [web] Store - PutItem key=a\n", /an application log/],

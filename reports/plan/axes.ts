@@ -67,5 +67,6 @@ export function listValueTicks(max: number, intervals: number): readonly Tick[] 
 function formatTickValue(value: number): string {
   if (value >= 1e9) return `${value / 1e9}B`;
   if (value >= 1e6) return `${value / 1e6}M`;
+  if (value >= 1e5) return `${value / 1e3}k`;
   return value < 1_000 ? String(value) : plainText(value);
 }

@@ -13,8 +13,8 @@ import { renderHtmlTable } from "../panels/table.ts";
 import { formatOffset } from "./axes.ts";
 import { drawStepChart, findMax, groupWindows, type Interval, sum } from "./step-chart.ts";
 
-/** About one point for every two pixels of a wide screen. */
-export const maxChartPoints = 500;
+/** A screen cannot show more points than this. */
+export const maxChartPoints = 1_500;
 export const maxTableRows = 48;
 
 const styles = {

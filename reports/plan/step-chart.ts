@@ -69,6 +69,7 @@ const headroom = 28;
 
 /** The horizontal resolution of paths. */
 const width = 1_000;
+const minPeakWidth = 2;
 
 export function drawStepChart(chart: StepChart): Markup {
   const { about, length, rows } = chart;
@@ -105,14 +106,16 @@ function drawRow(
     ...listTimeTicks(length).map(({ value }) => markup`M${x(value)} 0V${height}`),
   ];
   const paths = series.map(({ style, values }) => {
+    const isArea = style.includes("fill");
+    // An isolated peak of an area would be thinner than a pixel, so it is drawn a little wider.
     const steps = join(
-      values.map(
-        (value, at) =>
-          (value !== values[at + 1] || at === values.length - 1) &&
-          markup`V${y(value)}H${x(intervals[at]!.until)}`,
-      ),
+      values.map((value, at) => {
+        const next = values[at + 1];
+        const extra = isArea && next === 0 && !values[at - 1] ? minPeakWidth : 0;
+        return value !== next && markup`V${y(value)}H${x(intervals[at]!.until) + extra}`;
+      }),
     );
-    return style.includes("fill")
+    return isArea
       ? markup`<path class="${style}" d="M0 ${height}${steps}V${height}z"/>`
       : markup`<path class="${style}" d="M0 ${y(values[0] ?? 0)}${steps}"/>`;
   });

@@ -1,0 +1,84 @@
+import test from "ava";
+import { planCapacity } from "../../scenarios/capacity/plan/plan.ts";
+import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
+import { formatOffset, listTimeTicks, listValueTicks } from "./axes.ts";
+import { renderPlan } from "./page.ts";
+import { findMax, groupWindows } from "./step-chart.ts";
+
+const command = "npx quorate plan";
+const hostile = `<img src="x.png" onerror="alert(1)">${"Long".repeat(20)}`;
+
+const createThrottledPlan = () =>
+  planCapacity({
+    table: { name: hostile },
+    load: {
+      wcu: "100",
+      rcu: "100",
+      rate: "300/s",
+      writes: "0.5",
+      length: "1h",
+      function: "batch=1000",
+    },
+  });
+
+test("time ticks use one natural unit, from seconds to a month", (t) => {
+  const texts = (seconds: number) => listTimeTicks(seconds * 1e6).map(({ text }) => text);
+  t.deepEqual(texts(10), ["0", "2 s", "4 s", "6 s", "8 s", "10 s"]);
+  t.deepEqual(texts(3_600).slice(-2), ["50 min", "60 min"]);
+  t.deepEqual(texts(86_400).slice(-2), ["20 h", "24 h"]);
+  t.deepEqual(texts(31 * 86_400).slice(-2), ["25 d", "30 d"]);
+  t.is(formatOffset(90_060e6).replaceAll("\u00a0", " "), "1 d 1 h 1 min");
+  t.deepEqual(
+    listValueTicks(0.25, 5).map(({ text }) => text),
+    ["0", "0.05", "0.1", "0.15", "0.2", "0.25"],
+  );
+});
+
+test("grouping the windows of a month keeps a one-minute peak", (t) => {
+  const values = Array.from({ length: 43_200 }, (_, at) => (at === 43_199 ? 9 : 1));
+  const intervals = groupWindows({ length: 43_200 * 60e6, window: 60e6 }, values.length, 500);
+  t.true(intervals.length <= 500);
+  t.is(findMax(intervals.at(-1)!.slice(values)), 9);
+});
+
+test("the page uses CloudWatch's names, and has no check mark beside throttling", (t) => {
+  const plan = createThrottledPlan();
+  const page = renderPlan(plan, { command });
+  for (const name of [
+    "ConsumedWriteCapacityUnits",
+    "ProvisionedReadCapacityUnits",
+    "WriteThrottleEvents per",
+  ]) {
+    t.true(page.includes(name), name);
+  }
+  t.deepEqual(
+    [...page.matchAll(/<section id="([\w-]+)"/g)].map(([, id]) => id),
+    ["capacity", "hot-keys", "stream", "bill", "alternatives", "assumptions"],
+  );
+  t.notRegex(page, /✔|NaN|undefined/);
+  const tolerated = renderPlan(plan, { command, targets: { maxThrottled: 1 } });
+  t.regex(tolerated, /<title>Yes/);
+  t.notRegex(tolerated, /✔/);
+  const served = renderPlan(planCapacity({ load: { rate: "10/s", length: "1min" } }), { command });
+  t.regex(served, /✔/);
+  t.notRegex(served, /Provisioned\w+CapacityUnits/);
+});
+
+test("the page is accessible, makes no requests and shows user text as text [needs chromium]", async (t) => {
+  const browser = await openBrowser(t);
+  const alternatives = [{ what: hostile, flags: hostile, throttledShare: 0, monthlyCost: 1 }];
+  const text = renderPlan(createThrottledPlan(), {
+    command: hostile,
+    alternatives,
+    notes: [hostile],
+  });
+  const looks = [{ colorScheme: "dark" }, { viewport: { width: 390, height: 844 } }] as const;
+  for (const look of looks) {
+    const { page, errors, requests } = await openPage(t, browser, text, look);
+    t.deepEqual(await findAccessibilityViolations(page), []);
+    t.deepEqual({ errors, requests }, { errors: [], requests: [] });
+    t.is(await page.locator("img").count(), 0);
+    t.true((await page.locator("h1").textContent())?.includes(hostile));
+    t.is(await page.evaluate("document.documentElement.scrollWidth - innerWidth"), 0);
+  }
+});

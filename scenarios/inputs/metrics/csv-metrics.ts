@@ -4,6 +4,7 @@
  * the row, such as "Label", "Statistic" or "Period".
  */
 
+import { counted } from "../../../sim/parts/counted.ts";
 import { matchColumns } from "../request-log/columns.ts";
 import { readTableRows, splitIntoCells, type TableRow } from "../request-log/csv-cells.ts";
 import { hasValue } from "../request-log/log-entry.ts";
@@ -64,7 +65,7 @@ export function readCsvMetrics(text: string): SeriesFile {
   const tooWide = data.find(({ cells }) => cells.slice(labels.length).some((cell) => cell !== ""));
   if (tooWide !== undefined) {
     throw new RangeError(
-      `in line ${tooWide.line}, expected ${labels.length} columns, as in the header, got ${tooWide.cells.length}`,
+      `in line ${tooWide.line}, expected ${counted(labels.length, "column")}, as in the header, got ${tooWide.cells.length}`,
     );
   }
   const times = parseTimes(data, data.map(getTimeText), separator);

@@ -69,7 +69,7 @@ test("each GSI gets its own capacity, and an index without queries keeps its RCU
   t.regex(notes.join(), /No index queries were given for full, keys \(--index\)/);
 });
 
-test("auto scaling is tuned for a daily cycle, and every result can be reproduced", (t) => {
+test("auto scaling is tuned for a daily cycle, and every result can be reproduced [long]", (t) => {
   const load = { rate: "50/s:8h,50..1000/s:4h,1000..50/s:4h,50/s:8h", writes: "1" };
   let plans = 0;
   const advice = adviseOnCapacity({ load, onTrial: () => (plans += 1) });

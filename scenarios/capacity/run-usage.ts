@@ -19,8 +19,8 @@ export interface TableRun {
   readonly workloads: readonly Workload[];
   readonly operations: readonly Operation[];
   readonly usage: Usage;
-  /** The usage that `planCapacity` computes for the same table and workload. */
-  readonly planned: Usage;
+  /** The usage that `planCapacity` computes for the same table and workload, if it can. */
+  readonly planned: Usage | undefined;
 }
 
 export function completeRunUsage(run: TableRun): Usage {
@@ -33,7 +33,7 @@ export function completeRunUsage(run: TableRun): Usage {
   );
   const storedBytes = usage.storedBytes + lsiBytes * (usage.regions ?? 1);
   const unsized = indexes.filter((index) => bytes > 0 && index.bytes === undefined);
-  const { storageGrowth } = planned;
+  const storageGrowth = planned?.storageGrowth;
   return {
     ...usage,
     units: computeExpectedUnits(run),
@@ -42,6 +42,7 @@ export function completeRunUsage(run: TableRun): Usage {
     ...(tableClass && { tableClass }),
     streamReader: "lambda",
     untold: [
+      ...(planned === undefined ? ["the growth of storage"] : []),
       ...(unsized.length === 0 ? [] : ["the index storage that existed before the run"]),
       ...(hasUnscannedBytes(table, workloads)
         ? [`the cost of scanning the ${bytesText(bytes)} that existed before the run`]
@@ -74,6 +75,7 @@ function computeExpectedUnits({
     drawn.set(kind, (drawn.get(kind) ?? 0) + 1);
   }
   if ([...expected].some(([kind, count]) => count > 0 && !drawn.has(kind))) {
+    if (planned === undefined) return usage.units;
     return planned.units.map((line) => ({
       ...line,
       units: usage.units.find(({ what, of }) => what === line.what && of === line.of)?.units ?? 0,

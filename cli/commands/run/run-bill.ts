@@ -1,18 +1,18 @@
 /** Computes the bill of a run. For `my-table`, a capacity plan adds what the run is too short to show. */
 
-import type { Bills, RegionalPrices } from "../../../properties/bills.ts";
+import type { Bills, RegionalPrices, Usage } from "../../../properties/bills.ts";
 import { computeBills, defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import { bytesText } from "../../../properties/number-text.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
 import { type PlanOptions, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import { completeRunUsage, hasUnscannedBytes } from "../../../scenarios/capacity/run-usage.ts";
 import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
+import { InputError } from "../../../scenarios/inputs/parsing.ts";
 import { applyTableOverrides } from "../../../scenarios/inputs/workload/table-overrides.ts";
 import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";
 import type { MetricsInput, WorkloadInput } from "../../options/workload-input.ts";
 import type { RunParameters } from "../../run-store/replay-command.ts";
-import { withUsageErrors } from "../../usage-error.ts";
 import type { RunRequest } from "./run-request.ts";
 
 export function billRun(request: RunRequest, cases: readonly CaseRecording[]): Bills {
@@ -25,11 +25,21 @@ export function billRun(request: RunRequest, cases: readonly CaseRecording[]): B
     // A workload file has its own length, and --for can end a workload before its phases do.
     const length = (input ?? asked.for) === undefined ? { length: `${usage.length}us` } : {};
     const load = { ...length, ...options.load };
-    const planned = withUsageErrors(() => planCapacity({ ...options, load })).usage;
+    const planned = planUsage({ ...options, load });
     const run = { table: resolveTable(asked), workloads: listWorkloads(request), operations };
     return { ...recording, usage: completeRunUsage({ ...run, usage, planned }) };
   });
   return computeBills(completed, prices);
+}
+
+/** Returns undefined for a run that a plan cannot model, such as one with older admission control. */
+function planUsage(options: PlanOptions): Usage | undefined {
+  try {
+    return planCapacity(options).usage;
+  } catch (error) {
+    if (error instanceof RangeError || error instanceof InputError) return undefined;
+    throw error;
+  }
 }
 
 interface PlannedRun {

@@ -125,6 +125,24 @@ test("Standard-IA is recommended only if storage dominates the bill", (t) => {
   t.false(adviseOnCapacity({ load }).cures.some(({ flags }) => "tableClass" in flags));
 });
 
+test("a workload above the table quota gets advice that names the quota", (t) => {
+  const load = { writes: "1", keys: "1M", length: "10min" };
+  const { cures, notes } = adviseOnCapacity({ load: { ...load, rate: "60000/s" } });
+  t.false(cures.some(({ meetsTarget }) => meetsTarget));
+  t.regex(notes.join(), /Provisioned mode was not searched.*quota.*AWS can raise/);
+  const below = adviseOnCapacity({ load: { ...load, rate: "30000/s" } });
+  t.is(named(below, "fixed capacity at the table quota").flags.wcu, "40000");
+});
+
+test("a shortage of the table does not hide one of a GSI from the search [long]", (t) => {
+  const capacity = { mode: "on-demand" } as const;
+  const table = { indexes: [gsi("a", { capacity }), gsi("b", { capacity })] };
+  const load = { rate: "100..5000/s:3h,5000..100/s:3h", requests: "put=3,query=7", index: "a" };
+  const advice = adviseOnCapacity({ table, load });
+  t.like(advice.cures[0], { what: "tuned auto scaling", meetsTarget: true });
+  t.true(named(advice, "lowest fixed").meetsTarget);
+});
+
 test("a quick search plans a few alternatives, with the cheapest first", (t) => {
   let plans = 0;
   const load = { wcu: "100", rate: "120/s", length: "1h", writes: "1" };

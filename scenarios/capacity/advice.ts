@@ -84,7 +84,9 @@ export interface AdviceOptions {
 export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
   const { maxThrottled = defaultMaxThrottled, onTrial, ...planOptions } = options;
   const current = planCapacity(planOptions);
-  const tried = searchCapacity(planOptions, { maxThrottled, onTrial, current });
+  const skipped: string[] = [];
+  const onSkipped = (sentence: string): void => void skipped.push(sentence);
+  const tried = searchCapacity(planOptions, { maxThrottled, onTrial, onSkipped, current });
   const summarize = (plan: CapacityPlan): TrialOutcome => ({
     requests: Math.round(plan.requests),
     served: Math.round(plan.requests) - Math.round(plan.throttledRequests),
@@ -126,6 +128,7 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
     notes: [
       ...current.assumptions.map(({ text, flag }) => `${text.replace(/\.$/, "")} (${flag}).`),
       ...current.caveats,
+      ...skipped,
       ...listNotes(current, tried),
     ],
   };
@@ -160,6 +163,8 @@ function listNotes(
     table!.read.requestedUnits === 0 &&
       `The workload does not read the table, so --rcu ${unchanged}.`,
     table!.write.requestedUnits === 0 && `The workload has no writes, so --wcu ${unchanged}.`,
+    tried.some(({ plan }) => plan.limits.some(({ kind }) => kind === "quota")) &&
+      "The workload exceeds the table's throughput quota, which AWS can raise on request (--set tableQuota=).",
     length < hour &&
       "The workload is shorter than an hour, so burst capacity can hide throttling and auto scaling has little time to react (--length).",
     sets(/warm/i) && "The one-time charge for raising warm throughput is not included.",

@@ -46,7 +46,7 @@ export function searchOnDemand(runner: TrialRunner): OnDemandResult {
     }
   };
   tryWarming();
-  for (const headroom of runner.isGenerated ? [1.25, 2.5, 10] : []) {
+  for (const headroom of runner.isGenerated ? [1.25, 2.5, 5, 10] : []) {
     const shards = runner.meetsTarget(best) ? undefined : shardHotKeys(runner, demand, headroom);
     if (shards === undefined) break;
     const trial = tryChanges(warming, shards);

@@ -1,10 +1,11 @@
 /**
  * Finds the cheapest provisioned capacity that meets the throttling target. The reads and the
- * writes of the table and of each GSI are separate dimensions that barely affect one another, so
- * each plan advances a bisection of all of them at once.
+ * writes of the table and of each GSI are separate dimensions, and each plan advances a bisection
+ * of all of them at once.
  */
 
 import type { CapacityPlan, CapacitySeries } from "../../properties/capacity-plan.ts";
+import { configure } from "../../sim/systems/dynamodb/config.ts";
 import type { DescribedCapacity, DescribedScaling } from "../engine/described-table.ts";
 import { type Change, combineChanges, type Trial, type TrialRunner } from "./trials.ts";
 
@@ -40,6 +41,7 @@ const defaultTarget = 0.7;
 /** A bisection stops when its bounds are this close, as a fraction. */
 const precision = { fixed: 0.02, scaling: 0.15 };
 
+/** @throws RangeError if the workload needs more capacity than a quota allows */
 export function searchProvisioned(
   runner: TrialRunner,
   options: ProvisionedOptions,
@@ -53,8 +55,14 @@ export function searchProvisioned(
   const choose = (capacity: (dimension: Dimension, at: number) => DescribedScaling): Capacities =>
     dimensions.map((dimension, at) => dimension.kept ?? capacity(dimension, at));
 
-  const generous = choose(({ peak }) => fixed(peak / defaultTarget));
-  const withHeadroom = "fixed capacity with the peak at 70 % utilization";
+  // Headroom stops at the default quota, unless the peak itself needs a higher one.
+  const { tableQuota } = configure();
+  const isCapped = ({ peak }: Dimension): boolean =>
+    peak <= tableQuota && peak / defaultTarget > tableQuota;
+  const generous = choose((one) => fixed(isCapped(one) ? tableQuota : one.peak / defaultTarget));
+  const withHeadroom = dimensions.some(isCapped)
+    ? "fixed capacity at the table quota"
+    : "fixed capacity with the peak at 70 % utilization";
   let safe = run(withHeadroom, generous);
   if (!runner.meetsTarget(safe) && options.warming !== undefined) {
     extra = extra === undefined ? options.warming : combineChanges(options.warming, extra);
@@ -162,7 +170,8 @@ function tuneAutoScaling(
 
 /**
  * Returns whether each dimension stays within its part of the throttling target. The parts are
- * proportional to demand.
+ * proportional to demand. All write dimensions share one result, because a write needs capacity in
+ * each of them, and the first one that throttles hides a shortage in the others.
  */
 function checkDimensions(
   { dimensions, safe, target }: Search,
@@ -170,11 +179,10 @@ function checkDimensions(
 ): readonly boolean[] {
   const spare = Math.max(0, target * plan.requests - safe.throttledRequests);
   const demand = sum(dimensions.map(({ mean }) => mean));
-  return dimensions.map(
-    (dimension) =>
-      countThrottled(plan, dimension) <=
-      countThrottled(safe, dimension) + (spare * dimension.mean) / demand,
-  );
+  const excess = (dimension: Dimension): number =>
+    countThrottled(plan, dimension) - countThrottled(safe, dimension) - (spare * dimension.mean) / demand;
+  const writeExcess = sum(dimensions.filter(({ direction }) => direction === "write").map(excess));
+  return dimensions.map((one) => (one.direction === "write" ? writeExcess : excess(one)) <= 0);
 }
 
 /** Attributes the requests that failed to a dimension, by its share of the throttled attempts. */

@@ -23,6 +23,8 @@ export interface SearchOptions extends Omit<TrialOptions, "maxThrottled"> {
   readonly maxThrottled?: number | undefined;
   /** Plans only about five obvious alternatives, without tuning them. */
   readonly quick?: boolean;
+  /** Called with a sentence if a quota rules out part of the search. */
+  readonly onSkipped?: (sentence: string) => void;
 }
 
 export interface TriedConfiguration extends Change {
@@ -42,7 +44,7 @@ export interface TriedConfiguration extends Change {
  */
 export function searchCapacity(
   options: PlanOptions,
-  { maxThrottled = defaultMaxThrottled, quick = false, ...rest }: SearchOptions = {},
+  { maxThrottled = defaultMaxThrottled, quick = false, onSkipped, ...rest }: SearchOptions = {},
 ): readonly TriedConfiguration[] {
   if (!(maxThrottled >= 0 && maxThrottled <= 1)) {
     throw new RangeError(`invalid maxThrottled ${maxThrottled}: expected a fraction from 0 to 1`);
@@ -51,10 +53,13 @@ export function searchCapacity(
   const { current } = runner;
   const { trials: onDemand, warming, sharding } = searchOnDemand(runner);
   const demand = onDemand.at(-1)!.plan;
-  const trials = [
-    ...onDemand,
-    ...searchProvisioned(runner, { demand, warming, sharding, isQuick: quick }),
-  ];
+  const trials = [...onDemand];
+  try {
+    trials.push(...searchProvisioned(runner, { demand, warming, sharding, isQuick: quick }));
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    onSkipped?.(`Provisioned mode was not searched, because ${error.message}.`);
+  }
   const maximum = raiseMaximum(runner, demand);
   if (maximum !== undefined) trials.push(runner.run(maximum));
   const compare = compareTrials(runner);

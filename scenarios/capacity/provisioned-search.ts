@@ -180,7 +180,9 @@ function checkDimensions(
   const spare = Math.max(0, target * plan.requests - safe.throttledRequests);
   const demand = sum(dimensions.map(({ mean }) => mean));
   const excess = (dimension: Dimension): number =>
-    countThrottled(plan, dimension) - countThrottled(safe, dimension) - (spare * dimension.mean) / demand;
+    countThrottled(plan, dimension) -
+    countThrottled(safe, dimension) -
+    (spare * dimension.mean) / demand;
   const writeExcess = sum(dimensions.filter(({ direction }) => direction === "write").map(excess));
   return dimensions.map((one) => (one.direction === "write" ? writeExcess : excess(one)) <= 0);
 }

@@ -1,13 +1,12 @@
 /** Renders the result of `quorate plan` as a single HTML file that opens from disk. */
 
-import type { RegionalPrices } from "../../properties/bills.ts";
+import type { Bills } from "../../properties/bills.ts";
 import {
   type CapacityTargets,
   formatPlanAnswer,
   isThrottled,
 } from "../../properties/capacity-answer.ts";
 import type { CapacityPlan } from "../../properties/capacity-plan.ts";
-import { computeBills } from "../../properties/dynamodb/billing/monthly-bill.ts";
 import { dollarText, plainText, shareText } from "../../properties/number-text.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";
@@ -32,8 +31,8 @@ export interface PlanPageOptions {
   /** The `run` command that shows the worst moment in full detail. */
   readonly worstMomentCommand?: string | undefined;
   readonly targets?: CapacityTargets | undefined;
-  /** The prices of the plan. With them, the bill names its Region, dates and free tier. */
-  readonly prices?: RegionalPrices | undefined;
+  /** The Region, price dates and free tier that are named under the bill. */
+  readonly pricing?: Omit<Bills, "cases"> | undefined;
   readonly alternatives?: readonly PlanAlternative[] | undefined;
   /** Sentences about the parts of the input files that were ignored or assumed. */
   readonly notes?: readonly string[] | undefined;
@@ -54,7 +53,7 @@ export function renderPlan(plan: CapacityPlan, options: PlanPageOptions): string
 <h1>Can ${plan.table} handle this workload, and what does it cost?</h1>
 <div class="verdict ${tone}">${badge}<p class="answer">${sentence.replace(/^(?:Yes|No)\. /, "")}</p></div>
 ${renderCommand(options.command, "reproduces this plan")}</header>
-${renderCapacityPanel(plan)}${renderHotKeys(plan)}${plan.stream && renderStreamPanel(plan, plan.stream)}${renderBill(plan, options.prices)}${renderAlternatives(plan, options)}${renderAssumptions(plan, options)}
+${renderCapacityPanel(plan)}${renderHotKeys(plan)}${plan.stream && renderStreamPanel(plan, plan.stream)}${renderBill(plan, options.pricing)}${renderAlternatives(plan, options)}${renderAssumptions(plan, options)}
 <footer>The plan counts requests per partition and time step. It does not check consistency or measure latency. The same version, seed and options reproduce this page.</footer></div>`;
   return renderPlainPage(`${word}: capacity plan for ${plan.table}`, content).markup;
 }
@@ -95,17 +94,14 @@ function renderHotKeys({ hotKeys }: CapacityPlan): Markup {
 
 function renderBill(
   { table, bill, usage }: CapacityPlan,
-  prices?: RegionalPrices,
+  pricing: PlanPageOptions["pricing"],
 ): Markup | undefined {
   const { throttled, attempts, untold } = usage;
   const own = { case: table, ...bill, throttled, attempts, untold };
-  if (prices === undefined) {
+  if (pricing === undefined) {
     return markup`<section id="bill"><h2>The bill</h2>${renderBillTable(own)}</section>`;
   }
-  return renderBillSection({
-    ...computeBills([{ result: { name: table }, usage }], prices),
-    cases: [own],
-  });
+  return renderBillSection({ ...pricing, cases: [own] });
 }
 
 function renderAlternatives(plan: CapacityPlan, { alternatives = [] }: PlanPageOptions): Markup {

@@ -1,7 +1,7 @@
 /** Builds the page of a plan. It is a separate module, so that `--no-report` does not load it. */
 
 import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
-import { defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import { computeBills, defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import { renderPlan } from "../../../reports/plan/page.ts";
 import { formatPlanCommand, formatWorstMomentCommand, type PlanRequest } from "./plan-request.ts";
 
@@ -11,7 +11,10 @@ export function renderPlanPage(request: PlanRequest, plan: CapacityPlan): string
     command: formatPlanCommand(request),
     worstMomentCommand: formatWorstMomentCommand(request, plan),
     targets,
-    prices: options.prices ?? defaultPrices,
+    pricing: computeBills(
+      [{ result: { name: plan.table }, usage: plan.usage }],
+      options.prices ?? defaultPrices,
+    ),
     notes: [...(options.table?.notes ?? []), ...inputNotes],
   });
 }

@@ -33,8 +33,8 @@ export function formatPlanAnswer(
   plan: CapacityPlan,
   targets: CapacityTargets = {},
 ): CapacityAnswer {
-  const { requests, throttledShare, length, limits } = plan;
-  const [limit] = limits;
+  const { requests, throttledShare, length } = plan;
+  const limit = findFirstLimit(plan);
   const total = `${countOf(Math.round(requests), "request")} in ${formatLongTime(length)}`;
   let outcome = `The table serves all ${total}.`;
   if (isThrottled(plan, 0)) {
@@ -43,7 +43,7 @@ export function formatPlanAnswer(
     outcome += ` Some need a retry, ${describeLimit(limit)}.`;
   }
   const isServed = !isThrottled(plan, targets.maxThrottled ?? 0);
-  return conclude(isServed, [outcome], plan, targets);
+  return conclude(isServed, [outcome, ...describeMainLimit(plan)], plan, targets);
 }
 
 /**
@@ -57,7 +57,7 @@ export function formatRunAnswer(
 ): CapacityAnswer {
   const { requests, throttled, failed, throttlingReason, failureReason } = run;
   const { maxThrottled = 0 } = targets;
-  const limit = plan?.limits[0];
+  const limit = plan && findFirstLimit(plan);
   const isExplained = limit !== undefined && limit.from <= run.length;
   const ofAll = `of ${countOf(requests, "request")}`;
   const sentences: string[] = [];
@@ -71,10 +71,13 @@ export function formatRunAnswer(
   const continued = plan !== undefined && plan.length > run.length ? plan : undefined;
   if (continued !== undefined && isThrottled(continued, 0)) {
     const share = `${shareText(continued.throttledShare)} of requests are throttled in ${formatLongTime(continued.length)}`;
+    const isLasting = continued.limits.some(({ until }) => until >= 0.99 * continued.length);
+    const opening = isLasting ? "This load cannot last:" : "If the load continues,";
     sentences.push(
       throttled > 0 && isExplained
         ? `If the load continues, ${share}.`
-        : `This load cannot last: ${share}${limit ? `, ${describeLimit(limit)}` : ""}.`,
+        : `${opening} ${share}${limit ? `, ${describeLimit(limit)}` : ""}.`,
+      ...describeMainLimit(continued),
     );
   }
   const isServed =
@@ -82,6 +85,16 @@ export function formatRunAnswer(
     throttled <= maxThrottled * requests &&
     !(continued !== undefined && isThrottled(continued, maxThrottled));
   return conclude(isServed, sentences, plan, targets);
+}
+
+const findFirstLimit = ({ limits }: CapacityPlan): ReachedLimit | undefined =>
+  limits.toSorted((one, other) => one.from - other.from)[0];
+
+/** Names the limit that throttles the most, if another one is reached first. */
+function describeMainLimit(plan: CapacityPlan): readonly string[] {
+  const [main] = plan.limits;
+  if (main === undefined || main === findFirstLimit(plan)) return [];
+  return [`The main limit is reached ${formatStart(main.from)}: ${describeShortfall(main)}.`];
 }
 
 /** The model counts fractions of requests, so less than half of one is none. */
@@ -121,7 +134,7 @@ export function describeShortfall(reached: ReachedLimit): string {
     case "provisioned":
       return `${name} ${needs} and has ${limit} provisioned`;
     case "partition":
-      return `${key === undefined ? "one partition" : `the partition of key ${key}`} in ${name} ${needs}, and a partition serves ${limit}`;
+      return `${key === undefined ? "one partition" : `the partition that holds ${key}`} in ${name} ${needs}, and a partition serves ${limit}`;
     case "previous-peak":
       return `${name} ${needs}, and its warm throughput is ${limit}`;
     case "maximum":

@@ -114,3 +114,11 @@ test("a table with auto scaling is in service, unless --start says new", async (
   t.deepEqual([inService.isYes, inService.monthlyCost.toFixed(2)], [true, "25.15"]);
   t.true((await answer("--start", "new")).throttledShare > 0.3);
 });
+
+test("throttling starts with the first limit, even if a later one throttles more", async (t) => {
+  const line = "plan --rate 6000/s --writes 1 --keys 100k --length 2h --json --no-report";
+  const { answer, limits } = JSON.parse((await createCli(t).run(line)).out);
+  // The four partitions of a new table serve 4,000 writes per second, whatever its burst capacity.
+  t.is(limits[0].kind, "previous-peak");
+  t.regex(answer.sentence, /starting (at once|after [\d.]+\ss): one partition .* The main limit/);
+});

@@ -5,10 +5,6 @@ import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { countPartitionsNeeded } from "../../../sim/systems/dynamodb/admission/adaptive-share.ts";
 import type { TableRates } from "../../../sim/systems/dynamodb/admission/messages.ts";
-import {
-  computeTargetCapacity,
-  type ScalingPolicy,
-} from "../../../sim/systems/dynamodb/auto-scaling/target-tracking.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import {
   type Decreases,
@@ -16,6 +12,7 @@ import {
   recordDecrease,
 } from "../../../sim/systems/dynamodb/control-plane/decreases.ts";
 import { findExceededQuota } from "../../../sim/systems/dynamodb/control-plane/quotas.ts";
+import { type Alarm, createAlarm, evaluateAlarm, measurePeriod } from "./alarms.ts";
 import { splitEvenly } from "./partitions.ts";
 import { drawSplitTime, type Resource } from "./resource.ts";
 import { setOnDemand, setProvisioned, type Throughput } from "./throughput.ts";
@@ -33,8 +30,9 @@ export interface CapacityControl {
   /** The number of periods that have been measured, and evaluated by the alarms. */
   measured: number;
   evaluated: number;
-  raisedAt: number;
-  loweredAt: number;
+  /** When the cooldowns and the daily limit on decreases allow the next change, in µs. */
+  nextIncrease: number;
+  nextDecrease: number;
   decreases: Decreases | undefined;
   /** The number of even partitions that the capacity has needed, and when they are ready. */
   partitions: number;
@@ -43,36 +41,26 @@ export interface CapacityControl {
   next: number;
 }
 
-interface Alarm {
-  readonly policy: ScalingPolicy;
-  readonly throughput: Throughput;
-  /** The consumed units at the end of the last period. */
-  total: number;
-  /** The consumed units per second in the periods that are not evaluated yet, and in recent ones. */
-  readonly delayed: number[];
-  readonly used: number[];
-}
-
 export function createCapacityControl(
   resource: Resource,
   planned: readonly CapacityChange[],
 ): CapacityControl {
   const { capacity } = resource.spec;
-  const createAlarm = (throughput: Throughput): Alarm | undefined => {
+  const watch = (throughput: Throughput): Alarm | undefined => {
     const policy =
       capacity.mode === "provisioned" ? capacity.scaling?.[throughput.direction] : undefined;
-    return policy && { policy, throughput, total: 0, delayed: [], used: [] };
+    return policy && createAlarm(policy, throughput);
   };
   return {
     resource,
     pending: [...planned],
     applied: [],
-    read: createAlarm(resource.read),
-    write: createAlarm(resource.write),
+    read: watch(resource.read),
+    write: watch(resource.write),
     measured: 0,
     evaluated: 0,
-    raisedAt: -never,
-    loweredAt: -never,
+    nextIncrease: 0,
+    nextDecrease: 0,
     decreases: undefined,
     partitions: resource.initialPartitions,
     splitAt: never,
@@ -94,8 +82,8 @@ export function advanceControl(
   if (control.read !== undefined || control.write !== undefined) {
     if (at >= (control.measured + 1) * scalingPeriod) {
       control.measured += 1;
-      measure(control.read, scalingPeriod);
-      measure(control.write, scalingPeriod);
+      if (control.read) measurePeriod(control.read, scalingPeriod);
+      if (control.write) measurePeriod(control.write, scalingPeriod);
     }
     if (at >= (control.evaluated + 1) * scalingPeriod + alarmDelay) {
       control.evaluated += 1;
@@ -116,62 +104,54 @@ export function advanceControl(
   control.next = Math.min(next, control.pending[0]?.at ?? never, control.splitAt) / 1e6;
 }
 
-function measure(alarm: Alarm | undefined, period: number): void {
-  if (alarm === undefined) return;
-  const { consumed } = alarm.throughput;
-  // Rounding keeps a constant rate from crossing a threshold that it only touches.
-  alarm.delayed.push(Math.round(((consumed - alarm.total) * 1e10) / period) / 1e4);
-  alarm.total = consumed;
-}
-
+/** Reads and writes have separate policies, so a decrease that must wait delays no increase. */
 function evaluateAlarms(
   control: CapacityControl,
   all: readonly CapacityControl[],
   at: number,
   config: Config,
 ): void {
-  const { resource, pending } = control;
+  const { resource, pending, evaluated } = control;
   const isUpdating = pending.length > 0 && pending[0]!.at - config.tableUpdate <= at;
   const isIdle = !isUpdating && resource.write.growth === undefined;
-  const read =
-    computeDesiredCapacity(control, control.read, isIdle, at, config) ?? resource.read.rate;
-  const write =
-    computeDesiredCapacity(control, control.write, isIdle, at, config) ?? resource.write.rate;
+  const mayIncrease = isIdle && at >= control.nextIncrease;
+  const mayDecrease = isIdle && at >= control.nextDecrease;
+  const read = control.read
+    ? evaluateAlarm(control.read, evaluated, mayIncrease, mayDecrease, config)
+    : resource.read.rate;
+  const write = control.write
+    ? evaluateAlarm(control.write, evaluated, mayIncrease, mayDecrease, config)
+    : resource.write.rate;
   if (read === resource.read.rate && write === resource.write.rate) return;
-  const isDecrease = read < resource.read.rate || write < resource.write.rate;
-  if (isDecrease && at < getNextDecreaseTime(control.decreases, at as Duration)) return;
+  requestChange(control, all, { version: 0, read, write, partitions: 0 }, at, config);
+}
+
+function requestChange(
+  control: CapacityControl,
+  all: readonly CapacityControl[],
+  rates: TableRates,
+  at: number,
+  config: Config,
+): void {
+  const { resource } = control;
   const specs = all.map((each) => each.resource.spec);
   const getRates = (spec: unknown) => {
     const other = all.find((each) => each.resource.spec === spec)!.resource;
     return other.write.growth ? undefined : { read: other.read.rate, write: other.write.rate };
   };
-  if (findExceededQuota(resource.spec, { read, write }, specs, getRates, config)) return;
-  if (isDecrease) control.decreases = recordDecrease(control.decreases, at as Duration);
+  if (findExceededQuota(resource.spec, rates, specs, getRates, config)) return;
   const effectiveAt = at + config.tableUpdate;
-  if (read > resource.read.rate || write > resource.write.rate) control.raisedAt = effectiveAt;
-  else control.loweredAt = effectiveAt;
-  const rates: TableRates = { version: 0, read, write, partitions: 0 };
-  pending.unshift({ table: resource.spec.name, at: effectiveAt, rates });
-}
-
-function computeDesiredCapacity(
-  { raisedAt, loweredAt }: CapacityControl,
-  alarm: Alarm | undefined,
-  isIdle: boolean,
-  at: number,
-  config: Config,
-): number | undefined {
-  if (alarm === undefined) return undefined;
-  const { used, throughput, policy } = alarm;
-  used.push(alarm.delayed.shift()!);
-  if (used.length > Math.max(config.scaleInAfter, config.scaleOutAfter)) used.shift();
-  if (!isIdle) return undefined;
-  const rate = computeTargetCapacity(used, throughput.rate, policy, config);
-  const isCoolingDown =
-    rate > throughput.rate
-      ? at - raisedAt < config.scaleOutCooldown
-      : at - loweredAt < config.scaleInCooldown;
-  return isCoolingDown ? undefined : rate;
+  if (rates.read > resource.read.rate || rates.write > resource.write.rate) {
+    control.nextIncrease = effectiveAt + config.scaleOutCooldown;
+  }
+  if (rates.read < resource.read.rate || rates.write < resource.write.rate) {
+    control.decreases = recordDecrease(control.decreases, at as Duration);
+    control.nextDecrease = Math.max(
+      effectiveAt + config.scaleInCooldown,
+      getNextDecreaseTime(control.decreases, at as Duration),
+    );
+  }
+  control.pending.unshift({ table: resource.spec.name, at: effectiveAt, rates });
 }
 
 function applyChange(

@@ -6,8 +6,19 @@ import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
 import { usesCounters } from "../../../sim/client/workload/transactions.ts";
 import { computeMaxItemSize } from "../../../sim/client/workload/value-size.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
-import { buildIndexModels, computeBilledBytes, computeGsiKeys } from "./index-entries.ts";
-import { computeKeyShares, divideClasses, type KeyShares, scaleShares } from "./key-shares.ts";
+import {
+  buildIndexModels,
+  computeBilledBytes,
+  computeGsiKeys,
+  validateItemSize,
+} from "./index-entries.ts";
+import {
+  computeCollisionChance,
+  computeKeyShares,
+  divideClasses,
+  type KeyShares,
+  scaleShares,
+} from "./key-shares.ts";
 import type { PlanInput } from "./options.ts";
 import { computeGeneratedPopulation, computePopulation, preload } from "./population.ts";
 import {
@@ -27,6 +38,7 @@ export function buildGeneratedTraffic(input: PlanInput): Traffic {
   const counts = countRequests(workload);
   const itemBytes = computeMaxItemSize(input.isPreset ? { ...workload, attributes: [] } : workload);
   const indexes = buildIndexModels(table, workload);
+  if (counts.write > 0) validateItemSize(indexes, itemBytes);
   const queried = indexes.find(({ index }) => index.name === overrides.index);
   const isGsiQueried = queried?.index.kind === "global";
   const { spaces, others } = listKeySpaces(workload, counts);
@@ -101,6 +113,7 @@ export function buildGeneratedTraffic(input: PlanInput): Traffic {
         timeline,
         planned: costsAfter(outcome.writes / 2),
         preloaded: computeCosts(model, stored(outcome.writes / 2)),
+        itemCollisions: isGenerated ? 0 : computeCollisionChance(tableKeys.classes) / sorts,
         hottestItemShare: (tableKeys.classes[0]?.share ?? 0) / sorts,
       }),
   };

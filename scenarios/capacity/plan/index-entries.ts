@@ -4,7 +4,7 @@ import { type AttributeChoice, drawAttributes } from "../../../sim/client/worklo
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import type { LocalTime } from "../../../sim/kernel/time.ts";
 import { indexWriteUnits } from "../../../sim/parts/capacity-units.ts";
-import { storedBytes } from "../../../sim/parts/item-size.ts";
+import { itemSizeLimit, storedBytes } from "../../../sim/parts/item-size.ts";
 import type { DescribedIndex, DescribedTable } from "../../engine/described-table.ts";
 import { buildTableSpec } from "../../inputs/tables/dynamodb-table.ts";
 import {
@@ -83,6 +83,16 @@ export function addIndexWrites(
     costs.indexUnits[position]! += count * coverage * units;
     costs.indexEntries[position]! += count * coverage * (2 * moved + (inPlace > 0 ? 1 - moved : 0));
   }
+}
+
+/** @throws RangeError if DynamoDB would reject every write of such an item */
+export function validateItemSize(indexes: readonly IndexModel[], itemBytes: number): void {
+  const lsis = indexes.filter(({ index }) => index.kind === "local");
+  const total = itemBytes + sumBy(lsis, ({ entryBytes }) => entryBytes(itemBytes));
+  if (total <= itemSizeLimit) return;
+  throw new RangeError(
+    `an item and its LSI entries have ${total} bytes, so DynamoDB rejects every write: expected at most ${itemSizeLimit} (400 KB) together`,
+  );
 }
 
 /** Returns the billed size of an item and its index entries. */

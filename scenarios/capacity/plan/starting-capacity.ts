@@ -1,8 +1,8 @@
 /** The capacity with which a table meets the start of a workload. */
 
 import { admissionSettings } from "../../../sim/systems/dynamodb/admission/settings.ts";
-import { computeTargetCapacity } from "../../../sim/systems/dynamodb/auto-scaling/target-tracking.ts";
 import type { DescribedCapacity, DescribedTable } from "../../engine/described-table.ts";
+import { computeSustainedCapacity } from "./alarms.ts";
 import { buildGeneratedTraffic } from "./generated-traffic.ts";
 import { buildLogTraffic } from "./log-traffic.ts";
 import { type PlanDemand, type PlanInput, resolveInput } from "./options.ts";
@@ -74,8 +74,7 @@ function scaleCapacity(capacity: DescribedCapacity, used: ByDirection): Describe
     const policy = capacity.scaling?.[direction];
     if (policy === undefined) return {};
     const current = Math.min(policy.most, Math.max(policy.least, capacity[direction] ?? 0));
-    const atOnce = { scaleOutAfter: 1, scaleInAfter: 1 };
-    const units = computeTargetCapacity([used[direction]], current, policy, atOnce);
+    const units = computeSustainedCapacity(used[direction], current, policy);
     // The control plane rejects an increase beyond the table quota.
     return {
       [direction]: Math.min(units, Math.max(current, admissionSettings.tableQuota.default)),

@@ -1,7 +1,9 @@
 /** Request rates over time. Within the plan, times are in seconds and rates are per second. */
 
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
+import { itemSizeLimit } from "../../../sim/parts/item-size.ts";
 import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
+import { inferItemSize } from "../../inputs/metrics/metrics-as-log.ts";
 import { type Consumption, inferPeriod, type Metrics } from "../../inputs/metrics/metrics-file.ts";
 
 /** Consecutive segments with constant rates. */
@@ -41,16 +43,10 @@ export function buildRateTimeline(
 }
 
 /** Infers the item size from the write request counts, or else from the table's size. */
-export function inferMetricsItemBytes({ write }: Metrics, table: DescribedTable): number {
-  let [units, requests] = [0, 0];
-  for (const point of write) {
-    if (!point.requests) continue;
-    units += point.units;
-    requests += point.requests;
-  }
-  if (requests === 0) return averageItemBytes(table) ?? 1_024;
-  return Math.min(400, Math.max(1, Math.round(units / requests))) * 1_024;
-}
+export const inferMetricsItemBytes = (metrics: Metrics, table: DescribedTable): number =>
+  metrics.write.some(({ requests }) => requests)
+    ? Math.min(itemSizeLimit, inferItemSize(metrics))
+    : (averageItemBytes(table) ?? inferItemSize({ read: [], write: [] }));
 
 /** The metrics as rates, with zeros for missing data points. */
 interface MetricRates {

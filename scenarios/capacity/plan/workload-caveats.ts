@@ -14,6 +14,8 @@ interface WorkloadFacts {
   /** The costs if only the items that the event simulation preloads exist at the start. */
   readonly preloaded: Costs;
   readonly hottestItemShare: number;
+  /** The probability that two requests go to the same item. */
+  readonly itemCollisions: number;
 }
 
 /** About how long a write transaction holds its items, in seconds. */
@@ -22,7 +24,7 @@ const transactionTime = 0.01;
 export function listWorkloadCaveats(
   { table, workload, config }: PlanInput,
   { isThrottled, isPartitionThrottled }: TrafficOutcome,
-  { model, timeline, planned, preloaded, hottestItemShare }: WorkloadFacts,
+  { model, timeline, planned, preloaded, hottestItemShare, itemCollisions }: WorkloadFacts,
 ): readonly string[] {
   const { counts, scannedBytes, isGenerated } = model;
   const { mix, keys } = workload;
@@ -58,6 +60,14 @@ export function listWorkloadCaveats(
     [
       transactions > 0 && isThrottled,
       "The plan throttles a transaction as a whole. In practice its items are admitted separately, so a throttled transaction can still consume units.",
+    ],
+    [
+      // This is the standard error of the index's share of the writes.
+      counts.write > 0 &&
+        model.indexes.some(
+          ({ coverage }) => Math.sqrt((itemCollisions * (1 - coverage)) / coverage) > 0.01,
+        ),
+      "The plan gives a sparse index its average share of the writes. The actual share depends on whether the most popular items are in the index.",
     ],
     [
       counts.getForUpdate > 0 && isThrottled,

@@ -40,6 +40,8 @@ const requestBudget = 10_000;
 
 const formatNumber = (value: number): string => String(Number(value.toPrecision(4)));
 
+const formatShare = (share: number): string => String(Number(share.toFixed(4)));
+
 export function describeWorstMoment(state: PlanState, flags: WorkloadFlagValues): WorstMoment {
   const { input, context } = state;
   const moment = state.worst!;
@@ -125,10 +127,10 @@ function describeRequests({ input, traffic }: PlanState, { requests }: Moment): 
     ((hottest?.read ?? 0) * read + (hottest?.write ?? 0) * write) / (read + write || 1);
   const logKeys = input.log?.arrivals.log.keyNames.length;
   return {
-    writes: (write / (read + write || 1)).toFixed(4),
+    writes: formatShare(write / (read + write || 1)),
     itemBytes: `${traffic.itemBytes}B`,
     ...(traffic.strongShare >= 0.5 && { reads: "strong" }),
-    ...(logKeys !== undefined && { keys: `hot:${hotShare.toFixed(4)}:${logKeys}` }),
+    ...(logKeys !== undefined && { keys: `hot:${formatShare(hotShare)}:${logKeys}` }),
     ...(input.isPreset &&
       "exponent" in keys && { keys: `${keys.kind}:${keys.exponent}:${keys.keys}` }),
   };

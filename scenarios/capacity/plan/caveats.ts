@@ -26,6 +26,9 @@ const rejectionReasons: Readonly<Record<string, string>> = {
   "account-quota": "it exceeds the account quota",
 };
 
+/** In a token bucket for fewer requests than this, chance matters as much as the rate. */
+const fewRequests = 15;
+
 export function listCaveats(state: PlanState, length: number): readonly string[] {
   const { input, traffic, context, resources, writes, stream } = state;
   const { table, client, config, changes } = input;
@@ -47,8 +50,12 @@ export function listCaveats(state: PlanState, length: number): readonly string[]
       "The plan does not model adaptive retry mode, in which clients delay requests instead of having them throttled.",
     ],
     [
-      isPartitionThrottled && lastSplit > 0.1 * length,
+      isPartitionThrottled && lastSplit > 0.1 * length && config.splitAtMost > config.splitAtLeast,
       "Throttling depends on when hot partitions split, which takes a random time. Other seeds give other results.",
+    ],
+    [
+      limits.some(({ kind, limit, cost }) => kind === "partition" && limit < fewRequests * cost),
+      "A partition admits only a few of these requests per second, so random arrivals cause more throttling and later splits than shown.",
     ],
     [
       backloggedGsi !== undefined &&

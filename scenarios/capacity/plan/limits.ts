@@ -21,6 +21,8 @@ export interface Bottleneck {
 
 interface LimitRecord extends Omit<ReachedLimit, "until" | "throttledAttempts"> {
   readonly throughput: Throughput;
+  /** The units per request. */
+  readonly cost: number;
   until: number;
   throttledAttempts: number;
 }
@@ -72,6 +74,7 @@ function createRecord(
   const buffered = fresh > capacity ? Math.max(0, capacity - sustained) / (fresh - sustained) : 0;
   return {
     throughput,
+    cost,
     reason: throttle(limit, { direction, resource: resource.spec.name }).reason,
     resource: resource.name,
     resourceKind: resource.index === -1 ? "table" : "gsi",
@@ -92,7 +95,7 @@ export const roundRate = (value: number): number => Math.round(value * 1e6) / 1e
 /** Lists the limits that throttled at least one attempt, with the most throttling first. */
 export const listReachedLimits = (log: LimitLog): readonly ReachedLimit[] =>
   log
-    .map(({ throughput: _, ...limit }) => ({
+    .map(({ throughput: _, cost: _cost, ...limit }) => ({
       ...limit,
       throttledAttempts: Math.ceil(limit.throttledAttempts - 1e-3),
     }))

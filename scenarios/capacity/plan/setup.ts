@@ -19,9 +19,8 @@ import { createResource, type Resource } from "./resource.ts";
 import { createRetryQueue, createRetryQuota } from "./retries.ts";
 import { createRecorder, type SeriesRecorder } from "./series.ts";
 import { createStreamState, type StreamState } from "./stream-backlog.ts";
-import { sumBy } from "./timeline.ts";
+import { type ByDirection, sumBy } from "./timeline.ts";
 import { type Costs, createCosts, type Traffic } from "./traffic.ts";
-import type { Moment } from "./worst-moment.ts";
 
 export interface PlanState {
   readonly input: PlanInput;
@@ -43,6 +42,20 @@ export interface PlanState {
   /** The `--update-table` changes that DynamoDB would reject, with the reason. */
   readonly rejectedUpdates: readonly { readonly at: number; readonly refused: string }[];
   worst: Moment | undefined;
+}
+
+export interface Moment {
+  readonly at: number;
+  /** Any throttling ranks above any utilization. */
+  readonly severity: number;
+  readonly isThrottled: boolean;
+  /** The highest ratio of demand to a limit. */
+  readonly utilization: number;
+  /** Requests per second. */
+  readonly requests: ByDirection;
+  readonly isOnDemand: boolean;
+  /** The units per second that the table and each GSI can serve. */
+  readonly capacities: readonly ByDirection[];
 }
 
 export function createPlanState(input: PlanInput, traffic: Traffic, seed: number): PlanState {

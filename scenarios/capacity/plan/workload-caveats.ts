@@ -59,7 +59,7 @@ export function listWorkloadCaveats(
     ],
     [
       transactions > 0 && isThrottled,
-      "The plan throttles a transaction as a whole. In practice its items are admitted separately, so a throttled transaction can still consume units.",
+      "The plan throttles a transaction as a whole. In practice its items are admitted separately, so a throttled transaction can still consume units, and more are throttled than shown.",
     ],
     [
       // This is the standard error of the index's share of the writes.

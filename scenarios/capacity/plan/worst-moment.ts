@@ -4,22 +4,8 @@ import type { WorstMoment } from "../../../properties/capacity-plan.ts";
 import { initialOnDemandPeaks } from "../../../sim/systems/dynamodb/partitions.ts";
 import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
 import { countRequests } from "./request-costs.ts";
-import type { PlanState } from "./setup.ts";
+import type { Moment, PlanState } from "./setup.ts";
 import { type ByDirection, toMicroseconds } from "./timeline.ts";
-
-export interface Moment {
-  readonly at: number;
-  /** Any throttling ranks above any utilization. */
-  readonly severity: number;
-  readonly isThrottled: boolean;
-  /** The highest ratio of demand to a limit. */
-  readonly utilization: number;
-  /** Requests per second. */
-  readonly requests: ByDirection;
-  readonly isOnDemand: boolean;
-  /** The units per second that the table and each GSI can serve. */
-  readonly capacities: readonly ByDirection[];
-}
 
 export const captureMoment = (
   { context, resources }: PlanState,

@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
@@ -66,4 +66,14 @@ test("a metrics file is planned for its own length, with the given target", asyn
   t.deepEqual([length, maxThrottled], [600 * 60_000_000, 0.01]);
   t.regex(cures[0]!.replay, /^npx quorate plan --workload metrics\.json /);
   t.is((await type("advise", "--max-throttled", "lots")).code, 254);
+});
+
+test("the page of a plan lists alternatives with their flags", async (t) => {
+  const { type, directory } = createTestCli(t).with({ scenarios });
+  await type("plan", ...load, "--out", "planned");
+  const [page] = readdirSync(join(directory, "planned")).filter((name) => name.endsWith(".html"));
+  t.regex(
+    readFileSync(join(directory, "planned", page!), "utf8"),
+    /on-demand mode[\s\S]+--on-demand/,
+  );
 });

@@ -42,6 +42,7 @@ for (const page of [
   "command-line",
   "my-table",
   "plan",
+  "advise",
   "comparison",
   "schedules",
   "animations",

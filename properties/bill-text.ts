@@ -69,7 +69,7 @@ export function describeBillCapacity(bill: CaseBill): readonly string[] {
     ...(freeCapacity === undefined
       ? []
       : [
-          `The free tier's ${freeCapacityUnits} WCU and ${freeCapacityUnits} RCU per Region are not deducted. Unless other tables use them, they lower the provisioned cost by ${dollarText(freeCapacity)}.`,
+          `The free tier's ${freeCapacityUnits} WCU and ${freeCapacityUnits} RCU per Region are not deducted. Unless other tables use them, they lower the provisioned cost by ${dollarText(Math.round(freeCapacity * 100 + 1e-6) / 100)}.`,
         ]),
     ...(tableClass === undefined
       ? []

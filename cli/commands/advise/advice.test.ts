@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
@@ -70,10 +70,6 @@ test("a metrics file is planned for its own length, with the given target", asyn
 
 test("the page of a plan lists alternatives with their flags", async (t) => {
   const { type, directory } = createTestCli(t).with({ scenarios });
-  await type("plan", ...load, "--out", "planned");
-  const [page] = readdirSync(join(directory, "planned")).filter((name) => name.endsWith(".html"));
-  t.regex(
-    readFileSync(join(directory, "planned", page!), "utf8"),
-    /on-demand mode[\s\S]+--on-demand/,
-  );
+  await type("plan", ...load, "--out", "plan.html");
+  t.regex(readFileSync(join(directory, "plan.html"), "utf8"), /on-demand mode[\s\S]+--on-demand/);
 });

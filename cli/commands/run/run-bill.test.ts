@@ -98,10 +98,7 @@ test("existing data that scans do not read is reported, also with --quiet [long]
 
 test("the free provisioned capacity is named with its value", async (t) => {
   const out = await run(t, "--wcu 80 --rate 5/s --length 2s --bill --quiet");
-  t.regex(
-    out.replaceAll(/\s+/g, " "),
-    /25 WCU and 25 RCU per Region are not deducted.*\$14\.2[34]/,
-  );
+  t.regex(out.replaceAll(/\s+/g, " "), /25 WCU and 25 RCU per Region are not deducted.*\$14\.24/);
 });
 
 test("Standard-IA storage has its own price and no free tier", async (t) => {

@@ -34,6 +34,7 @@ export function listCaveats(state: PlanState, length: number): readonly string[]
   const { table, client, config, changes } = input;
   const { limits } = context;
   const isThrottled = limits.length > 0;
+  const isWriteThrottled = limits.some(({ direction }) => direction === "write");
   const isPartitionThrottled = limits.some(({ kind }) => kind === "partition");
   const unmodeled = Object.keys(changes).filter((name) => !modeledSettings.has(name));
   const lastSplit = Math.max(...resources.map(({ lastSplit = -1 }) => lastSplit));
@@ -63,7 +64,7 @@ export function listCaveats(state: PlanState, length: number): readonly string[]
       `The GSI ${backloggedGsi?.name} is behind at the end of the workload. If the workload continued, it could throttle the table's writes.`,
     ],
     [
-      table.everywhere === true && limits.some(({ direction }) => direction === "write"),
+      table.everywhere === true && isWriteThrottled,
       "The plan throttles the writes of all Regions alike. In practice replicated writes are delayed instead, so clients see less throttling at first.",
     ],
     [
@@ -93,6 +94,11 @@ export function listCaveats(state: PlanState, length: number): readonly string[]
       ({ at, refused }) =>
         `DynamoDB rejects the update at ${at / 1e6} s, because ${rejectionReasons[refused]}.`,
     ),
-    ...traffic.listCaveats({ writes: writes.served, isThrottled, isPartitionThrottled }),
+    ...traffic.listCaveats({
+      writes: writes.served,
+      isThrottled,
+      isWriteThrottled,
+      isPartitionThrottled,
+    }),
   ];
 }

@@ -112,8 +112,12 @@ export function compareModels(drawn: DrawnCase): Comparison {
   };
   // The bill is taken from the units consumed, which the plan's rates have been matched to.
   const units = events.usage.units.map(({ expected: _, ...line }) => line);
-  const { month } = priceUsage({ ...events.usage, units }, defaultPrices.list);
-  const isFixed = plan.mode === "provisioned" && !drawn.load.wcu?.includes("..");
+  // With generated sort keys, the table starts empty and keeps growing as it did in the run.
+  const growth = /time|random/.test(drawn.load.sortKeys ?? "") && {
+    storageGrowth: { start: 0, perSecond: (events.usage.storedBytes * 1e6) / events.usage.length },
+  };
+  const { month } = priceUsage({ ...events.usage, units, ...growth }, defaultPrices.list);
+  const isScaled = drawn.load.wcu?.includes("..") === true;
   const costNoise = Math.max(unitNoise("read"), unitNoise("write"));
   return {
     caveats: plan.caveats,
@@ -130,7 +134,8 @@ export function compareModels(drawn: DrawnCase): Comparison {
         "cost",
         plan.mode === "on-demand" ? month.onDemand : month.provisioned,
         plan.monthlyCost,
-        isFixed ? 0 : plan.mode === "on-demand" ? costNoise : computeScalingNoise(drawn, requests),
+        (isScaled ? computeScalingNoise(drawn, requests) : 0) +
+          (plan.mode === "on-demand" || growth ? costNoise : 0),
       ),
       {
         metric: "throttled share",

@@ -1,10 +1,15 @@
 /** The size and write cost of an item's index entries, and how they spread over a GSI's keys. */
 
-import { type AttributeChoice, drawAttributes } from "../../../sim/client/workload/attributes.ts";
+import {
+  type AttributeChoice,
+  drawInitialAttributes,
+} from "../../../sim/client/workload/attributes.ts";
+import { keyName } from "../../../sim/client/workload/keys.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
-import type { LocalTime } from "../../../sim/kernel/time.ts";
 import { indexWriteUnits } from "../../../sim/parts/capacity-units.ts";
 import { itemSizeLimit, storedBytes } from "../../../sim/parts/item-size.ts";
+import { itemKey } from "../../../sim/parts/primary-key.ts";
+import { projectIndexEntry } from "../../../sim/systems/dynamodb/index-propagation/entries.ts";
 import type { DescribedIndex, DescribedTable } from "../../engine/described-table.ts";
 import { buildTableSpec } from "../../inputs/tables/dynamodb-table.ts";
 import {
@@ -25,8 +30,8 @@ export interface IndexModel {
   readonly moves: number;
 }
 
-/** The size of the keys in an entry, as for the keys that workloads generate. */
-const keyBytes = 24;
+/** Stands for a workload's keys where only their size matters. */
+const typicalKey = keyName(100);
 
 const listKeyNames = (...keys: (string | undefined)[]): readonly string[] =>
   keys.flatMap((key) => key?.split("+") ?? []);
@@ -36,17 +41,20 @@ export function buildIndexModels(
   { attributes = [] }: DrawnWorkload,
 ): readonly IndexModel[] {
   const { indexes: specs = [] } = buildTableSpec(table);
+  const sort = table.sortKey === undefined ? undefined : 1;
+  const typicalAttributes = drawInitialAttributes({ key: typicalKey }, attributes);
   return table.indexes.map((index, position) => {
-    const { projection = "all" } = specs[position]!;
+    const { coverage: _, ...spec } = specs[position]!;
+    const image = { value: 0, bytes: 0, extras: { attributes: typicalAttributes } };
+    const projectedBytes = projectIndexEntry(spec, itemKey(typicalKey, sort), image)?.bytes ?? 0;
     const names = listKeyNames(index.partitionKey, index.sortKey);
     const stays = attributes
       .filter(({ name, stays }) => names.includes(name) && !stays)
       .reduce((chance, each) => chance * computeCollisionChance(describeValues(each).classes), 1);
-    const projected = typeof projection === "string" ? 0 : projection.bytes;
     return {
       index,
       coverage: index.coverage ?? 1,
-      entryBytes: (itemBytes) => (projection === "all" ? itemBytes : keyBytes + projected),
+      entryBytes: (itemBytes) => (index.projection === "all" ? itemBytes : projectedBytes),
       moves: 1 - stays,
     };
   });
@@ -163,7 +171,7 @@ export function computeGsiKeys(
   for (const { name: key, write } of traced) {
     for (let sort = 0; sort < keys.sorts; sort += 1) {
       const item = { key, ...(table.sortKey && { sort }), ...(tableName && { table: tableName }) };
-      const drawn = drawAttributes(item, choices, () => 0, 0 as LocalTime);
+      const drawn = drawInitialAttributes(item, choices);
       const name = names.map((each) => drawn[each] ?? sort).join("\t");
       const entry = byName.get(name) ?? {
         name,

@@ -25,6 +25,7 @@ export interface Traffic {
 export interface TrafficOutcome {
   readonly writes: number;
   readonly isThrottled: boolean;
+  readonly isWriteThrottled: boolean;
   readonly isPartitionThrottled: boolean;
 }
 

@@ -4,6 +4,7 @@ import type { Usage, UsedUnits } from "../../../properties/bills.ts";
 import { computeBilledCapacity } from "../../../properties/dynamodb/billing/capacity.ts";
 import { countOtherBilledRegions } from "../../../sim/systems/dynamodb/global-tables/regions.ts";
 import { buildTableSpec } from "../../inputs/tables/dynamodb-table.ts";
+import type { CapacityControl } from "./capacity-changes.ts";
 import { roundRate } from "./limits.ts";
 import type { PlanState } from "./setup.ts";
 import { sumBy, toMicroseconds } from "./timeline.ts";
@@ -74,21 +75,23 @@ function listUsedUnits({ totals, input }: PlanState, regions: number): readonly 
 
 /** Every Region has the first one's write capacity. A Region without clients needs no reads. */
 function computeCapacity(
-  { resources, controls, input: { table } }: PlanState,
+  { controls, input: { table } }: PlanState,
   busiest: Usage["busiest"],
   length: number,
   regions: number,
 ): Usage["capacity"] {
-  const first = computeBilledCapacity(
-    new Map(resources.map(({ spec }) => [spec.name, spec])),
-    new Map(busiest.map((each) => [each.of, each])),
-    { changes: controls.flatMap(({ applied }) => applied), length: toMicroseconds(length) },
-  );
-  const idleReads = sumBy(resources, ({ spec: { capacity } }) =>
-    capacity.mode === "provisioned" ? (capacity.scaling?.read?.least ?? capacity.read) : 1,
-  );
-  const sharesReads = table.everywhere || (table.strong !== undefined && first.basis !== "needed");
-  const read = first.read + (regions - 1) * (sharesReads ? first.read : idleReads);
+  const bill = (billed: readonly CapacityControl[], hasReads: boolean) =>
+    computeBilledCapacity(
+      new Map(billed.map(({ resource: { spec } }) => [spec.name, spec])),
+      new Map(busiest.map((each) => [each.of, { ...each, read: hasReads ? each.read : 0 }])),
+      { changes: billed.flatMap(({ applied }) => applied), length: toMicroseconds(length) },
+    );
+  const first = bill(controls, true);
+  const otherReads = (control: CapacityControl): number =>
+    table.everywhere
+      ? bill([control], true).read
+      : (control.read?.policy.least ?? bill([control], false).read);
+  const read = first.read + (regions === 1 ? 0 : (regions - 1) * sumBy(controls, otherReads));
   return { ...first, read: roundRate(read), write: roundRate(first.write * regions) };
 }
 

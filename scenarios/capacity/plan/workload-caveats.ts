@@ -22,8 +22,8 @@ interface WorkloadFacts {
 const transactionTime = 0.01;
 
 export function listWorkloadCaveats(
-  { table, workload, config }: PlanInput,
-  { isThrottled, isPartitionThrottled }: TrafficOutcome,
+  { table, workload, config, overrides }: PlanInput,
+  { isThrottled, isWriteThrottled, isPartitionThrottled }: TrafficOutcome,
   { model, timeline, planned, preloaded, hottestItemShare, itemCollisions }: WorkloadFacts,
 ): readonly string[] {
   const { counts, scannedBytes, isGenerated } = model;
@@ -68,6 +68,14 @@ export function listWorkloadCaveats(
           ({ coverage }) => Math.sqrt((itemCollisions * (1 - coverage)) / coverage) > 0.01,
         ),
       "The plan gives a sparse index its average share of the writes. The actual share depends on whether the most popular items are in the index.",
+    ],
+    [
+      isWriteThrottled && counts.delete > 0 && counts.delete < counts.write && planned.write > 1,
+      "The plan throttles all writes alike. In practice a delete is admitted at the minimum cost, so it is throttled less often than a large put.",
+    ],
+    [
+      isPartitionThrottled && overrides.items !== undefined && counts.read > 0,
+      "The plan fills the table as if all keys were throttled alike. With a hot partition, the other keys get their items sooner, so reads cost more than shown.",
     ],
     [
       counts.getForUpdate > 0 && isThrottled,

@@ -71,5 +71,5 @@ test("a metrics file is planned for its own length, with the given target", asyn
 test("the page of a plan lists alternatives with their flags", async (t) => {
   const { type, directory } = createTestCli(t).with({ scenarios });
   await type("plan", ...load, "--out", "plan.html");
-  t.regex(readFileSync(join(directory, "plan.html"), "utf8"), /on-demand mode[\s\S]+--on-demand/);
+  t.regex(readFileSync(join(directory, "plan.html"), "utf8"), /On-demand mode[\s\S]+--on-demand/);
 });

@@ -59,6 +59,14 @@ export function listCaveats(state: PlanState, length: number): readonly string[]
       "A partition admits only a few of these requests per second, so random arrivals cause more throttling and later splits than shown.",
     ],
     [
+      hasAutoScaling(table) &&
+        state.controls.some(({ applied }) => applied.length > 0) &&
+        limits.some(
+          ({ limit, cost }) => (limit * config.scalingPeriod) / 1e6 < 2 * fewRequests * cost,
+        ),
+      "Auto scaling sees only a few requests per period, so chance decides when and how far it scales.",
+    ],
+    [
       backloggedGsi !== undefined &&
         !limits.some(({ resource }) => resource === backloggedGsi.name),
       `The GSI ${backloggedGsi?.name} is behind at the end of the workload. If the workload continued, it could throttle the table's writes.`,

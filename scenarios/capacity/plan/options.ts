@@ -77,6 +77,17 @@ const defaultTable: DescribedTable = {
 
 const day = 86_400_000_000 as Duration;
 
+/** With a value of 0, nothing would be served, or partitions would split without end. */
+const positiveSettings = [
+  "partitionReadLimit",
+  "partitionWriteLimit",
+  "peakRead",
+  "peakWrite",
+  "tableQuota",
+  "splitThreshold",
+  "splitSize",
+] as const;
+
 /** The flags that describe what CloudWatch metrics leave open. */
 const metricsFlags = "keys itemBytes shards sortKeys attributes reads clients".split(" ");
 
@@ -109,6 +120,8 @@ export function resolveInput(
       `a plan models only admission=gac, which DynamoDB uses today: use "quorate run my-table" for admission=${config.admission}`,
     );
   }
+  const zero = positiveSettings.find((name) => config[name] === 0);
+  if (zero !== undefined) throw new RangeError(`a plan needs the setting ${zero} to be above 0`);
   // `with` checks the table against the quotas in the settings.
   const system = scenario.cases[0]!.system.with(systemChanges);
   const { attributes } = generated;

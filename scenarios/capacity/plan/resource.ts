@@ -80,7 +80,9 @@ export function loadPartitions(
   let demand = 0;
   let capacity = 0;
   let count = 0;
-  for (; count < sorted.length; count += 1) {
+  // Once these partitions can serve more than the whole table or GSI, the others do not matter.
+  const enough = throughput.tokens + throughput.rate * step;
+  for (; count < sorted.length && capacity <= enough; count += 1) {
     const { read, write, spent } = sorted[count]!;
     const requested = units * (isRead ? read : write);
     const hasRetries = count < throttledPartitions;

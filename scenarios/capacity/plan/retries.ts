@@ -53,8 +53,8 @@ export function createRetryQueue(client: ClientSettings, attempts: number): Retr
     const [min, max] = computeBackoffRange(client, "throttling", retry);
     return (min + max) / 2e6;
   });
-  // Three stages have the variance of a uniform delay.
-  const stages = client.throttlingJitter === "full" ? 3 : 12;
+  // Three stages have the variance of a full jitter. A fixed delay can only be approached.
+  const stages = { full: 3, half: 24, none: 48 }[client.throttlingJitter];
   return {
     delays,
     stages,

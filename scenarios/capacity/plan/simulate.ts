@@ -225,10 +225,7 @@ function finishRetries(state: PlanState, clock: Clock, length: number): void {
   const quiet = { ...state, stream: undefined };
   for (let now = length; isWaiting(); now += context.step) {
     context.now = now;
-    context.step = Math.min(
-      findNextEvent(state, now) - now,
-      Math.max(0.05, (now - length) * stepGrowth),
-    );
+    context.step = Math.min(findNextEvent(state, now) - now, Math.max(0.05, (now - length) / 256));
     advance(quiet, clock, 0, 0, 1, 1);
   }
 }

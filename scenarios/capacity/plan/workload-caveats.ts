@@ -70,6 +70,10 @@ export function listWorkloadCaveats(
       "The plan gives a sparse index its average share of the writes. The actual share depends on whether the most popular items are in the index.",
     ],
     [
+      isGenerated && isWriteThrottled && counts.get > 0 && planned.read > 0.5,
+      "The plan assumes that every read finds its item. With generated keys, reads of items whose insert was throttled cost less.",
+    ],
+    [
       isWriteThrottled && counts.delete > 0 && counts.delete < counts.write && planned.write > 1,
       "The plan throttles all writes alike. In practice a delete is admitted at the minimum cost, so it is throttled less often than a large put.",
     ],

@@ -1,8 +1,15 @@
 import test from "ava";
 import type { DescribedIndex, DescribedTable } from "../engine/described-table.ts";
-import { adviseOnCapacity, type CapacityAdvice } from "./advice.ts";
+import {
+  type AdviceOptions,
+  adviseOnCapacity as adviseWithLatency,
+  type CapacityAdvice,
+} from "./advice.ts";
 import { planCapacity } from "./plan/plan.ts";
 import { searchCapacity } from "./search.ts";
+
+const adviseOnCapacity = (options: AdviceOptions) =>
+  adviseWithLatency({ skipsLatency: true, ...options });
 
 const named = ({ cures, others }: CapacityAdvice, what: string) =>
   [...cures, ...others].find((fix) => fix.what.startsWith(what))!;
@@ -156,4 +163,18 @@ test("a quick search plans a few alternatives, with the cheapest first", (t) => 
   t.throws(() => searchCapacity({ load }, { maxThrottled: 5 }), {
     message: /fraction from 0 to 1/,
   });
+});
+
+test("each outcome has the latency of its worst moment", (t) => {
+  const { asItIs, cures } = adviseWithLatency({
+    load: { wcu: "2", rate: "8/s", writes: "1", keys: "10" },
+  });
+  t.true(asItIs.waited! > 100, "throttled requests wait for a retry");
+  t.true(cures.find(({ flags }) => "onDemand" in flags)!.waited! < 20);
+});
+
+test("static admission, which a plan does not model, is simulated [long]", (t) => {
+  const load = { wcu: "40", rate: "30/s", writes: "1", keys: "1", stored: "40GB" };
+  t.is(adviseOnCapacity({ load }).asItIs.throttledShare, 0);
+  t.true(adviseOnCapacity({ load, changes: { admission: "static" } }).asItIs.throttledShare > 0.3);
 });

@@ -9,12 +9,16 @@ import type { WorkloadFlagValues } from "../inputs/workload/workload-flag-parser
 import { planCapacity } from "./plan/plan.ts";
 import { defaultMaxThrottled, searchCapacity, type TriedConfiguration } from "./search.ts";
 import { toCacheKey } from "./trials.ts";
+import { runWorstMoment } from "./worst-moment-run.ts";
 
 /** The result of planning the workload with one table configuration. */
 export interface TrialOutcome {
   readonly requests: number;
   readonly served: number;
-  /** Always undefined, because a plan has no latencies. `run my-table` measures them. */
+  /**
+   * The p99 latency in ms, including retries, in a short event simulation of the worst moment.
+   * Undefined if no request was served, or with `skipsLatency`.
+   */
   readonly waited: number | undefined;
   /** The monthly cost in dollars, in the table's capacity mode. */
   readonly month: number | undefined;
@@ -72,6 +76,8 @@ export interface AdviceOptions {
   readonly seed?: number | undefined;
   /** Default: the prices of us-east-1. */
   readonly prices?: RegionalPrices | undefined;
+  /** Skips the event simulations that measure `waited`, which take most of the time. */
+  readonly skipsLatency?: boolean | undefined;
   /** Called with the description of each configuration before it is planned. */
   readonly onTrial?: ((what: string) => void) | undefined;
 }
@@ -82,19 +88,35 @@ export interface AdviceOptions {
  * @throws InputError for an invalid flag, or RangeError for flags that do not fit the table
  */
 export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
-  const { maxThrottled = defaultMaxThrottled, onTrial, ...planOptions } = options;
+  const { maxThrottled = defaultMaxThrottled, onTrial, skipsLatency, ...given } = options;
+  // A plan models only global admission control. The event simulation tests the other kinds.
+  const { admission = "gac", ...changes } = given.changes ?? {};
+  const isSimulated = admission !== "gac";
+  const planOptions = { ...given, changes };
   const current = planCapacity(planOptions);
   const skipped: string[] = [];
   const onSkipped = (sentence: string): void => void skipped.push(sentence);
-  const tried = searchCapacity(planOptions, { maxThrottled, onTrial, onSkipped, current });
-  const summarize = (plan: CapacityPlan): TrialOutcome => ({
-    requests: Math.round(plan.requests),
-    served: Math.round(plan.requests) - Math.round(plan.throttledRequests),
-    waited: undefined,
-    month: plan.monthlyCost,
-    throttledShare: plan.throttledShare,
-    meetsTarget: plan.throttledShare <= maxThrottled,
-  });
+  const summarize = (plan: CapacityPlan): TrialOutcome => {
+    const moment =
+      skipsLatency && !isSimulated
+        ? undefined
+        : runWorstMoment(given, plan.worstMoment, isSimulated ? 10_000 : 500);
+    const throttledShare = isSimulated ? moment!.unservedShare : plan.throttledShare;
+    return {
+      requests: Math.round(plan.requests),
+      served: Math.round(plan.requests) - Math.round(plan.requests * throttledShare),
+      waited: moment?.latency,
+      month: plan.monthlyCost,
+      throttledShare,
+      meetsTarget: throttledShare <= maxThrottled,
+    };
+  };
+  const tried = searchCapacity(planOptions, { maxThrottled, onTrial, onSkipped, current })
+    .map((trial) => {
+      const outcome = summarize(trial.plan);
+      return { ...trial, ...outcome, outcome };
+    })
+    .sort((one, other) => Number(other.meetsTarget) - Number(one.meetsTarget));
   const asItIs = summarize(current);
   const beatsCurrent = ({
     meetsTarget,
@@ -103,7 +125,7 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
   }: TriedConfiguration): boolean =>
     asItIs.meetsTarget
       ? meetsTarget && monthlyCost < current.monthlyCost * 0.99
-      : meetsTarget || throttledShare < current.throttledShare - 0.001;
+      : meetsTarget || throttledShare < asItIs.throttledShare - 0.001;
   const helps = (one: TriedConfiguration): boolean =>
     beatsCurrent(one) && !hasCostlierClass(one, tried);
   const toFix = ({
@@ -111,13 +133,13 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
     flags,
     load,
     changesApplication,
-    plan,
-  }: TriedConfiguration): TestedFix => ({
+    outcome,
+  }: (typeof tried)[number]): TestedFix => ({
     what,
     flags,
     load,
     ...(changesApplication && { changesApplication }),
-    ...summarize(plan),
+    ...outcome,
   });
   return {
     asItIs,
@@ -129,6 +151,11 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
       ...current.assumptions.map(({ text, flag }) => `${text.replace(/\.$/, "")} (${flag}).`),
       ...current.caveats,
       ...skipped,
+      ...(isSimulated
+        ? [
+            `With admission=${admission}, capacity is sized and priced for global admission control, and throttling is that of a short event simulation.`,
+          ]
+        : []),
       ...listNotes(current, tried),
     ],
   };

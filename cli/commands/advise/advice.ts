@@ -42,12 +42,13 @@ export function computeAdvice(
   priceFile?: string,
 ): Advice {
   const { seed, changes, table: tableFile, workload } = parameters;
+  const isPlanned = (changes.admission ?? "gac") === "gac";
   const addCommand = ({ what, flags, load, ...outcome }: TestedFix): FixResult => ({
     what,
     flags: formatWorkloadArgs(flags).map(shellQuote).join(" "),
     replay: [
-      "npx quorate plan",
-      ...(seed === 1 ? [] : [`--seed ${seed}`]),
+      isPlanned ? "npx quorate plan" : "npx quorate run my-table",
+      ...(seed === 1 && isPlanned ? [] : [`--seed ${seed}`]),
       formatRunOptions({
         changes,
         load,

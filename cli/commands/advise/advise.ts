@@ -76,7 +76,11 @@ export const adviseCommand: CommandFactory = (io, done) =>
       let advice: Advice;
       try {
         const onTrial = (what: string): void => progress.show(() => what);
-        advice = computeAdvice({ ...options, maxThrottled, onTrial }, parameters, flags.prices);
+        advice = computeAdvice(
+          { ...options, maxThrottled, onTrial, skipsLatency: !flags.json },
+          parameters,
+          flags.prices,
+        );
       } finally {
         progress.done();
       }

@@ -51,7 +51,10 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
     ...(bills && { bill: bills }),
     ...(capacity && { capacity }),
   };
-  const advice = flags.advise && computeAdvice(toPlanOptions(request), request.asked, flags.prices);
+  const adviceOptions = { maxThrottled: request.targets?.maxThrottled, skipsLatency: !flags.json };
+  const advice =
+    flags.advise &&
+    computeAdvice({ ...toPlanOptions(request), ...adviceOptions }, request.asked, flags.prices);
   const width = getOutputWidth(io.out);
   if (printsDetails) {
     if (capacity !== undefined) io.out.write(`${renderAnswerLine(capacity, paint)}\n`);

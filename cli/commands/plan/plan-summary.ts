@@ -4,6 +4,7 @@ import {
   type CapacityAnswer,
   describeShortfall,
   formatLongTime,
+  isThrottled,
 } from "../../../properties/capacity-answer.ts";
 import type { CapacityPlan, CapacitySeries } from "../../../properties/capacity-plan.ts";
 import {
@@ -50,12 +51,13 @@ export function renderPlanSummary(
   const { month } = plan.bill;
   const lines: readonly Line[] = [
     ...label("limit", plan.limits.slice(0, 5).map(describeLimit)),
+    ...label("Regions", describeRegions(plan)),
     ...label("hot keys", describeHotKeys(plan)),
     ...label("stream", describeStream(plan)),
     ["storage", describeRange(plan.storedBytes.start, plan.storedBytes.end, bytesText)],
     [
       "per month",
-      `${dollarText(month.onDemand)} in on-demand mode, ${dollarText(month.provisioned)} in provisioned mode${plan.throttledShare > 0.001 ? ", for the requests that were served" : ""}`,
+      `${dollarText(month.onDemand)} in on-demand mode, ${dollarText(month.provisioned)} in provisioned mode${isThrottled(plan, 0) ? ", for the requests that were served" : ""}`,
     ],
     ...label("not billed", plan.usage.untold),
     ...label("table", describeUserTable(parameters)),
@@ -100,6 +102,11 @@ function describeStream({ stream }: CapacityPlan): readonly string[] {
   ];
 }
 
+const describeRegions = ({ usage: { regions = 1 } }: CapacityPlan): readonly string[] =>
+  regions === 1
+    ? []
+    : [`Capacity is that of the first Region. Storage and cost cover all ${regions}.`];
+
 const getUnit = (direction: "read" | "write"): string => (direction === "read" ? "RCU" : "WCU");
 
 function describeRange(from: number, to: number, format: (value: number) => string): string {
@@ -124,7 +131,7 @@ function renderResources({ resources, length }: CapacityPlan, paint: Paint, widt
       const series = resource[direction];
       const { start, end } = resource.partitions;
       return [
-        index === 0 ? `${resource.kind === "gsi" ? "GSI" : "table"} ${resource.name}` : "",
+        index === 0 ? `${resource.kind === "gsi" ? "GSI" : "table"} ${shorten(resource.name)}` : "",
         getUnit(direction),
         perSecond(series.requestedUnits),
         plainText(series.peakRequested),
@@ -138,6 +145,10 @@ function renderResources({ resources, length }: CapacityPlan, paint: Paint, widt
   const cells = rows.map((row) => row.map((text) => ({ text })));
   return table([head.map((text) => ({ text, paint: paint.dim })), ...cells], width);
 }
+
+/** Keeps both ends of a long name, so that the table fits in 100 columns. */
+const shorten = (name: string): string =>
+  name.length <= 21 ? name : `${name.slice(0, 10)}…${name.slice(-10)}`;
 
 function describeCapacity({ provisioned, ceiling }: CapacitySeries): string {
   const values = provisioned ?? ceiling ?? [];

@@ -98,6 +98,42 @@ test("sudden traffic on a new on-demand table needs warm throughput", (t) => {
   t.like(named(advice, "on-demand mode, warm"), { flags: { warmWcu: "25000" }, meetsTarget: true });
 });
 
+test("warm throughput, not extra capacity, gives a GSI with few keys its partitions [long]", (t) => {
+  const capacity = provisioned(5, 5);
+  const table = { capacity, indexes: [gsi("status", { capacity, sortKey: "updated_at" })] };
+  const load = { rate: "4000/s", writes: "1", keys: "sequential:1e9", attributes: "status=3" };
+  let plans = 0;
+  const [best] = adviseOnCapacity({ table, load, onTrial: () => (plans += 1) }).cures;
+  t.true(best!.meetsTarget);
+  t.true(Number(best!.flags.wcu) <= 4_100 && Number(best!.flags.indexWcu) <= 4_100);
+  t.truthy(best!.flags.indexWarmWcu);
+  t.true(plans <= 60, `${plans}`);
+});
+
+test("auto scaling gets the warm throughput that a spike needs [long]", (t) => {
+  const rate = "2000/s:6h,20000/s:20min,2000/s:1060min";
+  const load = { wcu: "1000..40000", rcu: "100", rate, writes: "1", keys: "1e8" };
+  let plans = 0;
+  const advice = adviseOnCapacity({ load, onTrial: () => (plans += 1) });
+  const tuned = named(advice, "tuned auto scaling");
+  const byHand = planCapacity({ load: { ...load, wcu: "12000..28572", warmWcu: "25000" } });
+  t.like(tuned, { meetsTarget: true, flags: { warmWcu: "25000" } });
+  t.true(tuned.month! <= byHand.monthlyCost * 1.05, `${tuned.month}`);
+  t.is(named(advice, "fixed capacity with").flags.warmWcu, undefined);
+  t.true(plans <= 60, `${plans}`);
+});
+
+test("a note names each kind of configuration that was not found", (t) => {
+  // The search cannot shard a GSI key whose values are not uniform.
+  const table = { indexes: [gsi("state", { capacity: { mode: "on-demand" } })] };
+  const rate = "100/s:30min,3000/s:30min";
+  const load = { rate, writes: "1", keys: "1M", attributes: "state=hot:0.9:10" };
+  const notes = adviseOnCapacity({ table, load }).notes.join();
+  t.regex(notes, /no fixed capacity that meets the target/);
+  t.regex(notes, /no auto scaling policy that meets the target/);
+  t.notRegex(adviseOnCapacity({ load: { length: "1h" } }).notes.join(), /found no/);
+});
+
 test("only sharding fixes a hot key, and it is labeled as a change to the application", (t) => {
   const { cures } = adviseOnCapacity({
     load: { rate: "2500/s", writes: "1", keys: "hot:0.9:1000", length: "1h" },

@@ -6,12 +6,12 @@
 import type { CapacityPlan } from "../../properties/capacity-plan.ts";
 import { countText } from "../../properties/number-text.ts";
 import { type Change, combineChanges, type Trial, type TrialRunner } from "./trials.ts";
+import { warmUp } from "./warm-throughput.ts";
 
 export interface OnDemandResult {
   /** In the order in which they were tried. The last one throttles least. */
   readonly trials: readonly Trial[];
-  /** The changes that the last trial needed, which a provisioned table may need too. */
-  readonly warming: Change | undefined;
+  /** The sharding that the last trial needed, which a provisioned table needs too. */
   readonly sharding: Change | undefined;
 }
 
@@ -38,7 +38,9 @@ export function searchOnDemand(runner: TrialRunner): OnDemandResult {
   const demand = best.plan;
   const tryWarming = (): void => {
     for (const headroom of [1.25, 2.5]) {
-      const warm = runner.meetsTarget(best) ? undefined : warmUp(demand, headroom);
+      const warm = runner.meetsTarget(best)
+        ? undefined
+        : warmUp(runner, demand, "on-demand", headroom);
       const trial = warm && tryChanges(warm, sharding);
       if (trial === undefined || !improves(trial)) return;
       trials.push(trial);
@@ -57,36 +59,7 @@ export function searchOnDemand(runner: TrialRunner): OnDemandResult {
     [best, sharding] = [trial, shards];
     if (warming === undefined) tryWarming();
   }
-  return { trials, warming, sharding };
-}
-
-/** What a new on-demand table can serve immediately, in units per second. */
-const newTableThroughput = { write: 4_000, read: 12_000 };
-
-const warmFlags = {
-  table: { write: "warmWcu", read: "warmRcu" },
-  gsi: { write: "indexWarmWcu", read: "indexWarmRcu" },
-} as const;
-
-const unitNames = { write: "WCU", read: "RCU" } as const;
-
-function warmUp({ resources }: CapacityPlan, headroom: number): Change | undefined {
-  const flags: Record<string, string> = {};
-  const parts: string[] = [];
-  for (const kind of ["table", "gsi"] as const) {
-    for (const direction of ["write", "read"] as const) {
-      const peaks = resources.flatMap((one) =>
-        one.kind === kind ? one[direction].peakRequested : [],
-      );
-      const units = Math.ceil((Math.max(0, ...peaks) * headroom) / 1_000) * 1_000;
-      if (units <= newTableThroughput[direction]) continue;
-      flags[warmFlags[kind][direction]] = `${units}`;
-      parts.push(`${countText(units)} ${unitNames[direction]}${kind === "gsi" ? " per GSI" : ""}`);
-    }
-  }
-  return parts.length === 0
-    ? undefined
-    : { what: `warm throughput of ${parts.join(" and ")}`, flags };
+  return { trials, sharding };
 }
 
 const maxShards = 1_000;

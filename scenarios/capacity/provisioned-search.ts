@@ -8,6 +8,7 @@ import type { CapacityPlan, CapacitySeries } from "../../properties/capacity-pla
 import { configure } from "../../sim/systems/dynamodb/config.ts";
 import type { DescribedCapacity, DescribedScaling } from "../engine/described-table.ts";
 import { type Change, combineChanges, type Trial, type TrialRunner } from "./trials.ts";
+import { createWarmingRunner } from "./warm-throughput.ts";
 
 interface Dimension {
   /** The position in `CapacityPlan.resources`, where 0 is the table. */
@@ -29,10 +30,10 @@ export interface ProvisionedOptions {
   readonly demand: CapacityPlan;
   /** Changes that every configuration includes. */
   readonly sharding: Change | undefined;
-  /** Included only if the partitions of a provisioned table are not enough. */
-  readonly warming: Change | undefined;
   /** Tries only the usual configurations, without a search. */
   readonly isQuick: boolean;
+  /** Called with a sentence if a kind of configuration is not found. */
+  readonly onSkipped: ((sentence: string) => void) | undefined;
 }
 
 /** The default target utilization of auto scaling, which is also the usual headroom. */
@@ -47,10 +48,17 @@ export function searchProvisioned(
   options: ProvisionedOptions,
 ): readonly Trial[] {
   const dimensions = listDimensions(runner, options.demand);
-  let extra = options.sharding;
-  const run = (what: string, capacities: Capacities): Trial => {
+  const { sharding, onSkipped } = options;
+  const runWarm = createWarmingRunner(runner, options.demand, options.isQuick);
+  const toChange = (what: string, capacities: Capacities): Change => {
     const change = { what, flags: toFlags(dimensions, capacities) };
-    return runner.run(extra === undefined ? change : combineChanges(change, extra));
+    return sharding === undefined ? change : combineChanges(change, sharding);
+  };
+  const run = (what: string, capacities: Capacities): Trial => runWarm(toChange(what, capacities));
+  // Warm throughput has a one-time charge, so a result includes it only if it needs it.
+  const confirm = (what: string, capacities: Capacities): Trial => {
+    const cold = runner.run(toChange(what, capacities));
+    return runner.meetsTarget(cold) ? cold : run(what, capacities);
   };
   const choose = (capacity: (dimension: Dimension, at: number) => DescribedScaling): Capacities =>
     dimensions.map((dimension, at) => dimension.kept ?? capacity(dimension, at));
@@ -63,11 +71,7 @@ export function searchProvisioned(
   const withHeadroom = dimensions.some(isCapped)
     ? "fixed capacity at the table quota"
     : "fixed capacity with the peak at 70 % utilization";
-  let safe = run(withHeadroom, generous);
-  if (!runner.meetsTarget(safe) && options.warming !== undefined) {
-    extra = extra === undefined ? options.warming : combineChanges(options.warming, extra);
-    safe = run(withHeadroom, generous);
-  }
+  const safe = run(withHeadroom, generous);
   const usual = choose(({ mean }, at) => scaled(mean, generous[at]!.most, defaultTarget));
   const trials = [safe, run("auto scaling from the mean demand", usual)];
   if (options.isQuick) return trials;
@@ -75,13 +79,26 @@ export function searchProvisioned(
   // If another limit makes the target unreachable, capacity must at least not add to the throttling.
   const target = Math.max(runner.maxThrottled, safe.plan.throttledShare);
   const search = { dimensions, safe: safe.plan, target };
-  const lowest = findLowestFixed(search, generous, (units) => run("lowest fixed capacity", units));
-  trials.push(lowest.trial ?? safe);
+  const [lowestName, tunedName] = ["lowest fixed capacity", "tuned auto scaling"];
+  const lowest = findLowestFixed(search, generous, (units) => run(lowestName, units));
+  if (lowest !== undefined) trials.push(confirm(lowestName, lowest));
+  if (!trials.some(runner.meetsTarget)) {
+    onSkipped?.("The search found no fixed capacity that meets the target.");
+  } else if (lowest === undefined) {
+    onSkipped?.("The search found no lower fixed capacity that meets the target.");
+  }
+  const best = lowest ?? generous;
   // Auto scaling cannot save anything on a steady workload.
-  if (dimensions.every(({ mean, kept }, at) => kept || lowest.best[at]!.most <= mean * 1.15 + 1)) {
+  if (dimensions.every(({ mean, kept }, at) => kept || best[at]!.most <= mean * 1.15 + 1)) {
     return trials;
   }
-  const tuned = tuneAutoScaling(search, lowest.best, (units) => run("tuned auto scaling", units));
+  const policies = tuneAutoScaling(search, best, (units) => run(tunedName, units));
+  const tuned = policies && confirm(tunedName, policies);
+  if (tuned === undefined || !runner.meetsTarget(tuned)) {
+    onSkipped?.(
+      "Tuning found no auto scaling policy that meets the target for less than fixed capacity.",
+    );
+  }
   return tuned === undefined ? trials : [...trials, tuned];
 }
 
@@ -96,7 +113,7 @@ function findLowestFixed(
   search: Search,
   generous: Capacities,
   run: (capacities: Capacities) => Trial,
-): { readonly best: Capacities; readonly trial: Trial | undefined } {
+): Capacities | undefined {
   // Less than this works only until the burst capacity is used up.
   const bounds = search.dimensions.map(({ mean, kept }, at) => ({
     failing: kept ? generous[at]!.most : Math.ceil(mean * (1 - search.target) - 1e-6) - 1,
@@ -119,10 +136,9 @@ function findLowestFixed(
   // The dimensions passed separately, so their combination is checked and raised if necessary.
   for (const factor of [1, 1.05, 1.2]) {
     const best = toCapacities(bounds.map(({ passing }) => passing * factor));
-    const trial = run(best);
-    if (trial.plan.throttledShare <= search.target) return { best, trial };
+    if (run(best).plan.throttledShare <= search.target) return best;
   }
-  return { best: generous, trial: undefined };
+  return undefined;
 }
 
 /**
@@ -133,7 +149,7 @@ function tuneAutoScaling(
   search: Search,
   lowestFixed: Capacities,
   run: (capacities: Capacities) => Trial,
-): Trial | undefined {
+): Capacities | undefined {
   const { dimensions } = search;
   const best = lowestFixed.map((capacity) => ({ capacity, mean: capacity.most }));
   const maximums = dimensions.map(({ peak }, at) => Math.max(lowestFixed[at]!.most, peak));
@@ -165,7 +181,7 @@ function tuneAutoScaling(
     }
   }
   if (best.every(({ capacity }, at) => capacity === lowestFixed[at])) return undefined;
-  return run(best.map(({ capacity }) => capacity));
+  return best.map(({ capacity }) => capacity);
 }
 
 /**

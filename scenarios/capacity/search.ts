@@ -23,7 +23,7 @@ export interface SearchOptions extends Omit<TrialOptions, "maxThrottled"> {
   readonly maxThrottled?: number | undefined;
   /** Plans only about five obvious alternatives, without tuning them. */
   readonly quick?: boolean;
-  /** Called with a sentence if a quota rules out part of the search. */
+  /** Called with a sentence if a kind of configuration is ruled out or not found. */
   readonly onSkipped?: (sentence: string) => void;
 }
 
@@ -51,11 +51,11 @@ export function searchCapacity(
   }
   const runner = createTrialRunner(options, { maxThrottled, ...rest });
   const { current } = runner;
-  const { trials: onDemand, warming, sharding } = searchOnDemand(runner);
+  const { trials: onDemand, sharding } = searchOnDemand(runner);
   const demand = onDemand.at(-1)!.plan;
   const trials = [...onDemand];
   try {
-    trials.push(...searchProvisioned(runner, { demand, warming, sharding, isQuick: quick }));
+    trials.push(...searchProvisioned(runner, { demand, sharding, isQuick: quick, onSkipped }));
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     onSkipped?.(`Provisioned mode was not searched, because ${error.message}.`);

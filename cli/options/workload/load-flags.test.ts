@@ -284,7 +284,7 @@ test("writes still in flight at the end of a run do not make its replicas differ
 });
 
 test("auto scaling raises a throttled table to its maximum capacity", async (t) => {
-  const workload = "--wcu 1..2 --rate 10/s:15s --writes 1".split(" ");
+  const workload = "--wcu 1..2 --start new --rate 10/s:15s --writes 1".split(" ");
   const settings = ["scalingPeriod", "alarmDelay", "tableUpdate"].flatMap((name) => [
     "--set",
     `${name}=1s`,

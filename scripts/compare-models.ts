@@ -1,6 +1,6 @@
 /**
  * Compares `quorate plan` with the event simulation on drawn tables and workloads:
- * `node --import ./scripts/register.js scripts/compare-models.ts [FIRST_SEED] [CASES]`. It exits with 1 if they
+ * `npm run test:plan -- [FIRST_SEED] [CASES]`. It exits with 1 if they
  * disagree on a case for which the plan printed no caveat.
  */
 

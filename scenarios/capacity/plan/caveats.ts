@@ -29,6 +29,9 @@ const rejectionReasons: Readonly<Record<string, string>> = {
 /** In a token bucket for fewer requests than this, chance matters as much as the rate. */
 const fewRequests = 15;
 
+/** In a longer workload, one period of auto scaling is within the tolerance of a plan. */
+const fewPeriods = 30;
+
 export function listCaveats(state: PlanState, length: number): readonly string[] {
   const { input, traffic, context, resources, writes, stream } = state;
   const { table, client, config, changes } = input;
@@ -59,12 +62,12 @@ export function listCaveats(state: PlanState, length: number): readonly string[]
       "A partition admits only a few of these requests per second, so random arrivals cause more throttling and later splits than shown.",
     ],
     [
+      // A load that auto scaling has settled on lies at the alarm's threshold.
       hasAutoScaling(table) &&
         state.controls.some(({ applied }) => applied.length > 0) &&
-        limits.some(
-          ({ limit, cost }) => (limit * config.scalingPeriod) / 1e6 < 2 * fewRequests * cost,
-        ),
-      "Auto scaling sees only a few requests per period, so chance decides when and how far it scales.",
+        limits.some(({ kind }) => kind === "provisioned") &&
+        length < (fewPeriods * config.scalingPeriod) / 1e6,
+      "Random arrivals can make auto scaling react a period earlier or later, which changes the throttling in a workload this short.",
     ],
     [
       backloggedGsi !== undefined &&

@@ -80,6 +80,7 @@ export function buildGeneratedTraffic(input: PlanInput): Traffic {
     queried,
     queryKeys,
     itemsPerKey: queryKeys === tableKeys.classes && !hasNewSortKeys ? sorts : undefined,
+    foundAtStart: requested(0).found,
     isGenerated,
     scannedBytes: (isGsiQueried ? queried.index.bytes : table.bytes) ?? 0,
   };

@@ -70,6 +70,8 @@ export interface CostModel {
   readonly queryKeys: readonly KeyClass[];
   /** The number of items under each of those keys if all exist. Absent if it varies by key. */
   readonly itemsPerKey: number | undefined;
+  /** The probability that the first request finds its item. */
+  readonly foundAtStart: number;
   /** True if each insert has a new key. */
   readonly isGenerated: boolean;
   /** The bytes that a scan reads in addition to the workload's items. */
@@ -169,8 +171,13 @@ function computeQueryUnits(model: CostModel, { items, found }: Population): numb
   const bytes = queried?.entryBytes(itemBytes) ?? itemBytes;
   const coverage = queried?.coverage ?? 1;
   if (itemsPerKey !== undefined) {
-    const units = computeMeanUnits(itemsPerKey, coverage, bytes);
-    return found * units + (1 - found) * readUnits(0, "strong");
+    // Preloaded item collections are complete. Writes fill and empty the others item by item.
+    const complete = model.counts.delete > 0 ? 0 : Math.min(found, model.foundAtStart);
+    const filled = complete === 1 ? 0 : (found - complete) / (1 - complete);
+    return (
+      complete * computeMeanUnits(itemsPerKey, coverage, bytes) +
+      (1 - complete) * computeMeanUnits(itemsPerKey, coverage * filled, bytes)
+    );
   }
   return sumBy(
     queryKeys,

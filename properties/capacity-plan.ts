@@ -51,6 +51,7 @@ export interface ReachedLimit {
   readonly demand: number;
   readonly from: number;
   readonly until: number;
+  /** This is 0 if a tighter limit throttled the requests whenever this one was exceeded. */
   readonly throttledAttempts: number;
 }
 

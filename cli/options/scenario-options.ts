@@ -28,7 +28,7 @@ import { UsageError, withUsageErrors } from "../usage-error.ts";
 type ScenarioOptions = Partial<
   Pick<
     RunParameters,
-    "mainOnly" | "for" | "weather" | "schedule" | "pct" | "table" | "load" | "workload"
+    "mainOnly" | "for" | "weather" | "schedule" | "pct" | "table" | "load" | "workload" | "changes"
   >
 >;
 
@@ -59,14 +59,24 @@ export function applyScenarioOptions(
 
 function applyOptions(
   scenario: Scenario,
-  { mainOnly, for: length, weather, schedule, pct, table, load, workload }: ScenarioOptions,
+  {
+    mainOnly,
+    for: length,
+    weather,
+    schedule,
+    pct,
+    table,
+    load,
+    workload,
+    changes,
+  }: ScenarioOptions,
   recorded: Workload | undefined,
 ): Scenario {
   const base = mainOnly ? withoutControlRuns(scenario) : scenario;
   let current = base;
   const overrides = withUsageErrors(() => parseWorkloadFlags(load ?? {}));
   if (table !== undefined || hasAny(overrides.table))
-    current = applyTableOptions(current, table, overrides.table, toDemand(load, recorded));
+    current = applyTableOptions(current, table, overrides.table, toDemand(load, recorded), changes);
   if (hasAny(overrides.load))
     current = convertRangeError(() => applyWorkloadOverrides(current, overrides.load));
   if (workload !== undefined) current = prepareForOtherWorkload(current);
@@ -103,11 +113,19 @@ function applyTableOptions(
   table: UserTable | undefined,
   quantities: TableOverrides,
   demand: PlanDemand,
+  changes: ScenarioOptions["changes"],
 ): Scenario {
   const { name, about } = current;
   if (about !== undefined) {
     return convertRangeError(() =>
-      about(withStartingCapacity(applyTableOverrides(table?.described ?? {}, quantities), demand)),
+      about(
+        withStartingCapacity(
+          applyTableOverrides(table?.described ?? {}, quantities),
+          demand,
+          changes,
+        ),
+        changes,
+      ),
     );
   }
   // A scenario with its own tables decides for itself whether they support transactions.

@@ -24,7 +24,7 @@ export function runWorstMoment(
 ): MomentOutcome {
   const flags = parseWorkloadFlags(moment.load);
   const whole = applyWorkloadOverrides(
-    myTable.about!(applyTableOverrides(table, flags.table)),
+    myTable.about!(applyTableOverrides(table, flags.table), changes),
     flags.load,
   );
   const peakRate = Math.max(...(flags.load.rate ?? []).map(({ to }) => to));

@@ -169,9 +169,12 @@ export interface Scenario {
   readonly compared?: Case;
   /**
    * Builds the same scenario for a user-described table. Omitted if the scenario needs its own
-   * tables.
+   * tables. The `--set` values in `changes` can raise the quotas that the table must fit.
    */
-  readonly about?: (table: Partial<DescribedTable>) => Scenario;
+  readonly about?: (
+    table: Partial<DescribedTable>,
+    changes?: Readonly<Record<string, string>>,
+  ) => Scenario;
   /** Generates a different scenario for each seed. The other fields then describe only a sample. */
   readonly generate?: (seed: number, changes: Readonly<Record<string, string>>) => Scenario;
 }

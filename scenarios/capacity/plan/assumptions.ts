@@ -7,7 +7,7 @@ import type { KeyChoice } from "../../../sim/client/workload/keys.ts";
 import { defaultBatchSize } from "../../../sim/systems/dynamodb/streams/consumer/lanes.ts";
 import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
 import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
-import { describeValues } from "./index-entries.ts";
+import { describeValues, listKeyNames } from "./index-entries.ts";
 import { countRequests } from "./request-costs.ts";
 import type { PlanState } from "./setup.ts";
 import { hasAutoScaling } from "./starting-capacity.ts";
@@ -25,6 +25,7 @@ export function listAssumptions(
   const candidates = [
     ...(state.input.log === undefined ? listWorkloadDefaults(state) : []),
     ...listTableDefaults(state, described, flags),
+    ...listIndexDefaults(state),
     ...listClientDefaults(state),
   ];
   return candidates.flatMap(([applies, flag, text]) => (applies ? [{ text, flag }] : []));
@@ -77,6 +78,11 @@ function listWorkloadDefaults({ input, traffic }: PlanState): readonly Candidate
       table.bytes === undefined && overrides.items === undefined,
       "--stored",
       `Storage counts at most ${countText(defaultItemCount)} items at the start, and those that writes add.`,
+    ],
+    [
+      (table.bytes ?? 0) > 0 && overrides.items === undefined && counts.write > 0,
+      "--items",
+      "The stored data includes the items of the workload's keys, as far as they fit, so overwriting them adds no storage.",
     ],
     [
       metrics?.throttled !== undefined,
@@ -174,6 +180,42 @@ function listTableDefaults(
       stream !== undefined && changes.consumerWork === undefined,
       "--set consumerWork",
       `The stream's consumer needs ${config.consumerWork / 1_000} ms per batch.`,
+    ],
+  ];
+}
+
+function listIndexDefaults({ input, resources }: PlanState): readonly Candidate[] {
+  const { table, overrides, config } = input;
+  const unsized = table.indexes.filter(({ bytes }) => bytes === undefined).map(({ name }) => name);
+  const unordered = resources.slice(1).flatMap(({ name: gsi, index, keys, write }) => {
+    const needsSplit = keys.some(
+      (key) => key.parts > 1 && key.write * write.peakRate > write.partitionLimit,
+    );
+    if (!needsSplit || !config.splitting) return [];
+    return listKeyNames(table.indexes[index]!.sortKey).map((name): Candidate => {
+      const [given, flag, value] =
+        name === table.sortKey
+          ? [overrides.sortKeys, "--sort-keys", "time"]
+          : name === table.partitionKey
+            ? [overrides.keys, "--keys", "sequential:1e9"]
+            : [
+                overrides.attributes?.find((each) => each.name === name),
+                "--attributes",
+                `${name}=sequential:1e9`,
+              ];
+      return [
+        given === undefined,
+        flag,
+        `The sort key "${name}" of ${gsi} has unordered values, so splits can spread a hot key. They cannot if it is a timestamp: use ${flag} ${value}.`,
+      ];
+    });
+  });
+  return [
+    ...unordered,
+    [
+      (table.bytes ?? 0) > 0 && unsized.length > 0,
+      "--index-coverage",
+      `The size of ${unsized.join(", ")} is estimated from the table's size, the projection and the coverage.`,
     ],
   ];
 }

@@ -1,5 +1,6 @@
 /** Lists the ways in which a plan may disagree with the event simulation, for this plan only. */
 
+import { countText } from "../../../properties/number-text.ts";
 import { scalingSettings } from "../../../sim/systems/dynamodb/auto-scaling/settings.ts";
 import type { PlanState } from "./setup.ts";
 import { hasAutoScaling } from "./starting-capacity.ts";
@@ -44,7 +45,16 @@ export function listCaveats(state: PlanState, length: number): readonly string[]
   const backloggedGsi = resources.find(({ backlog }) => backlog >= 1);
   const { poison, retries, only } = table.reader ?? {};
   const lateUpdate = table.updates?.find(({ at }) => at + config.tableUpdate >= length * 1e6);
+  const warm = Math.max(
+    ...[table, ...table.indexes].flatMap(({ capacity }) =>
+      capacity?.mode === "on-demand" ? [capacity.warmRead ?? 0, capacity.warmWrite ?? 0] : [],
+    ),
+  );
   const caveats: readonly (readonly [applies: boolean, text: string])[] = [
+    [
+      warm > config.tableQuota,
+      `The warm throughput of ${countText(warm)} units per second is capped at the table quota of ${countText(config.tableQuota)}, which AWS can raise on request (--set tableQuota=${warm}).`,
+    ],
     [
       unmodeled.length > 0,
       `The plan does not model these settings, which affect only "run": ${unmodeled.join(", ")}.`,

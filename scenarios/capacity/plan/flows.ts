@@ -5,7 +5,7 @@
 
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
-import { type Bottleneck, type LimitLog, recordThrottling } from "./limits.ts";
+import { type Bottleneck, type LimitLog, recordMaskedLimits, recordThrottling } from "./limits.ts";
 import { loadPartitions, type Resource, watchPartitions } from "./resource.ts";
 import { type RetryQueue, type RetryQuota, sendAttempts } from "./retries.ts";
 import { recordStep, type Throughput } from "./throughput.ts";
@@ -102,7 +102,13 @@ export function advanceFlow(
       flow.throttled += retries.throttled;
       context.excess += Math.max(0, fresh - bottleneck.capacity) / step;
       if (retries.throttled > 0) {
-        recordThrottling(context.limits, bottleneck, fresh, retries.throttled, now, step);
+        const { limits, costs } = context;
+        const since = recordThrottling(limits, bottleneck, fresh, retries.throttled, now, step);
+        recordMaskedLimits(limits, bottleneck, resource, { fresh, cost, since }, now, step);
+        for (const gsi of gsis) {
+          const offered = { fresh, cost: costs.indexUnits[gsi.index]! * size, since };
+          recordMaskedLimits(limits, bottleneck, gsi, offered, now, step);
+        }
       }
     } else quota.tokens = Math.min(quota.size, quota.tokens + fresh);
     const keepsRetrying = isPartitionLimited && retries.waiting > 0;

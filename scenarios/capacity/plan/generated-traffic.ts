@@ -10,6 +10,7 @@ import {
   buildIndexModels,
   computeBilledBytes,
   computeGsiKeys,
+  estimateIndexBytes,
   validateItemSize,
 } from "./index-entries.ts";
 import {
@@ -20,7 +21,12 @@ import {
   scaleShares,
 } from "./key-shares.ts";
 import type { PlanInput } from "./options.ts";
-import { computeGeneratedPopulation, computePopulation, preload } from "./population.ts";
+import {
+  computeGeneratedPopulation,
+  computePopulation,
+  countSequentialItems,
+  preload,
+} from "./population.ts";
 import {
   type CostModel,
   computeCosts,
@@ -46,21 +52,34 @@ export function buildGeneratedTraffic(input: PlanInput): Traffic {
   const isGenerated = hasNewSortKeys || spaces[0]!.isGenerated;
   const sorts = workload.sort?.kind === "drawn" ? workload.sort.of : 1;
   const turnover = computeTurnover(workload, counts, isGenerated);
-  const createPopulation = (items: number, otherItems: number) => {
-    const classes = [
-      ...spaces.flatMap((each) =>
-        preload(divideClasses(each.classes, sorts), hasNewSortKeys ? 0 : items),
-      ),
-      ...preload(divideClasses(others?.classes ?? [], sorts), otherItems),
-    ];
+  const listItems = (items: number) => [
+    ...spaces.flatMap((each) =>
+      preload(divideClasses(each.classes, sorts), hasNewSortKeys ? 0 : items),
+    ),
+    ...preload(divideClasses(others?.classes ?? [], sorts), 0),
+  ];
+  const createPopulation = (items: number) => {
+    const classes = listItems(items);
     const compute = isGenerated ? computeGeneratedPopulation : computePopulation;
     return (writes: number) => compute(classes, turnover, writes);
   };
   // The event simulation preloads a limited number of items, to save memory. A table in production
   // has the items that its clients request, so only the storage follows that limit.
-  const stored = createPopulation(overrides.items ?? defaultItemCount, 0);
+  const stored = createPopulation(overrides.items ?? defaultItemCount);
   const all = Number.POSITIVE_INFINITY;
-  const requested = overrides.items === undefined ? createPopulation(all, 0) : stored;
+  const requested = overrides.items === undefined ? createPopulation(all) : stored;
+  // The table's existing data includes the items of the workload's keys, as far as they fit.
+  const held = overrides.items ?? Math.max(defaultItemCount, (table.bytes ?? 0) / itemBytes);
+  const [heldItems, heldAfter] = [listItems(held), createPopulation(held)];
+  const order = workload.keys.kind === "sharded" ? workload.keys.keys : workload.keys;
+  const countItems = (writes: number): number =>
+    order.kind === "sequential" && !isGenerated && others === undefined && spaces.length === 1
+      ? countSequentialItems(heldItems, turnover, writes, {
+          keys: order.keys,
+          writeShare: Math.min(1, counts.write / (workload.batch ?? 1)),
+        })
+      : heldAfter(writes).items;
+  const alreadyStored = countItems(0) - stored(0).items;
   const keyClasses = spaces.flatMap(({ classes }) => classes);
   const scale = 1 / sumBy(keyClasses, ({ count, share }) => count * share);
   const tableKeys = {
@@ -82,7 +101,7 @@ export function buildGeneratedTraffic(input: PlanInput): Traffic {
     itemsPerKey: queryKeys === tableKeys.classes && !hasNewSortKeys ? sorts : undefined,
     foundAtStart: requested(0).found,
     isGenerated,
-    scannedBytes: (isGsiQueried ? queried.index.bytes : table.bytes) ?? 0,
+    scannedBytes: isGsiQueried ? estimateIndexBytes(table, queried, itemBytes) : (table.bytes ?? 0),
   };
   const costsAfter = (writes: number): Costs => computeCosts(model, requested(writes));
   const first = costsAfter(0);
@@ -102,7 +121,7 @@ export function buildGeneratedTraffic(input: PlanInput): Traffic {
   return {
     timeline,
     costsAfter,
-    bytesAfter: (writes) => stored(writes).items * billedBytes,
+    bytesAfter: (writes) => (countItems(writes) - alreadyStored) * billedBytes,
     itemBytes,
     keys: [tableKeys.popular, ...gsiKeys.map(({ popular }) => popular)],
     strongShare: Math.max(getStrongShare(workload), strongReads / (counts.read || 1)),

@@ -10,7 +10,11 @@ import { indexWriteUnits } from "../../../sim/parts/capacity-units.ts";
 import { itemSizeLimit, storedBytes } from "../../../sim/parts/item-size.ts";
 import { itemKey } from "../../../sim/parts/primary-key.ts";
 import { projectIndexEntry } from "../../../sim/systems/dynamodb/index-propagation/entries.ts";
-import type { DescribedIndex, DescribedTable } from "../../engine/described-table.ts";
+import {
+  averageItemBytes,
+  type DescribedIndex,
+  type DescribedTable,
+} from "../../engine/described-table.ts";
 import { buildTableSpec } from "../../inputs/tables/dynamodb-table.ts";
 import {
   computeCollisionChance,
@@ -33,7 +37,7 @@ export interface IndexModel {
 /** Stands for a workload's keys where only their size matters. */
 const typicalKey = keyName(100);
 
-const listKeyNames = (...keys: (string | undefined)[]): readonly string[] =>
+export const listKeyNames = (...keys: (string | undefined)[]): readonly string[] =>
   keys.flatMap((key) => key?.split("+") ?? []);
 
 export function buildIndexModels(
@@ -116,6 +120,17 @@ export function computeBilledBytes(
   );
 }
 
+/** Returns the size of an index at the start. If it is not known, it follows from the table's. */
+export function estimateIndexBytes(
+  table: DescribedTable,
+  { index, coverage, entryBytes }: IndexModel,
+  itemBytes: number,
+): number {
+  const storedItemBytes = averageItemBytes(table) ?? itemBytes;
+  const ratio = Math.min(1, entryBytes(storedItemBytes) / storedItemBytes);
+  return index.bytes ?? (table.bytes ?? 0) * coverage * ratio;
+}
+
 /** The table's keys, as far as they determine the keys of its GSIs. */
 export interface TableKeys {
   readonly popular: readonly PopularKey[];
@@ -139,15 +154,18 @@ const maxTracedItems = 200;
 
 export function computeGsiKeys(
   table: DescribedTable,
-  { attributes = [], table: tableName }: DrawnWorkload,
+  workload: DrawnWorkload,
   index: DescribedIndex,
   keys: TableKeys,
 ): GsiKeys {
+  const { attributes = [], table: tableName } = workload;
+  const fronts = countWriteFronts(table, workload, index, keys);
   const names = listKeyNames(index.partitionKey);
   const choices = attributes.filter(({ name }) => names.includes(name));
   if (names.includes(table.partitionKey)) {
     const popular = keys.popular.map((key) => ({
       ...key,
+      parts: Math.min(fronts, key.parts),
       fromHotItems: key.write >= hotItemShare ? key.write : 0,
     }));
     return { popular, classes: keys.classes };
@@ -190,10 +208,41 @@ export function computeGsiKeys(
   // No split can divide the writes to one entry.
   const popular = [...byName.values()].map(({ largest, ...key }) => ({
     ...key,
-    parts: Math.max(1, Math.round(largest > 0 ? key.write / largest : parts)),
+    parts: Math.max(1, Math.round(Math.min(fronts, largest > 0 ? key.write / largest : parts))),
   }));
   return { popular, classes: values.classes };
 }
+
+/**
+ * Returns the number of places at which a GSI partition key receives writes. With an ascending sort
+ * key, all writes go to the end of the range, so splits cannot spread them. In a sort key of several
+ * attributes, each value of the earlier ones has its own end.
+ */
+function countWriteFronts(
+  table: DescribedTable,
+  { attributes = [], keys, sort }: DrawnWorkload,
+  index: DescribedIndex,
+  tableKeys: TableKeys,
+): number {
+  let fronts = 1;
+  for (const name of listKeyNames(index.sortKey)) {
+    const choice = attributes.find((each) => each.name === name);
+    if (name === table.sortKey) {
+      if (sort !== undefined && sort.kind !== "drawn" && sort.kind !== "random")
+        return Math.round(fronts);
+      fronts *= tableKeys.sorts;
+    } else {
+      if (isAscending(choice?.values ?? keys)) return Math.round(fronts);
+      fronts /= computeCollisionChance((choice ? describeValues(choice) : tableKeys).classes);
+    }
+  }
+  return Number.POSITIVE_INFINITY;
+}
+
+const isAscending = (values: AttributeChoice["values"]): boolean =>
+  values.kind === "prefixed" || values.kind === "sharded"
+    ? isAscending(values.keys)
+    : values.kind === "sequential" || values.kind === "latest" || values.kind === "instants";
 
 function describeSortKeys(sorts: number): KeyShares {
   const count = Math.min(sorts, 1e9);

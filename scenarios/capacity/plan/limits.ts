@@ -25,6 +25,8 @@ interface LimitRecord extends Omit<ReachedLimit, "until" | "throttledAttempts"> 
   readonly cost: number;
   until: number;
   throttledAttempts: number;
+  /** True if the limit was exceeded while a tighter one throttled the requests. */
+  isMasked?: true;
 }
 
 export type LimitLog = LimitRecord[];
@@ -43,7 +45,7 @@ export function recordThrottling(
   attempts: number,
   now: number,
   step: number,
-): void {
+): number {
   const { throughput, isPartition } = bottleneck;
   const kind = isPartition ? "partition" : kinds[throughput.exceeded.limit];
   let position = 0;
@@ -57,6 +59,54 @@ export function recordThrottling(
   log[position]!.until = toMicroseconds(now + step);
   log[position]!.throttledAttempts += attempts;
   throughput.throttleEvents += attempts;
+  return log[position]!.from;
+}
+
+/**
+ * Records the limits of a table or GSI that would throttle in this step if the bottleneck were
+ * lifted. Limits that would then adapt are left out: auto scaling, the previous peak of on-demand
+ * mode, and partitions that can split.
+ *
+ * @param offered the new requests in this step, their units on this resource, and the time at which
+ *   the bottleneck began to throttle, in µs
+ */
+export function recordMaskedLimits(
+  log: LimitLog,
+  bottleneck: Bottleneck,
+  resource: Resource,
+  { fresh, cost, since }: { readonly fresh: number; readonly cost: number; readonly since: number },
+  now: number,
+  step: number,
+): void {
+  const { direction } = bottleneck.throughput;
+  const throughput = resource[direction];
+  const { rate, partitionLimit, exceeded, overdraft, bucketSize } = throughput;
+  const demand = (fresh * cost) / step;
+  const mark = (kind: ReachedLimit["kind"], details: Partial<LimitRecord> = {}): void => {
+    const isPartition = kind === "partition";
+    if (bottleneck.throughput === throughput && bottleneck.isPartition === isPartition) return;
+    let record = log.find((each) => each.throughput === throughput && each.kind === kind);
+    if (record === undefined) {
+      const masked = { resource, throughput, isPartition, capacity: 0, sustained: 0, cost };
+      const created = createRecord(masked, kind, fresh, now, step);
+      record = { ...created, ...details, from: Math.max(since, created.from) };
+      log.push(record);
+    }
+    record.until = toMicroseconds(now + step);
+    record.isMasked = true;
+  };
+  const key = resource.hottest[direction];
+  if (key !== undefined && (demand * key[direction]) / key.parts > partitionLimit * (1 + 1e-9)) {
+    mark("partition", { key: key.name, demand: roundRate((demand * key[direction]) / key.parts) });
+  }
+  const { capacity } = resource.spec;
+  const policy = capacity.mode === "provisioned" ? capacity.scaling?.[direction] : undefined;
+  const canGrow =
+    exceeded.limit === "key-range" ||
+    (exceeded.limit === "provisioned" && rate < (policy?.most ?? 0));
+  if (!canGrow && overdraft > bucketSize + resource.maxBacklog && demand > rate) {
+    mark(kinds[exceeded.limit]);
+  }
 }
 
 function createRecord(
@@ -92,12 +142,12 @@ function createRecord(
 /** Removes the floating-point error of summing many steps. */
 export const roundRate = (value: number): number => Math.round(value * 1e6) / 1e6;
 
-/** Lists the limits that throttled at least one attempt, with the most throttling first. */
+/** Lists the limits that throttled an attempt or were masked, with the most throttling first. */
 export const listReachedLimits = (log: LimitLog): readonly ReachedLimit[] =>
   log
-    .map(({ throughput: _, cost: _cost, ...limit }) => ({
+    .filter(({ throttledAttempts, isMasked }) => throttledAttempts > 1e-3 || isMasked)
+    .map(({ throughput: _, cost: _cost, isMasked: _masked, ...limit }) => ({
       ...limit,
-      throttledAttempts: Math.ceil(limit.throttledAttempts - 1e-3),
+      throttledAttempts: Math.max(0, Math.ceil(limit.throttledAttempts - 1e-3)),
     }))
-    .filter(({ throttledAttempts }) => throttledAttempts > 0)
     .sort((left, right) => right.throttledAttempts - left.throttledAttempts);

@@ -105,7 +105,7 @@ export function resolveInput(
   const hasPhases = overrides.rate?.some(({ length }) => length !== undefined) ?? false;
   const isOpenEnded = !hasPhases || overrides.rate!.some(({ length }) => length === undefined);
   const itemBytes = metrics && inferMetricsItemBytes(metrics, table);
-  const scenario = applyWorkloadOverrides(myTable.about!(table), {
+  const scenario = applyWorkloadOverrides(myTable.about!(table, changes), {
     ...(isOpenEnded && { length: day }),
     ...(itemBytes !== undefined && { itemBytes }),
     ...overrides,

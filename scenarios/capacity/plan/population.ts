@@ -1,6 +1,6 @@
 /** The expected number of items in a table, as writes create and delete them. */
 
-import { exp } from "../../../sim/kernel/random/exact-math.ts";
+import { exp, ln } from "../../../sim/kernel/random/exact-math.ts";
 import type { KeyClass } from "./key-shares.ts";
 import { sumBy } from "./timeline.ts";
 
@@ -51,6 +51,35 @@ export function computePopulation(
     found += existing * share;
   }
   return { items, found: Math.min(1, found) };
+}
+
+/**
+ * Returns the number of items if requests visit `keys` partition keys in order, so that no key
+ * repeats before all have had their turn.
+ *
+ * @param writeShare the fraction of requests that are writes
+ */
+export function countSequentialItems(
+  classes: readonly ItemClass[],
+  { creates, deletes }: Turnover,
+  writes: number,
+  { keys, writeShare }: { readonly keys: number; readonly writeShare: number },
+): number {
+  const changes = creates + deletes;
+  const settled = changes === 0 ? 0 : creates / changes;
+  const passes = changes === 0 ? 0 : writes / writeShare / keys;
+  const completed = Math.floor(passes);
+  let [items, position] = [0, 0];
+  for (const { count, share, present } of classes) {
+    // This is the probability that one pass changes an item.
+    const chance = Math.min(1, keys * share * changes * writeShare);
+    const visited = Math.min(1, Math.max(0, (passes - completed - position) / (count * share)));
+    const missed =
+      completed === 0 ? 1 : chance === 1 ? 0 : exp(Math.max(-40, completed * ln(1 - chance)));
+    items += count * (settled + (present - settled) * missed * (1 - visited * chance));
+    position += count * share;
+  }
+  return items;
 }
 
 /** With generated keys, every insert adds an item, and other requests go to recent inserts. */

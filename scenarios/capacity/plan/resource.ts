@@ -1,6 +1,7 @@
 /** A table or GSI during a plan: its throughput, and the limits and splits of its partitions. */
 
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
+import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import { countInitialPartitions } from "../../../sim/systems/dynamodb/partitions.ts";
 import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
@@ -16,6 +17,8 @@ export interface Resource {
   /** The position among the table's indexes, or -1 for the table. */
   readonly index: number;
   readonly keys: readonly PopularKey[];
+  /** The keys with the highest load that no split can divide. */
+  readonly hottest: Readonly<Record<Direction, PopularKey | undefined>>;
   readonly partitions: PartitionMap;
   readonly initialPartitions: number;
   readonly read: Throughput;
@@ -51,6 +54,7 @@ export function createResource(
   const initialPartitions = countInitialPartitions(spec);
   return {
     ...identity,
+    hottest: { read: findHottest(keys, "read"), write: findHottest(keys, "write") },
     partitions: createPartitionMap(keys, initialPartitions),
     initialPartitions,
     read: createThroughput(spec, "read", config, Math.round(readLimit), start),
@@ -62,6 +66,12 @@ export function createResource(
     lastSplit: undefined,
   };
 }
+
+const findHottest = (keys: readonly PopularKey[], direction: Direction) =>
+  keys.reduce<PopularKey | undefined>(
+    (max, key) => (max && max[direction] / max.parts >= key[direction] / key.parts ? max : key),
+    undefined,
+  );
 
 /**
  * Computes `hotDemand` and `hotCapacity` for a step in which `units` are requested. Only the

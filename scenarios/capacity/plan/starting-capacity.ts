@@ -1,6 +1,6 @@
 /** The capacity with which a table meets the start of a workload. */
 
-import { admissionSettings } from "../../../sim/systems/dynamodb/admission/settings.ts";
+import { pickQuotas } from "../../catalog/general/my-table.ts";
 import type { DescribedCapacity, DescribedTable } from "../../engine/described-table.ts";
 import { computeSustainedCapacity } from "./alarms.ts";
 import { buildGeneratedTraffic } from "./generated-traffic.ts";
@@ -24,9 +24,10 @@ export const hasAutoScaling = ({ capacity, indexes = [] }: Partial<DescribedTabl
 export function withStartingCapacity<Table extends Partial<DescribedTable>>(
   table: Table,
   demand: PlanDemand,
+  changes: Readonly<Record<string, string>> = {},
 ): Table {
   if (table.start === "new" || !hasAutoScaling(table)) return table;
-  const input = resolveInput(table, demand);
+  const input = resolveInput(table, { ...demand, changes: pickQuotas(changes) });
   const { capacity, indexes } = scaleToFirstRate(input, buildTraffic(input));
   return { ...table, capacity, indexes };
 }
@@ -35,7 +36,7 @@ export function withStartingCapacity<Table extends Partial<DescribedTable>>(
 const logStartSeconds = 60;
 
 export function scaleToFirstRate(
-  { table, log, overrides }: PlanInput,
+  { table, log, overrides, config: { tableQuota } }: PlanInput,
   traffic: Traffic,
 ): DescribedTable {
   if (table.start === "new" || !hasAutoScaling(table)) return table;
@@ -55,21 +56,29 @@ export function scaleToFirstRate(
   );
   return {
     ...table,
-    capacity: scaleCapacity(table.capacity, {
-      read: reads * (1 - traffic.gsiReadShare) * costs.read,
-      write: writes * (costs.write + lsiUnits),
-    }),
+    capacity: scaleCapacity(
+      table.capacity,
+      {
+        read: reads * (1 - traffic.gsiReadShare) * costs.read,
+        write: writes * (costs.write + lsiUnits),
+      },
+      tableQuota,
+    ),
     indexes: table.indexes.map((index, position) => {
       if (index.capacity === undefined) return index;
       const read =
         index.name === overrides.index ? reads * traffic.gsiReadShare * costs.gsiRead : 0;
       const write = writes * costs.indexUnits[position]!;
-      return { ...index, capacity: scaleCapacity(index.capacity, { read, write }) };
+      return { ...index, capacity: scaleCapacity(index.capacity, { read, write }, tableQuota) };
     }),
   };
 }
 
-function scaleCapacity(capacity: DescribedCapacity, used: ByDirection): DescribedCapacity {
+function scaleCapacity(
+  capacity: DescribedCapacity,
+  used: ByDirection,
+  tableQuota: number,
+): DescribedCapacity {
   const scale = (direction: keyof ByDirection) => {
     const policy = capacity.scaling?.[direction];
     if (policy === undefined) return {};
@@ -77,7 +86,7 @@ function scaleCapacity(capacity: DescribedCapacity, used: ByDirection): Describe
     const units = computeSustainedCapacity(used[direction], current, policy);
     // The control plane rejects an increase beyond the table quota.
     return {
-      [direction]: Math.min(units, Math.max(current, admissionSettings.tableQuota.default)),
+      [direction]: Math.min(units, Math.max(current, tableQuota)),
     };
   };
   return { ...capacity, ...scale("read"), ...scale("write") };

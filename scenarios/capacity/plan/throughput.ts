@@ -41,6 +41,8 @@ export interface Throughput {
   hotDemand: number;
   hotCapacity: number;
   hotPartitions: number;
+  /** The units by which demand has exceeded `rate`, whether or not it was admitted. */
+  overdraft: number;
   /** Running totals. `capacity` is the integral of `rate`. */
   requested: number;
   consumed: number;
@@ -73,6 +75,7 @@ export function createThroughput(
     hotDemand: 0,
     hotCapacity: 0,
     hotPartitions: 0,
+    overdraft: 0,
     requested: 0,
     consumed: 0,
     capacity: 0,
@@ -129,6 +132,8 @@ export function recordStep(
   const refill = throughput.rate * step;
   const { growth, tokens, bucketSize } = throughput;
   throughput.tokens = Math.max(0, Math.min(bucketSize, tokens + refill - consumed));
+  throughput.overdraft =
+    requested > refill * (1 + 1e-9) ? throughput.overdraft + requested - refill : 0;
   throughput.requested += requested;
   throughput.consumed += consumed;
   throughput.capacity += refill;

@@ -5,6 +5,7 @@ import { computeBilledCapacity } from "../../../properties/dynamodb/billing/capa
 import { countOtherBilledRegions } from "../../../sim/systems/dynamodb/global-tables/regions.ts";
 import { buildTableSpec } from "../../inputs/tables/dynamodb-table.ts";
 import type { CapacityControl } from "./capacity-changes.ts";
+import { buildIndexModels, estimateIndexBytes } from "./index-entries.ts";
 import { roundRate } from "./limits.ts";
 import type { PlanState } from "./setup.ts";
 import { sumBy, toMicroseconds } from "./timeline.ts";
@@ -36,10 +37,7 @@ export function computeUsage(state: PlanState, length: number): Usage {
     busiest: busiest.filter(({ read, write }) => read + write > 0),
     throttled: Math.round(sumBy(flows, ({ throttled }) => throttled)),
     attempts: Math.round(sumBy(flows, ({ served, throttled }) => served + throttled)),
-    untold:
-      table.bytes && table.indexes.some(({ bytes }) => bytes === undefined)
-        ? ["the index storage that existed before the run"]
-        : [],
+    untold: [],
   };
 }
 
@@ -104,12 +102,16 @@ export function getTimeToLive({ input: { table, workload } }: PlanState): number
 /** Returns the billed bytes over all Regions, and their growth if the workload continued. */
 export function computeStorage(state: PlanState, length: number) {
   const { traffic, writes, input } = state;
-  const { bytes = 0, indexes } = input.table;
-  const existing = bytes + sumBy(indexes, (index) => index.bytes ?? 0);
+  const { table, workload } = input;
+  const existing =
+    (table.bytes ?? 0) +
+    sumBy(buildIndexModels(table, workload), (index) =>
+      estimateIndexBytes(table, index, traffic.itemBytes),
+    );
   const timeToLive = getTimeToLive(state) ?? Number.POSITIVE_INFINITY;
   const bytesAt = (time: number): number => {
     const added = traffic.bytesAfter((writes.served / length) * Math.min(time, timeToLive));
-    return Math.round(countBilledRegions(state) * (existing + added));
+    return Math.round(countBilledRegions(state) * Math.max(0, existing + added));
   };
   const [start, end] = [bytesAt(0), bytesAt(length)];
   // The bill assumes linear growth up to a limit. Growth over a fixed set of keys slows down, so

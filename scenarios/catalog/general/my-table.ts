@@ -7,7 +7,9 @@ import { drawnSorts } from "../../../sim/client/workload/sort-keys.ts";
 import { computeKeyAndValueSizes } from "../../../sim/client/workload/value-size.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { minutes, seconds } from "../../../sim/kernel/time.ts";
+import { configure } from "../../../sim/systems/dynamodb/config.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
+import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
 import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
 import { holds, reached, type Scenario, scenario } from "../../engine/scenario.ts";
 import {
@@ -38,11 +40,26 @@ const defaultTable: DescribedTable = {
   indexes: [],
 };
 
+export const pickQuotas = (changes: Readonly<Record<string, string>>) =>
+  Object.fromEntries(
+    Object.entries(changes).filter(([name]) => /^(table|account)Quota$/.test(name)),
+  );
+
+function parseQuotas(changes: Readonly<Record<string, string>>) {
+  const { tableQuota, accountQuota } = configure(
+    parseDynamoDbSettings(configure(), pickQuotas(changes)),
+  );
+  return { tableQuota, accountQuota };
+}
+
 /**
  * Builds the scenario for a table that the user describes on the command line (see
  * `scenarios/inputs/`).
  */
-function createScenario(overrides: Partial<DescribedTable>): Scenario {
+function createScenario(
+  overrides: Partial<DescribedTable>,
+  changes: Readonly<Record<string, string>> = {},
+): Scenario {
   const table = { ...defaultTable, ...overrides };
   const attributes = buildItemAttributes(table);
   const itemShape = {
@@ -93,6 +110,8 @@ function createScenario(overrides: Partial<DescribedTable>): Scenario {
           consumers: createStreamConsumers(table),
           ...(table.transactions && { transactions: true }),
           ...timeouts,
+          // The table is checked against the quotas here, before other settings are applied.
+          ...parseQuotas(changes),
         }),
         expect: [
           holds(acknowledgedWritesSurvive),

@@ -13,7 +13,7 @@ test("a provisioned table cannot exceed the table quota", (t) => {
   t.notThrows(() => checkQuotas([table("t", 40_000)], configure()));
   t.throws(() => checkQuotas([table("t", 40_001)], configure()), {
     message:
-      "provisioned capacity exceeds the quota: expected at most 40000 RCU and 40000 WCU for table t, got 40001 RCU and 10 WCU for table t",
+      "provisioned capacity exceeds the quota: expected at most 40000 RCU and 40000 WCU for table t, got 40001 RCU and 10 WCU for table t. AWS can raise the quota on request (--set tableQuota=)",
   });
 });
 

@@ -41,14 +41,14 @@ export function checkQuotas(tables: readonly TableSpec[], quotas: Quotas): void 
     if (rates === undefined) continue;
     const exceeded = findExceededQuota(table, rates, tables, provisionedRates, quotas);
     if (exceeded === undefined) continue;
-    const quota = exceeded === "table-quota" ? quotas.tableQuota : quotas.accountQuota;
+    const setting = exceeded === "table-quota" ? "tableQuota" : "accountQuota";
     const scope =
       exceeded === "table-quota"
         ? `table ${table.name}`
         : `all tables of account ${getAccount(table)}`;
     const requested = `${rates.read} RCU and ${rates.write} WCU for table ${table.name}`;
     throw new RangeError(
-      `provisioned capacity exceeds the quota: expected at most ${quota} RCU and ${quota} WCU for ${scope}, got ${requested}`,
+      `provisioned capacity exceeds the quota: expected at most ${quotas[setting]} RCU and ${quotas[setting]} WCU for ${scope}, got ${requested}. AWS can raise the quota on request (--set ${setting}=)`,
     );
   }
 }

@@ -56,7 +56,7 @@ test("an index without a size is estimated from its projection and coverage", (t
 });
 
 test("a limit that a tighter one masks is listed for as long as it is exceeded", (t) => {
-  const list = (load: object) => {
+  const list = (load: Record<string, string>) => {
     const { limits, length } = planCapacity({ load });
     return limits.filter(({ until }) => until >= length).map(({ kind }) => kind);
   };

@@ -1401,7 +1401,7 @@ scenarios/runner/client-places:
 scenarios/runner/client-settings:
   scenarios/engine/runner/client-settings.ts: resolveClientSettings as clientSettingsOf, describeClientSettings as shownClientSettings
 scenarios/runner/come-to-rest:
-  scenarios/engine/runner/run-case.ts: quiesce as comeToRest
+  scenarios/engine/runner/run-ending.ts: quiesce as comeToRest
 scenarios/runner/config-hash:
   scenarios/engine/runner/config-hash.ts: computeConfigHash as configHash
 scenarios/runner/cut-short:

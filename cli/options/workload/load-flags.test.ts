@@ -287,7 +287,7 @@ test("auto scaling raises a throttled table to its maximum capacity", async (t) 
   const workload = "--wcu 1..2 --start new --rate 10/s:15s --writes 1".split(" ");
   const settings = ["scalingPeriod", "alarmDelay", "tableUpdate"].flatMap((name) => [
     "--set",
-    `${name}=1s`,
+    `${name}=${name === "scalingPeriod" ? 4 : 1}s`,
   ]);
   const { out } = await createTestCli(t)
     .with({ scenarios })

@@ -125,7 +125,8 @@ class AgreementWatcher implements Watcher {
       }
     }
     for (const { tracked } of tracker.completed) error ??= this.completeRead(state, tracked);
-    return error ?? (tracker.proposed && this.propose(state, tracker.proposed));
+    for (const paxos of tracker.proposed) error ??= this.propose(state, paxos);
+    return error;
   }
 
   private begin(

@@ -95,8 +95,8 @@ export class ClusterTracker {
   /** The mutations that this step created. */
   created: readonly Mutation[] = none;
   completed: readonly CompletedRequest[] = none;
-  /** The Paxos round whose coordinator made a proposal in this step. */
-  proposed: PaxosCall | undefined;
+  /** The Paxos rounds that made a proposal in this step. One commit log sync can release several. */
+  proposed: readonly PaxosCall[] = none;
 
   private readonly pending = new Map<Address, Map<RequestId, TrackedRequest>>();
   private readonly quorums = new Map<string, Quorum>();
@@ -114,8 +114,8 @@ export class ClusterTracker {
     if (step.number === this.step && step.who === this.lastActor) return move;
     this.step = step.number;
     this.lastActor = step.who;
-    this.begun = this.proposed = undefined;
-    this.created = this.completed = none;
+    this.begun = undefined;
+    this.created = this.completed = this.proposed = none;
     const { event, who } = move;
     this.setup ??= who.state.setup;
     this.factors ??= listReplicationFactors(this.setup);
@@ -239,7 +239,7 @@ export class ClusterTracker {
   }
 
   private create(mutations: readonly Mutation[]): void {
-    this.created = mutations;
+    this.created = [...this.created, ...mutations];
     for (const mutation of mutations) this.getLog(mutation.key).mutations.push(mutation);
   }
 
@@ -281,8 +281,8 @@ export class ClusterTracker {
     { row }: Proposal,
   ): void {
     const paxos = state.paxos.get(call);
-    if (this.proposed !== undefined || paxos === undefined) return;
-    this.proposed = paxos;
+    if (paxos === undefined || this.proposed.includes(paxos)) return;
+    this.proposed = [...this.proposed, paxos];
     if (row === undefined) return;
     const timestamp = getLatestTimestamp(row);
     if (paxos.isOthers) {
@@ -296,9 +296,10 @@ export class ClusterTracker {
       if (original !== undefined) this.create([{ ...original, timestamp }]);
       return;
     }
-    this.create(listMutations(paxos.request, timestamp, clock, state.setup.config));
+    const mutations = listMutations(paxos.request, timestamp, clock, state.setup.config);
+    this.create(mutations);
     const tracked = this.pending.get(address)!.get(paxos.request.request);
-    if (tracked !== undefined) tracked.mutations = this.created;
+    if (tracked !== undefined) tracked.mutations = mutations;
   }
 
   private complete(coordinator: Address, response: Response): void {

@@ -1,5 +1,7 @@
 import test from "ava";
 import { findFirstFailure } from "../../engine/fuzz/explicit-run.test-helper.ts";
+import { fuzzScenario } from "../../engine/fuzz/fuzz-scenario.ts";
+import { runScenario } from "../../engine/run.ts";
 import { drawCassandraRun } from "./fuzz.ts";
 
 test("generated Cassandra runs pass", (t) => {
@@ -13,5 +15,16 @@ test("100 generated Cassandra runs pass [long]", (t) => {
 for (const bug of ["hint-stamped-anew", "agreed-by-too-few", "increments-read-the-disk"]) {
   test(`fuzzing Cassandra finds ${bug}`, (t) => {
     t.like(findFirstFailure(drawCassandraRun, 30, { bug }), { verdict: "broken" });
+  });
+}
+
+for (const [seed, situation] of [
+  [9027, "one commit log sync releases two Paxos proposals"],
+  [9038, "a late acknowledgment reaches a coordinator that restarted twice in quick succession"],
+] as const) {
+  test(`no check fails when ${situation}`, (t) => {
+    const options = { seed, changes: {}, mode: "fast", record: false } as const;
+    const { result } = runScenario(fuzzScenario("test", drawCassandraRun), options).recording;
+    t.is(result.verdict, "holds", result.sentence);
   });
 }

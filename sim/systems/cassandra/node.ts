@@ -182,7 +182,8 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       hints: new Map(),
       peers: new Map(),
       clock: createTimestampClock(config, effects),
-      calls: config.bugs.includes("calls-counted-anew") ? 0 : started,
+      // `started` repeats if the node crashed before storing it, so the time is added.
+      calls: config.bugs.includes("calls-counted-anew") ? 0 : started + Math.max(0, at),
       received: createDuplicateFilter(),
       repairs: new Map(),
       writes: new Map(),

@@ -36,7 +36,11 @@ export function formatPlanAnswer(
   const { requests, throttledShare, length } = plan;
   const limit = findFirstLimit(plan);
   const total = `${countOf(Math.round(requests), "request")} in ${formatLongTime(length)}`;
-  let outcome = `The table serves all ${total}.`;
+  // A caveat can name a failure that a plan does not count, such as a transaction conflict.
+  let outcome =
+    plan.caveats.length === 0
+      ? `The table serves all ${total}.`
+      : `None of ${total} is throttled, but read the caveats.`;
   if (isThrottled(plan, 0)) {
     outcome = `${shareText(throttledShare)} of ${total} are throttled${limit ? `, ${describeLimit(limit)}` : ""}.`;
   } else if (limit !== undefined && plan.throttledAttempts >= 0.5) {
@@ -145,7 +149,7 @@ export function describeShortfall(reached: ReachedLimit): string {
 }
 
 const formatStart = (at: number): string =>
-  at < 1_000_000 ? "at once" : `after ${formatLongTime(at)}`;
+  at < 1_000_000 ? "immediately" : `after ${formatLongTime(at)}`;
 
 const timeUnits = [
   ["day", "days", 86_400e6, 1],

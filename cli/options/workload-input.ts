@@ -51,7 +51,7 @@ export interface LogParseStats {
 
 const presetPrefix = "preset:";
 
-/** Above this many requests or µs of metrics, the user is told of the faster command. */
+/** Above this many requests or µs of metrics, a note suggests `quorate plan`. */
 const slowRequests = 500_000;
 const slowLength = 86_400_000_000;
 

@@ -13,7 +13,7 @@ export function renderStreamPanel(plan: CapacityPlan, stream: StreamBacklog): Ma
   const outcome =
     fallsBehindAt === undefined
       ? "The consumer keeps up with the stream."
-      : `The consumer falls behind ${fallsBehindAt < 1e6 ? "at once" : `after ${formatLongTime(fallsBehindAt)}`} and does not catch up.`;
+      : `The consumer falls behind ${fallsBehindAt < 1e6 ? "immediately" : `after ${formatLongTime(fallsBehindAt)}`} and does not catch up.`;
   const summary = `The stream receives ${countOf(Math.round(records), "record")}. The highest IteratorAge is ${formatLongTime(maxAge)}.${expired >= 0.5 ? ` ${countText(expired)} records expire before they are processed.` : ""}`;
   const intervals = groupWindows(plan, backlog.length, maxChartPoints);
   const values = intervals.map(({ slice }) => findMax(slice(backlog)));

@@ -46,6 +46,9 @@ interface FittedZones {
   readonly reason: string;
 }
 
+/** Faults under which a machine stops responding without refusing connections. */
+const silentFaults = ["pause", "zone-outage", "cut", "one-way-cut", "bridge", "clog"];
+
 const resizeZones = (zones: readonly Zone[], resize: (machines: number) => number) =>
   zones.map((zone) => (zone.machines === 0 ? zone : { ...zone, machines: resize(zone.machines) }));
 
@@ -86,7 +89,7 @@ const profiles: Readonly<Record<string, ComparisonProfile>> = {
       writes !== "implicit" ? writes : ["", "none"].includes(arbiters) ? "majority" : "w:1",
     rolledBackMetric: "acknowledgedRolledBack",
     describeFailoverLimit: ({ silentFailures, heartbeatTimeout }, faults) =>
-      silentFailures === "off" && faults.some(({ kind }) => kind !== "crash" && kind !== "restart")
+      silentFailures === "off" && faults.some(({ kind }) => silentFaults.includes(kind))
         ? `a real failover can take up to ${heartbeatTimeout} longer if the old primary is silent instead of refusing connections (silentFailures=on)`
         : undefined,
     fitZones(zones, { shards }) {

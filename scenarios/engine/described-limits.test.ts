@@ -10,6 +10,7 @@ import { perSecond, runTable } from "./described-table.test-helper.ts";
 
 const provisioned = (units: number) =>
   ({ mode: "provisioned", read: units, write: units }) as const;
+const globalIndex = { name: "gsi", kind: "global", partitionKey: "a", projection: "all" } as const;
 const keys = (count: number) => uniformKeys({ keys: count });
 
 for (const kilobytes of [390, 40]) {
@@ -43,13 +44,7 @@ test("a table in service starts with burst capacity, and so does one with auto s
 test("[long] auto scaling raises the capacity of a GSI", (t) => {
   const served = (scaling: object) => {
     const capacity = { ...provisioned(1), ...scaling };
-    const gsi = {
-      name: "gsi",
-      kind: "global",
-      partitionKey: "a",
-      projection: "all",
-      capacity,
-    } as const;
+    const gsi = { ...globalIndex, capacity };
     const table = { capacity: provisioned(100), indexes: [gsi], start: "new" } as const;
     const load = {
       index: "gsi",
@@ -64,13 +59,7 @@ test("[long] auto scaling raises the capacity of a GSI", (t) => {
 
 test("a GSI has the partitions that its warm throughput and size require", (t) => {
   const capacity = { mode: "on-demand" } as const;
-  const gsi = {
-    name: "gsi",
-    kind: "global",
-    partitionKey: "a",
-    projection: "all",
-    capacity,
-  } as const;
+  const gsi = { ...globalIndex, capacity };
   const indexes = [
     gsi,
     { ...gsi, capacity: { ...capacity, warmWrite: 16_000 } },

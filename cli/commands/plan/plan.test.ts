@@ -120,5 +120,21 @@ test("throttling starts with the first limit, even if a later one throttles more
   const { answer, limits } = JSON.parse((await createCli(t).run(line)).out);
   // The four partitions of a new table serve 4,000 writes per second, whatever its burst capacity.
   t.is(limits[0].kind, "previous-peak");
-  t.regex(answer.sentence, /starting (at once|after [\d.]+\ss): one partition .* The main limit/);
+  t.regex(
+    answer.sentence,
+    /starting (immediately|after [\d.]+\ss): one partition .* The main limit/,
+  );
+});
+
+test("a run that cannot be planned says so, and cannot pass a limit", async (t) => {
+  const { run } = createCli(t);
+  const line = `${shortRun} --wcu 100 --rate 30/s --set admission=adaptive --quiet --no-report`;
+  t.regex((await run(line)).out, /whether this load can last, were not checked: .*admission/);
+  t.is((await run(`${line} --max-throttled 0.1%`)).code, 254);
+});
+
+test("a plan with likely transaction conflicts does not claim to serve every request", async (t) => {
+  const line = "plan --rate 100/s --requests transact-add-one --keys 1 --quiet --no-report";
+  const { out } = await createCli(t).run(line);
+  t.regex(out, /is throttled, but read the caveats[\s\S]*transaction conflicts/);
 });

@@ -24,7 +24,8 @@ export function answerCapacity(request: RunRequest, result: RunResult): RunCapac
   if (!request.isAboutTable || measures === undefined) return undefined;
   const length = checkChanges(scenario, asked.changes, input?.workload);
   const run = summarizeOutcome(measures, length);
-  const plan = tryPlan(request, length);
+  const attempt = tryPlan(request, length);
+  const plan = attempt instanceof Error ? undefined : attempt;
   if (run.requests === 0 && plan === undefined) return undefined;
   const lasting = plan !== undefined && plan.length > length ? plan.throttledShare : 0;
   const throttledShare = run.requests === 0 ? 0 : run.throttled / run.requests;
@@ -32,10 +33,14 @@ export function answerCapacity(request: RunRequest, result: RunResult): RunCapac
     throttledShare: Math.max(throttledShare, lasting),
     monthlyCost: plan?.monthlyCost,
   };
+  const { isYes, sentence } =
+    run.requests === 0 ? formatPlanAnswer(plan!, targets) : formatRunAnswer(run, plan, targets);
   return {
-    ...(run.requests === 0
-      ? formatPlanAnswer(plan!, targets)
-      : formatRunAnswer(run, plan, targets)),
+    isYes,
+    sentence:
+      attempt instanceof Error
+        ? `${sentence} The cost, and whether this load can last, were not checked: ${attempt.message}.`
+        : sentence,
     throttledShare,
     ...(plan && { monthlyCost: plan.monthlyCost }),
     missesTargets: missesTargets(targets, worst),
@@ -69,15 +74,15 @@ const oneDay = 86_400e6;
 
 /**
  * Plans the run's workload. A constant rate is continued for a day, because burst capacity and
- * queues hide an overload in a short run.
+ * queues hide an overload in a short run. Returns the error if a plan does not support the options.
  */
 function tryPlan(
   { asked, input, prices, targets }: RunRequest,
   length: number,
-): CapacityPlan | undefined {
+): CapacityPlan | Error {
   const { load = {}, changes, seed } = asked;
-  const told = parseWorkloadFlags(load).load;
-  const [phase, ...laterPhases] = told.rate ?? [];
+  const overrides = parseWorkloadFlags(load).load;
+  const [phase, ...laterPhases] = overrides.rate ?? [];
   const isConstant = laterPhases.length === 0 && phase?.from === phase?.to;
   const continued = {
     ...load,
@@ -94,8 +99,7 @@ function tryPlan(
     });
   } catch (error) {
     if (!(error instanceof RangeError || error instanceof InputError)) throw error;
-    // The event simulation accepts options that the plan does not. The answer then has no cost.
-    if (targets?.maxCost === undefined) return undefined;
-    throw new UsageError(`--max-cost cannot be checked: ${error.message}`);
+    if ((targets?.maxCost ?? targets?.maxThrottled) === undefined) return error;
+    throw new UsageError(`--max-throttled and --max-cost cannot be checked: ${error.message}`);
   }
 }

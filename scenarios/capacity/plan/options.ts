@@ -11,7 +11,7 @@ import {
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { type Config, configure } from "../../../sim/systems/dynamodb/config.ts";
 import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
-import myTable from "../../catalog/general/my-table.ts";
+import myTable, { defaultTable } from "../../catalog/general/my-table.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import {
   applyWorkloadOverrides,
@@ -68,13 +68,6 @@ export interface PlanInput {
   readonly changes: Readonly<Record<string, string>>;
 }
 
-const defaultTable: DescribedTable = {
-  name: myTable.name,
-  partitionKey: "pk",
-  capacity: { mode: "on-demand" },
-  indexes: [],
-};
-
 const day = 86_400_000_000 as Duration;
 
 /** With a value of 0, nothing would be served, or partitions would split without end. */
@@ -117,7 +110,7 @@ export function resolveInput(
   const config = configure(parseDynamoDbSettings(configure(), systemChanges));
   if (config.admission !== "gac") {
     throw new RangeError(
-      `a plan models only admission=gac, which DynamoDB uses today: use "quorate run my-table" for admission=${config.admission}`,
+      `a plan models only admission=gac, which DynamoDB uses today; only the event simulation of "quorate run" models admission=${config.admission}`,
     );
   }
   const zero = positiveSettings.find((name) => config[name] === 0);

@@ -31,7 +31,7 @@ export interface Throughput {
   readonly maximum: number;
   /** Set only in on-demand mode. */
   growth: OnDemandGrowth | undefined;
-  /** The time up to which `growth` has been told the consumption. */
+  /** The time up to which consumption has been added to `growth`. */
   trackedUntil: number;
   /** The consumed units per second in the last step. */
   lastRate: number;

@@ -33,7 +33,7 @@ const defaultWorkload = {
 
 const itemBytes = 1_000;
 
-const defaultTable: DescribedTable = {
+export const defaultTable: DescribedTable = {
   name: "my-table",
   partitionKey: "pk",
   capacity: { mode: "on-demand" },

@@ -85,6 +85,7 @@ export async function parseScenario(
   const notes = [
     ...reportUnusedKeys(systems, layout, load),
     ...systems.flatMap((each, index) => describeAssumption(each, cases[index]!)),
+    ...systems.flatMap((each) => describeFailoverLimit(each, faults)),
   ];
   const named = cases.map(({ system, name: caseName, column }) => ({
     name: caseName === undefined ? system.name : `${system.name}, ${caseName}`,
@@ -167,6 +168,18 @@ function describeAssumption(
       `${assumed}, which can decide the verdict: set your own value, or ${control} for a control run`,
     ),
   ];
+}
+
+function describeFailoverLimit(
+  { file, system }: ConfiguredSystem,
+  faults: readonly FileFault[],
+): readonly string[] {
+  const specs = faults.map(({ spec }) => spec);
+  const limit = getComparisonProfile(system).describeFailoverLimit?.(
+    getSettingValues(system),
+    specs,
+  );
+  return limit === undefined ? [] : [file.entry.describe(`${file.heading}: ${limit}`)];
 }
 
 const orderChecks = ["linearizable", "acknowledged-writes-survive", "no-stale-reads"];

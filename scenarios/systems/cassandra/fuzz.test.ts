@@ -21,6 +21,7 @@ for (const bug of ["hint-stamped-anew", "agreed-by-too-few", "increments-read-th
 for (const [seed, situation] of [
   [9027, "one commit log sync releases two Paxos proposals"],
   [9038, "a late acknowledgment reaches a coordinator that restarted twice in quick succession"],
+  [10225, "a write at level ANY has no replica left to wait for and no hint"],
 ] as const) {
   test(`no check fails when ${situation}`, (t) => {
     const options = { seed, changes: {}, mode: "fast", record: false } as const;

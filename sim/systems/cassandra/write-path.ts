@@ -205,8 +205,8 @@ function watchWrites(state: NodeState, at: LocalTime, effects: CassandraEffects)
   if (state.isWatchingWrites) return;
   const { writeTimeout } = state.setup.config;
   for (const { waiting, since, isAny } of state.writes.values()) {
-    // Skip a write at level ANY that is waiting only for its hint to be flushed.
-    if (isAny && waiting.length === 0) continue;
+    // Skip a write at level ANY that has timed out and waits only for its hint to be flushed.
+    if (isAny && waiting.length === 0 && after(since, writeTimeout) <= at) continue;
     state.isWatchingWrites = true;
     const wait = Math.max(1, after(since, writeTimeout) - at) as Duration;
     return effects.setTimer("write-time-out", wait, wait);

@@ -39,8 +39,12 @@ export const mongodbWritesApplyOnce: Invariant = {
         if (request === undefined) continue;
         count();
         const entries = entriesByRequest.get(request) ?? [];
+        // A deposed primary cannot know of a later migration, and its entry will be rolled back.
+        const isDeposed = last < newestEntry.get(tree)!;
         const earlier = entries.find((each) =>
-          each.tree.contains(each.tree === tree ? last : newestEntry.get(each.tree)!, each.at),
+          each.tree === tree
+            ? tree.contains(last, each.at)
+            : !isDeposed && each.tree.contains(newestEntry.get(each.tree)!, each.at),
         );
         if (earlier !== undefined) {
           return `${who.address} applied r${request} at ${formatOpTime(at)}, although it was already applied at ${formatOpTime(earlier.at)}${earlier.tree === tree ? "" : " on another shard"}`;

@@ -16,6 +16,7 @@ import {
   runExplicit,
 } from "../../engine/fuzz/explicit-run.test-helper.ts";
 import { fuzzScenario } from "../../engine/fuzz/fuzz-scenario.ts";
+import { runScenario } from "../../engine/run.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
 import { mongodb } from "../mongodb.ts";
 import { drawMongodbRun } from "./fuzz.ts";
@@ -131,4 +132,10 @@ test("members that are still applying a migration have converged, even if the op
     cases[0]!.properties.find(({ name }) => name === "mongodb-members-converge"),
     { verdict: "holds" },
   );
+});
+
+test("a deposed primary may apply a write that another shard has applied", (t) => {
+  const options = { seed: 9217, changes: {}, mode: "fast", record: false } as const;
+  const { result } = runScenario(fuzzScenario("test", drawMongodbRun), options).recording;
+  t.is(result.verdict, "holds", result.sentence);
 });

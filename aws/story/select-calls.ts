@@ -1,0 +1,69 @@
+/** Chooses the calls of a long run that are most likely to explain its failure. */
+
+import { isObject } from "../../scenarios/inputs/parsing.ts";
+import type { CallRecord } from "../calls/call-record.ts";
+import { formatCallLabel } from "./describe-call.ts";
+
+/**
+ * Returns at most `maxCalls` calls in their original order. A number stands for that many omitted
+ * calls. The last calls come first in priority, then the calls with notes and the calls related to
+ * them, and then the rest from the end.
+ */
+export function selectCalls(
+  calls: readonly CallRecord[],
+  maxCalls: number,
+): readonly (CallRecord | number)[] {
+  if (calls.length <= maxCalls) return calls;
+  const chosen = new Set<number>();
+  for (const index of rankCalls(calls, maxCalls)) {
+    if (chosen.size === maxCalls) break;
+    if (index >= 0 && index < calls.length) chosen.add(index);
+  }
+  let next = 0;
+  return [...chosen]
+    .sort((one, other) => one - other)
+    .flatMap((index) => {
+      const omitted = index - next;
+      next = index + 1;
+      return omitted > 0 ? [omitted, calls[index]!] : [calls[index]!];
+    });
+}
+
+/** Yields positions in order of relevance. They may repeat or be out of range. */
+function* rankCalls(calls: readonly CallRecord[], maxCalls: number): Generator<number> {
+  const last = calls.length - 1;
+  yield* [last, last - 1];
+  const noted = calls.flatMap(({ notes }, index) => (notes.length > 0 ? [index] : [])).reverse();
+  // A polling loop can have hundreds of stale reads, which must not push out the injected faults.
+  const isStale = (index: number): boolean => calls[index]!.notes.some((note) => / #\d+$/.test(note));
+  const anchors = [...noted.filter((index) => !isStale(index)), ...noted.filter(isStale)].slice(
+    0,
+    Math.ceil(maxCalls / 3),
+  );
+  for (const index of anchors) {
+    const { process, call, notes } = calls[index]!;
+    yield index;
+    // A note about a stale read ends with the label of the write that the read missed.
+    yield calls.findIndex((each) => notes.some((note) => note.endsWith(` ${formatCallLabel(each)}`)));
+    yield calls.findIndex((each) => each.process === process && each.call === call + 1);
+  }
+  const related = [...anchors, last].map((index) => listCallsOnSameItem(calls, index));
+  for (let distance = 0; distance < maxCalls; distance += 1)
+    for (const positions of related) yield positions[distance] ?? -1;
+  for (let index = last; index >= 0; index -= 1) yield index;
+}
+
+/** Returns the positions of the calls that use the same key as the given call, nearest first. */
+function listCallsOnSameItem(calls: readonly CallRecord[], index: number): readonly number[] {
+  const { input } = calls[index]!;
+  if (!isObject(input)) return [];
+  const matches = (other: unknown): boolean => {
+    if (!isObject(other) || other.TableName !== input.TableName) return false;
+    const [key, item] = input.Key ? [input.Key, other.Key ?? other.Item] : [other.Key, input.Item];
+    if (!isObject(key) || !isObject(item)) return false;
+    return Object.keys(key).every((name) => JSON.stringify(key[name]) === JSON.stringify(item[name]));
+  };
+  return calls
+    .flatMap((each, position) => (matches(each.input) ? [position] : []))
+    .sort((one, other) => Math.abs(one - index) - Math.abs(other - index));
+}

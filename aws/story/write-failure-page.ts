@@ -1,0 +1,57 @@
+/** Writes the page of a failed program. */
+
+import { createHash } from "node:crypto";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { stripVTControlCharacters } from "node:util";
+import { renderFailurePage } from "../../reports/program/failure-page.ts";
+import { tool, version } from "../../scenarios/engine/runner/version.ts";
+import type { CallRecord } from "../calls/call-record.ts";
+import { describeCall } from "./describe-call.ts";
+import { selectCalls } from "./select-calls.ts";
+import { truncate } from "./value-text.ts";
+
+export interface ProgramFailure {
+  readonly seed: number;
+  /** The program's error message. It may have several lines. */
+  readonly message: string;
+  /** A description of each fault that remained after shrinking. */
+  readonly faults: readonly string[];
+  readonly calls: readonly CallRecord[];
+  /** The code or command that repeats the failure. */
+  readonly replay: string;
+  /** Lines that qualify the result, such as a warning that the failure did not repeat. */
+  readonly warnings?: readonly string[];
+  /** The output of the command, if the program ran as a child process. */
+  readonly output?: string;
+}
+
+const maxCalls = 200;
+const maxFieldLength = 1_000;
+const maxMessageLength = 4_000;
+
+/**
+ * Returns the absolute path of the page. The default file name includes a hash of the page, so that
+ * the tests of a suite do not overwrite each other's pages.
+ *
+ * @param directory the base of relative paths
+ */
+export function writeFailurePage(failure: ProgramFailure, path?: string, directory = "."): string {
+  const { seed, message, calls, warnings = [], output } = failure;
+  const html = renderFailurePage({
+    ...failure,
+    tool: `${tool} ${version}`,
+    message: truncate(stripVTControlCharacters(message), maxMessageLength),
+    warnings,
+    output: output === undefined ? undefined : stripVTControlCharacters(output),
+    callCount: calls.length,
+    calls: selectCalls(calls, maxCalls).map((entry) =>
+      typeof entry === "number" ? entry : describeCall(entry, maxFieldLength),
+    ),
+  });
+  const hash = createHash("sha256").update(html).digest("hex").slice(0, 8);
+  const file = resolve(directory, path ?? `quorate-failures/seed-${seed}-${hash}.html`);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, html);
+  return file;
+}

@@ -1,0 +1,69 @@
+/** The page for a user's program that failed: its error, the faults, and its calls in order. */
+
+import { type Markup, markup, trusted } from "../escape.ts";
+import { renderPlainPage } from "../html-page.ts";
+import { renderVerdictBadge } from "../panels/verdict-badge.ts";
+import type { CallView, FailureView } from "./failure-view.ts";
+
+const style = `
+pre{margin:0;font:13px/1.5 var(--mono);white-space:pre-wrap;overflow-wrap:anywhere}
+.verdict{flex-wrap:wrap;gap:6px 18px}.verdict pre{flex:1 1 20em;min-width:0;font-size:14px;align-self:center}
+section{margin-top:28px}section>h2+.lede{margin-bottom:10px}.replay{margin-top:12px}.replay code{user-select:all;white-space:pre-wrap}
+.faults{margin:4px 0 0;padding-left:22px;overflow-wrap:anywhere}.announced{margin:12px 0}
+.calls{margin:0;padding:0;list-style:none;font-size:13px;border-top:1px solid var(--hair)}
+.calls li{display:grid;grid-template-columns:minmax(0,2fr) minmax(0,6fr) minmax(0,4fr);gap:4px 20px;padding:10px 12px;border-bottom:1px solid var(--hair);overflow-wrap:anywhere}
+.calls code{display:block;font-size:12.5px;white-space:pre-wrap;unicode-bidi:isolate}
+.calls .noted{background:var(--unknown-tint);box-shadow:inset 4px 0 var(--unknown)}
+.calls .omitted{display:block;color:var(--soft)}.calls .badge{white-space:normal}
+.calls .remark{margin-top:4px;font-weight:650}
+.output{padding:12px;background:var(--raised);border:1px solid var(--hair);border-radius:4px}
+@media(max-width:720px){.calls li{grid-template-columns:minmax(0,1fr)}.calls .sender .under{display:inline;margin-left:8px}}`;
+
+export function renderFailurePage(view: FailureView): string {
+  const { tool, seed, message, replay, warnings, output } = view;
+  const title = `The program failed on seed ${seed}`;
+  const content = markup`<style>${trusted(style)}</style><header>
+<p class="eyebrow">${tool}</p>
+<h1>${title}</h1>
+<div class="verdict broken">${renderVerdictBadge("broken", "Failed")}<pre>${message}</pre></div>
+${warnings.length > 0 && markup`<pre class="announced">${warnings.join("\n")}</pre>`}
+${renderFaults(view.faults)}
+<p class="replay"><span class="soft">Replay:</span><code id="replay">${replay}</code></p>
+</header>
+${renderCalls(view)}
+${output !== undefined && markup`<section id="output"><h2>Output of the command</h2><p class="lede">Standard output and standard error of the failing run.</p><pre class="output">${output}</pre></section>`}`;
+  return renderPlainPage(title, content).markup;
+}
+
+const renderFaults = (faults: readonly string[]): Markup =>
+  faults.length === 0
+    ? markup`<p>No fault was injected.</p>`
+    : markup`<p>Injected faults:</p><ul class="faults">${faults.map((fault) => markup`<li>${fault}</li>`)}</ul>`;
+
+const formatCount = (count: number): string => (count === 1 ? "1 call" : `${count} calls`);
+
+function renderCalls({ calls, callCount }: FailureView): Markup {
+  const shown = calls.filter((entry) => typeof entry !== "number").length;
+  const lede = `The program made ${formatCount(callCount)}.${shown < callCount ? ` The ${shown} most relevant are shown.` : ""} Times are simulated.`;
+  const rows = calls.map((entry) =>
+    typeof entry === "number"
+      ? markup`<li class="omitted">… ${formatCount(entry)} omitted</li>`
+      : renderCall(entry),
+  );
+  return markup`<section id="calls"><h2>Calls in order</h2><p class="lede">${lede}</p><ol class="calls">${rows}</ol></section>`;
+}
+
+const verdicts = { ok: "holds", failed: "broken", unknown: "unknown" } as const;
+
+function renderCall(call: CallView): Markup {
+  const { label, time, attempt = 1, source, operation, table, status, notes } = call;
+  const verdict = verdicts[call.outcome];
+  const details = [time, attempt > 1 && `attempt ${attempt}`, source].filter(Boolean);
+  return markup`<li${notes.length > 0 && trusted(' class="noted"')}>
+<div class="sender"><b>${label}</b>${details.map((text) => markup` <span class="under">${text}</span>`)}</div>
+<div><b>${operation}</b> ${table}${renderFields(call.request)}</div>
+<div>${renderVerdictBadge(verdict, status)}${renderFields(call.response)}${notes.map((note) => markup`<p class="remark">${note}</p>`)}</div></li>`;
+}
+
+const renderFields = (fields: readonly string[]): readonly Markup[] =>
+  fields.map((field) => markup`<code>${field}</code>`);

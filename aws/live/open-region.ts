@@ -183,13 +183,10 @@ export function openRegion(
     return {
       now: () => began + toMs(simulation.world.at(address)?.clock ?? simulation.now),
       ask(request, then) {
+        const sent = calm ? tables.calmed(request) : request;
         order(
-          ({ response }) => then(response!),
-          (call) => ({
-            kind: "ask",
-            call,
-            wanted: tables.inside(calm ? tables.calmed(request) : request),
-          }),
+          ({ response }) => then(sent === request ? response! : billAsEventual(response!)),
+          (call) => ({ kind: "ask", call, wanted: tables.inside(sent) }),
         );
       },
       readStream(question, then) {
@@ -282,6 +279,10 @@ const sendWithMetadataRetry = (process: RegionProcess, request: RegionRequest): 
       });
     ask(0);
   });
+
+/** `calm` serves an eventually consistent read as a strong one, which costs twice as much. */
+const billAsEventual = (response: Response): Response =>
+  response.kind === "done" ? { ...response, units: (response.units ?? 0) / 2 } : response;
 
 /** The retries take 5 s in total. */
 const maxTries = 100;

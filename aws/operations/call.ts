@@ -9,7 +9,7 @@ import type { Account } from "./account.ts";
 import { ApiError, invalid } from "./api-error.ts";
 import { batchGetItem } from "./batches/batch-get-item.ts";
 import { batchWriteItem } from "./batches/batch-write-item.ts";
-import type { Context, Handler } from "./context.ts";
+import type { Context, Handler, PartialResults } from "./context.ts";
 import { deleteItem } from "./items/delete-item.ts";
 import { getItem } from "./items/get-item.ts";
 import { putItem } from "./items/put-item.ts";
@@ -84,9 +84,11 @@ export async function call(
   input: unknown,
   region: Region<RegionRequest>,
   account: Account,
+  partialResults?: PartialResults,
 ): Promise<ApiResponse> {
   try {
-    return { status: 200, body: await dispatch(operation, input, { region, account }) };
+    const context = { region, account, ...partialResults };
+    return { status: 200, body: await dispatch(operation, input, context) };
   } catch (error) {
     if (error instanceof ValidationError) return toErrorResponse(invalid(error.message));
     if (error instanceof SerializationError)

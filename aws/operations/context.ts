@@ -7,7 +7,21 @@ import type { Account } from "./account.ts";
 import type { RegionRequest } from "./region-request.ts";
 import type { ApiRequest, Operation } from "./shapes/requests.ts";
 
-export interface Context {
+/** Makes one call return less than it could, in the ways that the API allows. */
+export interface PartialResults {
+  /**
+   * Selects the requests of a batch that are not executed, by their position across all tables. The
+   * first request is executed if all are selected, because a successful batch always makes progress.
+   */
+  readonly leaveUnprocessed?: ((index: number, count: number) => boolean) | undefined;
+  /**
+   * The maximum number of items that a Query, Scan or SELECT evaluates. A first page evaluates at
+   * least one item, because its `LastEvaluatedKey` must be the key of an item.
+   */
+  readonly maxPageItems?: number | undefined;
+}
+
+export interface Context extends PartialResults {
   readonly region: Region<RegionRequest>;
   readonly account: Account;
 }

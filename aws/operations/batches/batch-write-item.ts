@@ -1,16 +1,18 @@
+import type { Done } from "../../../sim/client/operation.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import { invalid } from "../api-error.ts";
-import type { Context, Handler } from "../context.ts";
+import type { Handler } from "../context.ts";
 import { addConsumedUnits, type ConsumedUnits, describeConsumed } from "../items/capacity.ts";
 import { type ItemLocation, locateItem, locateKey } from "../items/keys.ts";
 import { readItemToPut } from "../items/put-item.ts";
 import { describeItemCollection } from "../items/single-write.ts";
-import { consumedByWrite, type WriteResult } from "../items/write-capacity.ts";
+import { consumedByWrite, toWriteResult } from "../items/write-capacity.ts";
+import type { RegionRequest } from "../region-request.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
 import { requireUsableTable } from "../tables/status.ts";
 import type { Table } from "../tables/table.ts";
-import { checkDistinct, toRetryableError } from "./batch.ts";
+import { checkDistinct, sendBatch } from "./batch.ts";
 
 type WriteRequest = NonNullable<ApiRequest<"BatchWriteItem">["RequestItems"]>[string][number];
 
@@ -48,12 +50,12 @@ export const batchWriteItem: Handler<"BatchWriteItem"> = async (request, context
     return { ...write, table, place };
   });
   checkDistinct(located.map(({ place }) => place));
-  const results = await Promise.all(located.map((write) => send(context, write)));
-  if (results.every((one) => one instanceof Error)) throw results[0];
-  const left = located.filter((_, index) => results[index] instanceof Error);
+  const results = await sendBatch(context, located.map(toRegionRequest));
+  const unprocessed = located.filter((_, index) => results[index] === undefined);
+  const processed = located.filter((_, index) => results[index] !== undefined);
   return {
-    UnprocessedItems: byTable(left, ({ sent }) => toWriteRequest(sent)),
-    ...describeCollectionMetrics(request, located),
+    UnprocessedItems: byTable(unprocessed, ({ sent }) => toWriteRequest(sent)),
+    ...describeCollectionMetrics(request, processed),
     ...describeCapacity(request, located, results),
   };
 };
@@ -75,22 +77,10 @@ function parseWrite(name: string, sent: WriteRequest): Write {
   return { name, sent, item: deletion!.Key.read(), isPut: false };
 }
 
-/** Returns the old and new item, or the error if the write can be retried. */
-async function send(
-  { region }: Context,
-  { item, isPut, place }: LocatedWrite,
-): Promise<WriteResult | Error> {
+function toRegionRequest({ item, isPut, place }: LocatedWrite): RegionRequest {
   const write = isPut ? ({ kind: "put", item } as const) : ({ kind: "delete" } as const);
   const bytes = isPut ? documentSize(item) : 0;
-  const response = await region.ask({
-    kind: "change-document",
-    ...place,
-    change: { write },
-    bytes,
-  });
-  if (response.kind !== "done") return toRetryableError(response);
-  const { value: after, before, units = 0 } = response;
-  return { place, before, after, units };
+  return { kind: "change-document", ...place, change: { write }, bytes };
 }
 
 function byTable<Value>(
@@ -119,13 +109,13 @@ function describeCollectionMetrics(
 function describeCapacity(
   { ReturnConsumedCapacity: detail }: ApiRequest<"BatchWriteItem">,
   writes: readonly LocatedWrite[],
-  results: readonly (WriteResult | Error)[],
+  results: readonly (Done | undefined)[],
 ): object {
   if (detail === undefined || detail === "NONE") return {};
   const byName = new Map<string, ConsumedUnits>();
-  for (const [index, { name, table }] of writes.entries()) {
-    const left = results[index]!;
-    const consumed = left instanceof Error ? { table: 0 } : consumedByWrite(table, left);
+  for (const [index, { name, table, place }] of writes.entries()) {
+    const done = results[index];
+    const consumed = done ? consumedByWrite(table, toWriteResult(place, done)) : { table: 0 };
     byName.set(name, addConsumedUnits(byName.get(name), consumed));
   }
   return {

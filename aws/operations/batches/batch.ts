@@ -1,14 +1,22 @@
-/** Rejects a batch that contains the same item twice. */
+/** The rules that all batch operations share. */
 
 import { itemName } from "../../../sim/client/item-key.ts";
-import type { Failed, Rejected } from "../../../sim/client/operation.ts";
+import type { Done, Failed, Rejected } from "../../../sim/client/operation.ts";
 import { invalid } from "../api-error.ts";
+import type { Context } from "../context.ts";
 import type { ItemLocation } from "../items/keys.ts";
+import type { RegionRequest } from "../region-request.ts";
 import { toApiError } from "../response-errors.ts";
 
 export function checkDistinct(locations: readonly ItemLocation[]): void {
   if (new Set(locations.map(itemName)).size === locations.length) return;
   throw invalid("Provided list of item keys contains duplicates");
+}
+
+/** Returns, for each of `count` requests, whether the call's options leave it unprocessed. */
+export function chooseSkipped({ leaveUnprocessed }: Context, count: number): readonly boolean[] {
+  const skipped = Array.from({ length: count }, (_, index) => !!leaveUnprocessed?.(index, count));
+  return skipped.includes(false) ? skipped : skipped.with(0, false);
 }
 
 /** These reasons mean that the request itself is invalid, so they fail the whole batch. */
@@ -17,11 +25,32 @@ const fatalReasons: readonly string[] = [
   "item-too-large",
   "key-too-long",
   "unsupported",
+  "item-collection-size-limit",
 ];
 
-/** Returns the error for an item that can be retried as unprocessed, and throws any other error. */
-export function toRetryableError(response: Rejected | Failed): Error {
-  const error = toApiError(response);
-  if (fatalReasons.includes(response.reason)) throw error;
-  return error;
+/**
+ * Sends the requests of a batch. A result is undefined if its request is unprocessed, which
+ * guarantees that it had no effect. A batch is one request to the client, so a part whose outcome
+ * is unknown fails the whole call.
+ */
+export async function sendBatch(
+  context: Context,
+  requests: readonly RegionRequest[],
+): Promise<readonly (Done | undefined)[]> {
+  const skipped = chooseSkipped(context, requests.length);
+  const responses = await Promise.all(
+    requests.map((request, index) => (skipped[index] ? undefined : context.region.ask(request))),
+  );
+  const errors = responses.filter(
+    (response): response is Rejected | Failed => response !== undefined && response.kind !== "done",
+  );
+  const isWrite = requests[0]?.kind !== "get";
+  const results = responses.map((response) => (response?.kind === "done" ? response : undefined));
+  const error =
+    errors.find(({ reason }) => reason === "no-answer") ??
+    errors.find(({ kind }) => kind === "failed" && isWrite) ??
+    errors.find(({ reason }) => fatalReasons.includes(reason)) ??
+    (results.every((result) => result === undefined) ? errors[0] : undefined);
+  if (error !== undefined) throw toApiError(error);
+  return results;
 }

@@ -1,7 +1,4 @@
-import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
-import { type BatchWriteCommandInput, DynamoDBDocument } from "@aws-sdk/lib-dynamodb";
 import test from "ava";
-import { everySeedPasses } from "../../clock/every-seed-passes.ts";
 import { call } from "../call.ts";
 import { withTable } from "../region.test-helper.ts";
 
@@ -42,26 +39,51 @@ test("UnprocessedKeys contains the keys and options as they were sent", async (t
   t.deepEqual(UnprocessedKeys, { orders: { ...options, Keys: keys.slice(1) } });
 });
 
-test("the document client's retry loop passes under random faults", async (t) => {
-  const table = {
-    TableName: "orders",
-    AttributeDefinitions: [{ AttributeName: "id", AttributeType: "N" }],
-    KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
-  };
-  let retries = 0;
-  await everySeedPasses(
-    async ({ client }) => {
-      const db = DynamoDBDocument.from(new DynamoDBClient(client));
-      let RequestItems: BatchWriteCommandInput["RequestItems"] = {
-        orders: Array.from({ length: 10 }, (_, id) => ({ PutRequest: { Item: { id } } })),
-      };
-      while (RequestItems?.orders !== undefined) {
-        ({ UnprocessedItems: RequestItems } = await db.batchWrite({ RequestItems }));
-        if (RequestItems?.orders !== undefined) retries += 1;
-      }
-      t.is((await db.scan({ TableName: "orders", ConsistentRead: true })).Count, 10);
-    },
-    { tables: [table], seeds: 20, page: false },
-  );
-  t.true(retries > 0);
+const puts = { RequestItems: { orders: keys.map((Item) => ({ PutRequest: { Item } })) } };
+
+test("a write that is left unprocessed is not written, and one write always is", async (t) => {
+  for (const [leaveUnprocessed, written] of [
+    [(index: number) => index === 1, [0, 2]],
+    [() => true, [0]],
+  ] as const) {
+    const { region, account, ask } = await withTable();
+    await region.wait(60_000);
+    const { body } = await call("BatchWriteItem", puts, region, account, { leaveUnprocessed });
+    const orders = puts.RequestItems.orders.filter(
+      (_, index) => !written.some((at) => at === index),
+    );
+    t.deepEqual(body, { UnprocessedItems: { orders } });
+    t.like((await ask("Scan", { TableName: "orders" })).body, { Count: written.length });
+  }
+});
+
+test("a batch fails as a whole if the outcome of one write is unknown", async (t) => {
+  const { region, account } = await withTable();
+  await region.wait(60_000);
+  for (const reason of ["no-answer", "leader-changed"]) {
+    let requests = 0;
+    const ask: typeof region.ask = async (request) => {
+      const response = await region.ask(request);
+      return requests++ === 1 ? ({ kind: "failed", reason } as typeof response) : response;
+    };
+    const { status, isUnanswered } = await call(
+      "BatchWriteItem",
+      puts,
+      { ...region, ask },
+      account,
+    );
+    t.deepEqual([status, isUnanswered], [500, reason === "no-answer" ? true : undefined]);
+  }
+});
+
+test("BatchGetItem returns 52 of 100 items of 300 KB [long]", async (t) => {
+  const { region, ask } = await withTable();
+  await region.wait(60_000);
+  const Keys = Array.from({ length: 100 }, (_, n) => ({ pk: { S: "a" }, sk: { N: `${n}` } }));
+  const text = { S: "x".repeat(300 * 1024) };
+  for (const key of Keys) await ask("PutItem", { TableName: "orders", Item: { ...key, text } });
+  const { body } = await ask("BatchGetItem", { RequestItems: { orders: { Keys } } });
+  t.deepEqual((body as { UnprocessedKeys: object }).UnprocessedKeys, {
+    orders: { Keys: Keys.slice(52) },
+  });
 });

@@ -12,7 +12,7 @@ import type { Table } from "../tables/table.ts";
 import { consumedCapacityField, describeConsumed } from "./capacity.ts";
 import { parseStoredItem } from "./document-text.ts";
 import type { ItemLocation } from "./keys.ts";
-import { consumedByWrite, type WriteResult } from "./write-capacity.ts";
+import { consumedByWrite, toWriteResult, type WriteResult } from "./write-capacity.ts";
 
 type Request = Pick<
   ApiRequest<"PutItem">,
@@ -31,10 +31,7 @@ export async function sendWrite(
   const { write } = change;
   const bytes = write.kind === "put" ? documentSize(write.item) : JSON.stringify(change).length;
   const response = await region.ask({ kind: "change-document", ...location, change, bytes });
-  if (response.kind === "done") {
-    const { value: after, before, units = 0 } = response;
-    return { place: location, before, after, units };
-  }
+  if (response.kind === "done") return toWriteResult(location, response);
   if (response.kind === "rejected") {
     if (response.reason === "condition-failed") {
       throw conditionFailed(onFailure === "ALL_OLD" ? parseStoredItem(response.found) : undefined);

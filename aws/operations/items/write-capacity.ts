@@ -3,6 +3,7 @@
  * only totals.
  */
 
+import type { Done } from "../../../sim/client/operation.ts";
 import type { Value } from "../../../sim/parts/condition.ts";
 import { itemKey } from "../../../sim/parts/primary-key.ts";
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
@@ -26,6 +27,11 @@ export interface WriteResult {
   /** The units consumed on the table and its LSIs. */
   readonly units: number;
 }
+
+export const toWriteResult = (
+  place: ItemLocation,
+  { value: after, before, units = 0 }: Pick<Done, "value" | "before" | "units">,
+): WriteResult => ({ place, before, after, units });
 
 export function consumedByWrite(
   table: Table,

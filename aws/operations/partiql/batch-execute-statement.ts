@@ -1,5 +1,6 @@
 import { ValidationError } from "../../../sim/systems/dynamodb/documents/validation-error.ts";
 import { ApiError, invalid } from "../api-error.ts";
+import { chooseSkipped } from "../batches/batch.ts";
 import type { Context, Handler } from "../context.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
 import { requireUsableTable } from "../tables/status.ts";
@@ -14,15 +15,24 @@ type BatchStatement = ApiRequest<"BatchExecuteStatement">["Statements"][number];
  * others.
  */
 export const batchExecuteStatement: Handler<"BatchExecuteStatement"> = async (request, context) => {
-  const Responses = await Promise.all(request.Statements.map((sent) => executeOne(context, sent)));
+  const skipped = chooseSkipped(context, request.Statements.length);
+  const Responses = await Promise.all(
+    request.Statements.map((sent, index) => executeOne(context, sent, skipped[index]!)),
+  );
   return { Responses };
 };
 
-async function executeOne(context: Context, sent: BatchStatement): Promise<object> {
+async function executeOne(
+  context: Context,
+  sent: BatchStatement,
+  isSkipped: boolean,
+): Promise<object> {
   let name: string | undefined;
   try {
     const statement = parseRequestStatement(sent);
     name = getStatementTable(statement);
+    if (isSkipped)
+      throw new ApiError("ThrottlingException", "Rate of requests exceeds the allowed throughput.");
     if (statement.kind !== "select") {
       const { Items: [item] = [] } = (await executeWriteStatement(context, statement, sent)) as {
         readonly Items?: readonly object[];
@@ -42,14 +52,14 @@ async function executeOne(context: Context, sent: BatchStatement): Promise<objec
 }
 
 /**
- * A batch error code is the exception name without "Exception", except that "Validation" becomes
- * "ValidationError".
+ * A batch error code is the exception name without "Exception", except that "Validation" and
+ * "Throttling" end in "Error".
  */
 function toBatchError({ body, message }: ApiError): object {
   const type = String(body.__type)
     .replace(/^.*#/, "")
     .replace(/Exception$/, "");
-  const Code = type === "Validation" ? "ValidationError" : type;
+  const Code = type === "Validation" || type === "Throttling" ? `${type}Error` : type;
   const { Item } = body;
   return { Code, Message: message, ...(Item === undefined ? {} : { Item }) };
 }

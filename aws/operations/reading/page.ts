@@ -122,24 +122,36 @@ export interface PageRequest {
   readonly request: ReadOptions;
 }
 
-export async function readPage({ region }: Context, pageRequest: PageRequest): Promise<object> {
+export async function readPage(context: Context, pageRequest: PageRequest): Promise<object> {
   const { schema, view, keys, segment, start, request } = pageRequest;
   const alsoFetches = needsTableFetch(schema, request, view);
   const page = {
     table: schema.table.name,
     consistency: request.ConsistentRead === true ? "strong" : "eventual",
-    limit: pageRequest.limit,
+    limit: computeLimit(pageRequest, context.maxPageItems),
     startAfter: start && encodeStartKey(schema, start),
     ...(schema.index === undefined ? {} : { index: schema.index.name }),
     ...(alsoFetches ? ({ fetches: true } as const) : {}),
   };
-  const response = await region.ask(
+  const response = await context.region.ask(
     keys === undefined
       ? { kind: "scan", key: "", ...page, ...(segment === undefined ? {} : { segment }) }
       : { kind: "query", ...keys, ...page, backwards: pageRequest.backwards === true },
   );
   if (response.kind !== "done") throw toApiError(response);
-  return buildPageResponse(schema, response, view, request);
+  if (context.maxPageItems !== 0 || start === undefined) {
+    return buildPageResponse(schema, response, view, request);
+  }
+  const emptyPage = { ...response, page: { items: [], last: undefined } };
+  return { ...buildPageResponse(schema, emptyPage, view, request), LastEvaluatedKey: start };
+}
+
+/** A read of a complete primary key is never cut short, because it has at most one item. */
+function computeLimit({ schema, keys, limit }: PageRequest, maxItems: number | undefined) {
+  const hasFullKey =
+    keys !== undefined && (schema.sort.length === 0 || keys.wanted.kind === "equals");
+  if (maxItems === undefined || (hasFullKey && schema.index === undefined)) return limit;
+  return Math.max(1, Math.min(maxItems, limit ?? maxItems));
 }
 
 function buildPageResponse(

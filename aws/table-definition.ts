@@ -77,6 +77,10 @@ function validateTable(table: TableResource, file: string): TableDefinition {
     TableName: resolveName(shape.TableName) ?? described.name,
     GlobalSecondaryIndexes: normalizeIndexes(shape.GlobalSecondaryIndexes),
     LocalSecondaryIndexes: normalizeIndexes(shape.LocalSecondaryIndexes),
+    TimeToLiveSpecification:
+      described.expiry === undefined
+        ? undefined
+        : { Enabled: true, AttributeName: described.expiry },
     ...(isFalse(asObject(shape.StreamSpecification).StreamEnabled) && {
       StreamSpecification: undefined,
     }),

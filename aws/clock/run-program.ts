@@ -80,7 +80,7 @@ const startTime = Date.UTC(2026, 0, 1);
 
 export async function runProgram(program: Program, options: ProgramOptions): Promise<ProgramRun> {
   const { seed, settings, faults, processes, atMost, calm = false, record = false } = options;
-  const { account, specs } = await createInitialTables(options.tables, startTime);
+  const { account, specs } = await createInitialTables(options.tables, startTime, { calm, seed });
   const machines = [mainMachine, ...processes];
   for (let count = 1; count <= spareMachines; count += 1) machines.push(`process-${count}`);
   const lifecycles = new Map<string, ProcessLifecycle>();

@@ -1,10 +1,11 @@
 import { openServedRegion, type ServedRegion } from "../http/served-region.ts";
+import { loadTables, type TableSource } from "../table-files.ts";
 import { parseDurationOption } from "./duration-option.ts";
 import { type SdkConfiguration, sdkConfiguration } from "./sdk.ts";
 
 export interface SimulatedOptions {
-  /** Tables in `CreateTable` format. They exist from the start. */
-  readonly tables?: readonly object[];
+  /** `CreateTable` inputs or paths of template files. The tables exist from the start. */
+  readonly tables?: readonly TableSource[];
   /** Defaults to 1. */
   readonly seed?: number;
   /**
@@ -21,7 +22,8 @@ export interface SimulatedOptions {
  * Region, whose clock advances in real time.
  */
 export function simulatedDynamoDB(options: SimulatedOptions = {}): SdkConfiguration {
-  const { tables = [], seed = 1, lag, calm = false } = options;
+  const { seed = 1, lag, calm = false } = options;
+  const tables = loadTables(options.tables ?? []);
   const consistency = {
     lag: lag === undefined ? undefined : parseDurationOption("lag", lag),
     calm,

@@ -60,6 +60,7 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
   const { account, specs } = await createInitialTables(
     [...saved.map(({ table }) => table), ...newTables],
     began,
+    { calm, seed },
   );
   const consistency = { lag, calm: calm ?? false };
   const region = openRegion({

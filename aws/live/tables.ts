@@ -1,6 +1,8 @@
 /** The account state and table specifications for the tables that exist when a Region opens. */
 
-import type { JsonObject } from "../../scenarios/inputs/parsing.ts";
+import { asObject, type JsonObject } from "../../scenarios/inputs/parsing.ts";
+import { isFalse } from "../../scenarios/inputs/tables/table-resource.ts";
+import { createStreams } from "../../sim/kernel/random/random.ts";
 import type { TableSpec } from "../../sim/systems/dynamodb/tables.ts";
 import { type Account, createAccount, noDelays } from "../operations/account.ts";
 import { call } from "../operations/call.ts";
@@ -11,17 +13,27 @@ export interface InitialTables {
   readonly specs: readonly TableSpec[];
 }
 
+interface InitialTablesOptions {
+  /** Makes later control plane operations complete immediately, as in DynamoDB Local. */
+  readonly calm?: boolean | undefined;
+  /** Determines the table IDs, together with the start time. */
+  readonly seed?: number;
+}
+
 /**
- * Creates the initial tables from definitions in `CreateTable` format.
+ * Creates the initial tables from definitions in `CreateTable` format, which may also have
+ * CloudFormation's `TimeToLiveSpecification` and `PointInTimeRecoverySpecification`.
  *
  * @throws RangeError with AWS's message for a table that DynamoDB would reject
  */
 export async function createInitialTables(
   tables: readonly object[],
   began: number,
+  { calm = false, seed = 0 }: InitialTablesOptions = {},
 ): Promise<InitialTables> {
   const setupAccount = createAccount({ delays: noDelays });
   const specs = new Map<string, TableSpec>();
+  const random = createStreams(seed)(`initial-tables/${began}`);
   const region: Region<never> = {
     now: () => began,
     ask: () =>
@@ -30,29 +42,40 @@ export async function createInitialTables(
       ),
     readStream: async () => undefined,
     wait: async () => {},
-    pick: () => 0,
+    pick: (count) => random.below(count),
     createTable: (spec) => void specs.set(spec.name, spec),
     changeTable: (spec) => void specs.set(spec.name, spec),
     deleteTable: (name) => void specs.delete(name),
     figures: () => ({ items: 0, bytes: 0 }),
     isFilled: () => true,
   };
-  for (const table of tables.map(toCreateTableRequest)) {
-    const { status, body } = await call("CreateTable", table, region, setupAccount);
-    if (status === 200) continue;
-    const { TableName: name = "(unnamed)" } = table as { readonly TableName?: string };
-    const { message } = body as { readonly message?: string };
-    throw new RangeError(`table ${name}: ${message}`);
+  for (const table of tables as readonly JsonObject[]) {
+    const { TableName } = table;
+    for (const [operation, input] of listSetupCalls(table)) {
+      const { status, body } = await call(operation, { ...input, TableName }, region, setupAccount);
+      if (status === 200) continue;
+      const { message, Message } = body as JsonObject;
+      throw new RangeError(`table ${TableName ?? "(unnamed)"}: ${message ?? Message}`);
+    }
   }
+  const account = calm ? setupAccount : { ...createAccount(), tables: setupAccount.tables };
   return {
-    account: { ...createAccount(), tables: setupAccount.tables },
+    account,
     specs: [...specs.values()],
   };
 }
 
+function* listSetupCalls(table: JsonObject): Generator<readonly [string, JsonObject]> {
+  yield ["CreateTable", toCreateTableRequest(table)];
+  const { TimeToLiveSpecification: ttl } = table;
+  const { Enabled = true, AttributeName } = asObject(ttl);
+  if (ttl !== undefined && !isFalse(Enabled)) {
+    yield ["UpdateTimeToLive", { TimeToLiveSpecification: { Enabled: true, AttributeName } }];
+  }
+}
+
 /** Converts a `DescribeTable` response or a template resource to a `CreateTable` request. */
-function toCreateTableRequest(table: object): JsonObject {
-  const { BillingModeSummary, ...definition } = table as JsonObject;
+function toCreateTableRequest({ BillingModeSummary, ...definition }: JsonObject): JsonObject {
   const summary = BillingModeSummary as JsonObject | undefined;
   const mode = definition.BillingMode ?? summary?.BillingMode;
   const isProvisioned =

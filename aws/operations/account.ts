@@ -7,11 +7,15 @@ import type { Table } from "./tables/table.ts";
 
 export interface Account {
   readonly id: string;
+  /**
+   * The Region in ARNs. A server passes the caller's in a copy of the account, which shares the
+   * tables: `{ ...account, region, endpoint }`.
+   */
   readonly region: string;
+  /** The host and port to which the request was sent, for `DescribeEndpoints`. */
+  readonly endpoint?: string;
   readonly tables: Map<string, Table>;
   readonly delays: ControlPlaneDelays;
-  /** The number of resources created so far, which is used to make identifiers unique. */
-  created: number;
 }
 
 /** The durations of control plane operations, in milliseconds. */
@@ -54,4 +58,4 @@ export const createAccount = ({
   readonly id?: string;
   readonly region?: string;
   readonly delays?: ControlPlaneDelays;
-} = {}): Account => ({ id, region, tables: new Map(), delays, created: 0 });
+} = {}): Account => ({ id, region, tables: new Map(), delays });

@@ -1,6 +1,6 @@
-import { readdirSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { type ParseTableOptions, parseTable, parseTables } from "../../aws/table-definition.ts";
+import { parseTableFile } from "../../aws/table-files.ts";
 import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
 import type { JsonObject } from "../../scenarios/inputs/parsing.ts";
 import { expected } from "../../scenarios/inputs/tables/find-tables.ts";
@@ -27,22 +27,8 @@ function parseFile<Parsed>(
   tableFlag: string,
   parse: (text: string, options: ParseTableOptions) => Parsed,
 ): Parsed {
-  const [, from = tableFlag, name] = /^(.*)#([^#/\\]+)$/s.exec(tableFlag) ?? [];
-  const readModuleFiles = () => readTerraformModule(io, from);
-  return withUsageErrors(() => parse(readTableFile(io, from), { from, name, readModuleFiles }));
-}
-
-/** Reads the other files that Terraform would load from the directory of a `.tf` file. */
-function readTerraformModule(io: Io, from: string): Readonly<Record<string, string>> {
-  if (!/\.tf(?:\.json)?$/.test(from)) return {};
-  const isLoaded = /^[^.].*\.tf(?:\.json)?$|(?:^terraform|\.auto)\.tfvars(?:\.json)?$/;
-  return Object.fromEntries(
-    readdirSync(dirname(resolve(io.directory, from)), { withFileTypes: true })
-      .filter(
-        (file) => !file.isDirectory() && isLoaded.test(file.name) && file.name !== basename(from),
-      )
-      .map(({ name }) => [name, readTableFile(io, join(dirname(from), name))]),
-  );
+  const read = (path: string): string => readTableFile(io, path);
+  return withUsageErrors(() => parseTableFile(tableFlag, io.directory, read, parse));
 }
 
 function readTableFile(io: Io, from: string): string {

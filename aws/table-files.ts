@@ -1,0 +1,73 @@
+/** Reads table definitions from files, for the `--table` flag and the `tables` option. */
+
+import { readdirSync, readFileSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { InputError, isObject } from "../scenarios/inputs/parsing.ts";
+import { type ParseTableOptions, parseTables } from "./table-definition.ts";
+
+/**
+ * A `CreateTable` input, or the path of a file that defines tables, such as a CloudFormation
+ * template or Terraform source code. "FILE#NAME" selects one of its tables.
+ */
+export type TableSource = object | string;
+
+/**
+ * Replaces each path in the `tables` option with the tables of its file.
+ *
+ * @throws RangeError if the option or a file is invalid
+ */
+export function loadTables(sources: readonly TableSource[]): readonly object[] {
+  if (!Array.isArray(sources)) throw new RangeError(`tables: expected a list of ${sourceForms}`);
+  return sources.flatMap((source: unknown, index) => {
+    if (isObject(source)) return [source];
+    if (typeof source !== "string") {
+      throw new RangeError(`tables[${index}] is ${String(source)}: expected ${sourceForms}`);
+    }
+    try {
+      return parseTableFile(source, ".", readUtf8, parseTables).map(({ request }) => request);
+    } catch (error) {
+      throw error instanceof InputError ? new RangeError(error.message) : error;
+    }
+  });
+}
+
+const sourceForms = "CreateTable inputs or paths of template files";
+
+function readUtf8(path: string): string {
+  try {
+    return new TextDecoder().decode(readFileSync(path)).replace(/\r\n?/g, "\n");
+  } catch (error) {
+    throw new InputError(`cannot read the table file ${path}: ${(error as Error).message}`);
+  }
+}
+
+/**
+ * @param reference "FILE" or "FILE#NAME", relative to `directory`
+ * @param read receives paths that are also relative to `directory`
+ */
+export function parseTableFile<Parsed>(
+  reference: string,
+  directory: string,
+  read: (path: string) => string,
+  parse: (text: string, options: ParseTableOptions) => Parsed,
+): Parsed {
+  const [, from = reference, name] = /^(.*)#([^#/\\]+)$/s.exec(reference) ?? [];
+  const readModuleFiles = () =>
+    Object.fromEntries(
+      listModuleFiles(resolve(directory, from)).map((file) => [
+        file,
+        read(join(dirname(from), file)),
+      ]),
+    );
+  return parse(read(from), { from, name, readModuleFiles });
+}
+
+/** Lists the other files that Terraform would load from the directory of a `.tf` file. */
+function listModuleFiles(path: string): readonly string[] {
+  if (!/\.tf(?:\.json)?$/.test(path)) return [];
+  const isLoaded = /^[^.].*\.tf(?:\.json)?$|(?:^terraform|\.auto)\.tfvars(?:\.json)?$/;
+  return readdirSync(dirname(path), { withFileTypes: true })
+    .filter((file) => !file.isDirectory() && isLoaded.test(file.name))
+    .map(({ name }) => name)
+    .filter((name) => name !== basename(path));
+}

@@ -1,4 +1,19 @@
 /**
+ * A search that yields candidate lists, is told whether each one is acceptable, and returns the best
+ * list. This form serves both synchronous and asynchronous trials.
+ */
+export type ListSearch<T> = Generator<readonly T[], readonly T[], boolean>;
+
+export function runSearch<T>(
+  search: ListSearch<T>,
+  isAcceptable: (candidate: readonly T[]) => boolean,
+): readonly T[] {
+  let step = search.next();
+  while (!step.done) step = search.next(isAcceptable(step.value));
+  return step.value;
+}
+
+/**
  * Removes parts of a list while `isAcceptable` stays true, until no single element can be removed.
  * This is delta debugging with complements only (Zeller and Hildebrandt, "Simplifying and Isolating
  * Failure-Inducing Input", 2002). `items` itself must be acceptable.
@@ -12,7 +27,7 @@ export function ddmin<T>(
   let remaining = removeChunks(items, isAcceptable);
   for (let before = items.length; remaining.length < before; ) {
     before = remaining.length;
-    remaining = removeEachChunk(remaining, 1, isAcceptable);
+    remaining = runSearch(removeEachChunk(remaining, 1), isAcceptable);
   }
   return remaining;
 }
@@ -27,9 +42,16 @@ export function removeChunks<T>(
   isAcceptable: (candidate: readonly T[]) => boolean,
   maxChunks = Number.POSITIVE_INFINITY,
 ): readonly T[] {
+  return runSearch(searchByChunks(items, maxChunks), isAcceptable);
+}
+
+export function* searchByChunks<T>(
+  items: readonly T[],
+  maxChunks = Number.POSITIVE_INFINITY,
+): ListSearch<T> {
   let remaining = items;
   for (let size = remaining.length; size > 0 && remaining.length <= size * maxChunks; ) {
-    remaining = removeEachChunk(remaining, size, isAcceptable);
+    remaining = yield* removeEachChunk(remaining, size);
     size = size === 1 ? 0 : Math.ceil(Math.min(size, remaining.length) / 2);
   }
   return remaining;
@@ -39,15 +61,11 @@ export function removeChunks<T>(
  * Tries to remove each chunk of `size` elements. It starts at the end, because removing a later
  * event cannot disturb an earlier one.
  */
-function removeEachChunk<T>(
-  items: readonly T[],
-  size: number,
-  isAcceptable: (candidate: readonly T[]) => boolean,
-): readonly T[] {
+function* removeEachChunk<T>(items: readonly T[], size: number): ListSearch<T> {
   let remaining = items;
   for (let end = remaining.length; end > 0; end -= size) {
     const candidate = [...remaining.slice(0, Math.max(0, end - size)), ...remaining.slice(end)];
-    if (isAcceptable(candidate)) remaining = candidate;
+    if (yield candidate) remaining = candidate;
   }
   return remaining;
 }

@@ -1,6 +1,6 @@
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
-import { removeChunks } from "./ddmin.ts";
+import { type ListSearch, removeChunks, runSearch, searchByChunks } from "./ddmin.ts";
 import { Reduction } from "./reduction.ts";
 import type { FailingScript, ShrinkTarget, Trials } from "./trial.ts";
 
@@ -14,25 +14,43 @@ export function removeFaults(
   return reduction.best;
 }
 
-/** Removes faults, and then repeatedly halves the remaining ones from either end. */
 export function shrinkFaults(
   failure: FailingScript,
-  target: ShrinkTarget,
+  _target: ShrinkTarget,
   trials: Trials,
 ): FailingScript {
-  const reduction = new Reduction(removeFaults(failure, target, trials), trials);
-  for (const index of reduction.script.faults.keys()) {
-    for (let times = 0; times < maxHalvings; times += 1) {
-      const { faults } = reduction.script;
-      const isShorter = [keepFirstHalf, keepSecondHalf].some((halve) => {
-        const shorter = halve(faults[index]!);
-        return shorter !== undefined && reduction.attempt({ faults: faults.with(index, shorter) });
-      });
-      if (!isShorter) break;
-    }
-  }
+  const reduction = new Reduction(failure, trials);
+  const search = searchSmallerFaults(failure.script.faults, halveTimedFault);
+  runSearch(search, (faults) => reduction.attempt({ faults }));
   return reduction.best;
 }
+
+/**
+ * Removes faults, and then repeatedly halves the remaining ones.
+ *
+ * @param halve lists the smaller versions of a fault, in the order in which they are tried
+ */
+export function* searchSmallerFaults<Fault>(
+  original: readonly Fault[],
+  halve: (fault: Fault) => readonly Fault[],
+): ListSearch<Fault> {
+  let faults = yield* searchByChunks(original);
+  for (const index of faults.keys()) {
+    for (let times = 0; times < maxHalvings; times += 1) {
+      const before = faults;
+      for (const smaller of halve(before[index]!)) {
+        if (!(yield before.with(index, smaller))) continue;
+        faults = before.with(index, smaller);
+        break;
+      }
+      if (faults === before) break;
+    }
+  }
+  return faults;
+}
+
+export const halveTimedFault = (spec: FaultSpec): readonly FaultSpec[] =>
+  [keepFirstHalf(spec), keepSecondHalf(spec)].filter((half) => half !== undefined);
 
 const maxHalvings = 6;
 

@@ -1,0 +1,181 @@
+/** Numbers the API calls of each process, applies the faults aimed at them, and records them. */
+
+import { ApiError } from "../operations/api-error.ts";
+import type { ApiResponse } from "../operations/call.ts";
+import type { PartialResults } from "../operations/context.ts";
+import {
+  type CallFault,
+  type CallStage,
+  describeEffect,
+  isCallFault,
+  type ProgramFault,
+} from "./call-fault.ts";
+import type { CallOrigin, CallRecord } from "./call-record.ts";
+import { countBatchItems, returnsPages, writesItems } from "./call-traits.ts";
+
+/** The process that makes a call. All times are simulated milliseconds. */
+export interface CallingProcess {
+  readonly name: string;
+  /** Returns the time since the start of the run. */
+  elapsed(): number;
+  /**
+   * Executes the call against the Region.
+   *
+   * @param notes the notes of the call's record, to which `send` may add
+   */
+  send(
+    operation: string,
+    input: unknown,
+    partialResults: PartialResults,
+    notes: string[],
+  ): Promise<ApiResponse>;
+  wait(milliseconds: number): Promise<void>;
+  /** Stops the process, and resolves when it resumes. Absent if the process cannot be paused. */
+  pause?(milliseconds: number): Promise<void>;
+  /** Crashes the process and restarts it later. Absent if the process cannot be crashed. */
+  crash?(milliseconds: number): void;
+}
+
+/** The timeout of an attempt whose client has not configured one. */
+export const defaultTimeoutMs = 5_000;
+
+type OpenRecord = { -readonly [Field in keyof CallRecord]: CallRecord[Field] } & {
+  readonly notes: string[];
+};
+
+const toResponse = ({ status, body }: ApiError): ApiResponse => ({ status, body });
+const serverError = toResponse(new ApiError("InternalServerError", "Internal server error"));
+const noResponse: ApiResponse = { ...serverError, isUnanswered: true };
+const throttled = toResponse(
+  new ApiError("ThrottlingException", "Rate of requests exceeds the allowed throughput."),
+);
+const never = (): Promise<never> => new Promise(() => {});
+
+export class CallInterceptor {
+  private readonly records: OpenRecord[] = [];
+  private readonly injected: CallFault[] = [];
+  private readonly counts = new Map<string, number>();
+  private readonly faults: readonly CallFault[];
+  private readonly keepsCalls: boolean;
+
+  /** @param faults faults that are not aimed at a call are left to the caller */
+  constructor(faults: readonly ProgramFault[], { keepCalls = true } = {}) {
+    this.faults = faults.filter(isCallFault);
+    this.keepsCalls = keepCalls;
+  }
+
+  /** All attempts, in the order in which they were made. */
+  get calls(): readonly CallRecord[] {
+    return this.records;
+  }
+
+  /** The faults whose target call was made and could be affected by them. */
+  get appliedFaults(): readonly CallFault[] {
+    return this.injected;
+  }
+
+  async call(
+    process: CallingProcess,
+    operation: string,
+    input: unknown,
+    origin: CallOrigin = {},
+  ): Promise<ApiResponse> {
+    const { name } = process;
+    const call = (this.counts.get(name) ?? 0) + 1;
+    this.counts.set(name, call);
+    const sentAt = process.elapsed();
+    const target = { process: name, call };
+    const record: OpenRecord = { ...origin, ...target, operation, input, sentAt, notes: [] };
+    if (this.keepsCalls) this.records.push(record);
+    const fault = this.faults.find(
+      (each) => each.process === name && each.call === call && canAffect(each, record, process),
+    );
+    if (fault !== undefined) this.injected.push(fault);
+    const response = await (fault === undefined
+      ? process.send(operation, input, {}, record.notes)
+      : sendWithFault(process, record, fault));
+    record.completedAt = process.elapsed();
+    record.response = response;
+    return response;
+  }
+}
+
+function canAffect(fault: CallFault, record: CallRecord, process: CallingProcess): boolean {
+  if (fault.kind === "pause-process") return process.pause !== undefined;
+  if (fault.kind === "crash-process") return process.crash !== undefined;
+  if (fault.kind === "short-page") return returnsPages(record);
+  if (fault.kind !== "unprocessed") return true;
+  const count = countBatchItems(record);
+  return count > 1 && fault.items.some((index) => index < count);
+}
+
+async function sendWithFault(
+  process: CallingProcess,
+  record: OpenRecord,
+  fault: CallFault,
+): Promise<ApiResponse> {
+  const { operation, input, notes, sentAt, timeoutMs = defaultTimeoutMs } = record;
+  const send = (partialResults: PartialResults = {}) =>
+    process.send(operation, input, partialResults, notes);
+  const timeOut = async (): Promise<ApiResponse> => {
+    await process.wait(Math.max(0, sentAt + timeoutMs - process.elapsed()));
+    return noResponse;
+  };
+  const noteIndex = notes.push(describeEffect(fault)) - 1;
+  /** Sends a request whose response will not reach the program. */
+  const sendUnseen = async (): Promise<void> => {
+    const { status } = await send();
+    if (status === 200 && writesItems(record))
+      notes[noteIndex] = `applied, but ${notes[noteIndex]}`;
+  };
+  /** Without a configured timeout, the SDK for JavaScript waits for as long as it takes. */
+  const withTimeout = (response: Promise<ApiResponse>, delay: number): Promise<ApiResponse> =>
+    delay < (record.timeoutMs ?? Number.POSITIVE_INFINITY)
+      ? response
+      : Promise.race([response, timeOut()]);
+  switch (fault.kind) {
+    case "lose-request":
+      return timeOut();
+    case "lose-response":
+      return sendUnseen().then(timeOut);
+    case "delay-request":
+      return withTimeout(
+        process.wait(fault.ms).then(() => send()),
+        fault.ms,
+      );
+    case "delay-response":
+      return withTimeout(
+        send().then((response) => process.wait(fault.ms).then(() => response)),
+        fault.ms,
+      );
+    case "throttle":
+      return process.wait(1).then(() => throttled);
+    case "server-error":
+      await (fault.applied ? send() : process.wait(1));
+      return serverError;
+    case "unprocessed":
+      return send({ leaveUnprocessed: (index) => fault.items.includes(index) });
+    case "short-page":
+      return send({ maxPageItems: fault.maxItems });
+    case "pause-process":
+      return interruptAt(fault.at, send, () => process.pause!(fault.ms));
+    case "crash-process":
+      return interruptAt(fault.at, fault.at === "before-response" ? sendUnseen : send, () => {
+        process.crash!(fault.ms);
+        return never();
+      }) as Promise<ApiResponse>;
+  }
+}
+
+async function interruptAt<Result>(
+  stage: CallStage,
+  send: () => Promise<Result>,
+  interrupt: () => Promise<void>,
+): Promise<Result> {
+  if (stage === "before-request") await interrupt();
+  const response = await send();
+  if (stage === "before-response") await interrupt();
+  // The program handles the response first, because simulated time stands still until it waits.
+  if (stage === "after-response") void interrupt();
+  return response;
+}

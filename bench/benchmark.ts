@@ -45,7 +45,7 @@ export interface Benchmark {
   readonly about: string;
   /** The benchmark takes minutes, so it runs only if it is named or with `--full`. */
   readonly slow?: boolean;
-  run(effort: Effort): readonly BenchmarkResult[];
+  run(effort: Effort): readonly BenchmarkResult[] | Promise<readonly BenchmarkResult[]>;
 }
 
 /**

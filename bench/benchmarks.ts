@@ -13,6 +13,7 @@ import { plan } from "./plan.ts";
 import { ring } from "./ring.ts";
 import { scale, terabyte } from "./scale.ts";
 import { sdk } from "./sdk.ts";
+import { serve } from "./serve.ts";
 import { startUp } from "./start-up.ts";
 import { sweep } from "./sweep.ts";
 import { systems } from "./systems.ts";
@@ -23,6 +24,7 @@ export const benchmarks: readonly Benchmark[] = [
   holdModel,
   startUp,
   plan,
+  serve,
   bare,
   invariants,
   asRun,

@@ -38,7 +38,7 @@ if (values.help) {
     const isOnlyBenchmark = selected.length === 1;
     results.push(
       ...(isOnlyBenchmark
-        ? benchmark.run({ repetitions, share: 1 })
+        ? await benchmark.run({ repetitions, share: 1 })
         : measureInChildProcess(benchmark, repetitions)),
     );
   }

@@ -91,6 +91,12 @@ async function addDefaultCommand(args: readonly string[], io: Io): Promise<reado
   if (first === "help" && second !== undefined && !names.includes(second)) {
     throw new UsageError(`unknown command "${second}"${didYouMean(second, names)}`);
   }
+  if (first === "serve") {
+    const { translateDynamoDbLocalFlags } = await import(
+      "./commands/serve/dynamodb-local-flags.ts"
+    );
+    return [first, ...translateDynamoDbLocalFlags(args.slice(1))];
+  }
   if (first.startsWith("-") || names.includes(first)) return args;
   if (isFile(first)) return ["run", ...args];
   const scenarios = (await readScenarioIndex(io)).map((each) => each.name);

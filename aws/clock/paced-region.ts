@@ -1,6 +1,6 @@
 /**
  * A simulated Region for programs that run in real time. Between calls, its clock advances at
- * wall-clock speed. Calls return as soon as their result is computed or, with `asDue`, after their
+ * wall-clock speed, and it never stays behind the wall clock. Calls return as soon as their result is computed or, with `asDue`, after their
  * simulated latency.
  */
 
@@ -10,7 +10,7 @@ import type { Account } from "../operations/account.ts";
 import { type ApiResponse, call } from "../operations/call.ts";
 import type { RegionRequest } from "../operations/region-request.ts";
 import type { Region } from "../region.ts";
-import { nextLoopTurn, realNow, realSetTimeout } from "./real.ts";
+import { nextLoopTurn, nextTick, realNow, realSetTimeout } from "./real.ts";
 
 export interface PacedRegion {
   call(operation: string, input: unknown): Promise<ApiResponse>;
@@ -21,15 +21,19 @@ export interface PacedRegion {
    * have to.
    */
   keepUp(): void;
+  /** Stops the clock. Pending calls never get a response. */
+  stop(): void;
   /** The interface through which the API layer sends requests to the Region. */
   readonly front: Region<RegionRequest>;
 }
 
 /**
- * A longer gap in real time, such as a laptop's sleep, advances the simulation by only this many
- * milliseconds.
+ * After a long gap in real time, the simulation catches up in steps of this many milliseconds, so
+ * that the process stays responsive.
  */
-const maxCatchUpMs = 60_000;
+const maxStepMs = 60_000;
+/** How many times the simulation may advance before the process reads its sockets again. */
+const stepsPerLoopTurn = 32;
 
 export function paceRegion(
   region: OpenRegion,
@@ -41,13 +45,16 @@ export function paceRegion(
   const simulatedMs = (): number => toMs(region.simulation.now);
   let pendingCalls = 0;
   let isAdvancing = false;
+  let isStopped = false;
   let lastRealTime = realNow();
+  /** The simulated time minus the real time, not counting the simulated latency of calls. */
+  let offset = simulatedMs() - lastRealTime;
 
   const keepUp = (): void => {
     const now = realNow();
-    const elapsed = Math.min(now - lastRealTime, maxCatchUpMs);
+    const due = Math.max(simulatedMs() + now - lastRealTime, now + offset);
+    const until = Math.min(due, simulatedMs() + maxStepMs);
     lastRealTime = now;
-    const until = simulatedMs() + elapsed;
     while (region.advance(until));
   };
 
@@ -55,14 +62,14 @@ export function paceRegion(
   const advanceUntilIdle = async (): Promise<void> => {
     if (isAdvancing) return;
     isAdvancing = true;
-    for (;;) {
-      await nextLoopTurn();
-      if (pendingCalls === 0) break;
-      if (!asDue) region.advance(simulatedMs() + 60_000);
-      else {
+    // The first turn of the event loop lets requests that arrived together run concurrently.
+    for (let step = 0; ; step += 1) {
+      await (step % stepsPerLoopTurn === 0 ? nextLoopTurn() : nextTick());
+      if (pendingCalls === 0 || isStopped) break;
+      if (asDue) {
         keepUp();
         await new Promise((resolve) => realSetTimeout(resolve, 1));
-      }
+      } else if (!region.advance(simulatedMs() + maxStepMs)) await nextLoopTurn();
     }
     isAdvancing = false;
     lastRealTime = realNow();
@@ -86,6 +93,12 @@ export function paceRegion(
       if (pendingCalls === 0) keepUp();
     },
     call: (operation, input) => trackCall(() => call(operation, input, front, account)),
-    skip: (milliseconds) => trackCall(() => front.wait(milliseconds)),
+    async skip(milliseconds) {
+      await trackCall(() => front.wait(milliseconds));
+      if (!asDue) offset += milliseconds;
+    },
+    stop() {
+      isStopped = true;
+    },
   };
 }

@@ -20,6 +20,17 @@ export function isAllowed({ host, origin }: OriginHeaders, address: string): boo
   return !isLoopback(address) || isThisServer(parseHostname(`http://${host}`), address);
 }
 
+/** Returns the reason why a request is not allowed, or undefined if it is. */
+export function findForbiddenSource(headers: OriginHeaders, address: string): string | undefined {
+  const { host, origin } = headers;
+  // Nearly all requests have this form, and parsing a URL costs as much as a simulated read.
+  if (origin === undefined && /^(localhost|127\.0\.0\.1):\d+$/.test(host ?? "")) return undefined;
+  if (isAllowed(headers, address)) return undefined;
+  return isAllowed({ host }, address)
+    ? `requests from ${origin} are not allowed: expected a request from this machine`
+    : `requests for the host ${host} are not allowed: expected a request from this machine. To accept other host names, such as from a container, start the server with --address 0.0.0.0`;
+}
+
 const isThisServer = (host: string | undefined, address: string): boolean =>
   host !== undefined && (isLoopback(host) || host === address);
 

@@ -4,12 +4,22 @@
  */
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
-import { crc32 } from "node:zlib";
+import { crc32, gunzipSync } from "node:zlib";
 import type { ApiResponse } from "../operations/call.ts";
-import { isAllowed } from "./origin-check.ts";
+import { findForbiddenSource } from "./origin-check.ts";
+
+/** What the HTTP headers say about a call. */
+export interface RequestDetails {
+  /** The host and port that the client connected to. */
+  readonly host: string | undefined;
+  /** The Region in the request's signature. */
+  readonly region: string | undefined;
+  /** The SDK's attempt number, starting at 1. */
+  readonly attempt: number | undefined;
+}
 
 export interface ApiBackend {
-  call(operation: string, input: unknown): Promise<ApiResponse>;
+  call(operation: string, input: unknown, details: RequestDetails): Promise<ApiResponse>;
   /** Returns a random integer in [0, count), for generating request IDs. */
   pick(count: number): number;
   /** Handles a request under `controlPath`. Resolves to undefined for an unknown route. */
@@ -51,16 +61,18 @@ async function handleRequest(
   response: ServerResponse,
 ): Promise<void> {
   const { method = "GET", url = "/", headers } = request;
-  if (!isAllowed(headers, address)) {
-    const message = `requests from ${headers.origin ?? headers.host} are not allowed: expected a request from this machine`;
-    return sendText(response, 403, `${message}\n`);
-  }
+  const forbidden = findForbiddenSource(headers, address);
+  if (forbidden !== undefined) return sendText(response, 403, `${forbidden}\n`);
+  if (headers.origin !== undefined) allowOrigin(request, response, headers.origin);
+  if (method === "OPTIONS") return sendText(response, 200, "");
   const body = await readBody(request);
-  if (body === undefined) {
+  if (body === "too large") {
     response.setHeader("connection", "close");
     return sendText(response, 413, "");
   }
-  if (url.startsWith(controlPath)) return handleControl(backend, response, method, url, body);
+  if (body === "malformed") return sendJson(backend, response, 400, malformed);
+  if (url.startsWith(controlPath))
+    return handleControl(backend, response, method, url, body.toString());
   if (method === "GET" && url === "/") {
     return sendText(response, 200, "healthy: dynamodb.us-east-1.amazonaws.com ");
   }
@@ -69,9 +81,13 @@ async function handleRequest(
   }
   const [, operation = ""] =
     /^DynamoDB(?:Streams)?_20120810\.(\w+)$/.exec(String(headers["x-amz-target"])) ?? [];
-  const input = tryParseJson(body);
+  const input = tryParseJson(body.toString());
   if (input === undefined) return sendJson(backend, response, 400, malformed);
-  const { status, body: payload, isUnanswered } = await backend.call(operation, input);
+  const {
+    status,
+    body: payload,
+    isUnanswered,
+  } = await backend.call(operation, input, readDetails(request));
   // Close the connection, so that the caller sees a real timeout with an unknown outcome.
   if (isUnanswered) response.destroy();
   else sendJson(backend, response, status, payload);
@@ -79,16 +95,52 @@ async function handleRequest(
 
 const malformed = { __type: "com.amazon.coral.service#SerializationException" };
 
-/** Returns undefined if the body exceeds the size limit. */
-async function readBody(request: IncomingMessage): Promise<string | undefined> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of request) {
-    size += (chunk as Buffer).length;
-    if (size > maxBodyBytes) return undefined;
-    chunks.push(chunk as Buffer);
+function readDetails({ headers }: IncomingMessage): RequestDetails {
+  const attempt = /attempt=(\d+)/.exec(String(headers["amz-sdk-request"] ?? ""))?.[1];
+  return {
+    host: headers.host,
+    region: /Credential=[^/]*\/\d{8}\/([a-z0-9-]{1,32})\//.exec(headers.authorization ?? "")?.[1],
+    attempt: attempt === undefined ? undefined : Number(attempt),
+  };
+}
+
+/** Sets the CORS headers with which a web page on this machine can use the SDK. */
+function allowOrigin({ headers }: IncomingMessage, response: ServerResponse, origin: string): void {
+  response.setHeader("access-control-allow-origin", origin);
+  response.setHeader("access-control-allow-methods", "GET, POST");
+  response.setHeader(
+    "access-control-allow-headers",
+    headers["access-control-request-headers"] ?? "",
+  );
+  response.setHeader("access-control-expose-headers", "x-amzn-requestid, x-amz-crc32, date");
+  response.setHeader("vary", "origin");
+}
+
+type RequestBody = Buffer | "too large" | "malformed";
+
+/** Never resolves if the client disconnects first, because there is then nobody to respond to. */
+const readBody = (request: IncomingMessage): Promise<RequestBody> =>
+  new Promise((resolve) => {
+    const chunks: Buffer[] = [];
+    let size = 0;
+    request.on("data", (chunk: Buffer) => {
+      size += chunk.length;
+      if (size > maxBodyBytes) resolve("too large");
+      else chunks.push(chunk);
+    });
+    request.on("end", () => {
+      if (size > maxBodyBytes) return;
+      const body = chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks);
+      resolve(request.headers["content-encoding"] === "gzip" ? decompress(body) : body);
+    });
+  });
+
+function decompress(body: Buffer): RequestBody {
+  try {
+    return gunzipSync(body, { maxOutputLength: maxBodyBytes });
+  } catch (error) {
+    return error instanceof RangeError ? "too large" : "malformed";
   }
-  return Buffer.concat(chunks).toString("utf8");
 }
 
 /** Returns undefined if the text is not valid JSON. */
@@ -129,11 +181,12 @@ function sendJson(
   status: number,
   payload: object,
 ): void {
-  const body = Buffer.from(JSON.stringify(payload));
+  // Node.js sends a string body in the same write as the headers.
+  const body = JSON.stringify(payload);
   response.writeHead(status, {
     server: "Server",
     "content-type": "application/x-amz-json-1.0",
-    "content-length": body.length,
+    "content-length": Buffer.byteLength(body),
     "x-amzn-requestid": requestId(backend),
     // The SDKs for languages other than JavaScript verify this checksum.
     "x-amz-crc32": String(crc32(body)),
@@ -141,12 +194,13 @@ function sendJson(
   response.end(body);
 }
 
-/** Generates an ID in AWS's format: 52 characters from 0-9 and A-Z. */
+const idCharacters = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+
+/** Generates an ID in AWS's format: 52 characters from 0-9 and A-Z, of which 10 are random. */
 function requestId({ pick }: ApiBackend): string {
-  let id = "";
-  while (id.length < 52)
-    id += pick(36 ** 4)
+  const half = (): string =>
+    pick(36 ** 5)
       .toString(36)
-      .padStart(4, "0");
-  return id.toUpperCase();
+      .padStart(5, "0");
+  return `${half()}${half()}`.toUpperCase().padEnd(52, idCharacters);
 }

@@ -40,6 +40,8 @@ export interface ServedOptions extends ConsistencyOptions {
 export interface ServedRegion extends Omit<ApiBackend, "onError"> {
   /** Advances the simulation to match real time. */
   keepUp(): void;
+  /** Stops the clock, even in the middle of a long skip. */
+  stop(): void;
   /** Saves the tables, if there is a folder and there have been requests since the last save. */
   keep(): Promise<void>;
   /** Summarizes the handled requests in one sentence. */
@@ -136,6 +138,7 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
     },
     pick: paced.front.pick,
     keepUp: paced.keepUp,
+    stop: paced.stop,
     async control(method, path, body) {
       if (method === "GET" && (path === "" || path === "/")) return describeState();
       if (method !== "POST") return undefined;

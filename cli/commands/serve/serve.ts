@@ -15,7 +15,6 @@ import { readFaultFlags } from "../../options/fault-flags.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { collect } from "../../options/settings.ts";
 import { parseJson } from "../../reading/file-schemas.ts";
-import { readTableShapes } from "../../reading/read-table.ts";
 import { readText } from "../../reading/text-file.ts";
 import { printable } from "../../terminal/printable.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";
@@ -76,6 +75,7 @@ export const serveCommand: CommandFactory = (io, done) =>
       "after",
       [
         "\nAny Region and credentials are accepted. Use GET and POST under /_quorate to inspect and control\nthe clock and faults.",
+        "\nThe flags of DynamoDB Local (-port, -inMemory, -dbPath, -sharedDb) are accepted, and imply --calm\nunless --lag or --faults is given.",
         "\nExamples:",
         "  $ npx quorate serve --lag 2s --faults random",
         "  $ aws dynamodb list-tables --endpoint-url http://localhost:8000",
@@ -95,7 +95,7 @@ async function serve(io: Io, flags: Flags): Promise<void> {
   const options: ServedOptions = {
     seed,
     began: io.now().getTime(),
-    tables: (flags.table ?? []).flatMap((file) => readTableShapes(io, file)),
+    tables: await readTableFiles(io, flags.table),
     ...(weather === undefined ? {} : { intensity: weather }),
     faults: schedule?.faults ?? [],
     ...(flags.lag === undefined ? {} : { lag: parseLag(flags.lag) }),
@@ -163,10 +163,18 @@ async function listen(
   clearInterval(clockTimer);
   clearInterval(saveTimer);
   await region.keep().finally(() => {
+    region.stop();
     server.close();
     server.closeAllConnections();
   });
   io.out.write(`${region.summary()}\n`);
+}
+
+async function readTableFiles(io: Io, files: Flags["table"]): Promise<readonly object[]> {
+  if (files === undefined) return [];
+  // The readers of templates are a large part of the startup time.
+  const { readTableShapes } = await import("../../reading/read-table.ts");
+  return files.flatMap((file) => readTableShapes(io, file));
 }
 
 function readScriptFile(io: Io, from: string): readonly ServerScriptStep[] {

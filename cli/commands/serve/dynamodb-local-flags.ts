@@ -1,0 +1,48 @@
+/** Accepts the command line of DynamoDB Local, whose long flags begin with a single hyphen. */
+
+import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { UsageError } from "../../usage-error.ts";
+
+/** The equivalent of each flag. An empty list means that `serve` always behaves that way. */
+const equivalents: Readonly<Record<string, readonly string[]>> = {
+  "-port": ["--port"],
+  "-dbPath": ["--keep"],
+  "-help": ["--help"],
+  "-inMemory": [],
+  "-sharedDb": [],
+  "-disableTelemetry": [],
+  "-optimizeDbBeforeStartup": [],
+  "-delayTransientStatuses": [],
+};
+
+/**
+ * Rewrites DynamoDB Local's flags as those of `serve`. Tests that were written for DynamoDB Local
+ * expect no lag, throttling or waiting for tables, so any of its flags also implies `--calm`.
+ */
+export function translateDynamoDbLocalFlags(args: readonly string[]): readonly string[] {
+  const localFlags = args.filter((word) => /^-[A-Za-z]{2}/.test(word));
+  if (localFlags.length === 0) return args;
+  for (const flag of localFlags) validateFlag(flag);
+  const hasFlag = (...names: readonly string[]): boolean =>
+    args.some((word) => names.includes(word.split("=")[0]!));
+  if (hasFlag("-inMemory") && hasFlag("-dbPath", "--keep")) {
+    throw new UsageError("-inMemory cannot be used with -dbPath or --keep: choose one of them");
+  }
+  const wantsRealism = hasFlag("--lag", "--faults", "-delayTransientStatuses");
+  return [
+    ...(wantsRealism ? [] : ["--calm"]),
+    ...args.flatMap((word) => (localFlags.includes(word) ? equivalents[word]! : word)),
+  ];
+}
+
+function validateFlag(flag: string): void {
+  if (Object.hasOwn(equivalents, flag)) return;
+  if (flag === "-cors") {
+    throw new UsageError(
+      "-cors is not supported: serve accepts web pages from this machine and no others, so omit the flag",
+    );
+  }
+  throw new UsageError(
+    `unknown option "${flag}" for serve${didYouMean(flag, Object.keys(equivalents))}`,
+  );
+}

@@ -19,7 +19,7 @@ export interface RequestDetails {
 }
 
 export interface ApiBackend {
-  call(operation: string, input: unknown, details: RequestDetails): Promise<ApiResponse>;
+  call(operation: string, input: unknown, details?: RequestDetails): Promise<ApiResponse>;
   /** Returns a random integer in [0, count), for generating request IDs. */
   pick(count: number): number;
   /** Handles a request under `controlPath`. Resolves to undefined for an unknown route. */

@@ -27,6 +27,11 @@ const keepOnly = (command) => ({
         ? { path: posix.join("../../cli", path), external: true }
         : undefined,
     );
+    // Only a command line that starts with a scenario name needs the catalog.
+    bundler.onResolve({ filter: /\/describe-scenarios\.js$/ }, () => ({
+      path: "../../cli/catalog/describe-scenarios.js",
+      external: true,
+    }));
     // A module finds files relative to its own location, which the bundle must not change.
     bundler.onLoad({ filter: /\.js$/ }, ({ path }) => {
       if (!path.startsWith(dist)) return undefined;
@@ -47,7 +52,8 @@ for (const command of bundledCommands) {
     format: "esm",
     platform: "node",
     packages: "external",
-    minifySyntax: true,
+    minifyWhitespace: true,
+    lineLimit: 200,
     plugins: [keepOnly(command)],
   });
 }

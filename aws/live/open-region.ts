@@ -4,7 +4,7 @@
  * allowed to continue before the next `advance`.
  */
 
-import { deflateRaw, inflateRaw } from "pako";
+import { createRequire } from "node:module";
 import { recordHistory } from "../../properties/recorders/history-recorder.ts";
 import { recordStatuses } from "../../properties/recorders/status-recorder.ts";
 import type { StatusInterval } from "../../properties/result.ts";
@@ -30,12 +30,16 @@ import { RunTimeTables } from "./run-time-tables.ts";
 import type { StreamReply } from "./stream-reads.ts";
 import { computeTableStats, isFilled } from "./table-stats.ts";
 
-/** Compresses old stream records, which programs rarely read again. */
+/** Unlike node:zlib, pako gives the same bytes on every machine. Few runs need it. */
+const loadPako = (): typeof import("pako") => createRequire(import.meta.url)("pako");
 
+/** Compresses old stream records, which programs rarely read again. */
 const packing: RecordCodec = {
   // A Latin-1 string has one character per byte, so it takes no more memory than the bytes.
-  pack: (data) => Buffer.from(deflateRaw(JSON.stringify(data), { level: 1 })).toString("latin1"),
-  unpack: (text) => JSON.parse(inflateRaw(Buffer.from(text, "latin1"), { toText: true })),
+  pack: (data) =>
+    Buffer.from(loadPako().deflateRaw(JSON.stringify(data), { level: 1 })).toString("latin1"),
+  unpack: (text) =>
+    JSON.parse(loadPako().inflateRaw(Buffer.from(text, "latin1"), { toText: true })),
 };
 
 export interface RegionOptions {

@@ -1,4 +1,7 @@
-import { Inflate } from "pako";
+import { createRequire } from "node:module";
+
+/** Loaded on demand, because most files are not compressed. */
+const loadPako = (): typeof import("pako") => createRequire(import.meta.url)("pako");
 
 /**
  * Decompresses a gzip file, and passes other files through unchanged.
@@ -36,7 +39,7 @@ interface GzipMember {
 }
 
 function openGzipMember(): GzipMember {
-  const inflate = new Inflate();
+  const inflate = new (loadPako().Inflate)();
   let ended = false;
   let out: Uint8Array[] = [];
   inflate.onData = (chunk) => out.push(chunk);

@@ -1,6 +1,10 @@
 import { isAscii, isUtf8 } from "node:buffer";
-import { analyse } from "chardet";
-import iconv from "iconv-lite";
+import { createRequire } from "node:module";
+
+// Most files are ASCII and need neither library, so they are loaded on demand.
+const require = createRequire(import.meta.url);
+const loadChardet = (): typeof import("chardet") => require("chardet");
+const loadIconv = (): typeof import("iconv-lite") => require("iconv-lite");
 
 /**
  * Decodes bytes as UTF-8, UTF-16 or a legacy code page, detecting the encoding. A byte order mark
@@ -21,7 +25,7 @@ export function* decodeText(
       const encoding =
         (isFirst ? detectFromFirstChunk(piece) : undefined) ?? detectFromContent(piece);
       if (encoding !== undefined) {
-        decoder = iconv.getDecoder(encoding.name);
+        decoder = loadIconv().getDecoder(encoding.name);
         if (encoding.remark !== undefined) remark(encoding.remark);
       }
     }
@@ -34,7 +38,7 @@ export function* decodeText(
   if (trailingText) yield trailingText;
 }
 
-type Decoder = ReturnType<typeof iconv.getDecoder>;
+type Decoder = ReturnType<ReturnType<typeof loadIconv>["getDecoder"]>;
 
 interface Encoding {
   readonly name: string;
@@ -74,7 +78,9 @@ function detectFromContent(piece: Uint8Array): Encoding | undefined {
   for (let cut = 0; cut < 4; cut += 1) {
     if (isUtf8(piece.subarray(0, piece.length - cut))) return { name: "utf-8" };
   }
-  const likely = analyse(piece).find(({ name }) => iconv.encodingExists(name))?.name;
+  const likely = loadChardet()
+    .analyse(piece)
+    .find(({ name }) => loadIconv().encodingExists(name))?.name;
   if (likely === "UTF-8") {
     return { name: "utf-8", remark: "some of its characters are not valid UTF-8" };
   }

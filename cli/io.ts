@@ -17,8 +17,8 @@ export interface Io {
   /** Returns a random seed for runs that do not specify one. */
   drawSeed(): number;
   /**
-   * Resolves on the first SIGINT or SIGTERM, which then has no other effect. A second signal
-   * terminates the process immediately.
+   * Resolves on the first SIGINT, SIGTERM or SIGHUP, which then has no other effect. A second
+   * signal terminates the process immediately.
    */
   askedToEnd(): Promise<void>;
 }

@@ -30,7 +30,7 @@ function loadProgram(command = ""): Promise<typeof import("./program.ts")> {
 }
 
 function waitForShutdownSignal(): Promise<void> {
-  const signals = ["SIGINT", "SIGTERM"] as const;
+  const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
   return new Promise((resolve) => {
     const onSignal = (): void => {
       for (const signal of signals) process.off(signal, onSignal);

@@ -13,10 +13,9 @@ import { counted } from "../../sim/parts/counted.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { paceRegion } from "../clock/paced-region.ts";
 import { type ConsistencyOptions, toConsistencySettings } from "../live/consistency-options.ts";
-import { openRegion, zones } from "../live/open-region.ts";
+import { openRegion, type RegionOptions, zones } from "../live/open-region.ts";
 import { createInitialTables } from "../live/tables.ts";
-import { OwnedFiles } from "./owned-files.ts";
-import { loadSavedTables, restoreItems, type SavedTable, saveTables } from "./saved-tables.ts";
+import { openTableStore } from "../storage/table-store.ts";
 import type { ServerScriptStep } from "./script.ts";
 import type { ApiBackend } from "./serve-api.ts";
 
@@ -42,8 +41,10 @@ export interface ServedRegion extends Omit<ApiBackend, "onError"> {
   keepUp(): void;
   /** Stops the clock, even in the middle of a long skip. */
   stop(): void;
-  /** Saves the tables, if there is a folder and there have been requests since the last save. */
-  keep(): Promise<void>;
+  /** Resolves if the tables cannot be saved. The server must then stop. */
+  readonly saveFailure: Promise<void>;
+  /** Finishes saving. Throws a RangeError if a save failed. */
+  close(): Promise<void>;
   /** Summarizes the handled requests in one sentence. */
   summary(): string;
 }
@@ -55,23 +56,18 @@ const faultInterval = minutes(2);
 export async function openServedRegion(options: ServedOptions): Promise<ServedRegion> {
   const { seed, began, tables, faults: initialFaults, intensity, asDue, lag, calm } = options;
   const { script = [], folder } = options;
-  const files = folder === undefined ? undefined : new OwnedFiles(folder);
-  const saved = files === undefined ? [] : await loadSavedTables(files, options.warn);
-  const names = new Set(saved.map(({ table }) => table.TableName));
-  const newTables = tables.filter((table) => !names.has((table as SavedTable["table"]).TableName));
-  const { account, specs } = await createInitialTables(
-    [...saved.map(({ table }) => table), ...newTables],
-    began,
-    { calm, seed },
-  );
+  const store =
+    folder === undefined ? undefined : await openTableStore(folder, began, options.warn);
+  const { account, specs } = await createInitialTables(tables, began, { calm, seed });
   const consistency = { lag, calm: calm ?? false };
-  const region = openRegion({
+  const regionOptions: RegionOptions = {
     seed,
     began,
     processes: [caller],
     system: { tables: specs, ...toConsistencySettings(consistency) },
     calm: consistency.calm,
-  });
+  };
+  const region = store?.restore(account, regionOptions) ?? openRegion(regionOptions);
   const { simulation } = region;
   const machines = region.machines;
   const validateTargets = (faults: readonly FaultSpec[]): void =>
@@ -84,7 +80,6 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
   injectFaults(initialFaults);
   const paced = paceRegion(region, region.processes.get(caller)!, account, { asDue });
 
-  await restoreItems(saved, paced.call);
   if (intensity !== undefined) {
     const regionMachines = machines.filter(({ name }) => name !== caller);
     const scheduleRandomFaults = (count: number): void => {
@@ -110,17 +105,6 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
       return skip && paced.skip(toMs(skip));
     });
   }
-  /** Whether there have been requests since the tables were last saved. */
-  let isDirty = folder !== undefined;
-  let saving = Promise.resolve();
-  const save = async (): Promise<void> => {
-    if (files === undefined || !isDirty) return;
-    isDirty = false;
-    await saveTables(files, paced.call).catch((error: unknown) => {
-      isDirty = true;
-      throw error;
-    });
-  };
 
   const describeState = (): object => ({
     now: new Date(paced.front.now()).toISOString(),
@@ -133,8 +117,8 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
 
   return {
     call(operation, input) {
-      isDirty = true;
-      return paced.call(operation, input);
+      const response = paced.call(operation, input);
+      return store?.afterSave(response) ?? response;
     },
     pick: paced.front.pick,
     keepUp: paced.keepUp,
@@ -151,12 +135,8 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
       } else return undefined;
       return describeState();
     },
-    keep() {
-      // Saves run one at a time. Otherwise an older save could delete the file of a table that it
-      // did not list.
-      saving = saving.then(save, save);
-      return saving;
-    },
+    saveFailure: store?.failure ?? new Promise(() => {}),
+    close: async () => store?.close(),
     summary() {
       const { done, rejected, failed } = region.answers;
       const all = counted(done + rejected + failed, "request");

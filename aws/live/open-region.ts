@@ -14,9 +14,11 @@ import type { History } from "../../sim/client/history.ts";
 import type { Response } from "../../sim/client/operation.ts";
 import { createFault, type FaultSpec } from "../../sim/faults/schedule.ts";
 import { validateFaultTargets } from "../../sim/faults/unknown-targets.ts";
+import type { Observer } from "../../sim/kernel/observer.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import type { Address } from "../../sim/kernel/role.ts";
 import { createSimulation, type Simulation } from "../../sim/kernel/simulation.ts";
+import type { Stored } from "../../sim/kernel/system.ts";
 import { at, type Duration, ms, seconds, toMs } from "../../sim/kernel/time.ts";
 import { type MachineSpec, place } from "../../sim/kernel/topology.ts";
 import { dynamodbDriver } from "../../sim/systems/dynamodb/driver.ts";
@@ -56,6 +58,9 @@ export interface RegionOptions {
   readonly calm?: boolean;
   /** Whether to record the history and the status of replicas. */
   readonly record?: boolean;
+  /** The items that the tables contain at the start. */
+  readonly stored?: readonly Stored[];
+  readonly observers?: readonly Observer[];
 }
 
 /**
@@ -94,6 +99,8 @@ export interface OpenRegion {
   statuses(): readonly StatusInterval[];
   readonly machines: readonly MachineSpec[];
   readonly simulation: Simulation;
+  /** Returns the name that a table has inside the Region. */
+  internalName(table: string): string;
 }
 
 export const zones = ["a", "b", "c"];
@@ -124,6 +131,7 @@ export function openRegion(
   const deployment = fleetSystem.deploy({
     zones: zones.map((name) => ({ name, machines: 1 })),
     clients: names.length,
+    stored: options.stored ?? [],
   });
   const { readCommits, sizeOf } = getSystemChecks(fleetSystem);
   const history = recordHistory(readCommits?.(), undefined, dynamodbDriver, sizeOf);
@@ -160,6 +168,7 @@ export function openRegion(
       ...(record ? [history.observer, statuses.observer] : []),
       calls.observer,
       tables.observer,
+      ...(options.observers ?? []),
       {
         onMachine(machine, change) {
           const affected = callers.find((each) => each.machine.name === machine);
@@ -266,6 +275,7 @@ export function openRegion(
     statuses: () => statuses.statuses(simulation.now),
     machines,
     simulation,
+    internalName: tables.nameOf,
   };
 }
 

@@ -21,7 +21,8 @@ export interface Stored {
   readonly sort?: string | number;
   /** Omitted if the system has only one table. */
   readonly table?: string;
-  readonly value: number;
+  /** A number, or the JSON text of a document. */
+  readonly value: number | string;
   readonly bytes: number;
   /** Attributes in addition to `value`. Defaults to none. */
   readonly attributes?: Readonly<Record<string, string | number>>;

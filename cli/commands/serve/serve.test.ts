@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   CreateTableCommand,
@@ -100,7 +100,7 @@ test("--keep saves and reloads tables, and deleted tables stay deleted", async (
   await client.send(new PutItemCommand({ TableName: "orders", Item }));
   first.end();
   await first.code;
-  t.deepEqual(readdirSync(join(directory, "kept")), ["orders.jsonl", "users.jsonl"]);
+  t.deepEqual(readdirSync(join(directory, "kept")), ["tables.quorate"]);
   client.destroy();
 
   const second = await serveIn(t, directory, "--keep", "kept");
@@ -108,11 +108,16 @@ test("--keep saves and reloads tables, and deleted tables stay deleted", async (
   const read = { TableName: "orders", Key: { id: { S: "o-1" } }, ConsistentRead: true };
   t.deepEqual((await again.send(new GetItemCommand(read))).Item, Item);
   await again.send(new DeleteTableCommand({ TableName: "users" }));
-  await fetch(`${second.url}/_quorate/clock`, { method: "POST", body: "1min" });
   again.destroy();
   second.end();
   await second.code;
-  t.deepEqual(readdirSync(join(directory, "kept")), ["orders.jsonl"]);
+
+  const third = await serveIn(t, directory, "--keep", "kept");
+  t.like(await (await fetch(`${third.url}/_quorate`)).json(), {
+    tables: { 0: "orders", length: 1 },
+  });
+  third.end();
+  await third.code;
 });
 
 test("a second server cannot use the same --keep folder", async (t) => {
@@ -124,36 +129,25 @@ test("a second server cannot use the same --keep folder", async (t) => {
   t.is(await code, 0);
 });
 
-for (const [name, exitCode] of [
-  ["notes.jsonl", 0],
-  ["orders.jsonl.new", 0],
-  ["orders.jsonl", 254],
-] as const) {
-  test(`--keep neither deletes nor overwrites a user's ${name}`, async (t) => {
-    const { io, end, code } = await serve(t, "--keep", "kept");
-    const path = join(io.directory, "kept", name);
-    writeFileSync(path, "mine");
-    end();
-    t.is(await code, exitCode);
-    t.is(io.written.err.includes("cannot save orders.jsonl"), exitCode !== 0);
-    t.is(readFileSync(path, "utf8"), "mine");
-  });
-}
-
-test("--keep loads a user's copy of a table and leaves the copy in place", async (t) => {
-  const { directory } = createTestCli(t);
-  const copy = `${JSON.stringify(orders)}\n{"id":{"S":"o-1"}}\n`;
-  mkdirSync(join(directory, "kept"));
-  writeFileSync(join(directory, "orders.json"), JSON.stringify(orders));
-  writeFileSync(join(directory, "kept/backup.jsonl"), copy);
-  for (const warning of [/^$/, /backup.jsonl was not loaded/]) {
-    const { io, end, code } = await serveIn(t, directory, "--keep", "kept");
-    end();
-    t.is(await code, 0);
-    t.regex(io.written.err, warning);
-    t.is(readFileSync(join(directory, "kept/backup.jsonl"), "utf8"), copy);
-    t.regex(readFileSync(join(directory, "kept/orders.jsonl"), "utf8"), /o-1/);
-  }
+test("a write that cannot be saved is not acknowledged, and the server stops with an error", async (t) => {
+  const { io, url, code } = await serve(t, "--keep", "kept");
+  const path = join(io.directory, "kept/tables.quorate");
+  writeFileSync(path, "mine");
+  const status = await fetch(url, {
+    method: "POST",
+    headers: {
+      "content-type": "application/x-amz-json-1.0",
+      "x-amz-target": "DynamoDB_20120810.PutItem",
+    },
+    body: JSON.stringify({ TableName: "orders", Item: { id: { S: "o-1" } } }),
+  }).then(
+    (response) => response.status,
+    () => "disconnected",
+  );
+  t.not(status, 200);
+  t.is(await code, 254);
+  t.regex(io.written.err, /cannot save to .*tables.quorate: another program changed/);
+  t.is(readFileSync(path, "utf8"), "mine");
 });
 
 test("a script advances the clock on schedule, and an invalid step is reported", async (t) => {

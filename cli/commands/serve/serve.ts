@@ -153,17 +153,10 @@ async function listen(
   io.out.write(
     `http://${address.includes(":") ? `[${address}]` : address}:${boundPort}, seed ${seed}\n`,
   );
-  // `keepUp` advances the simulated clock, and `keep` saves the tables.
   const clockTimer = setInterval(region.keepUp, 100);
-  const saveTimer = setInterval(
-    () => void region.keep().catch((error: Error) => warn?.(error.message)),
-    5_000,
-  );
-  await io.askedToEnd();
+  await Promise.race([io.askedToEnd(), region.saveFailure]);
   clearInterval(clockTimer);
-  clearInterval(saveTimer);
-  await region.keep().finally(() => {
-    region.stop();
+  await region.close().finally(() => {
     server.close();
     server.closeAllConnections();
   });

@@ -108,11 +108,14 @@ function placeReplicas(
   const initialDiskRecords = disks[members.indexOf(leader ?? members[0]!)] ?? [];
   const spec = options.tables.find(({ name }) => name === table);
   const hasStream = spec?.stream !== undefined;
-  // Preloaded items must expire, and be compared with their GSI entries, even if no request reaches
-  // their partition.
+  // Preloaded items must expire, be compared with their GSI entries and be counted by the API, even
+  // if no request reaches their partition.
   const startsAtOnce =
     stored !== undefined &&
-    (spec?.expiry !== undefined || spec?.indexes?.some(isGlobal) === true || isIndexTable(table));
+    (spec?.documents === true ||
+      spec?.expiry !== undefined ||
+      spec?.indexes?.some(isGlobal) === true ||
+      isIndexTable(table));
   const disk =
     stored === undefined
       ? initialDiskRecords

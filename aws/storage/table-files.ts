@@ -1,0 +1,87 @@
+/**
+ * Imports table files: `.jsonl` files with a table description on the first line and one item on
+ * each following line. Earlier releases saved tables in this format. A file is imported once and is
+ * never changed or deleted.
+ */
+
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { isObject, type JsonObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
+import type { Document } from "../../sim/systems/dynamodb/documents/document.ts";
+import { readValue } from "../../sim/systems/dynamodb/documents/read-value.ts";
+import { convertDescription } from "./described-table.ts";
+import { type Line, readLines } from "./read-lines.ts";
+import type { SavedState } from "./saved-state.ts";
+
+const extension = ".jsonl";
+
+/**
+ * Adds the tables of the files that have not been imported yet, and returns the files' names.
+ *
+ * @throws RangeError with the file and line, if a file is invalid
+ */
+export async function importTableFiles(
+  folder: string,
+  state: SavedState,
+  began: number,
+  warn: (message: string) => void,
+): Promise<readonly string[]> {
+  const names = readdirSync(folder).filter(
+    (name) =>
+      name.endsWith(extension) && statSync(join(folder, name), { throwIfNoEntry: false })?.isFile(),
+  );
+  const imported: string[] = [];
+  for (const name of names.sort()) {
+    const path = join(folder, name);
+    const content = readFileSync(path);
+    const hash = createHash("sha256").update(content).digest("hex");
+    if (state.imported.get(name) === hash) continue;
+    const [first, ...items] = readLines(content);
+    let line = first;
+    try {
+      const description = first && parseObject(first, "a table description");
+      const table = description?.TableName;
+      if (description === undefined || typeof table !== "string") {
+        throw new RangeError("expected a table description with a TableName");
+      }
+      // The file that is named after the table takes precedence over copies of it.
+      const ownName = `${table}${extension}`;
+      if (state.tables.has(table) || (name !== ownName && names.includes(ownName))) {
+        warn(`${name} was not loaded, because the folder already has the table ${table}`);
+        continue;
+      }
+      state.setTable(await convertDescription(description, began));
+      for (line of items) state.loadItem(table, readItem(parseObject(line, "an item")));
+    } catch (error) {
+      const reason = (error as Error).message;
+      throw new RangeError(
+        `${path}:${line?.number ?? 1}: ${reason}; repair the file or move it out of the folder`,
+      );
+    }
+    state.imported.set(name, hash);
+    imported.push(name);
+  }
+  return imported;
+}
+
+function parseObject({ text, isUtf8 }: Line, expected: string): JsonObject {
+  if (!isUtf8) throw new RangeError("expected text in UTF-8");
+  const json = tryParseJson(text);
+  if (isObject(json) && !Array.isArray(json)) return json;
+  throw new RangeError(`expected ${expected} as a JSON object on one line`);
+}
+
+/** Attribute names are not validated, because earlier releases accepted any name. */
+const readItem = (json: JsonObject): Document =>
+  Object.fromEntries(
+    Object.entries(json).map(([name, value]) => {
+      try {
+        return [name, readValue(value)];
+      } catch (error) {
+        throw new RangeError(
+          `expected a value such as {"S": "text"} for the attribute ${name} (${(error as Error).message})`,
+        );
+      }
+    }),
+  );

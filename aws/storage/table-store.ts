@@ -1,0 +1,207 @@
+/**
+ * Makes a served Region durable. Saved items are preloaded into the partitions and commits are read
+ * from the replicas' logs, so neither loading nor saving sends a request to the Region.
+ */
+
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { type OpenRegion, openRegion, type RegionOptions } from "../live/open-region.ts";
+import type { Account } from "../operations/account.ts";
+import type { ApiResponse } from "../operations/call.ts";
+import type { Table } from "../operations/tables/table.ts";
+import { type CommittedWrite, observeCommits } from "./commit-observer.ts";
+import { GroupCommit } from "./group-commit.ts";
+import { RecordFile } from "./record-file.ts";
+import { SavedState } from "./saved-state.ts";
+import { importTableFiles } from "./table-files.ts";
+import { fitQuotas, restoreTable, settleTable, toRestoredSpec } from "./table-settings.ts";
+
+export const dataFileName = "tables.quorate";
+
+/**
+ * The file is compacted when it is twice the size of a snapshot plus this many bytes, which keeps
+ * the cost of snapshots proportional to the bytes written.
+ */
+const compactionSlack = 1 << 20;
+
+/**
+ * Reads a folder, which the caller must have locked. Nothing is written until a Region is opened.
+ *
+ * @throws RangeError if a file is damaged or cannot be read
+ */
+export async function openTableStore(
+  folder: string,
+  began: number,
+  warn: (message: string) => void = () => {},
+): Promise<TableStore> {
+  const state = new SavedState();
+  const file = new RecordFile(join(folder, dataFileName));
+  try {
+    mkdirSync(folder, { recursive: true });
+    file.read((record) => state.replay(record));
+    const imported = await importTableFiles(folder, state, began, warn);
+    return new TableStore(file, state, { imported, warn });
+  } catch (error) {
+    if (!(error instanceof Error && "syscall" in error)) throw error;
+    throw new RangeError(`cannot read the tables in ${folder}: ${error.message}`);
+  }
+}
+
+interface Imports {
+  /** The table files that were read at startup and are not in the data file yet. */
+  readonly imported: readonly string[];
+  readonly warn: (message: string) => void;
+}
+
+export class TableStore {
+  private readonly file: RecordFile;
+  private readonly state: SavedState;
+  private readonly imports: Imports;
+  private readonly log = new GroupCommit((records) => this.write(records));
+  /** Each table's metadata and internal name when it was last compared with the saved state. */
+  private readonly seen = new Map<string, { table: Table; internalName: string }>();
+  private source: { readonly account: Account; readonly region: OpenRegion } | undefined;
+  private isClosed = false;
+
+  constructor(file: RecordFile, state: SavedState, imports: Imports) {
+    this.file = file;
+    this.state = state;
+    this.imports = imports;
+  }
+
+  /** Resolves if a save fails. No request is answered after that, and `close` reports the cause. */
+  get failure(): Promise<void> {
+    return this.log.failure;
+  }
+
+  /**
+   * Opens a Region that has the saved tables, and saves its changes from then on. A saved table
+   * replaces an initial table of the same name.
+   *
+   * @throws RangeError if the folder cannot be written
+   */
+  restore(account: Account, options: RegionOptions): OpenRegion {
+    const { began, system, observers = [] } = options;
+    const { state, file } = this;
+    const saved = [...state.tables.values()].map(({ settings }) => settings);
+    for (const table of saved) account.tables.set(table.name, restoreTable(account, table, began));
+    const savedSpecs = saved.map((table) => toRestoredSpec(table, began));
+    const tables = [...savedSpecs, ...system.tables.filter(({ name }) => !state.tables.has(name))];
+    const observer = observeCommits((writes) => this.saveWrites(writes));
+    const region = openRegion({
+      ...options,
+      system: { ...fitQuotas(savedSpecs), ...system, tables },
+      stored: state.takeLoadedItems(),
+      observers: [...observers, observer],
+    });
+    this.source = { account, region };
+    for (const { name } of saved) {
+      const table = account.tables.get(name)!;
+      this.seen.set(name, { table, internalName: region.internalName(name) });
+    }
+    const hasNewTables = this.collectTableChanges().length > 0;
+    const { imported, warn } = this.imports;
+    if (hasNewTables || imported.length > 0 || file.size === undefined || file.isTorn) {
+      try {
+        file.rewrite(state.listRecords());
+      } catch (error) {
+        throw this.describeFailure(error);
+      }
+    }
+    if (imported.length > 0) {
+      warn(`imported ${imported.join(", ")}; changes are now saved only in ${file.path}`);
+    }
+    return region;
+  }
+
+  /**
+   * Holds a response until everything committed so far is on disk. Reads wait too, because they can
+   * return a write that has not been acknowledged yet.
+   */
+  async afterSave(pending: Promise<ApiResponse>): Promise<ApiResponse> {
+    const response = await pending;
+    if (this.isClosed) return notSaved;
+    this.append(this.collectTableChanges());
+    return this.log.flush().then(
+      () => response,
+      () => notSaved,
+    );
+  }
+
+  /**
+   * Stops saving and acknowledging requests.
+   *
+   * @throws RangeError if a save failed
+   */
+  async close(): Promise<void> {
+    this.isClosed = true;
+    await this.log.flush().catch((error: unknown) => {
+      throw this.describeFailure(error);
+    });
+  }
+
+  private saveWrites(writes: readonly CommittedWrite[]): void {
+    if (this.isClosed) return;
+    const changes = this.collectTableChanges();
+    for (const { table, key, value } of writes) {
+      // A recreated table has an internal name such as "orders~2".
+      const [name = ""] = table.split("~", 1);
+      const isCurrent = this.seen.get(name)?.internalName === table && this.state.tables.has(name);
+      const change = isCurrent && this.state.setItem(name, key, value as string | undefined);
+      if (change) changes.push(change);
+    }
+    this.append(changes);
+  }
+
+  /** Updates the saved tables from the account, and returns the changes. */
+  private collectTableChanges(): string[] {
+    const { seen, state, source } = this;
+    if (source === undefined) return [];
+    const { account, region } = source;
+    const changes: string[] = [];
+    const drop = (name: string): void => {
+      if (state.tables.has(name)) changes.push(state.dropTable(name));
+    };
+    for (const [name, table] of account.tables) {
+      const before = seen.get(name);
+      // The API replaces a table's metadata whenever it changes.
+      if (before?.table === table) continue;
+      const internalName = region.internalName(name);
+      const settings = settleTable(account, table);
+      if (settings === undefined || before?.internalName !== internalName) drop(name);
+      const change = settings && state.setTable(settings);
+      if (change) changes.push(change);
+      seen.set(name, { table, internalName });
+    }
+    if (seen.size === account.tables.size) return changes;
+    for (const name of seen.keys()) {
+      if (account.tables.has(name)) continue;
+      seen.delete(name);
+      drop(name);
+    }
+    return changes;
+  }
+
+  private append(changes: readonly string[]): void {
+    if (changes.length > 0) this.log.add(`[${changes.join(",")}]`);
+  }
+
+  private async write(records: readonly string[]): Promise<void> {
+    const { file, state } = this;
+    // The state already includes these records and no later ones.
+    if (file.size! > 2 * state.estimateBytes() + compactionSlack) file.rewrite(state.listRecords());
+    else await file.append(records);
+  }
+
+  private describeFailure(error: unknown): RangeError {
+    return new RangeError(`cannot save to ${this.file.path}: ${(error as Error).message}`);
+  }
+}
+
+const notSaved: ApiResponse = {
+  status: 500,
+  body: {
+    __type: "com.amazonaws.dynamodb.v20120810#InternalServerError",
+    message: "The server is stopping and can no longer save its tables",
+  },
+};

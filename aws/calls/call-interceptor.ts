@@ -123,10 +123,11 @@ async function sendWithFault(
   };
   const noteIndex = notes.push(describeEffect(fault)) - 1;
   /** Sends a request whose response will not reach the program. */
-  const sendUnseen = async (): Promise<void> => {
-    const { status } = await send();
-    if (status === 200 && writesItems(record))
+  const sendUnseen = async (): Promise<ApiResponse> => {
+    const response = await send();
+    if (response.status === 200 && writesItems(record))
       notes[noteIndex] = `applied, but ${notes[noteIndex]}`;
+    return response;
   };
   /** Without a configured timeout, the SDK for JavaScript waits for as long as it takes. */
   const withTimeout = (response: Promise<ApiResponse>, delay: number): Promise<ApiResponse> =>
@@ -163,15 +164,15 @@ async function sendWithFault(
       return interruptAt(fault.at, fault.at === "before-response" ? sendUnseen : send, () => {
         process.crash!(fault.ms);
         return never();
-      }) as Promise<ApiResponse>;
+      });
   }
 }
 
-async function interruptAt<Result>(
+async function interruptAt(
   stage: CallStage,
-  send: () => Promise<Result>,
+  send: () => Promise<ApiResponse>,
   interrupt: () => Promise<void>,
-): Promise<Result> {
+): Promise<ApiResponse> {
   if (stage === "before-request") await interrupt();
   const response = await send();
   if (stage === "before-response") await interrupt();

@@ -1,174 +1,150 @@
-/**
- * Runs a program with many seeds, each with its own faults. On the first failure, it shrinks the
- * faults and reports the failure in detail.
- */
+/** Runs a program in this process on many seeds, and reports the first failure in detail. */
 
-import { describeFault } from "../../sim/faults/describe-fault.ts";
-import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
-import { ms, us } from "../../sim/kernel/time.ts";
-import { toConsistencySettings } from "../live/consistency-options.ts";
-import { drawProgramFaults } from "../live/draw-program-faults.ts";
-import { parseDurationOption } from "./duration-option.ts";
-import { writeFailureReport } from "./failure-page.ts";
+import { suggestNearest } from "../../sim/parts/nearest.ts";
 import {
-  mainMachine,
-  type Program,
-  type ProgramOptions,
-  type ProgramRun,
-  runProgram,
-} from "./run-program.ts";
-
-export interface SeedsOptions {
-  /** Tables in `CreateTable` format. They exist when the program starts. */
-  readonly tables?: readonly object[];
-  /** The number of seeds, starting at 1, or a list of seeds. Defaults to 100. */
-  readonly seeds?: number | readonly number[];
-  /**
-   * The faults to inject. With "random" (the default), processes crash, pause, have skewed clocks,
-   * and get lost or delayed responses, depending on the seed. With "hard", the Region's machines
-   * also crash, so calls may fail after all retries. "none" disables faults, and a list applies the
-   * same faults to every seed.
-   */
-  readonly faults?: "random" | "hard" | "none" | readonly FaultSpec[];
-  /**
-   * The replication lag of replicas and indexes, such as "500ms". Defaults to a few milliseconds.
-   */
-  readonly lag?: string;
-  /** Makes all reads strongly consistent, updates indexes synchronously and disables throttling. */
-  readonly calm?: boolean;
-  /** The maximum simulated time of one run. Defaults to "1h". */
-  readonly atMost?: string;
-  /** The path of the failure report, or false for no report. Defaults to "quorate-failure.html". */
-  readonly page?: string | false;
-}
+  describeCallFault,
+  findLag,
+  isCallFault,
+  type ProgramFault,
+} from "../calls/call-fault.ts";
+import { type SeedFailure, searchSeeds } from "../calls/seed-search.ts";
+import { describeSummary, type SeedsSummary } from "../calls/seeds-summary.ts";
+import { toConsistencySettings } from "../live/consistency-options.ts";
+import { planProgramFaults } from "../live/draw-program-faults.ts";
+import { findFirstDifference } from "../story/first-difference.ts";
+import { formatStory } from "../story/format-story.ts";
+import { writeFailurePage } from "../story/write-failure-page.ts";
+import { mainProcess } from "./program-processes.ts";
+import { type Program, type ProgramRun, runProgram, startTime } from "./run-program.ts";
+import { readSeedsOptions, type SeedsOptions } from "./seeds-options.ts";
 
 /** A failure of the program, with its seed and the smallest set of faults that reproduces it. */
 export class FailedSeed extends Error {
   readonly seed: number;
-  readonly faults: readonly FaultSpec[];
+  /** A valid value for the `faults` option. */
+  readonly faults: readonly ProgramFault[];
+  /** False if the program did not fail in the same way when the seed was replayed. */
+  readonly repeats: boolean;
 
-  constructor(message: string, cause: unknown, seed: number, faults: readonly FaultSpec[]) {
+  constructor(
+    message: string,
+    cause: unknown,
+    seed: number,
+    faults: readonly ProgramFault[],
+    repeats = true,
+  ) {
     super(message, { cause });
     this.name = "FailedSeed";
     this.seed = seed;
     this.faults = faults;
+    this.repeats = repeats;
   }
 }
 
-/** Throws a `FailedSeed` for the first seed on which the program throws. */
-export async function everySeedPasses(program: Program, options: SeedsOptions = {}): Promise<void> {
-  const { tables = [], faults = "random", lag, calm, atMost = "1h" } = options;
-  const consistency = {
-    lag: lag === undefined ? undefined : parseDurationOption("lag", lag),
-    calm,
-  };
-  const common = {
-    tables,
-    settings: toConsistencySettings(consistency),
-    calm: calm ?? false,
-    atMost: parseDurationOption("atMost", atMost) / 1_000,
-  };
-  const seeds = listSeeds(options);
-  // A first run without faults measures the program's duration and finds the processes that faults
-  // can target.
-  const faultFreeRun = await runProgram(program, { ...common, seed: 0, faults: [], processes: [] });
-  if (faultFreeRun.failure !== undefined) {
-    return reportFailure(
-      program,
-      { ...common, seed: 0, faults: [], processes: faultFreeRun.processes },
-      faultFreeRun,
-      options,
-    );
-  }
-  const { processes, length } = faultFreeRun;
-  const faultsOn = (seed: number): readonly FaultSpec[] => {
-    if (typeof faults !== "string") return faults;
-    if (faults === "none") return [];
-    const isHard = faults === "hard";
-    return drawProgramFaults(seed, { program: mainMachine, processes, length: ms(length), isHard });
-  };
-  for (const seed of seeds) {
-    const runOptions = { ...common, seed, faults: faultsOn(seed), processes };
-    const run = await runProgram(program, runOptions);
-    if (run.failure !== undefined) return reportFailure(program, runOptions, run, options);
-  }
-}
-
-function listSeeds({ seeds = 100 }: SeedsOptions): readonly number[] {
-  const chosen =
-    typeof seeds === "number" ? Array.from({ length: seeds }, (_, index) => index + 1) : seeds;
-  if (chosen.length > 0) return chosen;
-  throw new RangeError("expected at least one seed, got none");
-}
-
-async function reportFailure(
-  program: Program,
-  runOptions: ProgramOptions,
-  failedRun: ProgramRun,
-  { page = "quorate-failure.html" }: SeedsOptions,
-): Promise<never> {
-  const { seed } = runOptions;
-  const faults = await shrinkFaults(program, runOptions, failedRun);
-  const shrunk = { ...runOptions, faults };
-  const run = await runProgram(program, { ...shrunk, record: true });
-  const { error } = run.failure ?? failedRun.failure!;
-  const message = error instanceof Error ? error.message : String(error);
-  const lines = [
-    `${message}`,
-    "",
-    `The program fails on seed ${seed}, ${faults.length === 0 ? "without any faults" : "with these faults:"}`,
-    ...faults.map((fault) => `  ${describeFault(fault)}`),
-    `replay: everySeedPasses(program, { seeds: [${seed}] })`,
-  ];
-  if (page !== false)
-    lines.push(
-      `report of requests and responses: ${writeFailureReport(page, shrunk, run, message)}`,
-    );
-  throw new FailedSeed(lines.join("\n"), error, seed, faults);
-}
+/** The type includes `void` because node:test requires a test to return `Promise<void>`. */
+// biome-ignore lint/suspicious/noConfusingVoidType: see above
+type TestResult = SeedsSummary & void;
 
 /**
- * Removes faults one at a time and shortens the rest, as long as the program still fails in the
- * same way.
+ * Throws a `FailedSeed` for the first seed on which the program throws. Otherwise it prints and
+ * returns what it tried.
  */
-async function shrinkFaults(
+export async function everySeedPasses(
   program: Program,
-  runOptions: ProgramOptions,
-  { failure }: ProgramRun,
-): Promise<readonly FaultSpec[]> {
-  const signature = failureSignature(failure?.error);
-  const failsWith = async (faults: readonly FaultSpec[]): Promise<boolean> => {
-    const run = await runProgram(program, { ...runOptions, faults });
-    return run.failure !== undefined && failureSignature(run.failure.error) === signature;
-  };
-  let faults = runOptions.faults;
-  for (const fault of [...faults].sort((one, other) => getFaultEnd(other) - getFaultEnd(one))) {
-    const fewer = faults.filter((each) => each !== fault);
-    if (await failsWith(fewer)) faults = fewer;
-  }
+  options: SeedsOptions = {},
+): Promise<TestResult> {
+  if (typeof program !== "function")
+    throw new TypeError("expected an async function as the first argument of everySeedPasses");
+  const { tables, seeds, faults, lag, calm, atMost, page, quiet } = readSeedsOptions(options);
+  const { summary, failure } = await searchSeeds<ProgramRun>({
+    seeds,
+    runOnce: (seed, seedFaults, faultFreeRun) =>
+      runProgram(program, {
+        seed,
+        tables,
+        settings: toConsistencySettings({ lag: findLag(seedFaults) ?? lag, calm }),
+        faults: seedFaults,
+        processes: faultFreeRun?.processes ?? [],
+        calm,
+        keepCalls: true,
+        atMost,
+      }),
+    planFaults(faultFreeRun) {
+      if (faults === "none") return () => [];
+      if (typeof faults !== "string") {
+        validateProcessNames(faults, [mainProcess, ...faultFreeRun.processes]);
+        return () => faults;
+      }
+      const consistency = { calm, hasFixedLag: lag !== undefined };
+      const clock = { program: mainProcess, began: startTime };
+      return planProgramFaults(faultFreeRun, { mode: faults, ...clock, ...consistency });
+    },
+  });
+  if (failure !== undefined) throw createFailedSeed(failure, page);
+  if (!quiet) process.stderr.write(`quorate: ${describeSummary(summary)}\n`);
+  return summary as TestResult;
+}
+
+function validateProcessNames(faults: readonly ProgramFault[], names: readonly string[]): void {
   for (const [index, fault] of faults.entries()) {
-    for (let shrunk = shortenFault(fault); shrunk !== undefined; shrunk = shortenFault(shrunk)) {
-      const changed = faults.with(index, shrunk);
-      if (!(await failsWith(changed))) break;
-      faults = changed;
+    if (!isCallFault(fault)) continue;
+    const { kind, process } = fault;
+    const where = `Fault ${index + 1} (${kind})`;
+    if (!names.includes(process)) {
+      throw new RangeError(
+        `${where} refers to the unknown process "${process}"; ${suggestNearest(process, names)}.`,
+      );
+    }
+    if (process === mainProcess && (kind === "crash-process" || kind === "pause-process")) {
+      throw new RangeError(
+        `${where} refers to the main program; expected a process started with process(name, code).`,
+      );
     }
   }
-  return faults;
 }
 
-/**
- * Shortens a fault to a quarter of its duration, rounded down to whole milliseconds. Returns
- * undefined if the result is less than 1 ms.
- */
-function shortenFault(fault: FaultSpec): FaultSpec | undefined {
-  const durationMs = Math.floor((getFaultEnd(fault) - fault.from) / 4_000);
-  return durationMs < 1
-    ? undefined
-    : ({ ...fault, until: us(fault.from + durationMs * 1_000) } as FaultSpec);
+function createFailedSeed(failure: SeedFailure<ProgramRun>, page: SeedsOptions["page"]): FailedSeed {
+  const { seed, run, repeats } = failure;
+  const { calls } = run;
+  const { error } = run.failure!;
+  const message = describeError(error);
+  const faults = repeats ? failure.faults.map((fault) => describeCallFault(fault, calls)) : [];
+  const cause = faults.length === 0 ? "without any faults" : "with these faults:";
+  const warnings = describeReplay(failure);
+  const replay = `QUORATE_SEED=${seed}`;
+  const lines = [
+    message,
+    "",
+    ...(repeats ? [`The program fails on seed ${seed}, ${cause}`] : []),
+    ...faults.map((fault) => `  ${fault}`),
+    ...warnings,
+    ...formatStory(calls),
+    `replay: run the same test with ${replay} in its environment, or with the option seeds: [${seed}]`,
+  ];
+  if (page !== false) {
+    const file = writeFailurePage({ seed, message, faults, calls, replay, warnings }, page);
+    lines.push(`report of requests and responses: ${file}`);
+  }
+  return new FailedSeed(lines.join("\n"), error, seed, failure.faults, repeats);
 }
 
-/** Identifies the kind of failure, ignoring any numbers in its message. */
-const failureSignature = (error: unknown): string =>
-  error instanceof Error
-    ? `${error.name}: ${error.message.replaceAll(/\d+/g, "0")}`
-    : String(error);
+/** Errors from another realm, as in Jest, are not instances of Error. */
+const describeError = (error: unknown): string =>
+  String((Object(error) as Partial<Error>).message ?? error);
+
+/** Returns no lines if the replay was exact. */
+function describeReplay({ seed, run, replay, repeats }: SeedFailure<ProgramRun>): string[] {
+  const difference = findFirstDifference(run.calls, replay.calls);
+  if (repeats && difference === undefined) return [];
+  const outcome =
+    replay.failure === undefined
+      ? "passed"
+      : `failed differently (${describeError(replay.failure.error).split("\n")[0]})`;
+  return [
+    repeats
+      ? "The replay failed in the same way, but its calls were not the same."
+      : `The program failed on seed ${seed}, but the failure did not repeat: the replay ${outcome}.`,
+    ...(difference ?? ["Both runs made the same calls and received the same responses."]),
+    "The program depends on something that the seed does not control, such as state kept between runs.",
+  ];
+}

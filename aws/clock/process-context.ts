@@ -1,6 +1,7 @@
 /** Tracks which simulated process the running code belongs to, using AsyncLocalStorage. */
 
 import { AsyncLocalStorage } from "node:async_hooks";
+import type { CallOrigin } from "../calls/call-record.ts";
 import type { ApiResponse } from "../operations/call.ts";
 
 /** A simulated process's access to the simulation. */
@@ -17,7 +18,7 @@ export interface ProcessContext {
   /** Returns a random integer in [0, count), derived from the seed. */
   pick(count: number): number;
   /** Calls a DynamoDB API operation. */
-  call(operation: string, input: unknown): Promise<ApiResponse>;
+  call(operation: string, input: unknown, origin?: CallOrigin): Promise<ApiResponse>;
 }
 
 const contexts = new AsyncLocalStorage<ProcessContext>();

@@ -4,17 +4,19 @@
  * calls.
  */
 
-import type { StatusInterval } from "../../properties/result.ts";
 import type { History } from "../../sim/client/history.ts";
-import type { FaultSpec } from "../../sim/faults/schedule.ts";
-import { toMs } from "../../sim/kernel/time.ts";
+import { getFaultEnd } from "../../sim/faults/schedule.ts";
+import { toMs, us } from "../../sim/kernel/time.ts";
 import type { FleetOptions } from "../../sim/systems/dynamodb/fleet.ts";
 import { type OpenRegion, openRegion } from "../live/open-region.ts";
 import { createInitialTables } from "../live/tables.ts";
-import { call } from "../operations/call.ts";
+import { isTimedFault, type ProgramFault } from "../calls/call-fault.ts";
+import { CallInterceptor, defaultTimeoutMs } from "../calls/call-interceptor.ts";
+import type { SeedRun } from "../calls/seed-search.ts";
+import { mainProcess, ProgramProcesses } from "./program-processes.ts";
 import { findBlockedOperation, installNetworkBlock } from "./network-block.ts";
 import { type OutsideWork, watchOutsideWork } from "./outside-work.ts";
-import { type ProcessContext, runInProcessContext } from "./process-context.ts";
+import { currentProcessContext, type ProcessContext } from "./process-context.ts";
 import { nextLoopTurn } from "./real.ts";
 import { type SdkConfiguration, sdkConfiguration } from "./sdk.ts";
 import { useVirtualGlobals } from "./virtual-globals.ts";
@@ -45,144 +47,78 @@ export interface ProgramOptions {
   /** Tables in `CreateTable` format. They exist when the program starts. */
   readonly tables: readonly object[];
   readonly settings: Omit<FleetOptions, "tables">;
-  readonly faults: readonly FaultSpec[];
-  /** The names of the program's processes, if they are known in advance. */
+  readonly faults: readonly ProgramFault[];
+  /** The processes that get a machine of their own, so that faults can target them. */
   readonly processes: readonly string[];
   /** Makes all reads strongly consistent. */
   readonly calm?: boolean;
-  /** Whether to record the history and the status of the Region's replicas. */
+  /** Whether to keep a record of every API call. */
+  readonly keepCalls?: boolean;
+  /** Whether to record the history of the Region's requests. */
   readonly record?: boolean;
   /** The run is aborted after this many simulated milliseconds. */
   readonly atMost: number;
 }
 
-export interface ProgramRun {
-  /** The error that the program threw, if any. */
-  readonly failure: { readonly error: unknown } | undefined;
+export interface ProgramRun extends SeedRun {
   /** Empty unless `record` is set. */
   readonly history: History;
   /** The simulated duration in milliseconds. */
   readonly length: number;
   /** The process names in start order. */
   readonly processes: readonly string[];
-  /** The status of each replica over time. Empty unless `record` is set. */
-  readonly statuses: readonly StatusInterval[];
-  readonly events: number;
-  /** Empty unless `record` is set, because computing it costs as much as thousands of calls. */
-  readonly fingerprint: string;
+  /** The name of the machine that each of these processes gets. */
+  readonly machines: readonly string[];
+  /** The lengths of the program's timers in milliseconds. */
+  readonly timers: readonly number[];
 }
 
-/** The machine that runs the main program. It never crashes or pauses. */
-export const mainMachine = "program";
-/** The number of processes that may start in addition to those known by name. */
-const spareMachines = 16;
-const startTime = Date.UTC(2026, 0, 1);
+export const startTime = Date.UTC(2026, 0, 1);
 
 export async function runProgram(program: Program, options: ProgramOptions): Promise<ProgramRun> {
-  const { seed, settings, faults, processes, atMost, calm = false, record = false } = options;
+  const { seed, settings, faults, calm = false, record = false, keepCalls = false } = options;
   const { account, specs } = await createInitialTables(options.tables, startTime, { calm, seed });
-  const machines = [mainMachine, ...processes];
-  for (let count = 1; count <= spareMachines; count += 1) machines.push(`process-${count}`);
-  const lifecycles = new Map<string, ProcessLifecycle>();
-  /** The number of crashed processes that will restart. */
-  let crashedProcesses = 0;
   const region = openRegion(
     {
       seed,
       began: startTime,
-      processes: machines,
-      faults,
+      processes: [mainProcess, ...options.processes],
+      faults: faults.filter(isTimedFault),
       system: { tables: specs, ...settings },
       calm,
       record,
     },
-    (machine, change) => {
-      const lifecycle = lifecycles.get(machine);
-      if (lifecycle === undefined) return;
-      if (change === "ended") {
-        lifecycle.end();
-        crashedProcesses += 1;
-      } else {
-        lifecycle.begin();
-        crashedProcesses -= 1;
-      }
-    },
+    (name, change) => processes.onMachineChange(name, change),
   );
+  const interceptor = new CallInterceptor(faults, { keepCalls });
+  const processes = new ProgramProcesses(region, account, interceptor);
   const client = sdkConfiguration(() => {
     throw new Error("this client belongs to a simulated program and cannot be used outside it");
   });
-  const names = new Map<string, string>();
 
-  const createContext = (machine: string): ProcessContext & { isOver: boolean } => {
-    const process = region.processes.get(machine)!;
-    const front = region.front(process);
-    const site: ProcessContext & { isOver: boolean } = {
-      isOver: false,
-      run: region,
-      now: process.now,
-      after: (length, then) =>
-        site.isOver ? () => {} : process.after(length, () => site.isOver || then()),
-      pick: process.pick,
-      call: (operation, input) =>
-        site.isOver ? new Promise(() => {}) : call(operation, input, front, account),
+  const createWorld = (owner: ProcessContext): World => {
+    // A process may use the clock of an outer process, but its sleep must end with its own life.
+    const findCaller = (): ProcessContext => {
+      const context = currentProcessContext();
+      return context?.run === region ? context : owner;
     };
-    return site;
+    return {
+      client,
+      clock: {
+        now: () => findCaller().now(),
+        sleep: (length) => new Promise((resolve) => void findCaller().after(length, resolve)),
+      },
+      process: (name, code) => processes.run(name, (context) => code(createWorld(context))),
+    };
   };
-
-  const createWorld = (site: ProcessContext): World => ({
-    client,
-    clock: {
-      now: site.now,
-      sleep: (length) => new Promise((resolve) => void site.after(length, resolve)),
-    },
-    process: (name, code) => {
-      if (names.has(name))
-        throw new RangeError(
-          `duplicate process name ${name}: expected a unique name for each process`,
-        );
-      const machine = processes.includes(name) ? name : `process-${names.size + 1}`;
-      if (!region.processes.has(machine))
-        throw new RangeError(`too many processes: expected at most ${spareMachines}`);
-      names.set(name, machine);
-      return runProcess(machine, code);
-    },
-  });
-
-  /** Runs the code on a machine, and restarts it after every crash until it finishes. */
-  const runProcess = <Result>(
-    machine: string,
-    code: (world: World) => Promise<Result>,
-  ): Promise<Result> =>
-    new Promise((resolve, reject) => {
-      let site: ReturnType<typeof createContext> | undefined;
-      const lifecycle: ProcessLifecycle = {
-        end() {
-          if (site !== undefined) site.isOver = true;
-        },
-        begin() {
-          const context = createContext(machine);
-          site = context;
-          const finish = (settle: () => void): void => {
-            if (context.isOver) return;
-            lifecycles.delete(machine);
-            settle();
-          };
-          runInProcessContext(context, async () => code(createWorld(context))).then(
-            (result) => finish(() => resolve(result)),
-            (error: unknown) => finish(() => reject(error)),
-          );
-        },
-      };
-      lifecycles.set(machine, lifecycle);
-      lifecycle.begin();
-    });
 
   installNetworkBlock();
   const restoreGlobals = useVirtualGlobals();
   const outside = watchOutsideWork(region);
   let failure: ProgramRun["failure"];
   let isOver = false;
-  runProcess(mainMachine, program)
+  processes
+    .run(mainProcess, (context) => program(createWorld(context)))
     .catch((error: unknown) => {
       failure = { error };
     })
@@ -191,35 +127,38 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
     });
   try {
     await runToCompletion(region, outside, {
-      atMost,
+      atMost: options.atMost,
+      grace: sumInjectedWaits(faults),
       isOver: () => isOver,
       // `region.open` is the number of pending calls.
-      isWaiting: () => region.open + crashedProcesses > 0,
+      isWaiting: () => region.open > 0 || processes.isRestartPending,
     });
   } catch (error) {
     failure = { error };
   } finally {
-    for (const lifecycle of lifecycles.values()) lifecycle.end();
+    processes.stopAll();
     outside.stop();
     restoreGlobals();
   }
-  const length = toMs(region.simulation.now);
-  const { simulation } = region;
+  const names = [...processes.names];
   return {
     failure,
+    calls: interceptor.calls,
+    appliedFaults: interceptor.appliedFaults,
     history: region.history(),
-    length,
-    processes: [...names.keys()],
-    statuses: region.statuses(),
-    events: simulation.events,
-    fingerprint: record ? simulation.fingerprint() : "",
+    length: toMs(region.simulation.now),
+    processes: names,
+    machines: names.map(region.machineOf),
+    timers: [...processes.timers],
   };
 }
 
-interface ProcessLifecycle {
-  end(): void;
-  begin(): void;
-}
+/** The time that faults can add to a run. It does not count toward `atMost`. */
+const sumInjectedWaits = (faults: readonly ProgramFault[]): number =>
+  faults.reduce((sum, fault) => {
+    if (isTimedFault(fault)) return sum + toMs(us(getFaultEnd(fault) - fault.from));
+    return sum + ("ms" in fault ? fault.ms : defaultTimeoutMs);
+  }, 0);
 
 /** After this many idle turns of the real event loop, the program is considered stuck. */
 const maxIdleTurns = 20_000;
@@ -230,10 +169,12 @@ async function runToCompletion(
   outside: OutsideWork,
   {
     atMost,
+    grace,
     isOver,
     isWaiting,
   }: {
     readonly atMost: number;
+    readonly grace: number;
     isOver(): boolean;
     isWaiting(): boolean;
   },
@@ -252,7 +193,7 @@ async function runToCompletion(
     if (outside.isUnderWay) continue;
     if (isWaiting()) {
       idleTurns = 0;
-      if (!region.advance(atMost)) {
+      if (!region.advance(atMost + grace)) {
         throw new Error(`the program did not finish within ${atMost / 1_000} s of simulated time`);
       }
     } else {

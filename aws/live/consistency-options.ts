@@ -7,7 +7,7 @@ import { type Duration, us } from "../../sim/kernel/time.ts";
 import type { FleetOptions } from "../../sim/systems/dynamodb/fleet.ts";
 
 export interface ConsistencyOptions {
-  /** The median lag of replicas and GSIs. Defaults to the normal lag. */
+  /** The lag of replicas, and the median lag of GSIs. Defaults to the normal lag. */
   readonly lag?: Duration | undefined;
   /**
    * Makes all reads strongly consistent, updates indexes synchronously, delivers streams
@@ -31,5 +31,5 @@ export function toConsistencySettings({
   }
   if (lag === undefined) return {};
   const [slow, max] = [(lag * 2) as Duration, (lag * 4) as Duration];
-  return { commitNotice: lag, indexDelay: lag, indexDelaySlow: slow, indexDelayMost: max };
+  return { applyDelay: lag, indexDelay: lag, indexDelaySlow: slow, indexDelayMost: max };
 }

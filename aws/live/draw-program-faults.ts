@@ -1,7 +1,6 @@
 /**
- * Generates the faults for one run of a program from its seed. A program may finish within
- * milliseconds of simulated time, so every fault starts while it is running. Durations range from
- * very short to longer than typical timeouts.
+ * Generates the faults for a program that runs in simulated time. Most are aimed at its calls. The
+ * others start at a point in time and affect a whole machine: its network, its clock or its process.
  */
 
 import { clockOffset } from "../../sim/faults/clock-offset.ts";
@@ -11,7 +10,11 @@ import { pause } from "../../sim/faults/pause.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { slowLink } from "../../sim/faults/slow-link.ts";
 import { createStreams, type RandomStream } from "../../sim/kernel/random/random.ts";
-import { type Duration, ms, us } from "../../sim/kernel/time.ts";
+import { ms, us } from "../../sim/kernel/time.ts";
+import type { ProgramFault } from "../calls/call-fault.ts";
+import { defaultTimeoutMs } from "../calls/call-interceptor.ts";
+import type { CallRecord } from "../calls/call-record.ts";
+import { type CallFaultOptions, planCallFaults } from "../calls/draw-call-faults.ts";
 import { zones } from "./open-region.ts";
 
 /**
@@ -22,40 +25,66 @@ const maxDoublings = 15;
 /** A network partition lasts at most 8 s, so that the SDK's second or third attempt succeeds. */
 const maxPartitionDoublings = 13;
 
-export interface ProgramFaultOptions {
+interface FaultFreeRun {
+  readonly calls: readonly CallRecord[];
+  readonly timers: readonly number[];
+  readonly processes: readonly string[];
+  /** The machine of each process. */
+  readonly machines: readonly string[];
+  /** The simulated duration in milliseconds. */
+  readonly length: number;
+}
+
+interface ProgramFaultOptions extends Pick<CallFaultOptions, "began" | "calm" | "hasFixedLag"> {
+  /** With "hard", storage nodes also crash and faults pile up, so calls may fail after all retries. */
+  readonly mode: "random" | "strict" | "hard";
   /** The main program's machine. Its network may fail, but it never crashes or pauses. */
   readonly program: string;
-  readonly processes: readonly string[];
-  /** The duration of the program without faults. */
-  readonly length: Duration;
-  /** Whether storage nodes also crash, so that calls may fail after all retries. */
-  readonly isHard: boolean;
 }
 
-export function drawProgramFaults(
-  seed: number,
+/** Returns a function that draws the faults of a seed. */
+export function planProgramFaults(
+  run: FaultFreeRun,
   options: ProgramFaultOptions,
-): readonly FaultSpec[] {
-  const random = createStreams(seed)("program-faults");
-  return Array.from({ length: random.below(4) }, () => drawFault(random, options));
+): (seed: number) => readonly ProgramFault[] {
+  const { calls, timers, processes, machines } = run;
+  const isHard = options.mode === "hard";
+  const mode = options.mode === "strict" ? "strict" : "random";
+  const drawAimedFaults = planCallFaults(calls, { ...options, mode, timers, processes });
+  // A client with a short timeout could use up its attempts during one network fault.
+  const isPatient = calls.every(({ timeoutMs = defaultTimeoutMs }) => timeoutMs >= defaultTimeoutMs);
+  const kinds = [
+    ...(isPatient || isHard ? ["cut", "slow-link"] : []),
+    ...(machines.length > 0 ? ["crash", "pause", "clock-offset", "clock-offset"] : []),
+    ...(isHard ? ["storage-crash"] : []),
+  ];
+  return (seed) => {
+    const random = createStreams(seed)("program-faults");
+    const drawTimed = () => drawTimedFault(random, kinds, run, options.program);
+    if (isHard)
+      return [...drawAimedFaults(seed), ...Array.from({ length: random.below(4) }, drawTimed)];
+    // A timed fault comes alone, so that it cannot take the attempt that a call has left.
+    const isTimed = kinds.length > 0 && (calls.length === 0 || random.below(8) === 0);
+    return isTimed ? [drawTimed()] : drawAimedFaults(seed);
+  };
 }
 
-function drawFault(
+function drawTimedFault(
   random: RandomStream,
-  { program, processes, length, isHard }: ProgramFaultOptions,
+  kinds: readonly string[],
+  { calls, machines: processes, length }: FaultFreeRun,
+  program: string,
 ): FaultSpec {
   const pick = <Each>(all: readonly Each[]): Each => all[random.below(all.length)]!;
-  const from = us(random.below(Math.max(1, length)));
+  const isNearCall = calls.length > 0 && random.below(4) > 0;
+  const from = isNearCall
+    ? us(ms(pick(calls).sentAt) + random.below(ms(5)))
+    : us(random.below(Math.max(1, ms(length))));
   const drawInterval = (doublings: number) => ({
     from,
     until: us(from + ms(1 << random.below(doublings + 1))),
   });
-  const kind = pick([
-    "cut",
-    "slow-link",
-    ...(processes.length > 0 ? ["crash", "crash", "pause", "clock-offset"] : []),
-    ...(isHard ? ["storage-crash"] : []),
-  ]);
+  const kind = pick(kinds);
   const networkTarget = pick([program, ...processes]);
   if (kind === "cut")
     return cut({ groups: [[networkTarget], zones], ...drawInterval(maxPartitionDoublings) });

@@ -49,7 +49,7 @@ export interface RegionOptions {
   readonly system: FleetOptions;
   /** The start time of the simulation in Unix milliseconds. */
   readonly began: number;
-  /** The names of the calling processes. Each runs on a machine of the same name. */
+  /** The names of the calling processes. Each runs on a machine of its own; see `machineOf`. */
   readonly processes: readonly string[];
   readonly faults?: readonly FaultSpec[];
   /** The timeout of one attempt. Defaults to 5 s. */
@@ -98,6 +98,8 @@ export interface OpenRegion {
   /** The status of each replica so far. Empty unless `record` is set. */
   statuses(): readonly StatusInterval[];
   readonly machines: readonly MachineSpec[];
+  /** A machine has the name of its process, with a prefix if the Region uses that name itself. */
+  machineOf(process: string): string;
   readonly simulation: Simulation;
   /** Returns the name that a table has inside the Region. */
   internalName(table: string): string;
@@ -143,11 +145,19 @@ export function openRegion(
   const streams = deployment.placements
     .map(({ address }) => address)
     .filter((address) => address.startsWith("streams-"));
+  const reserved = new Set([...zones, ...deployment.machines.map(({ name }) => name)]);
+  const machineOf = (name: string): string => {
+    let machine = name;
+    while (reserved.has(machine) || (machine !== name && names.includes(machine)))
+      machine = `process-${machine}`;
+    return machine;
+  };
   const callers = names.map((name, index) => {
     const zone = zones[index % zones.length]!;
     const entry = deployment.entry[zone]!;
     const setup = { index, clients: names.length, entry, streams, driver: dynamodbDriver, timeout };
-    return { machine: { name, zone }, address: `caller-${name}` as Address, setup };
+    const machine = { name: machineOf(name), zone };
+    return { name, machine, address: `caller-${name}` as Address, setup };
   });
   const machines = [...deployment.machines, ...callers.map(({ machine }) => machine)];
   validateFaultTargets(faults, { machines: machines.map(({ name }) => name), zones });
@@ -174,12 +184,12 @@ export function openRegion(
           const affected = callers.find((each) => each.machine.name === machine);
           if (affected === undefined || change !== "crash") return;
           calls.forget(affected.address);
-          calls.tell(() => onProcess(machine, "ended"));
+          calls.tell(() => onProcess(affected.name, "ended"));
         },
         onNote(from, fact) {
           if (fact.kind !== restartNote.kind) return;
           const affected = callers.find(({ address }) => address === from);
-          if (affected !== undefined) calls.tell(() => onProcess(affected.machine.name, "is back"));
+          if (affected !== undefined) calls.tell(() => onProcess(affected.name, "is back"));
         },
       },
     ],
@@ -252,7 +262,7 @@ export function openRegion(
         isFilled(simulation.world, tables.nameOf(table), tables.indexTableOf(table, index)),
     }),
     processes: new Map(
-      callers.map(({ machine: { name }, address }) => [name, createProcess(name, address)]),
+      callers.map(({ name, address }) => [name, createProcess(name, address)]),
     ),
     advance(until) {
       // `tables.insist` sends pending table changes to the control plane, and `calls.hand` runs the
@@ -274,6 +284,7 @@ export function openRegion(
     history: history.history,
     statuses: () => statuses.statuses(simulation.now),
     machines,
+    machineOf,
     simulation,
     internalName: tables.nameOf,
   };

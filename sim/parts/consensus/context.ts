@@ -42,6 +42,8 @@ export interface Store<Record extends Entry> {
   unfinished?(state: MemberState<Record>, last: Record | undefined): readonly Record[];
   /** Applies a committed record. `state.committed` is its position. */
   apply(state: MemberState<Record>, record: Record, effects: GroupEffects<Record>): void;
+  /** Returns true for a record that followers must apply without `applyDelay`. */
+  isUrgent?(record: Record): boolean;
   /** On the leader, responds to the requests whose records have been committed and applied. */
   answer(state: MemberState<Record>, effects: GroupEffects<Record>): void;
   /** If omitted, the log is never truncated, so followers can always catch up from it. */

@@ -11,6 +11,7 @@ import type { Ballot } from "../ballot.ts";
 import type { Lsn } from "../replicated-log.ts";
 import { applyUpTo } from "./commit.ts";
 import type { Context } from "./context.ts";
+import { deferApply } from "./delayed-apply.ts";
 import { type Entry, getMembershipChange } from "./entry.ts";
 import { continuesLog, mergeAppendedRecords, persistRecords } from "./log.ts";
 import type { Append, CommitNotice, GroupEffects, Heartbeat } from "./messages.ts";
@@ -109,7 +110,9 @@ function applyCommitted<Record extends Entry>(context: Context<Record>, committe
     ? state.log.last
     : state.matched;
   const before = state.committed;
-  applyUpTo(context, Math.min(committed, matchedUpTo) as Lsn);
+  const target = Math.min(committed, matchedUpTo) as Lsn;
+  const { applyDelay } = state.setup.config;
+  applyUpTo(context, applyDelay === undefined ? target : deferApply(context, target, applyDelay));
   protocol.store.snapshots?.checkpointIfDue(state, before, at, effects);
 }
 

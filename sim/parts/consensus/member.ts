@@ -11,6 +11,7 @@ import type { Address } from "../../kernel/role.ts";
 import type { Ballot } from "../ballot.ts";
 import { commit, sendCommitNotice } from "./commit.ts";
 import type { Context } from "./context.ts";
+import { onApplyTimer } from "./delayed-apply.ts";
 import {
   dropDelegationTo,
   onAskLeaderHealth,
@@ -104,6 +105,9 @@ export function onGroupTimer<Record extends Entry>(
       return true;
     case "commit-notice":
       sendCommitNotice(context);
+      return true;
+    case "apply":
+      onApplyTimer(context);
       return true;
     case "hand-over":
       onHandOverTimeout(context.state, context.effects);

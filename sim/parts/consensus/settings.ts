@@ -34,6 +34,8 @@ export interface ConsensusSettings {
    * How long the leader waits to piggyback a commit on an append before it sends a separate notice.
    */
   readonly commitNotice: Duration;
+  /** How long a follower waits before it applies a committed record. By default, it does not wait. */
+  readonly applyDelay?: Duration;
   /** The maximum number of records in one append to a lagging follower. */
   readonly appendBatch: number;
   /**

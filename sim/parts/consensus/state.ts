@@ -144,6 +144,8 @@ export interface LeaderState {
   told: Lsn;
   /** True while the timer for a separate commit notice is set. */
   noticeDue: boolean;
+  /** Under `applyDelay`, the commit positions that a follower has not applied yet, oldest first. */
+  deferred?: { readonly upTo: Lsn; readonly due: LocalTime }[];
   /**
    * True if the heartbeat timer is running. With node-level heartbeats, it runs only when needed.
    */

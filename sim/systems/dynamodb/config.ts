@@ -3,7 +3,7 @@
  * AWS has published no number, the source says "assumption" and gives the reason for the value.
  */
 
-import { minutes, ms, seconds, us } from "../../kernel/time.ts";
+import { type Duration, minutes, ms, seconds, us } from "../../kernel/time.ts";
 import {
   choice,
   count,
@@ -268,7 +268,11 @@ export const settings = {
 } as const;
 
 /** The effective settings and the enabled injected bugs. */
-export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
+export type Config = Values<typeof settings> & {
+  readonly bugs: readonly Bug[];
+  /** Added replica lag, for testing programs. See `ConsensusSettings`. */
+  readonly applyDelay?: Duration;
+};
 
 /** Returns the default settings with `changes` applied. */
 export const configure = (changes: Partial<Config> = {}): Config => ({

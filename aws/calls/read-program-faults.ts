@@ -1,0 +1,61 @@
+/** Validates a list of faults that a user has written. */
+
+import { isObject } from "../../scenarios/inputs/parsing.ts";
+import { readFaults } from "../../sim/faults/read-schedule.ts";
+import { faultKindNames } from "../../sim/faults/shapes.ts";
+import { findNearestName, oneOf, suggestNearest } from "../../sim/parts/nearest.ts";
+import { type CallFault, callStages, type ProgramFault } from "./call-fault.ts";
+
+type FieldRule = readonly [expected: string, isValid: (value: unknown) => boolean];
+
+const isIndex = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0;
+const ms: FieldRule = ["whole milliseconds, at least 1", (value) => isIndex(value) && value !== 0];
+const at: FieldRule = [oneOf(callStages), (value) => callStages.some((stage) => stage === value)];
+const target: Readonly<Record<string, FieldRule>> = {
+  process: ["the name of a process", (value) => typeof value === "string"],
+  call: ["the number of a call, starting at 1", ms[1]],
+};
+
+const fieldsByKind: Readonly<Record<CallFault["kind"] | "lag", typeof target>> = {
+  "lose-request": target,
+  "lose-response": target,
+  "delay-request": { ...target, ms },
+  "delay-response": { ...target, ms },
+  "pause-process": { ...target, at, ms },
+  "crash-process": { ...target, at, ms },
+  throttle: target,
+  "server-error": { ...target, applied: ["true or false", (value) => typeof value === "boolean"] },
+  unprocessed: {
+    ...target,
+    items: ["a list of positions, starting at 0", (list) => Array.isArray(list) && list.every(isIndex)],
+  },
+  "short-page": { ...target, maxItems: ["a number of items", isIndex] },
+  lag: { ms },
+};
+
+/** @throws RangeError that names the invalid fault and field */
+export const readProgramFaults = (list: readonly unknown[]): readonly ProgramFault[] =>
+  list.flatMap((fault, index) => readProgramFault(fault, `Fault ${index + 1}`));
+
+function readProgramFault(fault: unknown, where: string): readonly ProgramFault[] {
+  if (!isObject(fault) || typeof fault.kind !== "string") return readFaults(fault, where);
+  const { kind, ...fields } = fault;
+  const ownKinds = Object.keys(fieldsByKind);
+  if (!ownKinds.includes(kind)) {
+    const nearest = findNearestName(kind, "call" in fault ? ownKinds : [...faultKindNames, ...ownKinds]);
+    if (!("call" in fault) && !ownKinds.includes(nearest ?? "")) return readFaults(fault, where);
+    throw new RangeError(`${where}: there is no call fault "${kind}"; ${suggestNearest(kind, ownKinds)}.`);
+  }
+  const rules = fieldsByKind[kind as keyof typeof fieldsByKind];
+  const names = Object.keys(rules);
+  const unknown = Object.keys(fields).find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    throw new RangeError(`${where} (${kind}) has no field "${unknown}"; ${suggestNearest(unknown, names)}.`);
+  }
+  for (const [name, [expected, isValid]] of Object.entries(rules)) {
+    if (isValid(fields[name])) continue;
+    const value = JSON.stringify(fields[name]) ?? "missing";
+    throw new RangeError(`${where} (${kind}): "${name}" is ${value}; expected ${expected}.`);
+  }
+  return [fault as unknown as ProgramFault];
+}

@@ -1,0 +1,141 @@
+/** Starts the processes of a program, restarts them after crashes, and connects them to the Region. */
+
+import { crash } from "../../sim/faults/crash.ts";
+import { pause } from "../../sim/faults/pause.ts";
+import { createFault } from "../../sim/faults/schedule.ts";
+import { ms, toMs, us } from "../../sim/kernel/time.ts";
+import type { CallInterceptor, CallingProcess } from "../calls/call-interceptor.ts";
+import type { OpenRegion } from "../live/open-region.ts";
+import type { Account } from "../operations/account.ts";
+import { call } from "../operations/call.ts";
+import { type ProcessContext, runInProcessContext } from "./process-context.ts";
+
+/** The process that runs the main program. It never crashes or pauses. */
+export const mainProcess = "program";
+
+interface RunningProcess {
+  /** The process of the Region on whose machine this one runs. */
+  readonly host: string;
+  start(): void;
+  stop(): void;
+}
+
+export class ProgramProcesses {
+  /** The names of all processes other than the main one, in start order. */
+  readonly names = new Set<string>();
+  /** The lengths of the program's timers in milliseconds, up to `maxTimerLengths` of them. */
+  readonly timers = new Set<number>();
+  private readonly running = new Set<RunningProcess>();
+  private readonly crashedHosts = new Set<string>();
+  private readonly region: OpenRegion;
+  private readonly account: Account;
+  private readonly interceptor: CallInterceptor;
+  private isOver = false;
+
+  constructor(region: OpenRegion, account: Account, interceptor: CallInterceptor) {
+    this.region = region;
+    this.account = account;
+    this.interceptor = interceptor;
+  }
+
+  /** True if a process is waiting for its machine to restart. */
+  get isRestartPending(): boolean {
+    const { crashedHosts, running } = this;
+    return crashedHosts.size > 0 && [...running].some(({ host }) => crashedHosts.has(host));
+  }
+
+  onMachineChange(host: string, change: "ended" | "is back"): void {
+    if (change === "ended") this.crashedHosts.add(host);
+    else this.crashedHosts.delete(host);
+    for (const process of [...this.running].filter((each) => each.host === host)) {
+      process.stop();
+      if (change === "is back") process.start();
+    }
+  }
+
+  stopAll(): void {
+    this.isOver = true;
+  }
+
+  /**
+   * Runs the code, and restarts it after every crash until it finishes. Processes with the same name
+   * share a machine. A process that was not known in advance runs on the main program's machine.
+   */
+  run<Result>(name: string, code: (context: ProcessContext) => Promise<Result>): Promise<Result> {
+    if (name !== mainProcess) this.names.add(name);
+    const host = this.region.processes.has(name) ? name : mainProcess;
+    return new Promise((resolve, reject) => {
+      let current: object | undefined;
+      const process: RunningProcess = {
+        host,
+        stop() {
+          current = undefined;
+        },
+        start: () => {
+          const isAlive = (): boolean => current === context && !this.isOver;
+          const context = this.createContext(name, host, isAlive);
+          current = context;
+          const finish = (settle: () => void): void => {
+            if (current !== context) return;
+            this.running.delete(process);
+            settle();
+          };
+          runInProcessContext(context, async () => code(context)).then(
+            (result) => finish(() => resolve(result)),
+            (error: unknown) => finish(() => reject(error)),
+          );
+        },
+      };
+      this.running.add(process);
+      if (!this.crashedHosts.has(host)) process.start();
+    });
+  }
+
+  private createContext(name: string, host: string, isAlive: () => boolean): ProcessContext {
+    const { region, timers } = this;
+    const process = region.processes.get(host)!;
+    const caller = this.createCaller(name, host);
+    return {
+      run: region,
+      now: process.now,
+      after(length, then) {
+        if (!isAlive()) return () => {};
+        if (timers.size < maxTimerLengths) timers.add(length);
+        return process.after(length, () => isAlive() && then());
+      },
+      pick: process.pick,
+      call: (operation, input, origin) =>
+        isAlive() ? this.interceptor.call(caller, operation, input, origin) : new Promise(() => {}),
+    };
+  }
+
+  private createCaller(name: string, host: string): CallingProcess {
+    const { region, account } = this;
+    const { simulation } = region;
+    const front = region.front(region.processes.get(host)!);
+    const caller: CallingProcess = {
+      name,
+      elapsed: () => toMs(simulation.now),
+      send: (operation, input, partialResults) =>
+        call(operation, input, front, account, partialResults),
+      wait: front.wait,
+    };
+    if (host === mainProcess) return caller;
+    const inject = (create: typeof crash | typeof pause, length: number): void => {
+      const interval = { from: us(simulation.now), until: us(simulation.now + ms(length)) };
+      simulation.addFault(createFault(create({ machine: region.machineOf(host), ...interval })));
+    };
+    return {
+      ...caller,
+      crash: (length) => inject(crash, length),
+      pause(length) {
+        // The timer has to be set before the machine stops.
+        const resumed = front.wait(length);
+        inject(pause, length);
+        return resumed;
+      },
+    };
+  }
+}
+
+const maxTimerLengths = 1_000;

@@ -3,7 +3,7 @@
 export type { CallFault, ProgramFault } from "../aws/calls/call-fault.ts";
 export type { SeedsSummary } from "../aws/calls/seeds-summary.ts";
 export { everySeedPasses, FailedSeed } from "../aws/clock/every-seed-passes.ts";
-export type { SeedsOptions } from "../aws/clock/seeds-options.ts";
 export type { Clock, Program, World } from "../aws/clock/run-program.ts";
 export type { SdkConfiguration } from "../aws/clock/sdk.ts";
+export type { SeedsOptions } from "../aws/clock/seeds-options.ts";
 export { type SimulatedOptions, simulatedDynamoDB } from "../aws/clock/simulated-dynamodb.ts";

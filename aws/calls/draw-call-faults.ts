@@ -4,7 +4,13 @@
  */
 
 import { createStreams, type RandomStream } from "../../sim/kernel/random/random.ts";
-import { type CallFault, type CallFaultEffect, callStages, type LagFault } from "./call-fault.ts";
+import {
+  type CallFault,
+  type CallFaultEffect,
+  type CallStage,
+  callStages,
+  type LagFault,
+} from "./call-fault.ts";
 import type { CallRecord } from "./call-record.ts";
 import { accessesItems, countBatchItems, returnsPages, writesItems } from "./call-traits.ts";
 import { drawPauseLength, listProgramWaits } from "./pause-lengths.ts";
@@ -26,8 +32,8 @@ export interface CallFaultOptions {
 
 /** With at most two faults in a process, the third attempt of a call succeeds. */
 const maxFaultsPerProcess = 2;
-const maxFaults = 3;
-const lagsMs = [100, 1_000, 2_000];
+const maxTargets = 3;
+const lagsMs = [100, 1_000, 2_000, 2_000];
 
 export const drawCallFaults = (
   seed: number,
@@ -46,26 +52,62 @@ export function planCallFaults(
   const groups = groupSimilarCalls(targets);
   const clockAt = began === undefined ? undefined : ({ sentAt }: CallRecord) => began + sentAt;
   const waits = listProgramWaits(targets, timers, clockAt);
+  const isConcurrent = targets.some(
+    ({ process, sentAt }, index) =>
+      process !== targets[0]!.process || sentAt < (targets[index - 1]?.completedAt ?? 0),
+  );
+  const peers = groupPeerProcesses(targets);
   return (seed) => {
     if (groups.length === 0) return [];
     const random = createStreams(seed)("call-faults");
-    const hasLag = random.below(4) === 0 && !calm && !hasFixedLag;
+    const hasLag = random.below(3) === 0 && !calm && !hasFixedLag;
     const lag: LagFault[] = hasLag ? [{ kind: "lag", ms: pick(random, lagsMs) }] : [];
     const faults: CallFault[] = [];
-    // A fault gives a lagging replica time to catch up, so some seeds have none.
-    const count = random.below(hasLag ? 2 : 10) === 0 ? 0 : 1 + random.below(maxFaults);
-    for (let drawn = 0; drawn < count; drawn += 1) {
-      const target = pick(random, pick(random, groups));
-      const { process } = target;
+    const add = (effect: CallFaultEffect, process: string, call: number): void => {
       const earlier = faults.filter((fault) => fault.process === process);
-      if (earlier.length === maxFaultsPerProcess) continue;
+      if (earlier.length === maxFaultsPerProcess) return;
       // A second fault on the same call hits the next attempt, which is often the retry.
-      const isTaken = earlier.some((fault) => fault.call === target.call);
-      const call = target.call + (isTaken ? 1 : 0);
-      faults.push({ ...drawEffect(random, target, waits, options), process, call });
+      const isTaken = earlier.some((fault) => fault.call === call);
+      faults.push({ ...effect, process, call: isTaken ? call + 1 : call });
+    };
+    // A fault gives a lagging replica time to catch up, so some seeds have none.
+    const count = random.below(hasLag ? 3 : 20) === 0 ? 0 : 1 + random.below(maxTargets);
+    for (let drawn = 0; drawn < count; drawn += 1) {
+      const group = pick(random, groups);
+      // The first call of its kind is special: it wins the lock or creates the item.
+      const target = random.below(3) === 0 ? group[0]! : pick(random, group);
+      const ms = drawPauseLength(random, waits, isConcurrent);
+      const effect = drawEffect(random, target, ms, options);
+      add(effect, target.process, target.call);
+      // On this seed, a peer may win the race that the target's process won without faults.
+      const others = peers.get(target.process)!.filter((name) => name !== target.process);
+      if (others.length > 0 && random.below(2) === 0)
+        add(effect, pick(random, others), target.call);
     }
     return [...lag, ...faults];
   };
+}
+
+/** Maps each process to all processes that start with a similar call, such as a pool of workers. */
+function groupPeerProcesses(calls: readonly CallRecord[]): ReadonlyMap<string, readonly string[]> {
+  const byRequest = new Map<string, string[]>();
+  const peers = new Map<string, string[]>();
+  for (const call of calls) {
+    if (peers.has(call.process)) continue;
+    const key = toRequestKey(call);
+    const group = byRequest.get(key) ?? [];
+    group.push(call.process);
+    byRequest.set(key, group);
+    peers.set(call.process, group);
+  }
+  return peers;
+}
+
+/** The source line is left out, so that editing a file does not change the faults of a seed. */
+function toRequestKey({ operation, input }: CallRecord): string {
+  const fields = (input ?? {}) as Readonly<Record<string, unknown>>;
+  const { TableName, IndexName, UpdateExpression, ConditionExpression } = fields;
+  return JSON.stringify([operation, TableName, IndexName, UpdateExpression, ConditionExpression]);
 }
 
 const pick = <Each>(random: RandomStream, all: readonly Each[]): Each =>
@@ -78,11 +120,7 @@ const pick = <Each>(random: RandomStream, all: readonly Each[]): Each =>
 function groupSimilarCalls(calls: readonly CallRecord[]): readonly (readonly CallRecord[])[] {
   const groups = new Map<string, CallRecord[]>();
   for (const call of calls) {
-    const input = (call.input ?? {}) as Readonly<Record<string, unknown>>;
-    const { TableName, IndexName, UpdateExpression, ConditionExpression } = input;
-    const request = [call.operation, TableName, IndexName, UpdateExpression, ConditionExpression];
-    // The source line is left out, so that editing a file does not change the faults of a seed.
-    const key = JSON.stringify([...request, call.response?.status]);
+    const key = `${toRequestKey(call)} ${call.response?.status}`;
     const group = groups.get(key) ?? [];
     groups.set(key, group);
     group.push(call);
@@ -93,15 +131,16 @@ function groupSimilarCalls(calls: readonly CallRecord[]): readonly (readonly Cal
 function drawEffect(
   random: RandomStream,
   target: CallRecord,
-  waits: readonly number[],
+  ms: number,
   { mode, processes = [], calm = false }: CallFaultOptions,
 ): CallFaultEffect {
   const isStrict = mode === "strict";
   const isWrite = writesItems(target);
   const isProcess = processes.includes(target.process);
   const batchSize = countBatchItems(target);
-  const ms = drawPauseLength(random, waits);
   const at = pick(random, callStages);
+  // A pause does most harm between a read and the write that depends on it.
+  const pauseAt = pick<CallStage>(random, [at, isWrite ? "before-request" : "after-response"]);
   const timeoutMs = target.timeoutMs ?? Number.POSITIVE_INFINITY;
   // A request that arrives after its own retry can overwrite a later write. That is very rare.
   const delay = isStrict ? ms : Math.min(ms, Math.ceil(timeoutMs / 2));
@@ -110,7 +149,7 @@ function drawEffect(
     [isWrite ? 5 : 1, { kind: "lose-response" }],
     [isProcess ? 1 : 3, { kind: "delay-request", ms: delay }],
     [isProcess ? 1 : 3, { kind: "delay-response", ms: delay }],
-    [isProcess ? 5 : 0, { kind: "pause-process", at, ms }],
+    [isProcess ? 6 : 0, { kind: "pause-process", at: pauseAt, ms }],
     [isProcess ? 4 : 0, { kind: "crash-process", at, ms: pick(random, [1, 100, ms]) }],
     [calm ? 0 : 1, { kind: "throttle" }],
     [1, { kind: "server-error", applied: isWrite && random.below(2) === 0 }],

@@ -51,11 +51,17 @@ function roundUp(length: number): number {
  * A pause does harm only if the lease expires and a rival then gets its turn, so it covers one wait
  * and a second one. Half of the pauses outlast the longest wait.
  */
-export function drawPauseLength(random: RandomStream, waits: readonly number[]): number {
+export function drawPauseLength(
+  random: RandomStream,
+  waits: readonly number[],
+  isConcurrent: boolean,
+): number {
   const pick = (all: readonly number[]): number => all[random.below(all.length)]!;
+  // Idle simulated time costs CPU, and a program that does one thing at a time has no rival.
+  const usual = isConcurrent ? usualLeasesMs : usualLeasesMs.slice(0, 2);
   const longest = waits.at(-1);
   const lease =
-    longest !== undefined && random.below(2) === 0 ? longest : pick([...waits, ...usualLeasesMs]);
+    longest !== undefined && random.below(2) === 0 ? longest : pick([...waits, ...usual]);
   const rivalWait = pick([lease, ...waits.filter((length) => length < lease)]);
   return Math.min(maxPauseMs, roundUp(1.1 * (lease + rivalWait)));
 }

@@ -27,7 +27,10 @@ const fieldsByKind: Readonly<Record<CallFault["kind"] | "lag", typeof target>> =
   "server-error": { ...target, applied: ["true or false", (value) => typeof value === "boolean"] },
   unprocessed: {
     ...target,
-    items: ["a list of positions, starting at 0", (list) => Array.isArray(list) && list.every(isIndex)],
+    items: [
+      "a list of positions, starting at 0",
+      (list) => Array.isArray(list) && list.every(isIndex),
+    ],
   },
   "short-page": { ...target, maxItems: ["a number of items", isIndex] },
   lag: { ms },
@@ -42,15 +45,22 @@ function readProgramFault(fault: unknown, where: string): readonly ProgramFault[
   const { kind, ...fields } = fault;
   const ownKinds = Object.keys(fieldsByKind);
   if (!ownKinds.includes(kind)) {
-    const nearest = findNearestName(kind, "call" in fault ? ownKinds : [...faultKindNames, ...ownKinds]);
+    const nearest = findNearestName(
+      kind,
+      "call" in fault ? ownKinds : [...faultKindNames, ...ownKinds],
+    );
     if (!("call" in fault) && !ownKinds.includes(nearest ?? "")) return readFaults(fault, where);
-    throw new RangeError(`${where}: there is no call fault "${kind}"; ${suggestNearest(kind, ownKinds)}.`);
+    throw new RangeError(
+      `${where}: there is no call fault "${kind}"; ${suggestNearest(kind, ownKinds)}.`,
+    );
   }
   const rules = fieldsByKind[kind as keyof typeof fieldsByKind];
   const names = Object.keys(rules);
   const unknown = Object.keys(fields).find((name) => !names.includes(name));
   if (unknown !== undefined) {
-    throw new RangeError(`${where} (${kind}) has no field "${unknown}"; ${suggestNearest(unknown, names)}.`);
+    throw new RangeError(
+      `${where} (${kind}) has no field "${unknown}"; ${suggestNearest(unknown, names)}.`,
+    );
   }
   for (const [name, [expected, isValid]] of Object.entries(rules)) {
     if (isValid(fields[name])) continue;

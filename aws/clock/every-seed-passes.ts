@@ -1,12 +1,7 @@
 /** Runs a program in this process on many seeds, and reports the first failure in detail. */
 
 import { suggestNearest } from "../../sim/parts/nearest.ts";
-import {
-  describeCallFault,
-  findLag,
-  isCallFault,
-  type ProgramFault,
-} from "../calls/call-fault.ts";
+import { describeCallFault, findLag, isCallFault, type ProgramFault } from "../calls/call-fault.ts";
 import { type SeedFailure, searchSeeds } from "../calls/seed-search.ts";
 import { describeSummary, type SeedsSummary } from "../calls/seeds-summary.ts";
 import { toConsistencySettings } from "../live/consistency-options.ts";
@@ -103,7 +98,10 @@ function validateProcessNames(faults: readonly ProgramFault[], names: readonly s
   }
 }
 
-function createFailedSeed(failure: SeedFailure<ProgramRun>, page: SeedsOptions["page"]): FailedSeed {
+function createFailedSeed(
+  failure: SeedFailure<ProgramRun>,
+  page: SeedsOptions["page"],
+): FailedSeed {
   const { seed, run, repeats } = failure;
   const { calls } = run;
   const { error } = run.failure!;

@@ -127,7 +127,11 @@ export class ProgramProcesses {
     };
     return {
       ...caller,
-      crash: (length) => inject(crash, length),
+      crash(length) {
+        // Simulated time advances only while something is pending, and the crash has to be reached.
+        void front.wait(length);
+        inject(crash, length);
+      },
       pause(length) {
         // The timer has to be set before the machine stops.
         const resumed = front.wait(length);

@@ -58,7 +58,10 @@ const rules: Readonly<Record<keyof SeedsOptions, OptionRule>> = {
   lag: duration,
   calm: flag,
   atMost: duration,
-  page: ["a path or false", (value) => value === false || (typeof value === "string" && value !== "")],
+  page: [
+    "a path or false",
+    (value) => value === false || (typeof value === "string" && value !== ""),
+  ],
   quiet: flag,
 };
 

@@ -52,7 +52,9 @@ export function planProgramFaults(
   const mode = options.mode === "strict" ? "strict" : "random";
   const drawAimedFaults = planCallFaults(calls, { ...options, mode, timers, processes });
   // A client with a short timeout could use up its attempts during one network fault.
-  const isPatient = calls.every(({ timeoutMs = defaultTimeoutMs }) => timeoutMs >= defaultTimeoutMs);
+  const isPatient = calls.every(
+    ({ timeoutMs = defaultTimeoutMs }) => timeoutMs >= defaultTimeoutMs,
+  );
   const kinds = [
     ...(isPatient || isHard ? ["cut", "slow-link"] : []),
     ...(machines.length > 0 ? ["crash", "pause", "clock-offset", "clock-offset"] : []),

@@ -261,9 +261,7 @@ export function openRegion(
       isFilled: (table, index) =>
         isFilled(simulation.world, tables.nameOf(table), tables.indexTableOf(table, index)),
     }),
-    processes: new Map(
-      callers.map(({ name, address }) => [name, createProcess(name, address)]),
-    ),
+    processes: new Map(callers.map(({ name, address }) => [name, createProcess(name, address)])),
     advance(until) {
       // `tables.insist` sends pending table changes to the control plane, and `calls.hand` runs the
       // callbacks of completed calls.

@@ -47,7 +47,7 @@ const store: Store<LogRecord> = {
   }),
   unfinished: listUnfinishedTransactionRecords,
   apply: applyRecord,
-  isUrgent: ({ command }) => command?.kind === "split",
+  isUrgent: ({ order }) => order?.kind === "split",
   answer: sendCommittedResponses,
   snapshots: {
     checkpointIfDue(state: ReplicaState, before, at, effects: ReplicaEffects) {

@@ -20,7 +20,7 @@ import { executeTransaction } from "./partiql/execute-transaction.ts";
 import { query } from "./reading/query.ts";
 import { scan } from "./reading/scan.ts";
 import type { RegionRequest } from "./region-request.ts";
-import { NoResponseError } from "./response-errors.ts";
+import { NoResponseError, ThrottledError } from "./response-errors.ts";
 import { validateConstraints } from "./shapes/constraints.ts";
 import { readRequest, serializationError } from "./shapes/read.ts";
 import { type Operation, requests } from "./shapes/requests.ts";
@@ -28,6 +28,7 @@ import { describeStream } from "./streams/describe-stream.ts";
 import { getRecords } from "./streams/get-records.ts";
 import { getShardIterator } from "./streams/get-shard-iterator.ts";
 import { listStreams } from "./streams/list-streams.ts";
+import { isTableArn, resolveTableName } from "./table-arn.ts";
 import { createTable } from "./tables/create-table.ts";
 import { deleteTable } from "./tables/delete-table.ts";
 import { handleDescribeTable } from "./tables/describe-table.ts";
@@ -93,6 +94,8 @@ export async function call(
     if (error instanceof ValidationError) return toErrorResponse(invalid(error.message));
     if (error instanceof SerializationError)
       return toErrorResponse(serializationError(error.message));
+    if (error instanceof ThrottledError)
+      return { status: error.status, body: error.describe(account) };
     if (error instanceof ApiError) return toErrorResponse(error);
     if (!(error instanceof NoResponseError)) throw error;
     const internal = new ApiError("InternalServerError", "Internal server error");
@@ -107,6 +110,18 @@ function dispatch(operation: string, input: unknown, context: Context): object |
   if (handler === undefined) throw new ApiError("UnknownOperationException", "");
   const shape = requests[operation as Operation];
   const request = readRequest(shape, input);
-  validateConstraints(shape, request);
-  return (handler as (request: unknown, context: Context) => object)(request, context);
+  const run = (resolved: typeof request): object => {
+    validateConstraints(shape, resolved);
+    return (handler as (request: unknown, context: Context) => object)(resolved, context);
+  };
+  const { TableName } = request;
+  if (!isTableArn(TableName)) return run(request);
+  const body = run({ ...request, TableName: resolveTableName(context.account, TableName) });
+  return Promise.resolve(body).then((resolved) => withTableArn(resolved, TableName));
 }
+
+/** `ConsumedCapacity` identifies the table as the request did. */
+const withTableArn = (body: { readonly ConsumedCapacity?: object }, TableName: string): object =>
+  body.ConsumedCapacity === undefined
+    ? body
+    : { ...body, ConsumedCapacity: { ...body.ConsumedCapacity, TableName } };

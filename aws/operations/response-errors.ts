@@ -1,6 +1,7 @@
 /** Converts a Region's rejected or failed response to an API error. */
 
 import type { Failed, Rejected } from "../../sim/client/operation.ts";
+import type { Account } from "./account.ts";
 import { ApiError, invalid, limitExceeded } from "./api-error.ts";
 
 /** The request timed out, so the caller never learns its outcome. */
@@ -15,7 +16,9 @@ export function toApiError(response: Rejected | Failed): Error {
   const { reason, throttle } = response;
   switch (reason) {
     case "throttled":
-      return throttlingError(throttle);
+      return throttle === undefined
+        ? limitExceeded("Too many operations for a given subscriber")
+        : new ThrottledError(throttle);
     case "item-too-large":
       return invalid("Item size has exceeded the maximum allowed size");
     case "transaction-too-large":
@@ -55,9 +58,24 @@ const throttlingMessages: Readonly<Record<string, string>> = {
     "Throughput exceeds the current throughput limit for your account. Please contact AWS Support at https://aws.amazon.com/support request a limit increase",
 };
 
-function throttlingError(throttle: Rejected["throttle"]): ApiError {
-  if (throttle === undefined) return limitExceeded("Too many operations for a given subscriber");
-  const { exception, reason, resource } = throttle;
-  const reasons = { ThrottlingReasons: [{ reason, resource }] };
-  return new ApiError(exception, throttlingMessages[exception] ?? exception, reasons);
+type Throttle = NonNullable<Rejected["throttle"]>;
+
+export class ThrottledError extends ApiError {
+  private readonly throttle: Throttle;
+
+  constructor(throttle: Throttle) {
+    super(throttle.exception, throttlingMessages[throttle.exception] ?? throttle.exception);
+    this.throttle = throttle;
+  }
+
+  /** Returns the error's body with its reason and the ARN of the throttled table or index. */
+  describe({ tables, region, id }: Account): object {
+    const { exception, reason, resource: internalName } = this.throttle;
+    // Inside the Region, a reused name has a suffix such as "~2", and a partition can follow.
+    const [table = "", index] = internalName.replaceAll(/~\d+/g, "").split("/");
+    const arn = tables.get(table)?.arn ?? `arn:aws:dynamodb:${region}:${id}:table/${table}`;
+    const resource = reason.startsWith("Index") ? `${arn}/index/${index}` : arn;
+    const field = exception === "ThrottlingException" ? "throttlingReasons" : "ThrottlingReasons";
+    return { ...this.body, [field]: [{ reason, resource }] };
+  }
 }

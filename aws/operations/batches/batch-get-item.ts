@@ -11,6 +11,7 @@ import { parseStoredItem } from "../items/document-text.ts";
 import { locateKey } from "../items/keys.ts";
 import { checkAttributeNames } from "../reading/page.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
+import { resolveTableName } from "../table-arn.ts";
 import { requireUsableTable } from "../tables/status.ts";
 import { checkDistinct, sendBatch } from "./batch.ts";
 
@@ -42,7 +43,7 @@ export const batchGetItem: Handler<"BatchGetItem"> = async (request, context) =>
   }
   const now = context.region.now();
   const gets = parts.flatMap(({ name, asked, keys }) => {
-    const table = requireUsableTable(context.account, name, now);
+    const table = requireUsableTable(context.account, resolveTableName(context.account, name), now);
     const consistency = asked.ConsistentRead === true ? "strong" : "eventual";
     return keys.map((key) => ({ kind: "get", ...locateKey(table, key), consistency }) as const);
   });

@@ -3,13 +3,14 @@ import type { Document } from "../../../sim/systems/dynamodb/documents/document.
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import { invalid } from "../api-error.ts";
 import type { Handler } from "../context.ts";
-import { addConsumedUnits, type ConsumedUnits, describeConsumed } from "../items/capacity.ts";
+import { consumedByTableField, isCapacityRequested } from "../items/capacity.ts";
 import { type ItemLocation, locateItem, locateKey } from "../items/keys.ts";
 import { readItemToPut } from "../items/put-item.ts";
 import { describeItemCollection } from "../items/single-write.ts";
 import { consumedByWrite, toWriteResult } from "../items/write-capacity.ts";
 import type { RegionRequest } from "../region-request.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
+import { resolveTableName } from "../table-arn.ts";
 import { requireUsableTable } from "../tables/status.ts";
 import type { Table } from "../tables/table.ts";
 import { checkDistinct, sendBatch } from "./batch.ts";
@@ -20,7 +21,7 @@ const maxWrites = 25;
 
 /** One put or delete. For a delete, `item` is the key. */
 interface Write {
-  /** The table name. */
+  /** The table's name or ARN. */
   readonly name: string;
   /** The request as the client sent it. */
   readonly sent: WriteRequest;
@@ -45,7 +46,11 @@ export const batchWriteItem: Handler<"BatchWriteItem"> = async (request, context
   }
   const now = context.region.now();
   const located = writes.map((write): LocatedWrite => {
-    const table = requireUsableTable(context.account, write.name, now);
+    const table = requireUsableTable(
+      context.account,
+      resolveTableName(context.account, write.name),
+      now,
+    );
     const place = write.isPut ? locateItem(table, write.item) : locateKey(table, write.item);
     return { ...write, table, place };
   });
@@ -111,16 +116,13 @@ function describeCapacity(
   writes: readonly LocatedWrite[],
   results: readonly (Done | undefined)[],
 ): object {
-  if (detail === undefined || detail === "NONE") return {};
-  const byName = new Map<string, ConsumedUnits>();
-  for (const [index, { name, table, place }] of writes.entries()) {
+  if (!isCapacityRequested(detail)) return {};
+  const costs = writes.map(({ name, table, place }, index) => {
     const done = results[index];
-    const consumed = done ? consumedByWrite(table, toWriteResult(place, done)) : { table: 0 };
-    byName.set(name, addConsumedUnits(byName.get(name), consumed));
-  }
-  return {
-    ConsumedCapacity: [...byName].map(([name, consumed]) =>
-      describeConsumed(detail, name, consumed),
-    ),
-  };
+    return [
+      name,
+      done ? consumedByWrite(table, toWriteResult(place, done)) : { table: 0 },
+    ] as const;
+  });
+  return consumedByTableField(detail, costs);
 }

@@ -5,6 +5,7 @@
 
 import type { AttributeValue } from "../../../sim/systems/dynamodb/documents/document.ts";
 import type { Condition, Operand } from "../../../sim/systems/dynamodb/documents/expression.ts";
+import { checkAttributeName } from "../../../sim/systems/dynamodb/documents/read-value.ts";
 import { compareValues } from "../../../sim/systems/dynamodb/documents/value-comparison.ts";
 import { invalid, invalidValue } from "../api-error.ts";
 import { getValueType } from "../items/keys.ts";
@@ -61,8 +62,7 @@ export function convertLegacyConditions(
   conditions: LegacyConditions | undefined,
   operator: "AND" | "OR" | undefined,
 ): Condition | undefined {
-  if (conditions === undefined) return undefined;
-  const converted = Object.entries(conditions).map(([name, entry]) =>
+  const converted = Object.entries(conditions ?? {}).map(([name, entry]) =>
     toCondition(name, validateComparison(entry)),
   );
   return combineConditions(converted, operator);
@@ -100,8 +100,7 @@ export function convertExpected({
   Expected: expected,
   ConditionalOperator: operator,
 }: Pick<ApiRequest<"PutItem">, "Expected" | "ConditionalOperator">): Condition | undefined {
-  if (expected === undefined) return undefined;
-  const converted = Object.entries(expected).map(([name, entry]) =>
+  const converted = Object.entries(expected ?? {}).map(([name, entry]) =>
     toCondition(name, parseExpectedValue(name, entry)),
   );
   return combineConditions(converted, operator);
@@ -153,6 +152,7 @@ function parseExistsCheck(
 const comparators = { EQ: "=", NE: "<>", LE: "<=", LT: "<", GE: ">=", GT: ">" } as const;
 
 function toCondition(name: string, { operator, values }: LegacyComparison): Condition {
+  checkAttributeName(name);
   const operand: Operand = { kind: "path", path: [name] };
   const [first, second] = values.map((value): Operand => ({ kind: "value", value }));
   switch (operator) {
@@ -169,7 +169,14 @@ function toCondition(name: string, { operator, values }: LegacyComparison): Cond
     case "CONTAINS":
       return { kind: "contains", operand, part: first! };
     case "NOT_CONTAINS":
-      return { kind: "not", condition: { kind: "contains", operand, part: first! } };
+      // Unlike `NOT contains(...)`, this operator is false for a missing attribute.
+      return {
+        kind: "and",
+        conditions: [
+          { kind: "attribute_exists", path: [name] },
+          { kind: "not", condition: { kind: "contains", operand, part: first! } },
+        ],
+      };
     default:
       return { kind: "compare", comparator: comparators[operator], left: operand, right: first! };
   }
@@ -177,8 +184,13 @@ function toCondition(name: string, { operator, values }: LegacyComparison): Cond
 
 function combineConditions(
   conditions: readonly Condition[],
-  operator: "AND" | "OR" = "AND",
+  operator: "AND" | "OR" | undefined,
 ): Condition | undefined {
-  if (conditions.length < 2) return conditions[0];
-  return { kind: operator === "AND" ? "and" : "or", conditions };
+  if (conditions.length > 1) return { kind: operator === "OR" ? "or" : "and", conditions };
+  if (operator === undefined) return conditions[0];
+  throw invalid(
+    conditions.length === 0
+      ? "ConditionalOperator cannot be used without Filter or Expected"
+      : "ConditionalOperator can only be used when Filter or Expected has two or more elements",
+  );
 }

@@ -5,6 +5,7 @@
  */
 
 import type { UpdateAction } from "../../../sim/systems/dynamodb/documents/expression.ts";
+import { checkAttributeName } from "../../../sim/systems/dynamodb/documents/read-value.ts";
 import { invalidValue } from "../api-error.ts";
 import { getValueType } from "../items/keys.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
@@ -17,6 +18,7 @@ export const convertAttributeUpdates = (updates: Updates): readonly UpdateAction
   Object.entries(updates).map(([name, update]) => convertUpdate(name, update));
 
 function convertUpdate(name: string, { Action = "PUT", Value }: Updates[string]): UpdateAction {
+  checkAttributeName(name);
   const path = [name];
   if (Value === undefined) {
     if (Action === "DELETE") return { kind: "remove", path };

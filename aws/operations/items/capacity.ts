@@ -6,6 +6,9 @@ import type { Done } from "../../../sim/client/operation.ts";
 
 export type CapacityDetail = "INDEXES" | "TOTAL" | "NONE" | undefined;
 
+export const isCapacityRequested = (detail: CapacityDetail): boolean =>
+  detail !== undefined && detail !== "NONE";
+
 /** The capacity that one request consumed on one table and its LSIs and GSIs. */
 export interface ConsumedUnits {
   readonly table: number;
@@ -16,10 +19,7 @@ export interface ConsumedUnits {
 }
 
 /** Adds up the capacity that two requests consumed on the same table. */
-export function addConsumedUnits(
-  one: ConsumedUnits = { table: 0 },
-  other: ConsumedUnits,
-): ConsumedUnits {
+function addConsumedUnits(one: ConsumedUnits = { table: 0 }, other: ConsumedUnits): ConsumedUnits {
   const sum = (
     first: Readonly<Record<string, number>> = {},
     second: Readonly<Record<string, number>> = {},
@@ -42,7 +42,7 @@ export function describeConsumed(
   consumed: ConsumedUnits,
   kind?: "ReadCapacityUnits" | "WriteCapacityUnits",
 ): object | undefined {
-  if (detail === undefined || detail === "NONE") return undefined;
+  if (!isCapacityRequested(detail)) return undefined;
   const { table, locals = {}, globals = {} } = consumed;
   const total = [table, ...Object.values(locals), ...Object.values(globals)].reduce(
     (sum, units) => sum + units,
@@ -67,6 +67,33 @@ export function describeConsumed(
           ...describeIndexes("LocalSecondaryIndexes", locals),
           ...describeIndexes("GlobalSecondaryIndexes", globals),
         }),
+  };
+}
+
+/** Adds up two `ConsumedCapacity` values of the same table. */
+export function sumDescribedCapacity(first: object = {}, second: object = {}): object {
+  const sums = new Map<string, unknown>(Object.entries(first));
+  for (const [name, value] of Object.entries(second)) {
+    const other = sums.get(name);
+    if (typeof other === "number") sums.set(name, other + value);
+    else sums.set(name, typeof other === "object" ? sumDescribedCapacity(other!, value) : value);
+  }
+  return Object.fromEntries(sums);
+}
+
+/** Returns the `ConsumedCapacity` field of a response that covers several tables. */
+export function consumedByTableField(
+  detail: CapacityDetail,
+  costs: readonly (readonly [name: string, consumed: ConsumedUnits])[],
+  kind?: "ReadCapacityUnits" | "WriteCapacityUnits",
+): object {
+  if (!isCapacityRequested(detail)) return {};
+  const byName = new Map<string, ConsumedUnits>();
+  for (const [name, units] of costs) byName.set(name, addConsumedUnits(byName.get(name), units));
+  return {
+    ConsumedCapacity: [...byName].map(([name, units]) =>
+      describeConsumed(detail, name, units, kind),
+    ),
   };
 }
 

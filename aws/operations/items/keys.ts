@@ -6,15 +6,23 @@
 import { isKeyTooLong } from "../../../sim/parts/item-size.ts";
 import { base64Bytes } from "../../../sim/systems/dynamodb/documents/binary.ts";
 import type { AttributeValue, Document } from "../../../sim/systems/dynamodb/documents/document.ts";
+import { findIndexKeyViolation } from "../../../sim/systems/dynamodb/documents/index-key-rules.ts";
 import { encodeKeyAttribute } from "../../../sim/systems/dynamodb/documents/key-text.ts";
 import { getAttribute } from "../../../sim/systems/dynamodb/documents/path.ts";
-import { invalid, invalidValue } from "../api-error.ts";
+import { ApiError, invalid, invalidValue } from "../api-error.ts";
 import type { AttributeType, KeySchema, Table } from "../tables/table.ts";
 
 export interface ItemLocation {
   readonly table: string;
   readonly key: string;
   readonly sort?: string;
+}
+
+/** Unlike other invalid keys, an empty key rejects a transaction instead of canceling it. */
+export class EmptyKeyError extends ApiError {
+  constructor(message: string) {
+    super("ValidationException", message);
+  }
 }
 
 const mismatch = "The provided key element does not match the schema";
@@ -28,9 +36,9 @@ export function locateItem(table: Table, item: Document): ItemLocation {
     if (actual !== expected) {
       throw invalidValue(`Type mismatch for key ${name} expected: ${expected} actual: ${actual}`);
     }
-    checkContent(name, value, KeyType, "One or more parameter values are not valid. ");
+    checkKeyValue(name, value, KeyType);
   }
-  checkIndexKeys(table, item);
+  checkIndexKeys(table, item, "putMessage");
   return encodeLocation(table, item);
 }
 
@@ -41,7 +49,7 @@ export function locateKey(table: Table, key: Document): ItemLocation {
     const value = getAttribute(key, name);
     if (value === undefined || getValueType(value) !== getDeclaredType(table, name))
       throw invalid(mismatch);
-    checkContent(name, value, KeyType, "One or more parameter values were invalid: ");
+    checkKeyValue(name, value, KeyType);
   }
   return encodeLocation(table, key);
 }
@@ -53,19 +61,18 @@ function encodeLocation({ name, keys }: Table, item: Document): ItemLocation {
   return { table: name, key, sort: encodeKeyAttribute(getAttribute(item, range.AttributeName)!) };
 }
 
-function checkContent(
+export function checkKeyValue(
   name: string,
   value: AttributeValue,
   role: KeySchema[number]["KeyType"],
-  messagePrefix: string,
 ): void {
   if ("N" in value) return;
   const isText = "S" in value;
   const content = isText ? value.S : "B" in value ? value.B : "";
   if (content === "") {
     const typeName = isText ? "string" : "binary";
-    throw invalid(
-      `${messagePrefix}The AttributeValue for a key attribute cannot contain an empty ${typeName} value. Key: ${name}`,
+    throw new EmptyKeyError(
+      `One or more parameter values are not valid. The AttributeValue for a key attribute cannot contain an empty ${typeName} value. Key: ${name}`,
     );
   }
   const isHash = role === "HASH";
@@ -82,26 +89,24 @@ function checkContent(
 
 /**
  * Validates an item's LSI (`locals`) and GSI (`globals`) keys. An item may omit an index's key
- * attributes, but they must not be empty or have the wrong type.
+ * attributes, but they must not be empty, too long or of the wrong type.
  */
-export function checkIndexKeys(table: Table, item: Document): void {
+export function checkIndexKeys(
+  table: Table,
+  item: Document,
+  wording: "putMessage" | "updateMessage",
+): void {
   for (const { IndexName, KeySchema } of [...table.globals, ...table.locals]) {
-    for (const { AttributeName: name } of KeySchema) {
-      const value = getAttribute(item, name);
-      if (value === undefined) continue;
-      const [expected, actual] = [getDeclaredType(table, name), getValueType(value)];
-      if (actual !== expected) {
-        throw invalidValue(
-          `Type mismatch for Index Key ${name} Expected: ${expected} Actual: ${actual} IndexName: ${IndexName}`,
-        );
-      }
-      if (("S" in value && value.S === "") || ("B" in value && value.B === "")) {
-        const typeName = actual === "S" ? "string" : "binary";
-        throw invalid(
-          `One or more parameter values are not valid. A value specified for a secondary index key is not supported. The AttributeValue for a key attribute cannot contain an empty ${typeName} value. IndexName: ${IndexName}, IndexKey: ${name}`,
-        );
-      }
-    }
+    const listKeys = (role: string) =>
+      KeySchema.filter(({ KeyType }) => KeyType === role).map(({ AttributeName: name }) => ({
+        name,
+        type: getDeclaredType(table, name)!,
+      }));
+    const keys = { partition: listKeys("HASH"), sort: listKeys("RANGE") };
+    const violation = findIndexKeyViolation(IndexName, keys, item);
+    if (violation === undefined) continue;
+    const message = violation[wording];
+    throw violation.kind === "empty" ? new EmptyKeyError(message) : invalid(message);
   }
 }
 

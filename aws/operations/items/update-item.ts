@@ -1,3 +1,4 @@
+import type { AttributeValue } from "../../../sim/systems/dynamodb/documents/document.ts";
 import type { UpdateAction } from "../../../sim/systems/dynamodb/documents/expression.ts";
 import { invalidValue } from "../api-error.ts";
 import type { Handler } from "../context.ts";
@@ -7,7 +8,7 @@ import { checkParameterMix } from "../expressions/parameter-mix.ts";
 import { parseRequestExpressions } from "../expressions/request-expressions.ts";
 import { requireUsableTable } from "../tables/status.ts";
 import type { Table } from "../tables/table.ts";
-import { getDeclaredType, getValueType, locateKey } from "./keys.ts";
+import { checkIndexKeys, locateKey } from "./keys.ts";
 import { selectReturnValues } from "./return-values.ts";
 import { buildWriteResponse, sendWrite } from "./single-write.ts";
 
@@ -37,7 +38,7 @@ export const updateItem: Handler<"UpdateItem"> = async (request, context) => {
 };
 
 /**
- * Rejects updates to the table's key attributes, and updates that give an index key the wrong type.
+ * Rejects updates to the table's key attributes, and updates that make an index key invalid.
  */
 export function checkActions(table: Table, actions: readonly UpdateAction[]): void {
   const keys = table.keys.map(({ AttributeName }) => AttributeName);
@@ -46,22 +47,13 @@ export function checkActions(table: Table, actions: readonly UpdateAction[]): vo
     if (!keys.includes(String(name))) continue;
     throw invalidValue(`Cannot update attribute ${name}. This attribute is part of the key`);
   }
-  for (const { IndexName, KeySchema } of [...table.globals, ...table.locals]) {
-    for (const { AttributeName: name } of KeySchema) {
-      const actual = inferAssignedType(actions, name);
-      const expectedType = getDeclaredType(table, name);
-      if (actual === undefined || actual === expectedType) continue;
-      throw invalidValue(
-        `Type mismatch for Index Key ${name} Expected: ${expectedType} Actual: ${actual} IndexName: ${IndexName}`,
-      );
-    }
-  }
+  checkIndexKeys(table, Object.fromEntries(actions.flatMap(listAssignedValue)), "updateMessage");
 }
 
-/** Returns the type that the actions assign to an attribute, if the request alone determines it. */
-function inferAssignedType(actions: readonly UpdateAction[], name: string): string | undefined {
-  const action = actions.find(({ path }) => path.length === 1 && path[0] === name);
-  if (action?.kind === "add") return getValueType(action.value);
-  if (action?.kind !== "set" || action.value.kind !== "value") return undefined;
-  return getValueType(action.value.value);
+/** Returns the top-level attribute that the action sets or adds to, if the request has its value. */
+function listAssignedValue(action: UpdateAction): [string, AttributeValue][] {
+  if (action.path.length > 1) return [];
+  const name = String(action.path[0]);
+  if (action.kind === "add") return [[name, action.value]];
+  return action.kind === "set" && action.value.kind === "value" ? [[name, action.value.value]] : [];
 }

@@ -1,54 +1,105 @@
+import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
+import type { Statement } from "../../../sim/systems/dynamodb/documents/partiql/statement.ts";
 import { ValidationError } from "../../../sim/systems/dynamodb/documents/validation-error.ts";
 import { ApiError, invalid } from "../api-error.ts";
-import { chooseSkipped } from "../batches/batch.ts";
+import { checkDistinct, chooseSkipped } from "../batches/batch.ts";
 import type { Context, Handler } from "../context.ts";
+import { type CapacityDetail, sumDescribedCapacity } from "../items/capacity.ts";
+import type { ItemLocation } from "../items/keys.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
 import { requireUsableTable } from "../tables/status.ts";
 import { executeWriteStatement, parseRequestStatement } from "./execute-statement.ts";
 import { select } from "./select.ts";
-import { getStatementTable, locateSelectedItem } from "./write-statements.ts";
+import { getStatementTable, locateSelectedItem, locateWrite } from "./write-statements.ts";
 
-type BatchStatement = ApiRequest<"BatchExecuteStatement">["Statements"][number];
+/** One statement after validation. An invalid statement has an error and no location. */
+interface Member {
+  readonly sent: ApiRequest<"BatchExecuteStatement">["Statements"][number];
+  readonly statement?: Statement | undefined;
+  readonly place?: ItemLocation;
+  readonly error?: ApiError;
+}
+
+interface MemberResult {
+  readonly Items?: readonly Document[];
+  readonly ConsumedCapacity?: object;
+  readonly error?: ApiError;
+}
 
 /**
  * Each statement targets one item and gets its own response. A failed statement does not affect the
  * others.
  */
 export const batchExecuteStatement: Handler<"BatchExecuteStatement"> = async (request, context) => {
-  const skipped = chooseSkipped(context, request.Statements.length);
-  const Responses = await Promise.all(
-    request.Statements.map((sent, index) => executeOne(context, sent, skipped[index]!)),
+  const members = request.Statements.map((sent) => validateMember(context, sent));
+  const areReads = members.flatMap(({ statement }) =>
+    statement ? statement.kind === "select" : [],
   );
-  return { Responses };
+  if (new Set(areReads).size > 1) {
+    throw invalid("Read and write requests together in the same batch is not supported.");
+  }
+  checkDistinct(members.flatMap(({ place }) => place ?? []));
+  const skipped = chooseSkipped(context, members.length);
+  const results = await Promise.all(
+    members.map(
+      (member, index): Promise<MemberResult> =>
+        executeMember(context, member, skipped[index]!, request.ReturnConsumedCapacity).catch(
+          (error: unknown) => ({ error: requireApiError(error) }),
+        ),
+    ),
+  );
+  const names = members.map(({ statement }) => statement && getStatementTable(statement));
+  const Responses = results.map(({ Items: [Item] = [], error }, index) => ({
+    ...(error && { Error: toBatchError(error) }),
+    ...(names[index] === undefined ? {} : { TableName: names[index] }),
+    ...(Item && { Item }),
+  }));
+  const byTable = new Map<string | undefined, object>();
+  for (const [index, { ConsumedCapacity: consumed }] of results.entries()) {
+    if (consumed)
+      byTable.set(names[index], sumDescribedCapacity(byTable.get(names[index]), consumed));
+  }
+  return { Responses, ...(byTable.size === 0 ? {} : { ConsumedCapacity: [...byTable.values()] }) };
 };
 
-async function executeOne(
-  context: Context,
-  sent: BatchStatement,
-  isSkipped: boolean,
-): Promise<object> {
-  let name: string | undefined;
+function validateMember({ account, region }: Context, sent: Member["sent"]): Member {
+  let statement: Statement | undefined;
   try {
-    const statement = parseRequestStatement(sent);
-    name = getStatementTable(statement);
-    if (isSkipped)
-      throw new ApiError("ThrottlingException", "Rate of requests exceeds the allowed throughput.");
-    if (statement.kind !== "select") {
-      const { Items: [item] = [] } = (await executeWriteStatement(context, statement, sent)) as {
-        readonly Items?: readonly object[];
-      };
-      return { TableName: name, ...(item === undefined ? {} : { Item: item }) };
-    }
-    const table = requireUsableTable(context.account, name, context.region.now());
-    locateSelectedItem(table, statement);
-    const options = { isStrong: sent.ConsistentRead === true };
-    const [item] = (await select(context, statement, options)).Items;
-    return { TableName: name, ...(item === undefined ? {} : { Item: item }) };
+    statement = parseRequestStatement(sent);
+    const table = requireUsableTable(account, getStatementTable(statement), region.now());
+    const place =
+      statement.kind === "select"
+        ? locateSelectedItem(table, statement)
+        : locateWrite(table, statement).place;
+    return { sent, statement, place };
   } catch (error) {
-    const apiError = error instanceof ValidationError ? invalid(error.message) : error;
-    if (!(apiError instanceof ApiError)) throw apiError;
-    return { Error: toBatchError(apiError), ...(name === undefined ? {} : { TableName: name }) };
+    return { sent, statement, error: requireApiError(error) };
   }
+}
+
+async function executeMember(
+  context: Context,
+  { sent, statement, error }: Member,
+  isSkipped: boolean,
+  capacity: CapacityDetail,
+): Promise<MemberResult> {
+  if (statement === undefined || error !== undefined) throw error;
+  if (isSkipped) {
+    throw new ApiError("ThrottlingException", "Rate of requests exceeds the allowed throughput.");
+  }
+  return statement.kind === "select"
+    ? await select(context, statement, { isStrong: sent.ConsistentRead === true, capacity })
+    : await executeWriteStatement(context, statement, {
+        ...sent,
+        ...(capacity && { ReturnConsumedCapacity: capacity }),
+      });
+}
+
+/** Rethrows any other error, such as a timeout, because it fails the whole call. */
+function requireApiError(error: unknown): ApiError {
+  if (error instanceof ValidationError) return invalid(error.message);
+  if (error instanceof ApiError) return error;
+  throw error;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { keyHash } from "../../../sim/parts/key-hash.ts";
 import { parseStatement } from "../../../sim/systems/dynamodb/documents/partiql/parse-statement.ts";
 import type { Statement } from "../../../sim/systems/dynamodb/documents/partiql/statement.ts";
 import { readDocument } from "../../../sim/systems/dynamodb/documents/read-value.ts";
@@ -10,19 +11,26 @@ import { requireUsableTable } from "../tables/status.ts";
 import { type SelectPosition, select } from "./select.ts";
 import { locateWrite, type WriteStatement } from "./write-statements.ts";
 
+type Request = ApiRequest<"ExecuteStatement">;
+
+/** A `NextToken` is valid only for the statement and parameters that produced it. */
+const fingerprint = ({ Statement, Parameters = [] }: Request): string =>
+  keyHash(JSON.stringify([Statement, Parameters.map((sent) => sent.read())]));
+
 /** Encodes the position at which a SELECT continues as a `NextToken`. */
+const encodePageToken = (start: SelectPosition, request: Request): string =>
+  btoa(encodeURIComponent(JSON.stringify({ ...start, statement: fingerprint(request) })));
 
-const encodePageToken = (start: SelectPosition): string =>
-  btoa(encodeURIComponent(JSON.stringify(start)));
-
-function decodePageToken(token: string): SelectPosition {
+function decodePageToken(token: string, request: Request): SelectPosition {
   try {
-    const { query, last } = JSON.parse(decodeURIComponent(atob(token))) as Partial<SelectPosition>;
-    if (!Number.isInteger(query)) throw new TypeError("malformed page token");
-    return { query: query!, ...(last === undefined ? {} : { last: readDocument(last) }) };
+    const { query, last, statement } = JSON.parse(decodeURIComponent(atob(token)));
+    if (Number.isInteger(query) && statement === fingerprint(request)) {
+      return { query, ...(last === undefined ? {} : { last: readDocument(last) }) };
+    }
   } catch {
-    throw invalid("NextToken does not match request");
+    // A malformed token gets the same error as a token of another statement.
   }
+  throw invalid("NextToken does not match request");
 }
 
 export const executeStatement: Handler<"ExecuteStatement"> = async (request, context) => {
@@ -31,14 +39,15 @@ export const executeStatement: Handler<"ExecuteStatement"> = async (request, con
   const { next, ...page } = await select(context, statement, {
     isStrong: request.ConsistentRead === true,
     limit: request.Limit,
-    start: request.NextToken === undefined ? undefined : decodePageToken(request.NextToken),
+    start:
+      request.NextToken === undefined ? undefined : decodePageToken(request.NextToken, request),
     capacity: request.ReturnConsumedCapacity,
   });
   const { Items, LastEvaluatedKey, ConsumedCapacity } = page;
   return {
     Items,
     ...(LastEvaluatedKey === undefined ? {} : { LastEvaluatedKey }),
-    ...(next === undefined ? {} : { NextToken: encodePageToken(next) }),
+    ...(next === undefined ? {} : { NextToken: encodePageToken(next, request) }),
     ...(ConsumedCapacity === undefined ? {} : { ConsumedCapacity }),
   };
 };

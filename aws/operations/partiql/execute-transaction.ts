@@ -1,15 +1,12 @@
+import { satisfies } from "../../../sim/systems/dynamodb/documents/condition.ts";
 import type { Select } from "../../../sim/systems/dynamodb/documents/partiql/statement.ts";
 import { projectSelectedPaths } from "../../../sim/systems/dynamodb/documents/partiql/statement-requests.ts";
 import { invalid } from "../api-error.ts";
 import type { Context, Handler } from "../context.ts";
-import { parseStoredItem } from "../items/document-text.ts";
-import { toApiError } from "../response-errors.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
 import { requireUsableTable } from "../tables/status.ts";
-import { transactionCanceledError, validateEachOrCancel } from "../transactions/cancellation.ts";
-import { describeTransactionCapacity } from "../transactions/capacity.ts";
-import { checkItemsDiffer } from "../transactions/transact-write-items.ts";
-import { sendWriteTransaction } from "../transactions/write-transaction.ts";
+import { validateEachOrCancel } from "../transactions/cancellation.ts";
+import { runReadTransaction, runWriteTransaction } from "../transactions/run-transaction.ts";
 import { parseRequestStatement } from "./execute-statement.ts";
 import {
   getStatementTable,
@@ -30,75 +27,46 @@ export const executeTransaction: Handler<"ExecuteTransaction"> = (request, conte
   const writes = statements.filter((statement) => statement.kind !== "select");
   if (reads.length === 0) return write(context, request, writes);
   if (reads.length === statements.length) return read(context, request, reads);
-  throw invalid("Transactions cannot mix reads and writes: use EXISTS for conditions");
+  throw invalid(
+    "ExecuteTransaction API does not support both read and write operations in the same request.",
+  );
 };
 
 async function write(
-  { account, region }: Context,
+  context: Context,
   request: Request,
   statements: readonly WriteStatement[],
 ): Promise<object> {
-  const now = region.now();
-  const tables = statements.map((statement) =>
-    requireUsableTable(account, getStatementTable(statement), now),
-  );
-  const located = validateEachOrCancel(
-    statements.map((statement, index) => () => locateWrite(tables[index]!, statement)),
-  );
-  checkItemsDiffer(located.map(({ place }) => place));
-  const response = await sendWriteTransaction(region, located, request.ClientRequestToken);
-  if (response.kind === "rejected" && response.reasons !== undefined) {
-    throw transactionCanceledError(
-      response.reasons.map((code, index) => toCancellationReason(code, statements[index]!)),
-    );
-  }
-  if (response.kind !== "done") throw toApiError(response);
-  const costs = statements.map((statement) => ({ name: getStatementTable(statement), units: 1 }));
-  return {
-    Responses: statements.map(() => ({})),
-    ...describeTransactionCapacity(
-      request.ReturnConsumedCapacity,
-      costs,
-      response,
-      "WriteCapacityUnits",
-    ),
-  };
+  const checks = statements.map((statement, index) => {
+    if ("returning" in statement && statement.returning !== undefined) {
+      throw invalid(
+        `Validation failed in TransactStatements[${index}]: RETURNING clause is not supported in ExecuteTransaction.`,
+      );
+    }
+    const name = getStatementTable(statement);
+    const table = requireUsableTable(context.account, name, context.region.now());
+    const onFailure = request.TransactStatements[index]!.ReturnValuesOnConditionCheckFailure;
+    const options = { showsItem: onFailure === "ALL_OLD", isInsert: statement.kind === "insert" };
+    return () => ({ name, table, ...options, ...locateWrite(table, statement) });
+  });
+  const capacity = await runWriteTransaction(context, validateEachOrCancel(checks), request);
+  return { Responses: [], ...capacity };
 }
 
-/** An INSERT of an existing item has its own cancellation code. */
-const toCancellationReason = (code: string, { kind }: WriteStatement) =>
-  code === "ConditionalCheckFailed" && kind === "insert"
-    ? { code: "DuplicateItem", message: "Duplicate primary key exists in table" }
-    : { code };
-
 async function read(
-  { account, region }: Context,
+  context: Context,
   request: Request,
   statements: readonly Select[],
 ): Promise<object> {
-  const now = region.now();
-  const items = statements.map((statement) =>
-    locateSelectedItem(requireUsableTable(account, statement.table, now), statement),
-  );
-  checkItemsDiffer(items);
-  const response = await region.ask({ kind: "transact-get", key: "", items });
-  if (response.kind === "rejected" && response.reasons !== undefined) {
-    throw transactionCanceledError(response.reasons.map((code) => ({ code })));
-  }
-  if (response.kind !== "done") throw toApiError(response);
-  const costs = statements.map(({ table: name }) => ({ name, units: 1 }));
-  return {
-    Responses: (response.parts ?? []).map(({ value }, index) => {
-      const item = parseStoredItem(value);
-      return item === undefined
-        ? {}
-        : { Item: projectSelectedPaths(item, statements[index]?.paths) };
-    }),
-    ...describeTransactionCapacity(
-      request.ReturnConsumedCapacity,
-      costs,
-      response,
-      "ReadCapacityUnits",
-    ),
-  };
+  const reads = statements.map((statement) => {
+    const table = requireUsableTable(context.account, statement.table, context.region.now());
+    return { name: table.name, place: locateSelectedItem(table, statement) };
+  });
+  const { items, capacity } = await runReadTransaction(context, reads, request);
+  const Responses = statements.map(({ where, paths }, index) => {
+    const item = items[index];
+    const isMatch = item !== undefined && (where === undefined || satisfies(item, where));
+    return isMatch ? { Item: projectSelectedPaths(item, paths) } : {};
+  });
+  return { Responses, ...capacity };
 }

@@ -47,3 +47,50 @@ test("the partition keys of an IN condition share a page unless there is a limit
   } while (NextToken !== undefined);
   t.deepEqual(pages, [[item("a")], [], [item("c")]]);
 });
+
+const row = (pk: string) => ({ pk: { S: pk }, sk: { N: "1" } });
+
+async function askWithRows() {
+  const ask = await askOrders();
+  for (const pk of ["a", "b"]) await ask("PutItem", { Item: row(pk) });
+  return ask;
+}
+
+test("ORDER BY sorts the keys of an IN condition, and each key is read once", async (t) => {
+  const ask = await askWithRows();
+  const Statement = "SELECT * FROM orders WHERE pk IN ['a', 'b', 'a'] ORDER BY pk DESC";
+  t.deepEqual((await ask("ExecuteStatement", { Statement })).Items, [row("b"), row("a")]);
+});
+
+test("a NextToken is rejected for another statement", async (t) => {
+  const ask = await askWithRows();
+  const page = await ask("ExecuteStatement", { Statement: "SELECT * FROM orders", Limit: 1 });
+  const { NextToken } = page as { NextToken: string };
+  const other = await ask("ExecuteStatement", { Statement: "SELECT pk FROM orders", NextToken });
+  t.is(other.message, "NextToken does not match request");
+});
+
+test("a transaction applies the whole WHERE clause and can return the item that failed it", async (t) => {
+  const ask = await askWithRows();
+  const where = "WHERE pk = 'a' AND sk = 1 AND n = 1";
+  const run = (Statement: string) =>
+    ask("ExecuteTransaction", {
+      TransactStatements: [{ Statement, ReturnValuesOnConditionCheckFailure: "ALL_OLD" }],
+    });
+  t.deepEqual(await run(`SELECT * FROM orders ${where}`), { Responses: [{}] } as object);
+  t.like(await run(`UPDATE orders SET n = 2 ${where}`), {
+    CancellationReasons: [{ Code: "ConditionalCheckFailed", Item: row("a") }],
+  });
+});
+
+test("a batch reports the capacity of all its statements", async (t) => {
+  const ask = await askWithRows();
+  const Statements = ["a", "b"].map((pk) => ({
+    Statement: `DELETE FROM orders WHERE pk = '${pk}' AND sk = 1`,
+  }));
+  const response = await ask("BatchExecuteStatement", {
+    Statements,
+    ReturnConsumedCapacity: "TOTAL",
+  });
+  t.deepEqual(response.ConsumedCapacity, [{ TableName: "orders", CapacityUnits: 2 }]);
+});

@@ -12,7 +12,7 @@ import {
 } from "../../../sim/systems/dynamodb/documents/partiql/statement-requests.ts";
 import { invalid } from "../api-error.ts";
 import type { Context } from "../context.ts";
-import type { CapacityDetail } from "../items/capacity.ts";
+import { type CapacityDetail, sumDescribedCapacity } from "../items/capacity.ts";
 import { parseKeyConditions } from "../reading/key-conditions.ts";
 import { computeKeyRange } from "../reading/key-range.ts";
 import { readPage } from "../reading/page.ts";
@@ -72,19 +72,9 @@ const mergePages = (first: SelectPage, second: SelectPage): SelectPage => ({
   ...second,
   Items: [...first.Items, ...second.Items],
   ...(first.ConsumedCapacity && {
-    ConsumedCapacity: sumNumbers(first.ConsumedCapacity, second.ConsumedCapacity) as object,
+    ConsumedCapacity: sumDescribedCapacity(first.ConsumedCapacity, second.ConsumedCapacity),
   }),
 });
-
-/** Adds up the numbers of two objects with the same structure. */
-function sumNumbers(first: unknown, second: unknown): unknown {
-  if (typeof first === "number") return first + (typeof second === "number" ? second : 0);
-  if (typeof first !== "object" || first === null) return first;
-  const others = second as Readonly<Record<string, unknown>>;
-  return Object.fromEntries(
-    Object.entries(first).map(([name, value]) => [name, sumNumbers(value, others[name])]),
-  );
-}
 
 async function selectNext(
   context: Context,
@@ -95,14 +85,19 @@ async function selectNext(
   const table = requireUsableTable(context.account, name, context.region.now());
   const schema = resolveReadSchema(refreshBackfillStatus(context, table), index);
   const { keyConditions, filter } = planSelect(statement, schema);
+  if (keyConditions.length === 0 && statement.order.length > 0) {
+    throw invalid(
+      "Must have at least one non-optional hash key condition in WHERE clause when using ORDER BY clause.",
+    );
+  }
   const condition = keyConditions[start.query];
   if (condition === undefined && keyConditions.length > 0) {
     throw invalid("NextToken does not match request");
   }
-  const show = (item: Document): Document => projectSelectedPaths(item, paths);
+  const show = paths && ((item: Document): Document => projectSelectedPaths(item, paths));
   const page = (await readPage(context, {
     schema,
-    view: { filter, paths, isCount: false, show },
+    view: { filter, paths, isCount: false, ...(show && { show }) },
     ...(condition === undefined
       ? {}
       : { keys: computeKeyRange(schema, parseKeyConditions(condition)) }),

@@ -12,11 +12,14 @@ import {
   extractItemKey,
   planStatementWrite,
 } from "../../../sim/systems/dynamodb/documents/partiql/statement-requests.ts";
+import { invalid } from "../api-error.ts";
 import { type ItemLocation, locateItem, locateKey } from "../items/keys.ts";
+import { readItemToPut } from "../items/put-item.ts";
 import { checkActions } from "../items/update-item.ts";
 import { splitKeySchema } from "../reading/schema.ts";
+import { deferItem } from "../shapes/deferred-value.ts";
 import type { Table } from "../tables/table.ts";
-import type { LocatedChange } from "../transactions/write-transaction.ts";
+import type { LocatedChange } from "../transactions/transaction-action.ts";
 
 export type WriteStatement = Exclude<Statement, Select>;
 
@@ -27,7 +30,8 @@ export function locateWrite(table: Table, statement: WriteStatement): LocatedCha
   if (statement.kind === "exists") return locateExistsCheck(table, statement);
   const { key, change } = planStatementWrite(statement, splitKeySchema(table.keys));
   if (statement.kind === "insert") {
-    return { place: locateItem(table, statement.item), item: statement.item, change };
+    const item = readItemToPut(deferItem(statement.item));
+    return { place: locateItem(table, item), item, change };
   }
   const location = locateKey(table, key);
   if (statement.kind === "update") checkActions(table, statement.actions);
@@ -46,7 +50,9 @@ function locateExistsCheck(table: Table, { select }: Exists): LocatedChange {
 }
 
 /** Locates the item of a SELECT that specifies a complete primary key. */
-export const locateSelectedItem = (table: Table, { where }: Select): ItemLocation =>
-  locateKey(table, extractItemKey(where, listKeyNames(table)).key);
+export function locateSelectedItem(table: Table, { where, index }: Select): ItemLocation {
+  if (index === undefined) return locateKey(table, extractItemKey(where, listKeyNames(table)).key);
+  throw invalid("Reads on indices are not supported within batches and transactions");
+}
 
 const listKeyNames = ({ keys }: Table): string[] => keys.map(({ AttributeName }) => AttributeName);

@@ -102,7 +102,11 @@ const operators = {
   BEGINS_WITH: "begins_with",
 } as const;
 
-export function parseLegacyKeyConditions(conditions: LegacyConditions): readonly KeyCondition[] {
+/** Only an index can have more than two key attributes. */
+export function parseLegacyKeyConditions(
+  conditions: LegacyConditions,
+  isIndex: boolean,
+): readonly KeyCondition[] {
   const keyConditions = Object.entries(conditions).map(([name, condition]): KeyCondition => {
     const { operator, values } = validateComparison(condition);
     if (!(operator in operators)) {
@@ -110,6 +114,6 @@ export function parseLegacyKeyConditions(conditions: LegacyConditions): readonly
     }
     return { name, operator: operators[operator as keyof typeof operators], values };
   });
-  if (keyConditions.length === 1 || keyConditions.length === 2) return keyConditions;
+  if (keyConditions.length > 0 && (keyConditions.length <= 2 || isIndex)) return keyConditions;
   throw invalid("Conditions can be of length 1 or 2 only");
 }

@@ -9,7 +9,7 @@ import {
 } from "../../../sim/systems/dynamodb/documents/key-text.ts";
 import { compareValues } from "../../../sim/systems/dynamodb/documents/value-comparison.ts";
 import { invalid, invalidValue } from "../api-error.ts";
-import { getDeclaredType, getValueType } from "../items/keys.ts";
+import { checkKeyValue, getDeclaredType, getValueType } from "../items/keys.ts";
 import type { KeyCondition } from "./key-conditions.ts";
 import type { ReadSchema } from "./schema.ts";
 
@@ -44,6 +44,7 @@ export function computeKeyRange(
   if (values.some(({ operator }) => operator !== "=")) {
     throw invalid("Query key condition not supported");
   }
+  for (const { name, values: compared } of values) checkKeyValue(name, compared[0]!, "HASH");
   const key = encodeKeyAttributes(values.map(({ values: [value] }) => value!));
   return { key, wanted: computeSortRange(sort, byName) };
 }

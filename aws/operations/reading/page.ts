@@ -6,6 +6,7 @@ import type { Document } from "../../../sim/systems/dynamodb/documents/document.
 import type { Condition, Path } from "../../../sim/systems/dynamodb/documents/expression.ts";
 import { listConditionPaths } from "../../../sim/systems/dynamodb/documents/expression-paths.ts";
 import { projectDocument } from "../../../sim/systems/dynamodb/documents/project.ts";
+import { checkAttributeName } from "../../../sim/systems/dynamodb/documents/read-value.ts";
 import { invalid, invalidValue } from "../api-error.ts";
 import type { Context } from "../context.ts";
 import {
@@ -19,7 +20,13 @@ import { parseStoredItem } from "../items/document-text.ts";
 import { toApiError } from "../response-errors.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
 import type { QueryKeyRange } from "./key-range.ts";
-import { encodeStartKey, extractLastEvaluatedKey, type ReadSchema } from "./schema.ts";
+import {
+  encodeStartKey,
+  extractLastEvaluatedKey,
+  listProjectedNames,
+  type ReadSchema,
+} from "./schema.ts";
+import { checkStartKeyRange } from "./start-key-range.ts";
 
 type Request = ApiRequest<"Query"> | ApiRequest<"Scan">;
 
@@ -57,10 +64,11 @@ export function createResultView(
   return { filter, paths, isCount: select === "COUNT" };
 }
 
-/** Rejects duplicate attribute names. This happens before the table is looked up. */
+/** Rejects invalid and duplicate attribute names. This happens before the table is looked up. */
 export function checkAttributeNames(names: readonly string[] | undefined): void {
   const seen = new Set<string>();
   for (const name of names ?? []) {
+    checkAttributeName(name);
     if (seen.has(name)) throw invalidValue(`Duplicate value in attribute name: ${name}`);
     seen.add(name);
   }
@@ -71,10 +79,11 @@ export function checkAttributeNames(names: readonly string[] | undefined): void 
  * the table, because an LSI does not project every requested attribute.
  */
 function needsTableFetch(
-  { index, table, partition, sort }: ReadSchema,
+  schema: ReadSchema,
   { Select, ConsistentRead }: ReadOptions,
   { filter, paths }: ResultView,
 ): boolean {
+  const { index } = schema;
   if (index === undefined) {
     if (Select !== "ALL_PROJECTED_ATTRIBUTES") return false;
     throw invalidValue(
@@ -92,12 +101,7 @@ function needsTableFetch(
       `Select type ALL_ATTRIBUTES is not supported for global secondary index ${name} because its projection type is not ALL`,
     );
   }
-  const projectedNames = new Set([
-    ...partition,
-    ...sort,
-    ...table.keys.map(({ AttributeName }) => AttributeName),
-    ...(projection.NonKeyAttributes ?? []),
-  ]);
+  const projectedNames = new Set(listProjectedNames(schema));
   const requestedNames = [
     ...(paths ?? []),
     ...(filter === undefined ? [] : listConditionPaths(filter)),
@@ -123,8 +127,13 @@ export interface PageRequest {
 }
 
 export async function readPage(context: Context, pageRequest: PageRequest): Promise<object> {
-  const { schema, view, keys, segment, start, request } = pageRequest;
-  const alsoFetches = needsTableFetch(schema, request, view);
+  const { schema, keys, segment, start, request } = pageRequest;
+  const alsoFetches = needsTableFetch(schema, request, pageRequest.view);
+  // Attributes that were fetched only for the filter are not returned.
+  const view =
+    alsoFetches && request.Select !== "ALL_ATTRIBUTES" && pageRequest.view.paths === undefined
+      ? { ...pageRequest.view, paths: listProjectedNames(schema).map((name) => [name]) }
+      : pageRequest.view;
   const page = {
     table: schema.table.name,
     consistency: request.ConsistentRead === true ? "strong" : "eventual",
@@ -133,6 +142,7 @@ export async function readPage(context: Context, pageRequest: PageRequest): Prom
     ...(schema.index === undefined ? {} : { index: schema.index.name }),
     ...(alsoFetches ? ({ fetches: true } as const) : {}),
   };
+  if (page.startAfter !== undefined) checkStartKeyRange(page.startAfter, keys, segment);
   const response = await context.region.ask(
     keys === undefined
       ? { kind: "scan", key: "", ...page, ...(segment === undefined ? {} : { segment }) }

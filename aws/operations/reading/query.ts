@@ -43,11 +43,12 @@ export const query: Handler<"Query"> = (request, context) => {
 };
 
 function readKeyConditions(
-  { KeyConditions }: ApiRequest<"Query">,
+  { KeyConditions, IndexName }: ApiRequest<"Query">,
   condition: Condition | undefined,
 ): readonly KeyCondition[] {
   if (condition !== undefined) return parseKeyConditions(condition);
-  if (KeyConditions !== undefined) return parseLegacyKeyConditions(KeyConditions);
+  if (KeyConditions !== undefined)
+    return parseLegacyKeyConditions(KeyConditions, IndexName !== undefined);
   throw invalid(
     "Either the KeyConditions or KeyConditionExpression parameter must be specified in the request.",
   );

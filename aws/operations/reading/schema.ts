@@ -52,6 +52,11 @@ const listEntryKeyNames = ({ table, partition, sort }: ReadSchema): readonly str
   ...new Set([...partition, ...sort, ...table.keys.map(({ AttributeName }) => AttributeName)]),
 ];
 
+/** Returns the attributes of an index whose projection type is not ALL. */
+export const listProjectedNames = (schema: ReadSchema): readonly string[] => [
+  ...new Set([...listEntryKeyNames(schema), ...(schema.index?.projection.NonKeyAttributes ?? [])]),
+];
+
 /** Returns the `LastEvaluatedKey` of a page that ends with this item. */
 export const extractLastEvaluatedKey = (schema: ReadSchema, item: Document): Document =>
   Object.fromEntries(listEntryKeyNames(schema).map((name) => [name, getAttribute(item, name)!]));

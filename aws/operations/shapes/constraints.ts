@@ -4,6 +4,7 @@
  */
 
 import { invalid } from "../api-error.ts";
+import { isTableArn } from "../table-arn.ts";
 import { formatLikeJava, lowerFirst } from "./java-text.ts";
 import type { AnyShape, Limits, Members } from "./shape.ts";
 
@@ -113,7 +114,7 @@ function describeIfViolated(limits: Limits | undefined, value: unknown): string 
 }
 
 function* listViolations(limits: Limits | undefined, value: unknown): Generator<string> {
-  if (limits === undefined) return;
+  if (limits === undefined || (limits.acceptsTableArn && isTableArn(value))) return;
   const { least = Number.NEGATIVE_INFINITY, most: max = Number.POSITIVE_INFINITY } = limits;
   const [size, quantity] =
     typeof value === "number" ? [value, "value"] : [getLength(value), "length"];

@@ -19,7 +19,8 @@ import {
 } from "./shape.ts";
 
 const namePattern = "[a-zA-Z0-9_.-]+";
-const tableName = text({ least: 1, most: 255, pattern: namePattern });
+const nameOrArn = { least: 1, most: 255, pattern: namePattern, acceptsTableArn: true } as const;
+const tableName = text(nameOrArn);
 const strictName = text({ least: 3, most: 255, pattern: namePattern });
 const indexName = strictName;
 const table = required(tableName);
@@ -160,7 +161,7 @@ export const requests = {
         ProjectionExpression: text(),
         ExpressionAttributeNames: names,
       }),
-      { keys: { least: 1, most: 255, pattern: namePattern } },
+      { keys: nameOrArn },
     ),
   }),
   BatchWriteItem: members("BatchWriteItemInput", {
@@ -173,7 +174,7 @@ export const requests = {
           DeleteRequest: members("DeleteRequest", { Key: required(item) }),
         }),
       ),
-      { keys: { least: 1, most: 255, pattern: namePattern }, lengths: { least: 1, most: 25 } },
+      { keys: nameOrArn, lengths: { least: 1, most: 25 } },
     ),
   }),
   CreateTable: members("CreateTableInput", {

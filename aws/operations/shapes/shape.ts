@@ -13,6 +13,8 @@ export interface Limits {
   readonly most?: number;
   /** A regular expression that must match the entire string. */
   readonly pattern?: string;
+  /** Exempts the ARN of a table from the other constraints. */
+  readonly acceptsTableArn?: true;
   /** The allowed values of an enumeration. */
   readonly values?: readonly string[];
   /**

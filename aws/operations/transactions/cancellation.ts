@@ -3,6 +3,7 @@
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import { ValidationError } from "../../../sim/systems/dynamodb/documents/validation-error.ts";
 import { ApiError } from "../api-error.ts";
+import { EmptyKeyError } from "../items/keys.ts";
 
 export interface CancellationReason {
   readonly code: string;
@@ -47,7 +48,7 @@ export function validateEachOrCancel<Value>(checks: readonly (() => Value)[]): r
       reasons.push({ code: "None" });
       return [value];
     } catch (error) {
-      if (!isInvalid(error)) throw error;
+      if (!isInvalid(error) || error instanceof EmptyKeyError) throw error;
       reasons.push({ code: "ValidationError", message: error.message });
       return [];
     }

@@ -1,31 +1,56 @@
-/**
- * The cost of one item in a transaction. The Region reports only the total, which is split among
- * tables in proportion to these costs.
- */
+/** Attributes the capacity of a write transaction to its tables and indexes. */
 
 import type { Done } from "../../../sim/client/operation.ts";
-import { type CapacityDetail, describeConsumed, getConsumedUnits } from "../items/capacity.ts";
+import { transactWriteUnits } from "../../../sim/parts/capacity-units.ts";
+import type { Value } from "../../../sim/parts/condition.ts";
+import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
+import {
+  type CapacityDetail,
+  consumedByTableField,
+  isCapacityRequested,
+} from "../items/capacity.ts";
+import { parseStoredItem } from "../items/document-text.ts";
+import { consumedByWrite, toWriteResult } from "../items/write-capacity.ts";
+import type { TransactionAction } from "./transaction-action.ts";
 
-interface Cost {
-  /** The name of the item's table. */
-  readonly name: string;
-  /** The item's weight relative to the other items. */
-  readonly units: number;
+/** Each action costs a multiple of this many units. */
+const step = 2;
+
+/**
+ * The Region reports the total, which is split by the size of each item before and after its
+ * action. The split is an estimate only if those items are no longer known, as in a replay.
+ */
+export function describeWriteCapacity(
+  detail: CapacityDetail,
+  actions: readonly TransactionAction[],
+  { parts = [], units = 0, localIndexUnits = 0, replayed }: Done,
+): object {
+  if (!isCapacityRequested(detail)) return {};
+  const weights = actions.map(({ item }, index) => {
+    const { before, value } = parts[index] ?? {};
+    return transactWriteUnits(sizeOf(before), Math.max(sizeOf(value), documentSize(item)));
+  });
+  // Every action costs at least one step, so only the units above that are split.
+  const extraSteps = (units - localIndexUnits) / step - actions.length;
+  const extraWeights = weights.map((weight) => weight - step);
+  const shares = apportion(extraSteps, extraWeights.some(Boolean) ? extraWeights : weights);
+  const costs = actions.map(({ name, table, place, change }, index) => {
+    const part = change.write.kind === "check" ? undefined : parts[index];
+    const indexes = part && consumedByWrite(table, toWriteResult(place, part));
+    return [name, { ...indexes, table: step * (1 + shares[index]!) }] as const;
+  });
+  return consumedByTableField(detail, costs, replayed ? "ReadCapacityUnits" : "WriteCapacityUnits");
 }
 
-export function describeTransactionCapacity(
-  detail: CapacityDetail,
-  costs: readonly Cost[],
-  done: Done,
-  kind: "ReadCapacityUnits" | "WriteCapacityUnits",
-): object {
-  if (detail === undefined || detail === "NONE") return {};
-  const byTable = new Map<string, number>();
-  for (const { name, units } of costs) byTable.set(name, (byTable.get(name) ?? 0) + units);
-  const sum = [...byTable.values()].reduce((total, units) => total + units, 0);
-  const totalUnits = getConsumedUnits(done);
-  const described = [...byTable].map(([name, units]) =>
-    describeConsumed(detail, name, { table: Math.round((totalUnits * units) / sum) }, kind),
-  );
-  return { ConsumedCapacity: described };
+const sizeOf = (value: Value | undefined): number => documentSize(parseStoredItem(value) ?? {});
+
+/** Splits `total` in proportion to the weights, into whole shares that add up to it. */
+function apportion(total: number, weights: readonly number[]): readonly number[] {
+  const sum = weights.reduce((all, weight) => all + weight, 0);
+  let before = 0;
+  return weights.map((weight) => {
+    const start = Math.round((total * before) / sum);
+    before += weight;
+    return Math.round((total * before) / sum) - start;
+  });
 }

@@ -1,75 +1,36 @@
-import { itemName } from "../../../sim/client/item-key.ts";
-import { writeUnits } from "../../../sim/parts/capacity-units.ts";
 import type { DocumentChange } from "../../../sim/systems/dynamodb/documents/change.ts";
-import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
-import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import { invalid } from "../api-error.ts";
 import type { Handler } from "../context.ts";
 import { checkParameterMix } from "../expressions/parameter-mix.ts";
 import { parseRequestExpressions } from "../expressions/request-expressions.ts";
-import { parseStoredItem } from "../items/document-text.ts";
-import { type ItemLocation, locateItem, locateKey } from "../items/keys.ts";
+import { locateItem, locateKey } from "../items/keys.ts";
 import { readItemToPut } from "../items/put-item.ts";
 import { describeItemCollection } from "../items/single-write.ts";
 import { checkActions } from "../items/update-item.ts";
-import { toApiError } from "../response-errors.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
+import { resolveTableName } from "../table-arn.ts";
 import { requireUsableTable } from "../tables/status.ts";
 import type { Table } from "../tables/table.ts";
-import { transactionCanceledError, validateEachOrCancel } from "./cancellation.ts";
-import { describeTransactionCapacity } from "./capacity.ts";
-import { sendWriteTransaction } from "./write-transaction.ts";
+import { validateEachOrCancel } from "./cancellation.ts";
+import { runWriteTransaction } from "./run-transaction.ts";
+import type { TransactionAction } from "./transaction-action.ts";
 
 type TransactItem = ApiRequest<"TransactWriteItems">["TransactItems"][number];
 
-/** One parsed action of a transaction. */
-interface Action {
-  /** The table name. */
-  readonly name: string;
-  readonly change: DocumentChange;
-  /** The item or its key. */
-  readonly item: Document;
-  /** Whether a failed condition returns the existing item (ALL_OLD). */
-  readonly showsItem: boolean;
-}
-
-interface LocatedAction extends Action {
-  readonly table: Table;
-  /** The item's location in the simulated Region. */
-  readonly place: ItemLocation;
-}
+type Action = Omit<TransactionAction, "table" | "place">;
 
 export const transactWriteItems: Handler<"TransactWriteItems"> = async (request, context) => {
   const { account, region } = context;
   const actions = request.TransactItems.map(parseAction);
   const now = region.now();
-  const tables = actions.map(({ name }) => requireUsableTable(account, name, now));
-  const located = validateEachOrCancel(
-    actions.map((action, index) => (): LocatedAction => locateAction(action, tables[index]!)),
+  const tables = actions.map(({ name }) =>
+    requireUsableTable(account, resolveTableName(account, name), now),
   );
-  checkItemsDiffer(located.map(({ place }) => place));
-  const response = await sendWriteTransaction(region, located, request.ClientRequestToken);
-  if (response.kind === "rejected" && response.reasons !== undefined) {
-    const { reasons, details = [] } = response;
-    throw transactionCanceledError(
-      reasons.map((code, index) => ({
-        code,
-        message: details[index]?.message,
-        item:
-          located[index]?.showsItem === true ? parseStoredItem(details[index]?.found) : undefined,
-      })),
-    );
-  }
-  if (response.kind !== "done") throw toApiError(response);
-  const costs = located.map(({ name, item }) => ({
-    name,
-    units: writeUnits(0, documentSize(item)),
-  }));
-  const kind = response.replayed === true ? "ReadCapacityUnits" : "WriteCapacityUnits";
-  return {
-    ...describeTransactionCapacity(request.ReturnConsumedCapacity, costs, response, kind),
-    ...describeCollectionMetrics(request, located),
-  };
+  const located = validateEachOrCancel(
+    actions.map((action, index) => (): TransactionAction => locateAction(action, tables[index]!)),
+  );
+  const capacity = await runWriteTransaction(context, located, request);
+  return { ...capacity, ...describeCollectionMetrics(request, located) };
 };
 
 function parseAction(transactItem: TransactItem): Action {
@@ -99,7 +60,7 @@ function parseAction(transactItem: TransactItem): Action {
   };
 }
 
-function locateAction(action: Action, table: Table): LocatedAction {
+function locateAction(action: Action, table: Table): TransactionAction {
   const { write } = action.change;
   if (write.kind === "put") return { ...action, table, place: locateItem(table, action.item) };
   const place = locateKey(table, action.item);
@@ -107,16 +68,13 @@ function locateAction(action: Action, table: Table): LocatedAction {
   return { ...action, table, place };
 }
 
-export function checkItemsDiffer(locations: readonly ItemLocation[]): void {
-  if (new Set(locations.map(itemName)).size === locations.length) return;
-  throw invalid("Transaction request cannot include multiple operations on one item");
-}
-
 function describeCollectionMetrics(
   { ReturnItemCollectionMetrics: detail }: ApiRequest<"TransactWriteItems">,
-  located: readonly LocatedAction[],
+  located: readonly TransactionAction[],
 ): object {
-  const withLsis = located.filter(({ table }) => table.locals.length > 0);
+  const withLsis = located.filter(
+    ({ table, change }) => table.locals.length > 0 && change.write.kind !== "check",
+  );
   if (detail !== "SIZE" || withLsis.length === 0) return {};
   const names = [...new Set(withLsis.map(({ name }) => name))];
   return {

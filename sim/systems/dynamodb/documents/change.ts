@@ -49,6 +49,8 @@ export function changeDocument(
     case "update": {
       const item = applyUpdateActions(existing ?? write.key, write.actions);
       if (typeof item === "string") return { kind: "invalid", message: item };
+      if (existing === undefined && onlyRemoves(write.actions))
+        return createWrittenResult(undefined);
       const result = createWrittenResult(item);
       if (computeUpdateSize(result.bytes, write.key, write.actions) <= itemSizeLimit) return result;
       const message = "Item size to update has exceeded the maximum allowed size";
@@ -56,6 +58,15 @@ export function changeDocument(
     }
   }
 }
+
+const isRemoval = ({ kind }: UpdateAction): boolean => kind === "remove" || kind === "delete";
+
+/**
+ * Such an update does not create a missing item (API reference, AttributeValueUpdate), although an
+ * update without any action does.
+ */
+const onlyRemoves = (actions: readonly UpdateAction[]): boolean =>
+  actions.length > 0 && actions.every(isRemoval);
 
 const createWrittenResult = (item: Document | undefined) =>
   ({ kind: "written", item, bytes: item === undefined ? 0 : documentSize(item) }) as const;
@@ -69,7 +80,7 @@ const createWrittenResult = (item: Document | undefined) =>
 function computeUpdateSize(bytes: number, key: Document, actions: readonly UpdateAction[]): number {
   // Skip the calculation for items far below the limit.
   if (bytes < itemSizeLimit / 2) return bytes;
-  const removalCount = actions.filter(({ kind }) => kind === "remove" || kind === "delete").length;
+  const removalCount = actions.filter(isRemoval).length;
   const writeCount = actions.length - removalCount;
   return Math.max(bytes, bytes - documentSize(key) + 3 + 19 * writeCount + 2 * removalCount);
 }

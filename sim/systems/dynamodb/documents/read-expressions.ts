@@ -6,7 +6,7 @@ import { ExpressionReader } from "./expression-reader.ts";
 import { parseCondition } from "./parse-condition.ts";
 import { parseUpdate } from "./parse-update.ts";
 import { findPathConflict } from "./path-conflicts.ts";
-import { readValue, requireJsonMap, requireJsonString } from "./read-value.ts";
+import { checkAttributeName, readValue, requireJsonMap, requireJsonString } from "./read-value.ts";
 import { type Substitutions, substitutions } from "./substitutions.ts";
 import { BareValidationError, ValidationError } from "./validation-error.ts";
 
@@ -71,10 +71,12 @@ function readNames(json: unknown): Readonly<Record<string, string>> | undefined 
   const names: Record<string, string> = {};
   for (const [key, name] of readDefinitions("ExpressionAttributeNames", json, /^#[0-9a-zA-Z_]+$/)) {
     names[key] = requireJsonString(name);
-    if (name !== "") continue;
-    throw new ValidationError(
-      `ExpressionAttributeNames contains invalid value: Empty attribute name for key ${key}`,
-    );
+    if (name === "") {
+      throw new ValidationError(
+        `ExpressionAttributeNames contains invalid value: Empty attribute name for key ${key}`,
+      );
+    }
+    checkAttributeName(names[key]);
   }
   return names;
 }

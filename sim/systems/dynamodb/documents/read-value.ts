@@ -4,6 +4,7 @@
  */
 
 import { nestingLimit } from "../../../parts/item-size.ts";
+import { utf8Length } from "../../../parts/utf8.ts";
 import { isBase64 } from "./binary.ts";
 import type { AttributeValue, Document } from "./document.ts";
 import { normalizeNumber } from "./number.ts";
@@ -20,10 +21,23 @@ export const readDocument = (json: unknown): Document => readNestedDocument(json
 function readNestedDocument(json: unknown, level: number): Document {
   const document: Record<string, AttributeValue> = {};
   for (const [name, value] of Object.entries(requireJsonMap(json))) {
+    checkAttributeName(name);
     // A null attribute is treated as absent.
     if (value !== null) setAttribute(document, name, readNestedValue(value, level));
   }
   return document;
+}
+
+const nameLimitBytes = 65_536;
+
+/** An attribute name, including a key of a nested map, has from 1 to 65,535 bytes. */
+export function checkAttributeName(name: string): void {
+  if (name === "") rejectInvalid("Empty attribute name");
+  // One UTF-16 code unit takes at most three bytes in UTF-8.
+  if (name.length * 3 < nameLimitBytes || utf8Length(name) < nameLimitBytes) return;
+  throw new ValidationError(
+    `Attribute name is too large, must be less than ${nameLimitBytes} bytes`,
+  );
 }
 
 export function requireJsonMap(json: unknown): object {

@@ -34,6 +34,11 @@ export function areEqual(left: AttributeValue, right: AttributeValue): boolean {
   }
 }
 
+/** Compares two stored items. Reordering a map or set does not change the length of its JSON. */
+export const areEqualItemTexts = (left: string, right: string): boolean =>
+  left === right ||
+  (left.length === right.length && areEqualMaps({ M: JSON.parse(left) }, { M: JSON.parse(right) }));
+
 type MapValue = Extract<AttributeValue, { M: unknown }>;
 
 const getList = (value: AttributeValue): readonly AttributeValue[] => ("L" in value ? value.L : []);

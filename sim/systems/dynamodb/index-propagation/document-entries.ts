@@ -5,6 +5,7 @@
 
 import type { Value } from "../../../parts/condition.ts";
 import type { AttributeValue, Document } from "../documents/document.ts";
+import { findIndexKeyViolation } from "../documents/index-key-rules.ts";
 import { documentSize } from "../documents/item-size.ts";
 import { encodeKeyAttributes } from "../documents/key-text.ts";
 import { getAttribute, setAttribute } from "../documents/path.ts";
@@ -12,7 +13,8 @@ import type { DocumentKeys, IndexSpec, KeyAttribute } from "../tables.ts";
 import type { ProjectedEntry } from "./projected-entry.ts";
 
 /**
- * Returns the document's index entry, or undefined if the document lacks an index key attribute.
+ * Returns the document's index entry, or undefined if an index key attribute is missing or
+ * invalid. An item can have an invalid one only if it was written before the index was added.
  * `shows` is the projection: "all" or a list of attribute names. `isLocal` is true for an LSI.
  */
 export function projectDocumentEntry(
@@ -22,6 +24,7 @@ export function projectDocumentEntry(
   bytes: number,
 ): ProjectedEntry | undefined {
   const document = JSON.parse(text) as Document;
+  if (findIndexKeyViolation("", { partition, sort }, document) !== undefined) return undefined;
   const [partitionKey, sortKey] = [
     encodeKey(document, isLocal ? [] : partition),
     encodeKey(document, sort),
@@ -38,9 +41,9 @@ export function projectDocumentEntry(
 
 function encodeKey(document: Document, attributes: readonly KeyAttribute[]): string | undefined {
   const values: AttributeValue[] = [];
-  for (const { name, type } of attributes) {
+  for (const { name } of attributes) {
     const value = getAttribute(document, name);
-    if (value === undefined || !(type in value)) return undefined;
+    if (value === undefined) return undefined;
     values.push(value);
   }
   return encodeKeyAttributes(values);
@@ -66,24 +69,16 @@ export function findIndexKeyError(
   indexes: readonly IndexSpec[],
   text: Value | undefined,
 ): string | undefined {
-  const keys = indexes.flatMap(({ documents }) =>
-    documents === undefined ? [] : [...documents.partition, ...documents.sort],
-  );
-  if (keys.length === 0 || text === undefined) return undefined;
+  if (text === undefined || indexes.every(({ documents }) => documents === undefined))
+    return undefined;
   const document = JSON.parse(String(text)) as Document;
-  for (const { name, type } of keys) {
-    const value = getAttribute(document, name);
-    if (value === undefined) continue;
-    if (!(type in value)) return unsupportedTypeMessage;
-    if (("S" in value && value.S === "") || ("B" in value && value.B === "")) {
-      return formatEmptyKeyMessage("S" in value ? "string" : "binary");
-    }
+  for (const { name, documents } of indexes) {
+    const violation = documents && findIndexKeyViolation(name, documents, document);
+    if (violation === undefined) continue;
+    return violation.kind === "type" ? unsupportedTypeMessage : violation.updateMessage;
   }
   return undefined;
 }
 
 const unsupportedTypeMessage =
   "The update expression attempted to update the secondary index key to unsupported type";
-
-const formatEmptyKeyMessage = (type: string): string =>
-  `The update expression attempted to update the secondary index key to a value that is not supported. The AttributeValue for a key attribute cannot contain an empty ${type} value.`;

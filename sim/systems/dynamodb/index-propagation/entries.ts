@@ -7,6 +7,7 @@ import type { Attributes } from "../../../client/operation.ts";
 import { indexWriteUnits } from "../../../parts/capacity-units.ts";
 import { isKeyInSample } from "../../../parts/key-hash.ts";
 import { entryKey, parseItemKey } from "../../../parts/primary-key.ts";
+import { areEqualItemTexts } from "../documents/value-comparison.ts";
 import type { Item } from "../messages/records.ts";
 import { type IndexSpec, isGlobal } from "../tables.ts";
 import { projectDocumentEntry } from "./document-entries.ts";
@@ -78,7 +79,9 @@ export function computeEntryChange(
     return { before: oldEntry, after: newEntry, change: "key" };
   }
   const isSame =
-    oldEntry.value === newEntry.value &&
+    (index.documents === undefined
+      ? oldEntry.value === newEntry.value
+      : areEqualItemTexts(String(oldEntry.value), String(newEntry.value))) &&
     oldEntry.bytes === newEntry.bytes &&
     ((index.projection ?? "all") !== "all" || haveSameAttributes(before, after));
   return { before: oldEntry, after: newEntry, change: isSame ? "none" : "content" };

@@ -7,6 +7,7 @@ import type { Value } from "../../../parts/condition.ts";
 import { itemSizeLimit } from "../../../parts/item-size.ts";
 import { changeDocument, type DocumentChange } from "../documents/change.ts";
 import type { Document } from "../documents/document.ts";
+import { areEqualItemTexts } from "../documents/value-comparison.ts";
 import type { CurrentItem, Outcome } from "./outcome.ts";
 
 export function evaluateDocumentChange(
@@ -26,7 +27,10 @@ export function evaluateDocumentChange(
   const { item, bytes } = changed;
   if (item === undefined) return { kind: "write", value: undefined, bytes: 0, extras: undefined };
   if (bytes > itemSizeLimit) return { kind: "refused", reason: "item-too-large" };
-  return { kind: "write", value: JSON.stringify(item), bytes, extras: undefined };
+  // An equal item keeps its text, so that streams, indexes and other Regions see no change.
+  const text = JSON.stringify(item);
+  const stored = value !== undefined && areEqualItemTexts(value, text) ? value : text;
+  return { kind: "write", value: stored, bytes, extras: undefined };
 }
 
 /** Parses a stored item. Returns undefined if the item does not exist. */

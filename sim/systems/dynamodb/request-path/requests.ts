@@ -137,7 +137,7 @@ export function getFullRequestRange(request: PageRequest): KeyRange {
  * Returns the key range of parallel scan segment `index` out of `of` segments. It is an equal share
  * of the hash space, which never divides an item collection.
  */
-function segmentRange({ segment }: Scan): KeyRange {
+export function segmentRange({ segment }: Pick<Scan, "segment">): KeyRange {
   if (segment === undefined) return wholeRange;
   const { index, of } = segment;
   const from = index === 0 ? "" : pointAt(index / of);

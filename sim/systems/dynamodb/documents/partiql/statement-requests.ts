@@ -5,6 +5,7 @@ import type { AttributeValue, Document } from "../document.ts";
 import type { Condition, Path } from "../expression.ts";
 import { setAttribute, valueAt } from "../path.ts";
 import { ValidationError } from "../validation-error.ts";
+import { areEqual, compareValues } from "../value-comparison.ts";
 import type { Delete, Insert, Select, Update } from "./statement.ts";
 
 /** Names of the primary key attributes of a table or an index. */
@@ -25,7 +26,7 @@ export interface Selection {
  * Plans a SELECT. It runs as queries if `=` or `IN` specifies the partition key, and as a scan
  * otherwise.
  */
-export function planSelect({ where }: Select, { partition, sort }: KeyNames): Selection {
+export function planSelect({ where, order }: Select, { partition, sort }: KeyNames): Selection {
   const conditions = listConjuncts(where);
   const usedAsKey = new Set<Condition>();
   let keyConditions: readonly (readonly Condition[])[] = [[]];
@@ -35,9 +36,15 @@ export function planSelect({ where }: Select, { partition, sort }: KeyNames): Se
     );
     if (keyCondition === undefined) return { keyConditions: [], filter: where };
     usedAsKey.add(keyCondition);
-    const equalities = findAllowedValues(keyCondition, name)!.map((value) =>
-      createEquality(name, value),
+    const values = findAllowedValues(keyCondition, name)!.filter(
+      (value, index, all) => all.findIndex((other) => areEqual(value, other)) === index,
     );
+    const ordering = order.find(({ attribute }) => attribute === name);
+    if (ordering !== undefined) {
+      const direction = ordering.isDescending ? -1 : 1;
+      values.sort((one, other) => direction * (compareValues(one, other) ?? 0));
+    }
+    const equalities = values.map((value) => createEquality(name, value));
     keyConditions = keyConditions.flatMap((before) => equalities.map((one) => [...before, one]));
   }
   const sortConditions: Condition[] = [];

@@ -1,7 +1,7 @@
 /** Attributes the capacity of a write transaction to its tables and indexes. */
 
 import type { Done } from "../../../sim/client/operation.ts";
-import { transactWriteUnits } from "../../../sim/parts/capacity-units.ts";
+import { replayedActionUnits, transactWriteUnits } from "../../../sim/parts/capacity-units.ts";
 import type { Value } from "../../../sim/parts/condition.ts";
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import {
@@ -18,7 +18,7 @@ const step = 2;
 
 /**
  * The Region reports the total, which is split by the size of each item before and after its
- * action. The split is an estimate only if those items are no longer known, as in a replay.
+ * action. The split is an estimate only if those items are no longer known, as after a recovery.
  */
 export function describeWriteCapacity(
   detail: CapacityDetail,
@@ -28,14 +28,17 @@ export function describeWriteCapacity(
   if (!isCapacityRequested(detail)) return {};
   const weights = actions.map(({ item }, index) => {
     const { before, value } = parts[index] ?? {};
-    return transactWriteUnits(sizeOf(before), Math.max(sizeOf(value), documentSize(item)));
+    return (replayed ? replayedActionUnits : transactWriteUnits)(
+      sizeOf(before),
+      Math.max(sizeOf(value), documentSize(item)),
+    );
   });
   // Every action costs at least one step, so only the units above that are split.
   const extraSteps = (units - localIndexUnits) / step - actions.length;
   const extraWeights = weights.map((weight) => weight - step);
   const shares = apportion(extraSteps, extraWeights.some(Boolean) ? extraWeights : weights);
   const costs = actions.map(({ name, table, place, change }, index) => {
-    const part = change.write.kind === "check" ? undefined : parts[index];
+    const part = replayed || change.write.kind === "check" ? undefined : parts[index];
     const indexes = part && consumedByWrite(table, toWriteResult(place, part));
     return [name, { ...indexes, table: step * (1 + shares[index]!) }] as const;
   });

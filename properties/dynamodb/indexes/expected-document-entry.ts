@@ -31,6 +31,15 @@ export function computeExpectedDocumentEntry(
   if (!required.every(({ name, type }) => attributes.get(name)?.[type] !== undefined)) {
     return undefined;
   }
+  // An item that predates the index is left out if a key attribute is empty or a key is too long.
+  const fits = (keyAttributes: readonly KeyAttribute[], maxBytes: number): boolean => {
+    const sizes = keyAttributes.map(({ name }) =>
+      documentSize(JSON.stringify({ "": attributes.get(name) })),
+    );
+    return !sizes.includes(0) && sizes.reduce((sum, size) => sum + size, 0) <= maxBytes;
+  };
+  if (!fits(keys.sort, 1_024) || (kind !== "local" && !fits(keys.partition, 2_048)))
+    return undefined;
   const formatKey = (keyAttributes: readonly KeyAttribute[]): string =>
     encodeKeyAttributes(
       keyAttributes.map(({ name, type }) => ({ [type]: attributes.get(name)![type]! }) as never),

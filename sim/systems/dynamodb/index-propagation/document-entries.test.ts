@@ -89,3 +89,16 @@ test("an update that produces an invalid index key is rejected with the API's me
   t.regex(why({ ...order, total: { S: "12" } }) ?? "", /to unsupported type$/);
   t.regex(why({ ...order, customer: { S: "" } }) ?? "", /an empty string value\.$/);
 });
+
+test("the index and its checker both leave out an item with an empty or oversized key", (t) => {
+  for (const [length, isIndexed] of [
+    [0, false],
+    [2048, true],
+    [2049, false],
+  ] as const) {
+    const stored = image({ ...order, customer: { S: "x".repeat(length) } });
+    const { value, bytes } = stored;
+    t.is(projectIndexEntry(byCustomer({}), item, stored) !== undefined, isIndexed);
+    t.is(computeExpectedEntry(byCustomer({}), item, { value, bytes }) !== undefined, isIndexed);
+  }
+});

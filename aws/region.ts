@@ -26,6 +26,13 @@ export interface TableStats {
   readonly bytes: number;
 }
 
+export interface StreamProgress {
+  /** Changes whenever more records become visible to readers. */
+  readonly version: number;
+  /** True if the records of all writes so far are visible. */
+  readonly isCurrent: boolean;
+}
+
 export interface Region<Request> {
   /** Returns the simulated time in Unix milliseconds. */
   now(): number;
@@ -48,4 +55,7 @@ export interface Region<Request> {
   figures(table: string, index?: string): TableStats;
   /** True once the backfill of a GSI that was added to the table is complete. */
   isFilled(table: string, index: string): boolean;
+  /** True once the control plane has stored the table's changes and its stream has all shards. */
+  isReady(table: string): boolean;
+  streamProgress(table: string): StreamProgress;
 }

@@ -6,6 +6,7 @@ import {
   asObject,
   asObjectArray,
   InputError,
+  isObject,
   type JsonObject,
 } from "../scenarios/inputs/parsing.ts";
 import { parseTableDefinition, sanitizeName } from "../scenarios/inputs/tables/api-shape.ts";
@@ -74,6 +75,7 @@ function validateTable(table: TableResource, file: string): TableDefinition {
   const { shape } = table;
   const request: JsonObject = {
     ...shape,
+    ...resolveSettings(shape),
     TableName: resolveName(shape.TableName) ?? described.name,
     GlobalSecondaryIndexes: normalizeIndexes(shape.GlobalSecondaryIndexes),
     LocalSecondaryIndexes: normalizeIndexes(shape.LocalSecondaryIndexes),
@@ -92,6 +94,24 @@ function validateTable(table: TableResource, file: string): TableDefinition {
     throw new InputError(`${file}, table ${described.name}: ${error.message}`);
   }
   return { described, request };
+}
+
+/** Converts a template's settings to the API's form. Values that depend on the stack are omitted. */
+function resolveSettings(shape: JsonObject): JsonObject {
+  const isResolved = (value: unknown): boolean =>
+    !isUnresolved(value) && (!isObject(value) || Object.values(value).every(isResolved));
+  const resolve = (value: unknown): unknown => (isResolved(value) ? value : undefined);
+  const { SSEEnabled, Enabled = SSEEnabled, KMSMasterKeyId } = asObject(shape.SSESpecification);
+  const recovery = asObject(resolve(shape.PointInTimeRecoverySpecification));
+  return {
+    Tags: omitEmpty(asObjectArray(shape.Tags).filter(isResolved).map(({ Key, Value = "" }) => ({ Key, Value: String(Value) }))),
+    SSESpecification: shape.SSESpecification && { Enabled: resolve(Enabled), KMSMasterKeyId: resolve(KMSMasterKeyId) },
+    PointInTimeRecoverySpecification:
+      recovery.PointInTimeRecoveryEnabled === undefined
+        ? undefined
+        : { ...recovery, RecoveryPeriodInDays: Number(recovery.RecoveryPeriodInDays ?? 35) },
+    DeletionProtectionEnabled: resolve(shape.DeletionProtectionEnabled),
+  };
 }
 
 const sampleValues: JsonObject = {

@@ -28,7 +28,8 @@ import type { RegionRequest } from "../operations/region-request.ts";
 import type { Region, StreamRequest, StreamResponse } from "../region.ts";
 import { type CallerCommand, caller, restartNote } from "./caller.ts";
 import { type CallCallback, PendingCalls } from "./pending-calls.ts";
-import { RunTimeTables } from "./run-time-tables.ts";
+import { RunTimeTables, toInternalSpec } from "./run-time-tables.ts";
+import { getStreamProgress, hasAllShards } from "./stream-progress.ts";
 import type { StreamReply } from "./stream-reads.ts";
 import { computeTableStats, isFilled } from "./table-stats.ts";
 
@@ -129,7 +130,7 @@ export function openRegion(
 ): OpenRegion {
   const { seed, system, began, processes: names, faults = [], timeout = seconds(5) } = options;
   const { calm = false, record = false } = options;
-  const fleetSystem = fleet({ ...programFleetOptions, ...system });
+  const fleetSystem = fleet({ ...programFleetOptions, ...system, tables: system.tables.map((spec) => toInternalSpec(spec, began / 1000)) });
   const deployment = fleetSystem.deploy({
     zones: zones.map((name) => ({ name, machines: 1 })),
     clients: names.length,
@@ -260,6 +261,12 @@ export function openRegion(
       },
       isFilled: (table, index) =>
         isFilled(simulation.world, tables.nameOf(table), tables.indexTableOf(table, index)),
+      isReady(table) {
+        const label = tables.streamLabel(table);
+        if (!tables.isStored(table)) return false;
+        return label === undefined || hasAllShards(simulation.world, tables.nameOf(table), label);
+      },
+      streamProgress: (table) => getStreamProgress(simulation.world, tables.nameOf(table)),
     }),
     processes: new Map(callers.map(({ name, address }) => [name, createProcess(name, address)])),
     advance(until) {

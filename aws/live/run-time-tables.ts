@@ -14,6 +14,7 @@ import {
   isGlobal,
   type TableSpec,
 } from "../../sim/systems/dynamodb/tables.ts";
+import { ledgerTable } from "../../sim/systems/dynamodb/transactions/ledger.ts";
 import type { RegionRequest } from "../operations/region-request.ts";
 
 const resendInterval = seconds(1);
@@ -29,6 +30,17 @@ interface TableRecord {
   /** The number of tables that have had this name. */
   readonly count: number;
 }
+
+/** The Region has a table of its own: the transaction ledger. */
+const toInternalName = (name: string, count: number): string =>
+  count > 1 || name === ledgerTable ? `${name}~${count}` : name;
+
+/** @param began the start time of the simulation in Unix seconds, to which TTL values are related */
+export const toInternalSpec = (
+  spec: TableSpec,
+  began: number,
+  name = toInternalName(spec.name, 1),
+): TableSpec => ({ ...spec, name, ...(spec.expiry && { expiry: { ...spec.expiry, began } }) });
 
 /**
  * Creates, changes and deletes tables during a run by sending commands to the control plane. It
@@ -62,9 +74,10 @@ export class RunTimeTables {
     this.tell = tell;
     this.began = began;
     for (const spec of tables) {
-      this.known.set(spec.name, { name: spec.name, spec, count: 1 });
+      const table = toInternalName(spec.name, 1);
+      this.known.set(spec.name, { name: table, spec, count: 1 });
       for (const { name } of (spec.indexes ?? []).filter(isGlobal)) {
-        this.indexes.set(indexTable(spec.name, name), 1);
+        this.indexes.set(indexTable(table, name), 1);
       }
     }
   }
@@ -78,7 +91,7 @@ export class RunTimeTables {
     const before = this.known.get(name);
     const isNew = spec !== undefined && before?.spec === undefined;
     const count = (before?.count ?? 0) + (isNew ? 1 : 0);
-    const table = isNew && count > 1 ? `${name}~${count}` : (before?.name ?? name);
+    const table = isNew ? toInternalName(name, count) : (before?.name ?? name);
     this.known.set(name, { name: table, spec, count });
     const previousIndexes = isNew ? [] : (before?.spec?.indexes ?? []);
     for (const index of (spec?.indexes ?? []).filter(isGlobal)) {
@@ -87,16 +100,17 @@ export class RunTimeTables {
       this.indexes.set(key, (this.indexes.get(key) ?? 0) + 1);
     }
     this.orders += 1;
-    const internalSpec = spec && { ...spec, ...this.expiryOf(spec), name: table };
+    const internalSpec = spec && toInternalSpec(spec, this.began, table);
     this.open = [
       ...this.open,
       { kind: "set-table", number: this.orders, table, spec: internalSpec },
     ];
   }
 
-  private expiryOf({ expiry }: TableSpec): Pick<TableSpec, "expiry"> {
-    return expiry === undefined ? {} : { expiry: { ...expiry, began: this.began } };
-  }
+  /** True if the control plane has acknowledged every change of the table. */
+  isStored = (name: string): boolean => this.open.every(({ table }) => table !== this.nameOf(name));
+
+  streamLabel = (name: string): string | undefined => this.known.get(name)?.spec?.stream?.label;
 
   /**
    * Sends the next command, or resends one that is still unacknowledged. Call this between events.

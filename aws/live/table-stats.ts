@@ -2,6 +2,7 @@
 
 import { listReplicationGroups } from "../../properties/dynamodb/groups/replication-groups.ts";
 import type { World } from "../../sim/kernel/observer.ts";
+import { findCoverageError } from "../../sim/parts/key-range.ts";
 import { listSortedEntries } from "../../sim/parts/ordered-map.ts";
 import { projectIndexEntry } from "../../sim/systems/dynamodb/index-propagation/entries.ts";
 import { formatScannedMarker } from "../../sim/systems/dynamodb/index-propagation/index-lifecycle.ts";
@@ -33,10 +34,13 @@ export function computeTableStats(world: World, table: string, index?: IndexSpec
  * records the end of its backfill as a marker in `followed`, which holds the progress of its log's
  * consumers.
  */
-export const isFilled = (world: World, table: string, indexTable: string): boolean =>
-  findNewestReplicas(world, table).every(
-    ({ followed }) => followed?.has(formatScannedMarker(indexTable)) === true,
+export function isFilled(world: World, table: string, indexTable: string): boolean {
+  const replicas = findNewestReplicas(world, table);
+  return (
+    findCoverageError(replicas.map(({ range }) => range)) === undefined &&
+    replicas.every(({ followed }) => followed?.has(formatScannedMarker(indexTable)) === true)
   );
+}
 
 /** Returns the replica of each partition that has committed the most. */
 const findNewestReplicas = (world: World, table: string): readonly ReplicaState[] =>

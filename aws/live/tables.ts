@@ -48,6 +48,8 @@ export async function createInitialTables(
     deleteTable: (name) => void specs.delete(name),
     figures: () => ({ items: 0, bytes: 0 }),
     isFilled: () => true,
+    isReady: () => true,
+    streamProgress: () => ({ version: 0, isCurrent: true }),
   };
   for (const table of tables as readonly JsonObject[]) {
     const { TableName } = table;
@@ -71,6 +73,10 @@ function* listSetupCalls(table: JsonObject): Generator<readonly [string, JsonObj
   const { Enabled = true, AttributeName } = asObject(ttl);
   if (ttl !== undefined && !isFalse(Enabled)) {
     yield ["UpdateTimeToLive", { TimeToLiveSpecification: { Enabled: true, AttributeName } }];
+  }
+  const { PointInTimeRecoverySpecification } = table;
+  if (PointInTimeRecoverySpecification !== undefined) {
+    yield ["UpdateContinuousBackups", { PointInTimeRecoverySpecification }];
   }
 }
 

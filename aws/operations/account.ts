@@ -32,6 +32,8 @@ export interface ControlPlaneDelays {
    * the API reference).
    */
   readonly count: number;
+  /** The minimum time between two TTL changes (one hour, per UpdateTimeToLive in the API reference). */
+  readonly ttlChange: number;
 }
 
 const defaultDelays: ControlPlaneDelays = {
@@ -40,6 +42,7 @@ const defaultDelays: ControlPlaneDelays = {
   delete: 1_000,
   createIndex: 5_000,
   count: 21_600_000,
+  ttlChange: 3_600_000,
 };
 
 export const noDelays: ControlPlaneDelays = {
@@ -48,6 +51,7 @@ export const noDelays: ControlPlaneDelays = {
   delete: 0,
   createIndex: 0,
   count: 0,
+  ttlChange: 0,
 };
 
 export const createAccount = ({
@@ -59,3 +63,7 @@ export const createAccount = ({
   readonly region?: string;
   readonly delays?: ControlPlaneDelays;
 } = {}): Account => ({ id, region, tables: new Map(), delays });
+
+/** Returns the ARN with the caller's Region, because all Regions share one set of tables. */
+export const inCallerRegion = ({ region }: Account, arn: string): string =>
+  arn.replace(/^(arn:[^:]*:[^:]*:)[^:]*/, (_, prefix: string) => prefix + region);

@@ -33,7 +33,8 @@ import { createTable } from "./tables/create-table.ts";
 import { deleteTable } from "./tables/delete-table.ts";
 import { handleDescribeTable } from "./tables/describe-table.ts";
 import { listTables } from "./tables/list-tables.ts";
-import { describeContinuousBackups, describeEndpoints, describeLimits } from "./tables/quotas.ts";
+import { describeContinuousBackups, updateContinuousBackups } from "./tables/continuous-backups.ts";
+import { describeEndpoints, describeLimits } from "./tables/quotas.ts";
 import { listTagsOfResource, tagResource, untagResource } from "./tables/tag-resource.ts";
 import { describeTimeToLive, updateTimeToLive } from "./tables/time-to-live.ts";
 import { updateTable } from "./tables/update-table.ts";
@@ -75,6 +76,7 @@ const handlers: { readonly [Name in Operation]: Handler<Name> } = {
   TransactGetItems: transactGetItems,
   TransactWriteItems: transactWriteItems,
   UntagResource: untagResource,
+  UpdateContinuousBackups: updateContinuousBackups,
   UpdateItem: updateItem,
   UpdateTable: updateTable,
   UpdateTimeToLive: updateTimeToLive,
@@ -107,7 +109,7 @@ const toErrorResponse = ({ status, body }: ApiError): ApiResponse => ({ status, 
 
 function dispatch(operation: string, input: unknown, context: Context): object | Promise<object> {
   const handler = Object.hasOwn(handlers, operation) ? handlers[operation as Operation] : undefined;
-  if (handler === undefined) throw new ApiError("UnknownOperationException", "");
+  if (handler === undefined) throw new ApiError("UnknownOperationException", `Quorate does not support the operation "${operation}"`);
   const shape = requests[operation as Operation];
   const request = readRequest(shape, input);
   const run = (resolved: typeof request): object => {

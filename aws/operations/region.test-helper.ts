@@ -117,6 +117,8 @@ function regionInMemory(): Region<RegionRequest> {
       return { items: held.length, bytes: held.reduce((sum, item) => sum + documentSize(item), 0) };
     },
     isFilled: () => true,
+    isReady: () => true,
+    streamProgress: (name) => ({ version: tables.get(name)!.records.length, isCurrent: true }),
   };
 }
 

@@ -76,8 +76,8 @@ const onDemand = members("OnDemandThroughput", {
   MaxWriteRequestUnits: integer(),
 });
 const warmThroughput = members("WarmThroughput", {
-  ReadUnitsPerSecond: integer(),
-  WriteUnitsPerSecond: integer(),
+  ReadUnitsPerSecond: units,
+  WriteUnitsPerSecond: units,
 });
 const keyElement = members("KeySchemaElement", {
   AttributeName: required(text({ least: 1, most: 255 })),
@@ -93,7 +93,7 @@ const definitions = list(
 );
 const projection = members("Projection", {
   ProjectionType: choice("ALL", "INCLUDE", "KEYS_ONLY"),
-  NonKeyAttributes: list(text(), { least: 1 }),
+  NonKeyAttributes: list(text({ least: 1, most: 255 }), { least: 1, most: 20 }),
 });
 const globalIndex = members("GlobalSecondaryIndex", {
   IndexName: required(indexName),
@@ -119,6 +119,8 @@ const encryption = members("SSESpecification", {
   KMSMasterKeyId: text(),
 });
 const tableClass = choice("STANDARD", "STANDARD_INFREQUENT_ACCESS");
+/** The parameters of features that are not simulated are read only to reject them by name. */
+const unsupportedList = list(members("Unsupported", {}));
 const tags = list(members("Tag", { Key: required(text()), Value: required(text()) }));
 
 const expressions = {
@@ -192,6 +194,8 @@ export const requests = {
     DeletionProtectionEnabled: flag,
     OnDemandThroughput: onDemand,
     WarmThroughput: warmThroughput,
+    GlobalTableSourceArn: text(),
+    VectorIndexes: unsupportedList,
   }),
   DeleteItem: members("DeleteItemInput", {
     ReturnConsumedCapacity: capacity,
@@ -333,6 +337,15 @@ export const requests = {
     ClientRequestToken: text({ least: 1, most: 36 }),
   }),
   UntagResource: members("UntagResourceInput", { ResourceArn: text(), TagKeys: list(text()) }),
+  UpdateContinuousBackups: members("UpdateContinuousBackupsInput", {
+    TableName: table,
+    PointInTimeRecoverySpecification: required(
+      members("PointInTimeRecoverySpecification", {
+        PointInTimeRecoveryEnabled: required(flag),
+        RecoveryPeriodInDays: integer({ least: 1, most: 35 }),
+      }),
+    ),
+  }),
   UpdateItem: members("UpdateItemInput", {
     ReturnConsumedCapacity: capacity,
     TableName: table,
@@ -377,6 +390,11 @@ export const requests = {
     DeletionProtectionEnabled: flag,
     OnDemandThroughput: onDemand,
     WarmThroughput: warmThroughput,
+    ReplicaUpdates: unsupportedList,
+    MultiRegionConsistency: text(),
+    GlobalTableWitnessUpdates: unsupportedList,
+    GlobalTableSettingsReplicationMode: text(),
+    VectorIndexUpdates: unsupportedList,
   }),
   UpdateTimeToLive: members("UpdateTimeToLiveInput", {
     TableName: table,
@@ -389,12 +407,16 @@ export const requests = {
   }),
   DescribeStream: members("DescribeStreamInput", {
     StreamArn: streamArn,
-    Limit: integer({ least: 1 }),
+    Limit: integer({ least: 1, most: 100 }),
     ExclusiveStartShardId: text({ least: 28, most: 65 }),
+    ShardFilter: members("ShardFilter", {
+      Type: choice("CHILD_SHARDS"),
+      ShardId: text({ least: 28, most: 65 }),
+    }),
   }),
   GetRecords: members("GetRecordsInput", {
     ShardIterator: required(text({ least: 1, most: 2048 })),
-    Limit: integer({ least: 1 }),
+    Limit: integer({ least: 1, most: 1000 }),
   }),
   GetShardIterator: members("GetShardIteratorInput", {
     StreamArn: streamArn,
@@ -402,11 +424,11 @@ export const requests = {
     ShardIteratorType: required(
       choice("TRIM_HORIZON", "LATEST", "AT_SEQUENCE_NUMBER", "AFTER_SEQUENCE_NUMBER"),
     ),
-    SequenceNumber: text({ least: 21, most: 40 }),
+    SequenceNumber: text({ least: 21, most: 40, pattern: "[0-9]+" }),
   }),
   ListStreams: members("ListStreamsInput", {
     TableName: tableName,
-    Limit: integer({ least: 1 }),
+    Limit: integer({ least: 1, most: 100 }),
     ExclusiveStartStreamArn: text({ least: 37, most: 1024 }),
   }),
 } as const;

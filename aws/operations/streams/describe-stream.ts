@@ -1,51 +1,49 @@
 import type { ShardInfo } from "../../../sim/systems/dynamodb/streams/messages.ts";
+import { inCallerRegion } from "../account.ts";
+import { invalid } from "../api-error.ts";
 import type { Handler } from "../context.ts";
 import { toApiTimestamp } from "../tables/describe.ts";
-import type { Table } from "../tables/table.ts";
-import { formatSequenceNumber, formatShardId, listShards } from "./shards.ts";
-import { findStreamTable } from "./stream-table.ts";
-
-const maxShardsPerPage = 100;
+import { getStreamCreationTime } from "../tables/table-stream.ts";
+import { formatSequenceNumber, formatShardId, getShardStart, listShards } from "./shards.ts";
+import { findStreamTable, getStreamStatus } from "./stream-table.ts";
 
 export const describeStream: Handler<"DescribeStream"> = async (request, context) => {
-  const { table, stream } = findStreamTable(request.StreamArn, context);
-  const shards = (await listShards(context, table.name)).map(describeShard);
-  const { ExclusiveStartShardId: start, Limit: limit = maxShardsPerPage } = request;
-  const from = shards.findIndex(({ ShardId }) => ShardId === start) + 1;
-  const page = shards.slice(from, from + Math.min(limit, maxShardsPerPage));
-  const hasMore = from + page.length < shards.length;
+  const { ExclusiveStartShardId: start = "", Limit: limit = 100, ShardFilter: filter } = request;
+  if (filter !== undefined && (filter.Type === undefined || filter.ShardId === undefined)) {
+    throw invalid("ShardFilter must have a Type and a ShardId");
+  }
+  const source = findStreamTable(request.StreamArn, context);
+  const { table, stream } = source;
+  const StreamStatus = getStreamStatus(source, context);
+  const shards = (await listShards(source, context))
+    .map(describeShard)
+    .filter(({ ShardId }) => ShardId > start)
+    .filter(({ ParentShardId }) => filter === undefined || ParentShardId === filter.ShardId);
+  const page = shards.slice(0, limit);
   return {
     StreamDescription: {
-      StreamArn: stream.arn,
+      StreamArn: inCallerRegion(context.account, stream.arn),
       StreamLabel: stream.label,
-      StreamStatus: getStreamStatus(table),
+      StreamStatus,
       StreamViewType: stream.view,
-      CreationRequestDateTime: toApiTimestamp(table.created),
+      CreationRequestDateTime: toApiTimestamp(getStreamCreationTime(stream)),
       TableName: table.name,
       KeySchema: table.keys,
       Shards: page,
-      ...(hasMore ? { LastEvaluatedShardId: page[page.length - 1]?.ShardId } : {}),
+      ...(shards.length > limit ? { LastEvaluatedShardId: page.at(-1)?.ShardId } : {}),
     },
   };
 };
 
-/**
- * Returns the stream's status. `work` is the table's control plane operation in progress, if any.
- */
-const getStreamStatus = ({ stream, work }: Table): string => {
-  if (stream?.isOn === true) return work === undefined ? "ENABLED" : "ENABLING";
-  return work === undefined ? "DISABLED" : "DISABLING";
-};
-
-/**
- * Converts a shard to its API form. The internal ID ends in ":<position>", and the shard's records
- * start after that log position. `to` is the last position of a closed shard.
- */
-const describeShard = ({ id, parent, to }: ShardInfo) => ({
-  ShardId: formatShardId(id),
-  ...(parent === undefined ? {} : { ParentShardId: formatShardId(parent) }),
-  SequenceNumberRange: {
-    StartingSequenceNumber: formatSequenceNumber(Number(id.slice(id.lastIndexOf(":") + 1)) + 1),
-    ...(to === undefined ? {} : { EndingSequenceNumber: formatSequenceNumber(to) }),
-  },
-});
+/** Converts a shard to its API form. `to` is the last position of a closed shard. */
+function describeShard({ id, parent, to }: ShardInfo) {
+  const first = getShardStart(id) + 1;
+  return {
+    ShardId: formatShardId(id),
+    ...(parent === undefined ? {} : { ParentShardId: formatShardId(parent) }),
+    SequenceNumberRange: {
+      StartingSequenceNumber: formatSequenceNumber(id, first),
+      ...(to === undefined ? {} : { EndingSequenceNumber: formatSequenceNumber(id, Math.max(first, to)) }),
+    },
+  };
+}

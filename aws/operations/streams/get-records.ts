@@ -2,36 +2,36 @@ import { keyHash } from "../../../sim/parts/key-hash.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import type {
+  ShardIterator,
   StreamReadRejected,
   StreamRecord,
 } from "../../../sim/systems/dynamodb/streams/messages.ts";
 import { ApiError, limitExceeded, notFound } from "../api-error.ts";
-import type { Handler } from "../context.ts";
+import type { Context, Handler } from "../context.ts";
 import { parseStoredItem } from "../items/document-text.ts";
 import { decodeIterator, encodeIterator } from "./iterator-text.ts";
-import { formatSequenceNumber } from "./shards.ts";
+import { formatSequenceNumber, listShards } from "./shards.ts";
 import { findStreamTable, type TableWithStream } from "./stream-table.ts";
-
-const maxRecords = 1000;
 
 export const getRecords: Handler<"GetRecords"> = async (request, context) => {
   const { stream, iterator } = decodeIterator(request.ShardIterator);
   const source = findStreamTable(stream, context);
-  const limit = Math.min(request.Limit ?? maxRecords, maxRecords);
+  const { Limit: limit = 1000 } = request;
   const response = await context.region.readStream({ kind: "get-records", iterator, limit });
   if (response?.kind === "stream-refused") throw toStreamError(response);
   if (response?.kind !== "stream-records") {
     throw new ApiError("InternalServerError", "Internal server error");
   }
-  const { records, came: arrivalTimes, next } = response;
+  const { records, came: arrivalTimes } = response;
+  const next = response.next && !(await isAtEnd(source, response.next, context)) ? response.next : undefined;
   return {
     Records: records.map((record, index) => ({
-      eventID: keyHash(`${iterator.shard}/${record.sequence}`),
+      eventID: keyHash(`${source.stream.label}/${iterator.shard}/${record.sequence}`),
       eventName: record.event,
       eventVersion: "1.1",
       eventSource: "aws:dynamodb",
       awsRegion: context.account.region,
-      dynamodb: describeChange(source, record, arrivalTimes[index]!),
+      dynamodb: describeChange(source, iterator.shard, record, arrivalTimes[index]!),
       // `byService` means that DynamoDB itself made the change, such as a TTL delete.
       ...(record.byService === true
         ? { userIdentity: { PrincipalId: "dynamodb.amazonaws.com", Type: "Service" } }
@@ -43,12 +43,20 @@ export const getRecords: Handler<"GetRecords"> = async (request, context) => {
   };
 };
 
+/** A stream server does not learn that a stream was disabled, so its last shards end here. */
+async function isAtEnd(source: TableWithStream, { shard, after }: ShardIterator, context: Context): Promise<boolean> {
+  if (source.stream.isOn) return false;
+  const { to } = (await listShards(source, context)).find(({ id }) => id === shard) ?? {};
+  return to !== undefined && after >= to;
+}
+
 /**
  * Builds the `dynamodb` field of a record, with only the images that the stream's view type
  * includes.
  */
 function describeChange(
   { table, stream }: TableWithStream,
+  shard: string,
   record: StreamRecord,
   receivedAt: number,
 ): object {
@@ -66,7 +74,7 @@ function describeChange(
     Keys: keys,
     ...(newImage === undefined ? {} : { NewImage: newImage }),
     ...(oldImage === undefined ? {} : { OldImage: oldImage }),
-    SequenceNumber: formatSequenceNumber(record.sequence),
+    SequenceNumber: formatSequenceNumber(shard, record.sequence),
     SizeBytes: documentSize(keys) + imageSize(newImage) + imageSize(oldImage),
     StreamViewType: view,
   };

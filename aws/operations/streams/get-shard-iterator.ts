@@ -3,14 +3,21 @@ import { ApiError, invalid, notFound } from "../api-error.ts";
 import type { Handler } from "../context.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
 import { encodeIterator } from "./iterator-text.ts";
-import { findShardId, parseSequenceNumber } from "./shards.ts";
+import { formatSequenceNumber, formatShardId, getShardStart, listShards, parseSequenceNumber } from "./shards.ts";
 import { findStreamTable } from "./stream-table.ts";
 
 export const getShardIterator: Handler<"GetShardIterator"> = async (request, context) => {
   const { StreamArn: stream, ShardId: name } = request;
   const type = parseIteratorType(request);
-  const { table } = findStreamTable(stream, context);
-  const shard = await findShardId(context, table.name, name);
+  const shards = await listShards(findStreamTable(stream, context), context);
+  const { id: shard } = shards.find(({ id }) => formatShardId(id) === name) ?? {};
+  if (shard === undefined) throw notFound(`Requested resource not found: Shard: ${name} not found`);
+  if ("sequence" in type) {
+    const isOfPartition = formatSequenceNumber(shard, type.sequence) === request.SequenceNumber;
+    if (!isOfPartition || type.sequence <= getShardStart(shard)) {
+      throw invalid(`Invalid SequenceNumber for the shard ${name}: ${request.SequenceNumber}`);
+    }
+  }
   const response = await context.region.readStream({ kind: "get-iterator", shard, type });
   if (response?.kind !== "iterator-given") {
     throw new ApiError("InternalServerError", "Internal server error");

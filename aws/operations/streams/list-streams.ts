@@ -1,4 +1,6 @@
 import { inKeyOrder } from "../../../sim/parts/key-range.ts";
+import { inCallerRegion } from "../account.ts";
+import { listTableStreams } from "../tables/table-stream.ts";
 import type { Handler } from "../context.ts";
 import { findTableAt } from "../tables/status.ts";
 
@@ -12,14 +14,18 @@ export const listStreams: Handler<"ListStreams"> = (request, { account, region }
   } = request;
   const now = region.now();
   const streams = [...account.tables.keys()].flatMap((name) => {
-    const stream = findTableAt(account, name, now)?.stream;
-    if (stream === undefined || (tableName !== undefined && tableName !== name)) return [];
-    return [{ StreamArn: stream.arn, TableName: name, StreamLabel: stream.label }];
+    const table = findTableAt(account, name, now);
+    if (table === undefined || (tableName !== undefined && tableName !== name)) return [];
+    return listTableStreams(table, now).map(({ arn, label }) => ({
+      StreamArn: inCallerRegion(account, arn),
+      TableName: name,
+      StreamLabel: label,
+    }));
   });
   const remaining = streams
     .filter(({ StreamArn }) => StreamArn > start)
     .sort((one, other) => inKeyOrder(one.StreamArn, other.StreamArn));
-  const page = remaining.slice(0, Math.min(limit, maxStreamsPerPage));
+  const page = remaining.slice(0, limit);
   const last = page[page.length - 1];
   return {
     Streams: page,

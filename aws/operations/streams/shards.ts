@@ -1,38 +1,56 @@
-/** Lists the shards of a table's stream, with the Region's internal IDs. */
+/** The shards of a stream, and the API's forms of their IDs and positions. */
 
 import { keyHash } from "../../../sim/parts/key-hash.ts";
+import { inKeyOrder } from "../../../sim/parts/key-range.ts";
 import type { Lsn } from "../../../sim/parts/replicated-log.ts";
 import type { ShardInfo } from "../../../sim/systems/dynamodb/streams/messages.ts";
-import { ApiError, notFound } from "../api-error.ts";
+import { parseShardPartition } from "../../../sim/systems/dynamodb/streams/shard-placement.ts";
+import { ApiError } from "../api-error.ts";
 import type { Context } from "../context.ts";
+import { waitUntil } from "../tables/progress.ts";
+import { getStreamStatus, type TableWithStream } from "./stream-table.ts";
 
+/** Lists the shards by ascending shard ID, so a parent precedes its children. */
 export async function listShards(
-  { region }: Context,
-  table: string,
+  source: TableWithStream,
+  context: Context,
 ): Promise<readonly ShardInfo[]> {
+  const { region } = context;
+  const { name: table } = source.table;
+  const status = getStreamStatus(source, context);
+  // The shards of an initial table appear during the first milliseconds of the run.
+  if (status === "ENABLED") await waitUntil(context, () => region.isReady(table), 1_000);
   const response = await region.readStream({ kind: "list-shards", table });
-  if (response?.kind === "shards") return response.shards;
-  throw new ApiError("InternalServerError", "Internal server error");
+  if (response?.kind !== "shards") throw new ApiError("InternalServerError", "Internal server error");
+  // After a split, the parent's server reports the child's first shard too.
+  const shards = new Map<string, ShardInfo>();
+  for (const shard of response.shards) {
+    const { label = source.stream.label } = shard;
+    if (label === source.stream.label) shards.set(shard.id, { ...shards.get(shard.id), ...shard });
+  }
+  const close = (shard: ShardInfo): ShardInfo => ({ to: shard.last ?? getShardStart(shard.id), ...shard });
+  return [...shards.values()]
+    .map((shard) => (status === "DISABLED" ? close(shard) : shard))
+    .sort((one, other) => inKeyOrder(formatShardId(one.id), formatShardId(other.id)));
 }
+
+/** The internal ID ends in ":<position>", and the shard's records start after that log position. */
+export const getShardStart = (id: string): Lsn => Number(id.slice(id.lastIndexOf(":") + 1)) as Lsn;
 
 /**
  * Returns the API's shard ID: the shard's start position, and an 8-digit hash that distinguishes
  * shards with the same start.
  */
-export function formatShardId(id: string): string {
-  const startPosition = id.slice(id.lastIndexOf(":") + 1);
-  return `shardId-${startPosition.padStart(20, "0")}-${keyHash(id).slice(0, 8)}`;
+export const formatShardId = (id: string): string =>
+  `shardId-${String(getShardStart(id)).padStart(20, "0")}-${keyHash(id).slice(0, 8)}`;
+
+/**
+ * Formats a log position as a sequence number that sorts in log order. It ends in a hash of the
+ * partition, so that records of different shards have different numbers.
+ */
+export function formatSequenceNumber(shard: string, position: number): string {
+  const partition = Number.parseInt(keyHash(parseShardPartition(shard)).slice(0, 8), 16);
+  return `1${String(position).padStart(14, "0")}${String(partition).padStart(10, "0")}`;
 }
 
-export async function findShardId(context: Context, table: string, name: string): Promise<string> {
-  const shards = await listShards(context, table);
-  const shard = shards.find(({ id }) => formatShardId(id) === name);
-  if (shard !== undefined) return shard.id;
-  throw notFound(`Requested resource not found: Shard: ${name} not found`);
-}
-
-/** Formats a log position as a 21-digit sequence number that sorts in log order. */
-export const formatSequenceNumber = (position: number): string =>
-  `1${String(position).padStart(20, "0")}`;
-
-export const parseSequenceNumber = (sequence: string): Lsn => Number(sequence.slice(1)) as Lsn;
+export const parseSequenceNumber = (sequence: string): Lsn => Number(sequence.slice(1, 15)) as Lsn;

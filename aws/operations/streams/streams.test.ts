@@ -22,15 +22,16 @@ test("a reader finds its shard and gets the images that the view type selects fo
       Records.map(({ eventName }) => eventName),
       ["INSERT", "MODIFY"],
     );
-    const { ApproximateCreationDateTime, SizeBytes, ...change } = Records[1]!.dynamodb as {
+    const { ApproximateCreationDateTime, SizeBytes, SequenceNumber, ...change } = Records[1]!.dynamodb as {
       readonly ApproximateCreationDateTime: number;
       readonly SizeBytes: number;
+      readonly SequenceNumber: string;
     };
     t.true(SizeBytes > 0 && ApproximateCreationDateTime > 0);
+    t.regex(SequenceNumber, /^100000000000002\d{10}$/);
     t.deepEqual(change, {
       Keys: Key,
       ...images,
-      SequenceNumber: "100000000000000000002",
       StreamViewType,
     });
   }

@@ -3,7 +3,8 @@
 import type { ControlPlaneDelays } from "../account.ts";
 import { invalid, invalidValue, notFound } from "../api-error.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
-import { checkKeys, concurrentIndexChangeError } from "./key-schema.ts";
+import { checkDistinctDefinitions, checkKeys, concurrentIndexChangeError, dropUnusedDefinitions } from "./key-schema.ts";
+import { checkOnDemandLimits, raiseWarmThroughput } from "./throughput-settings.ts";
 import type { GlobalIndex, Table } from "./table.ts";
 
 type Request = ApiRequest<"UpdateTable">;
@@ -42,10 +43,15 @@ export function applyIndexUpdates(table: Table, request: Request, timing: Update
     (current, update) => applyIndexUpdate(current, update, timing),
     withDefinitions,
   );
-  return { ...changed, definitions: listUsedDefinitions(changed) };
+  return dropUnusedDefinitions(changed);
 }
 
 function getIndexName({ Create, Update: update, Delete }: Update): string {
+  if ([Create, update, Delete].filter((each) => each !== undefined).length > 1) {
+    throw invalidValue(
+      "Only one global secondary index action is allowed per GlobalSecondaryIndexUpdate object",
+    );
+  }
   const action = Create ?? update ?? Delete;
   if (action !== undefined) return action.IndexName;
   throw invalidValue(
@@ -63,6 +69,13 @@ function applyIndexUpdate(table: Table, update: Update, { now, delays }: UpdateT
       ? table.globals.map((one) => (one === existing ? index : one))
       : [...table.globals, index],
   });
+  const { ProvisionedThroughput, OnDemandThroughput, WarmThroughput } = created ?? updated ?? {};
+  checkOnDemandLimits(table.billing.mode, OnDemandThroughput);
+  if (table.billing.mode !== "PROVISIONED" && ProvisionedThroughput !== undefined) {
+    throw invalidValue(
+      `ProvisionedThroughput should not be specified for index: ${name} when BillingMode is PAY_PER_REQUEST`,
+    );
+  }
   if (created !== undefined) {
     if (existing !== undefined || table.locals.some(({ IndexName }) => IndexName === name)) {
       throw invalid("Attempting to create an index which already exists");
@@ -70,8 +83,8 @@ function applyIndexUpdate(table: Table, update: Update, { now, delays }: UpdateT
     if (table.billing.mode === "PROVISIONED" && created.ProvisionedThroughput === undefined) {
       throw invalidValue(`ProvisionedThroughput must be specified for index: ${name}`);
     }
-    const { locals, keys, definitions } = table;
     const globals = [...table.globals, created];
+    const { locals, keys, definitions } = dropUnusedDefinitions({ ...table, globals });
     checkKeys(keys, definitions, { ...(locals.length === 0 ? {} : { locals }), globals });
     const until = now + delays.createIndex;
     return withIndex({ ...created, work: { status: "CREATING", until, fills: true } });
@@ -80,27 +93,30 @@ function applyIndexUpdate(table: Table, update: Update, { now, delays }: UpdateT
   if (deleted !== undefined) {
     return withIndex({ ...existing, work: { status: "DELETING", until: now + delays.update } });
   }
-  const { ProvisionedThroughput, OnDemandThroughput } = updated!;
+  if ((ProvisionedThroughput ?? OnDemandThroughput ?? WarmThroughput) === undefined) {
+    throw invalidValue(
+      `One of ProvisionedThroughput, OnDemandThroughput or WarmThroughput must be specified for index: ${name}`,
+    );
+  }
   return withIndex({
     ...existing,
     ...(ProvisionedThroughput === undefined ? {} : { ProvisionedThroughput }),
-    ...(OnDemandThroughput === undefined ? {} : { OnDemandThroughput }),
-    work: { status: "UPDATING", until: now + delays.update },
+    ...(OnDemandThroughput === undefined ? {} : { OnDemandThroughput: { ...existing.OnDemandThroughput, ...OnDemandThroughput } }),
+    WarmThroughput: raiseWarmThroughput(existing.WarmThroughput, WarmThroughput),
+    // An index that is being created or deleted keeps that status.
+    work: existing.work ?? { status: "UPDATING", until: now + delays.update },
   });
 }
 
-/** Merges attribute definitions. New ones replace existing ones with the same name. */
-function mergeDefinitions(table: Table, added: Table["definitions"]): Table["definitions"] {
-  const addedNames = new Set(added.map(({ AttributeName }) => AttributeName));
-  return [
-    ...table.definitions.filter(({ AttributeName }) => !addedNames.has(AttributeName)),
-    ...added,
-  ];
-}
-
-/** Drops the definitions of attributes that no key uses any longer. */
-function listUsedDefinitions({ definitions, keys, locals, globals }: Table): Table["definitions"] {
-  const schemas = [keys, ...[...locals, ...globals].map(({ KeySchema }) => KeySchema)];
-  const used = new Set(schemas.flat().map(({ AttributeName }) => AttributeName));
-  return definitions.filter(({ AttributeName }) => used.has(AttributeName));
+/** Adds new attribute definitions. The type of a key attribute cannot change. */
+function mergeDefinitions(table: Table, requested: Table["definitions"]): Table["definitions"] {
+  checkDistinctDefinitions(requested);
+  const added = requested.filter(({ AttributeName: name, AttributeType: type }) => {
+    const existing = table.definitions.find(({ AttributeName }) => AttributeName === name);
+    if (existing === undefined || existing.AttributeType === type) return existing === undefined;
+    throw invalidValue(
+      `Attributes cannot be redefined. Attribute: ${name}, existing type: ${existing.AttributeType}, new type: ${type}`,
+    );
+  });
+  return [...table.definitions, ...added];
 }

@@ -7,17 +7,23 @@ import { toTableSpec } from "./spec.ts";
 import { findTableAt } from "./status.ts";
 import type { Billing, GlobalIndex, PendingOperation, Table, Throughput } from "./table.ts";
 import { createTableStream } from "./table-stream.ts";
-import { checkTags, type Tags } from "./tags.ts";
+import { checkTags, maxTags, type Tags } from "./tags.ts";
+import { parseEncryption } from "./encryption.ts";
+import { completeIfImmediate } from "./progress.ts";
+import { checkOnDemandLimits } from "./throughput-settings.ts";
+import { rejectUnsupportedParameters } from "./unsupported-parameters.ts";
 
 type Request = ApiRequest<"CreateTable">;
 
-export const createTable: Handler<"CreateTable"> = (request, context) => {
+export const createTable: Handler<"CreateTable"> = async (request, context) => {
   const { account, region } = context;
   const { TableName: name, LocalSecondaryIndexes: lsis } = request;
+  rejectUnsupportedParameters(request);
   const billing = parseBilling(request);
   checkIndexCapacity(request);
   const gsis = request.GlobalSecondaryIndexes;
   checkKeys(request.KeySchema, request.AttributeDefinitions, { locals: lsis, globals: gsis });
+  for (const each of [request, ...(gsis ?? [])]) checkOnDemandLimits(billing.mode, each.OnDemandThroughput);
   const tags = parseTags(request);
   const now = region.now();
   if (findTableAt(account, name, now) !== undefined) throw inUse(`Table already exists: ${name}`);
@@ -32,20 +38,21 @@ export const createTable: Handler<"CreateTable"> = (request, context) => {
     created: now,
     definitions: request.AttributeDefinitions,
     keys: request.KeySchema,
-    billing,
+    billing: billing.mode === "PROVISIONED" ? billing : { ...billing, switched: now },
     locals: lsis ?? [],
     globals: (gsis ?? []).map((index): GlobalIndex => ({ ...index, work })),
     ...(streamSpecification === undefined ? {} : createTableStream(arn, streamSpecification, now)),
     tags,
     isProtected: request.DeletionProtectionEnabled ?? false,
     class: request.TableClass ?? "STANDARD",
-    isOwnKey: request.SSESpecification?.Enabled ?? false,
+    ...parseEncryption(request.SSESpecification ?? {}),
+    ...(request.WarmThroughput === undefined ? {} : { warm: request.WarmThroughput }),
     ...(request.OnDemandThroughput === undefined ? {} : { onDemand: request.OnDemandThroughput }),
     work,
   };
   region.createTable(toTableSpec(table));
   account.tables.set(name, table);
-  return { TableDescription: describeTable(table, now) };
+  return { TableDescription: describeTable(await completeIfImmediate(context, table), context) };
 };
 
 function parseBilling({
@@ -95,6 +102,7 @@ function checkIndexCapacity({ BillingMode, GlobalSecondaryIndexes = [] }: Reques
 
 function parseTags({ Tags = [] }: Request): Tags {
   checkTags(Tags);
+  if (Tags.length > maxTags) throw invalidValue(`Number of Tags exceed the current limit of ${maxTags}`);
   return Object.fromEntries(Tags.map(({ Key, Value }) => [Key, Value]));
 }
 

@@ -17,7 +17,7 @@ export const deleteTable: Handler<"DeleteTable"> = ({ TableName: name }, { accou
   const deleting: Table = { ...table, globals: [], locals: [], work };
   account.tables.set(name, deleting);
   region.deleteTable(name);
-  return { TableDescription: describeTable(deleting, now) };
+  return { TableDescription: describeTable(deleting, { account, region }) };
 };
 
 /**

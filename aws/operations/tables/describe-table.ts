@@ -7,6 +7,6 @@ export const handleDescribeTable: Handler<"DescribeTable"> = ({ TableName }, con
   const now = context.region.now();
   const table = requireTable(context.account, TableName, now);
   return {
-    Table: describeTable(refreshCounts(context, refreshBackfillStatus(context, table)), now),
+    Table: describeTable(refreshCounts(context, refreshBackfillStatus(context, table)), context),
   };
 };

@@ -6,9 +6,15 @@
 
 import { ms, toMs } from "../../../sim/kernel/time.ts";
 import { decreasesToday } from "../../../sim/systems/dynamodb/control-plane/decreases.ts";
+import { inCallerRegion } from "../account.ts";
+import type { Context } from "../context.ts";
+import { describeEncryption } from "./encryption.ts";
+import { getWarmThroughput } from "./throughput-settings.ts";
 import type { Billing, GlobalIndex, Table, Throughput } from "./table.ts";
 
-export function describeTable(table: Table, now: number): object {
+export function describeTable(stored: Table, { account, region }: Context): object {
+  const now = region.now();
+  const table = { ...stored, arn: inCallerRegion(account, stored.arn) };
   const { billing, stream, locals, globals, counted } = table;
   return {
     AttributeDefinitions: table.definitions,
@@ -41,12 +47,16 @@ export function describeTable(table: Table, now: number): object {
             ? { StreamSpecification: { StreamEnabled: true, StreamViewType: stream.view } }
             : {}),
           LatestStreamLabel: stream.label,
-          LatestStreamArn: stream.arn,
+          LatestStreamArn: inCallerRegion(account, stream.arn),
         }),
-    ...(table.isOwnKey ? { SSEDescription: { Status: "ENABLED", SSEType: "KMS" } } : {}),
+    ...describeEncryption(table, account),
     ...(table.class === "STANDARD" ? {} : { TableClassSummary: { TableClass: table.class } }),
     DeletionProtectionEnabled: table.isProtected,
     ...(table.onDemand === undefined ? {} : { OnDemandThroughput: table.onDemand }),
+    WarmThroughput: {
+      ...getWarmThroughput(billing.mode, billing.throughput, table.warm),
+      Status: table.work?.status ?? "ACTIVE",
+    },
   };
 }
 
@@ -65,6 +75,10 @@ function describeIndex(table: Table, { work, ...index }: GlobalIndex): object {
     ...(index.OnDemandThroughput === undefined
       ? {}
       : { OnDemandThroughput: index.OnDemandThroughput }),
+    WarmThroughput: {
+      ...getWarmThroughput(table.billing.mode, index.ProvisionedThroughput, index.WarmThroughput),
+      Status: work?.status ?? "ACTIVE",
+    },
   };
 }
 

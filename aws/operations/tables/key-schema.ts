@@ -13,6 +13,7 @@ interface Indexes {
 
 const maxLsis = 5;
 const maxGsis = 20;
+const maxProjectedAttributes = 100;
 /** The maximum number of attributes in a GSI's partition key, and in its sort key. */
 const maxKeyAttributes = 4;
 
@@ -22,9 +23,18 @@ export function checkKeys(keys: KeySchema, definitions: Definitions, indexes: In
     throw invalid("Invalid KeySchema: Some index key attribute have no definition");
   }
   checkSchema(keys, definitions);
+  checkDistinctDefinitions(definitions);
   const names = new Set<string>();
   if (locals !== undefined) checkLsis(locals, keys, definitions, names);
   if (globals !== undefined) checkGsis(globals, definitions, names);
+  const projected = [...(locals ?? []), ...(globals ?? [])].flatMap(
+    ({ Projection }) => Projection.NonKeyAttributes ?? [],
+  );
+  if (projected.length > maxProjectedAttributes) {
+    throw invalidValue(
+      `Number of projected attributes in all indexes exceeds limit of ${maxProjectedAttributes}, number of projected attributes: ${projected.length}`,
+    );
+  }
   const used = new Set(
     [keys, ...[...(locals ?? []), ...(globals ?? [])].map(({ KeySchema }) => KeySchema)].flatMap(
       listAttributeNames,
@@ -37,6 +47,20 @@ export function checkKeys(keys: KeySchema, definitions: Definitions, indexes: In
       ? "Number of attributes in KeySchema does not exactly match number of attributes defined in AttributeDefinitions"
       : `Some AttributeDefinitions are not used. AttributeDefinitions: [${listAttributeNames(definitions).join(", ")}], keys used: [${[...used].join(", ")}]`,
   );
+}
+
+export function checkDistinctDefinitions(definitions: Definitions): void {
+  const names = listAttributeNames(definitions);
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate !== undefined) throw invalidValue(`Duplicate AttributeName: ${duplicate}`);
+}
+
+/** Drops the definitions of attributes that no key uses any longer. */
+export function dropUnusedDefinitions(table: Table): Table {
+  const { definitions, keys, locals, globals } = table;
+  const schemas = [keys, ...[...locals, ...globals].map(({ KeySchema }) => KeySchema)];
+  const used = new Set(schemas.flatMap(listAttributeNames));
+  return { ...table, definitions: definitions.filter(({ AttributeName }) => used.has(AttributeName)) };
 }
 
 function checkLsis(

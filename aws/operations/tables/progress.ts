@@ -3,6 +3,7 @@
  */
 
 import type { Context } from "../context.ts";
+import { findTableAt } from "./status.ts";
 import type { Table } from "./table.ts";
 
 /**
@@ -36,4 +37,31 @@ export function refreshCounts({ account, region }: Context, table: Table): Table
   const updated: Table = { ...table, counted };
   account.tables.set(name, updated);
   return updated;
+}
+
+/**
+ * Without control plane delays, waits until a change is in effect in the Region, so that the next
+ * request can rely on it. Returns the table's state afterward.
+ */
+export async function completeIfImmediate(context: Context, table: Table): Promise<Table> {
+  const { account, region } = context;
+  if (account.delays.update > 0) return table;
+  const { name, globals } = table;
+  const isFilled = ({ IndexName, work }: Table["globals"][number]): boolean =>
+    work?.fills !== true || region.isFilled(name, IndexName);
+  await waitUntil(context, () => region.isReady(name) && globals.every(isFilled), 60_000);
+  const current = findTableAt(account, name, region.now());
+  return current === undefined ? table : refreshBackfillStatus(context, current);
+}
+
+/** Gives up after `maxMs`, because a fault can block progress for any length of time. */
+export async function waitUntil(
+  { region }: Context,
+  condition: () => boolean,
+  maxMs: number,
+): Promise<void> {
+  const start = region.now();
+  while (!condition() && region.now() - start < maxMs) {
+    await region.wait(2 + (region.now() - start) / 4);
+  }
 }

@@ -1,7 +1,6 @@
-/** Operations that return fixed information about the account, its endpoints and its backups. */
+/** Operations that return fixed information about the account and its endpoints. */
 
 import type { Handler } from "../context.ts";
-import { requireTable } from "./status.ts";
 
 /** The default account and table quotas in units per second (Developer Guide, ServiceQuotas). */
 export const describeLimits: Handler<"DescribeLimits"> = () => ({
@@ -11,21 +10,7 @@ export const describeLimits: Handler<"DescribeLimits"> = () => ({
   TableMaxWriteCapacityUnits: 40_000,
 });
 
-/** Endpoint discovery returns the Region's standard endpoint. */
+/** A client that follows the response must stay with the simulator, so it never names AWS. */
 export const describeEndpoints: Handler<"DescribeEndpoints"> = (_, { account }) => ({
-  Endpoints: [{ Address: `dynamodb.${account.region}.amazonaws.com`, CachePeriodInMinutes: 1440 }],
+  Endpoints: [{ Address: account.endpoint ?? "localhost", CachePeriodInMinutes: 1440 }],
 });
-
-/** Backups are not simulated. */
-export const describeContinuousBackups: Handler<"DescribeContinuousBackups"> = (
-  { TableName },
-  { account, region },
-) => {
-  requireTable(account, TableName, region.now());
-  return {
-    ContinuousBackupsDescription: {
-      ContinuousBackupsStatus: "ENABLED",
-      PointInTimeRecoveryDescription: { PointInTimeRecoveryStatus: "DISABLED" },
-    },
-  };
-};

@@ -5,6 +5,7 @@
 
 import type { Account } from "../account.ts";
 import { notFound } from "../api-error.ts";
+import { dropUnusedDefinitions } from "./key-schema.ts";
 import type { PendingOperation, Table } from "./table.ts";
 
 /** Returns undefined if the table does not exist or its deletion has completed. */
@@ -18,7 +19,7 @@ export function findTableAt({ tables }: Account, name: string, now: number): Tab
     return undefined;
   }
   const { work, ...rest } = table;
-  const settled: Table = {
+  const settled = dropUnusedDefinitions({
     ...rest,
     ...(work === undefined || isDone(work, now) ? {} : { work }),
     globals: table.globals.flatMap((index) => {
@@ -26,7 +27,7 @@ export function findTableAt({ tables }: Account, name: string, now: number): Tab
       const { work: done, ...activeIndex } = index;
       return done?.status === "DELETING" ? [] : [activeIndex];
     }),
-  };
+  });
   tables.set(name, settled);
   return settled;
 }

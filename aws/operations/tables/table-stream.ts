@@ -2,7 +2,7 @@
 
 import { invalid, invalidValue } from "../api-error.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
-import type { TableStream } from "./table.ts";
+import type { Table, TableStream } from "./table.ts";
 
 type Specification = NonNullable<ApiRequest<"CreateTable">["StreamSpecification"]>;
 
@@ -23,6 +23,16 @@ export function createTableStream(
     stream: { view: StreamViewType, label, arn: `${tableArn}/stream/${label}`, isOn: true },
   };
 }
+
+/** A disabled stream stays readable for 24 hours (Developer Guide, DynamoDB Streams). */
+const retentionMs = 86_400_000;
+
+export const listTableStreams = ({ stream, earlierStreams = [] }: Table, now: number): readonly TableStream[] =>
+  [...earlierStreams, ...(stream === undefined ? [] : [stream])].filter(
+    ({ disabledAt = now }) => now - disabledAt < retentionMs,
+  );
+
+export const getStreamCreationTime = ({ label }: TableStream): number => Date.parse(`${label}Z`);
 
 /**
  * Formats a time as ISO 8601 in UTC without a zone suffix, which is the format of stream labels.

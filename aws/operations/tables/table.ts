@@ -12,6 +12,8 @@ type CreateTableRequest = ApiRequest<"CreateTable">;
 export type KeySchema = CreateTableRequest["KeySchema"];
 export type AttributeType = CreateTableRequest["AttributeDefinitions"][number]["AttributeType"];
 export type Throughput = NonNullable<CreateTableRequest["ProvisionedThroughput"]>;
+export type WarmThroughput = NonNullable<CreateTableRequest["WarmThroughput"]>;
+export type OnDemandLimits = NonNullable<CreateTableRequest["OnDemandThroughput"]>;
 export type LocalIndex = NonNullable<CreateTableRequest["LocalSecondaryIndexes"]>[number];
 export type GlobalIndexDefinition = NonNullable<
   CreateTableRequest["GlobalSecondaryIndexes"]
@@ -44,7 +46,10 @@ export interface Table {
   readonly locals: readonly LocalIndex[];
   /** The GSIs. */
   readonly globals: readonly GlobalIndex[];
+  /** The latest stream. */
   readonly stream?: TableStream;
+  /** The disabled streams that preceded it. */
+  readonly earlierStreams?: readonly TableStream[];
   /** The TTL setting. `since` is the time at which it was last changed. */
   readonly expiry?: { readonly attribute: string; readonly isOn: boolean; readonly since: number };
   readonly tags: Readonly<Record<string, string>>;
@@ -53,6 +58,12 @@ export interface Table {
   readonly class: string;
   /** Whether the table is encrypted with a KMS key instead of the default AWS owned key. */
   readonly isOwnKey: boolean;
+  /** The KMS key as it was specified. Absent for the AWS managed key. */
+  readonly kmsKey?: string | undefined;
+  /** Absent if point-in-time recovery is disabled. `since` is the time at which it was enabled. */
+  readonly recovery?: { readonly since: number; readonly days: number };
+  /** The warm throughput that was requested, or reached through an earlier capacity setting. */
+  readonly warm?: WarmThroughput | undefined;
   readonly onDemand?: CreateTableRequest["OnDemandThroughput"];
   /** The operation in progress. Absent if the table is active. */
   readonly work?: PendingOperation;
@@ -84,4 +95,5 @@ export interface TableStream {
   readonly label: string;
   readonly arn: string;
   readonly isOn: boolean;
+  readonly disabledAt?: number;
 }

@@ -56,7 +56,7 @@ function findTableByArn(
     throw invalid(`Invalid TableArn: Invalid ResourceArn provided as input ${arn}`);
   }
   const table = findTableAt(account, name, region.now());
-  if (table?.arn === arn) return table;
+  if (table !== undefined && owner === account.id) return table;
   if (owner === account.id && operation !== "ListTagsOfResource") {
     throw notFound(`Requested resource not found: ResourcArn: ${arn} not found`);
   }

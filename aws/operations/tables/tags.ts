@@ -9,7 +9,10 @@ interface Tag {
   readonly Value: string;
 }
 
-const maxTags = 50;
+export const maxTags = 50;
+
+/** Letters, digits, white space and _ . : / = + - @ (Developer Guide, tagging restrictions). */
+const tagPattern = /^[\p{L}\p{N}\p{Z}\s_.:/=+\-@]*$/u;
 
 export function checkTags(tags: readonly Tag[]): void {
   const keys = new Set<string>();
@@ -18,6 +21,8 @@ export function checkTags(tags: readonly Tag[]): void {
       throw invalid(`Tag key must have 1 to 128 characters: ${key.slice(0, 128)}`);
     }
     if (value.length > 256) throw invalid("Tag value must have at most 256 characters");
+    if (!tagPattern.test(key)) throw invalid(`The Tag Key provided is invalid, Key: ${key}`);
+    if (!tagPattern.test(value)) throw invalid(`The Tag Value provided is invalid, Value: ${value}`);
     if (key.toLowerCase().startsWith("aws:")) {
       throw invalid("System tags cannot be added/updated by requester");
     }

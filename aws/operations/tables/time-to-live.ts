@@ -19,6 +19,9 @@ export const updateTimeToLive: Handler<"UpdateTimeToLive"> = (request, { account
       `TimeToLive is active on a different AttributeName: current AttributeName is ${current?.attribute}`,
     );
   }
+  if (current !== undefined && now - current.since < account.delays.ttlChange) {
+    throw invalid("Time to live has been modified multiple times within a fixed interval");
+  }
   const changed: Table = { ...table, expiry: { attribute, isOn, since: now } };
   account.tables.set(table.name, changed);
   region.changeTable(toTableSpec(changed));

@@ -5,36 +5,42 @@ import { applyBillingUpdate } from "./change-billing.ts";
 import { applyIndexUpdates } from "./change-indexes.ts";
 import { checkIdle } from "./delete-table.ts";
 import { describeTable } from "./describe.ts";
-import { refreshBackfillStatus } from "./progress.ts";
+import { completeIfImmediate, refreshBackfillStatus } from "./progress.ts";
 import { toTableSpec } from "./spec.ts";
 import { requireTable } from "./status.ts";
 import type { Table } from "./table.ts";
-import { createTableStream } from "./table-stream.ts";
+import { createTableStream, listTableStreams } from "./table-stream.ts";
+import { parseEncryption } from "./encryption.ts";
+import { checkOnDemandLimits, raiseWarmThroughput, retainWarmThroughput } from "./throughput-settings.ts";
+import { rejectUnsupportedParameters } from "./unsupported-parameters.ts";
 
 type Request = ApiRequest<"UpdateTable">;
 
-export const updateTable: Handler<"UpdateTable"> = (request, context) => {
+export const updateTable: Handler<"UpdateTable"> = async (request, context) => {
   const { account, region } = context;
+  rejectUnsupportedParameters(request);
   checkRequest(request);
   const now = region.now();
   const table = refreshBackfillStatus(context, requireTable(account, request.TableName, now));
   checkIdle(table);
   const { delays } = account;
   const work = { status: "UPDATING", until: now + delays.update } as const;
-  const withBilling = applyBillingUpdate(table, request, now);
+  const withBilling = applyBillingUpdate(retainWarmThroughput(table), request, now);
+  checkOnDemandLimits(withBilling.billing.mode, request.OnDemandThroughput);
   const withIndexes = applyIndexUpdates(withBilling, request, { now, delays });
   const changed: Table = {
     ...withIndexes,
     ...applyStreamUpdate(table, request, now),
     isProtected: request.DeletionProtectionEnabled ?? table.isProtected,
     class: request.TableClass ?? table.class,
-    isOwnKey: request.SSESpecification?.Enabled ?? table.isOwnKey,
-    ...(request.OnDemandThroughput === undefined ? {} : { onDemand: request.OnDemandThroughput }),
+    ...(request.SSESpecification && parseEncryption(request.SSESpecification)),
+    warm: raiseWarmThroughput(withBilling.warm, request.WarmThroughput),
+    ...(request.OnDemandThroughput === undefined ? {} : { onDemand: { ...table.onDemand, ...request.OnDemandThroughput } }),
     work,
   };
   account.tables.set(table.name, changed);
   region.changeTable(toTableSpec(changed));
-  return { TableDescription: describeTable(changed, now) };
+  return { TableDescription: describeTable(await completeIfImmediate(context, changed), context) };
 };
 
 function checkRequest({ TableName, AttributeDefinitions, ...changes }: Request): void {
@@ -51,13 +57,14 @@ function applyStreamUpdate(
   table: Table,
   { StreamSpecification: specification }: Request,
   now: number,
-): Pick<Table, "stream"> {
+): Pick<Table, "stream" | "earlierStreams"> {
   if (specification === undefined) return {};
   const { stream } = table;
   if (specification.StreamEnabled) {
-    if (stream?.isOn !== true) return createTableStream(table.arn, specification, now);
-    throw invalid(`Table already has an enabled stream: TableName: ${table.name}`);
+    if (stream?.isOn) throw invalid(`Table already has an enabled stream: TableName: ${table.name}`);
+    const earlierStreams = listTableStreams(table, now);
+    return { ...createTableStream(table.arn, specification, now), earlierStreams };
   }
-  if (stream?.isOn === true) return { stream: { ...stream, isOn: false } };
+  if (stream?.isOn === true) return { stream: { ...stream, isOn: false, disabledAt: now } };
   throw invalidValue("Table does not have a stream to disable");
 }

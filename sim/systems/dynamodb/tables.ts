@@ -175,6 +175,11 @@ export interface IndexSpec {
 /** The stream view type: what each record contains (developer guide, Streams). */
 export interface StreamSpec {
   readonly view: "keys-only" | "new-image" | "old-image" | "new-and-old-images";
+  /**
+   * Distinguishes the successive streams of a table that the API manages. Such a stream has a shard
+   * for each partition even before the first write.
+   */
+  readonly label?: string;
 }
 
 /** Returns true if the index has projection ALL. */

@@ -59,8 +59,9 @@ export const replica: Role<ReplicaState, DynamoMessage, DiskRecord, ReplicaSetup
   start(self, setup, disk, at, effects) {
     const state = startReplica(self, setup, disk, at, effects);
     // Preloaded items expire even if no request ever reaches their partition.
-    if (state.role === "leader" && state.committed > 0 && setup.derived?.table.expiry !== undefined)
-      runHousekeeping(state, at, effects);
+    const { expiry, stream } = setup.derived?.table ?? {};
+    const hasWork = (state.committed > 0 && expiry !== undefined) || stream?.label !== undefined;
+    if (state.role === "leader" && hasWork) runHousekeeping(state, at, effects);
     return state;
   },
 

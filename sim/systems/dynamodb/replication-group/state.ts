@@ -147,4 +147,6 @@ export interface PublisherState {
   kept: Lsn;
   /** True while a batch is in flight. */
   waiting: boolean;
+  /** Set once the server has acknowledged a batch of a labeled stream. */
+  hasShard?: true;
 }

@@ -52,6 +52,8 @@ export interface StreamAppend {
   readonly rolls?: true;
   /** The position after which the stream starts, if it was enabled on an existing table. */
   readonly since?: Lsn;
+  /** See `StreamSpec`. */
+  readonly label?: string;
 }
 
 /** Stream server to leader: the partition's shards are durable up to this position. */
@@ -88,6 +90,10 @@ export interface ShardInfo {
    * server.
    */
   readonly to?: Lsn;
+  /** The position of the last record so far. Reported only for numbered calls. */
+  readonly last?: Lsn;
+  /** See `StreamSpec`. */
+  readonly label?: string;
 }
 
 export interface Shards extends NumberedCall {

@@ -18,16 +18,17 @@ export const createPartitionShards = ({
   partition,
   after,
   since,
+  label,
 }: StreamAppend): PartitionShards => ({
   table,
   partition,
   upTo: after,
   kept: after,
   shown: after,
-  shards: [openShard(partition, after, after === since)],
+  shards: [openShard(partition, after, label, after === since)],
 });
 
-const openShard = (partition: string, from: Lsn, isFirst = false): Shard => ({
+const openShard = (partition: string, from: Lsn, label?: string, isFirst = false): Shard => ({
   id: formatShardId(partition, from),
   from,
   to: undefined,
@@ -36,6 +37,7 @@ const openShard = (partition: string, from: Lsn, isFirst = false): Shard => ({
   came: [],
   trimmed: from,
   ...(isFirst ? { isFirst } : {}),
+  ...(label === undefined ? {} : { label }),
 });
 
 /**
@@ -44,11 +46,11 @@ const openShard = (partition: string, from: Lsn, isFirst = false): Shard => ({
  */
 export function appendStreamBatch(
   partitionShards: PartitionShards,
-  { upTo, records, splits, rolls, since }: StreamAppend,
+  { upTo, records, splits, rolls, since, label }: StreamAppend,
   at: LocalTime,
   acceptsDuplicates = false,
 ): void {
-  if (since !== undefined && since > partitionShards.upTo) restartStream(partitionShards, since);
+  if (since !== undefined && since > partitionShards.upTo) restartStream(partitionShards, since, label);
   if (rolls === true)
     closeShard(partitionShards, partitionShards.upTo, [partitionShards.partition]);
   const storedUpTo = acceptsDuplicates ? (0 as Lsn) : partitionShards.upTo;
@@ -118,15 +120,16 @@ function closeShard(
     id: formatShardId(successor, end),
     partition: successor,
     parent,
+    ...(open.label === undefined ? {} : { label: open.label }),
   }));
-  shards.push(openShard(partition, end));
+  shards.push(openShard(partition, end, open.label));
 }
 
 /** Starts a shard with no parent, after the stream was disabled and enabled again. */
-function restartStream(partitionShards: PartitionShards, since: Lsn): void {
+function restartStream(partitionShards: PartitionShards, since: Lsn, label?: string): void {
   const open = partitionShards.shards[partitionShards.shards.length - 1]!;
   open.to = partitionShards.upTo;
-  partitionShards.shards.push(openShard(partitionShards.partition, since, true));
+  partitionShards.shards.push(openShard(partitionShards.partition, since, label, true));
   partitionShards.upTo = since;
 }
 
@@ -157,9 +160,13 @@ export function listPartitionShards(
   withEnds = false,
 ): ShardInfo[] {
   const shardsById = new Map<string, ShardInfo>();
-  for (const { id, next, to, isFirst } of shards) {
+  for (const { id, next, to, isFirst, label, records, trimmed } of shards) {
     if (!shardsById.has(id)) shardsById.set(id, { id, partition, ...(isFirst && { isFirst }) });
     if (withEnds && to !== undefined) shardsById.set(id, { ...shardsById.get(id)!, to });
+    if (withEnds && label !== undefined) {
+      const last = records.at(-1)?.sequence ?? trimmed;
+      shardsById.set(id, { ...shardsById.get(id)!, label, last });
+    }
     for (const info of next) shardsById.set(info.id, info);
   }
   return [...shardsById.values()];

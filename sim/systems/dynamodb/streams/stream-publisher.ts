@@ -46,7 +46,10 @@ function buildNextBatch(state: ReplicaState, after: Lsn): StreamAppend | undefin
   const { derived, partition = "", config } = state.setup;
   const end = buggy(state, "stream-shows-uncommitted") ? state.log.last : state.committed;
   const upTo = Math.min(end, after + config.streamBatch) as Lsn;
-  if (upTo <= after) return undefined;
+  const label = derived?.table.stream?.label;
+  // An empty batch creates the shard.
+  const createsShard = label !== undefined && upTo === after && !state.publishing?.hasShard;
+  if (upTo <= after && !createsShard) return undefined;
   const view = derived?.table.stream?.view ?? "keys-only";
   const records: StreamRecord[] = [];
   const splits: ShardSplit[] = [];
@@ -59,7 +62,7 @@ function buildNextBatch(state: ReplicaState, after: Lsn): StreamAppend | undefin
     if (change !== undefined) records.push(change);
   }
   const table = derived?.table.name ?? "";
-  const append = { kind: "stream-append", table, partition, after, upTo, records, splits } as const;
+  const append = { kind: "stream-append", table, partition, after, upTo, records, splits, ...(label === undefined ? {} : { label }) } as const;
   // The log records where the stream starts if it was enabled after the table was created.
   const since = state.followed?.get(streamSince);
   return since === undefined ? append : { ...append, since };
@@ -75,6 +78,7 @@ export function onStreamAcknowledged(
   if (publishing === undefined || state.role !== "leader" || upTo < publishing.kept) return;
   publishing.kept = upTo;
   publishing.waiting = false;
+  if (state.setup.derived?.table.stream?.label !== undefined) publishing.hasShard = true;
   effects.cancelTimer("stream");
   recordConsumerProgress(state, streamName, upTo, at, effects);
   publishToStream(state, at, effects);

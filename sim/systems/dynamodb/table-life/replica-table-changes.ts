@@ -45,9 +45,12 @@ export function applyTable(
   effects: ReplicaEffects,
 ): void {
   const previousConsumers = state.setup.derived?.followers ?? [];
+  const previousLabel = state.setup.derived?.table.stream?.label;
   adoptTable(state, command);
+  // A leader that missed the change that disabled a stream sees only the next stream's label.
+  const isNewStream = state.setup.derived?.table.stream?.label !== previousLabel;
   for (const name of state.setup.derived?.followers ?? []) {
-    if (previousConsumers.includes(name)) continue;
+    if (previousConsumers.includes(name) && !(name === streamName && isNewStream)) continue;
     state.followed ??= new Map();
     state.followed.set(name, lsn);
     if (name === streamName) state.followed.set(streamSince, lsn);

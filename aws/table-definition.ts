@@ -104,8 +104,15 @@ function resolveSettings(shape: JsonObject): JsonObject {
   const { SSEEnabled, Enabled = SSEEnabled, KMSMasterKeyId } = asObject(shape.SSESpecification);
   const recovery = asObject(resolve(shape.PointInTimeRecoverySpecification));
   return {
-    Tags: omitEmpty(asObjectArray(shape.Tags).filter(isResolved).map(({ Key, Value = "" }) => ({ Key, Value: String(Value) }))),
-    SSESpecification: shape.SSESpecification && { Enabled: resolve(Enabled), KMSMasterKeyId: resolve(KMSMasterKeyId) },
+    Tags: omitEmpty(
+      asObjectArray(shape.Tags)
+        .filter(isResolved)
+        .map(({ Key, Value = "" }) => ({ Key, Value: String(Value) })),
+    ),
+    SSESpecification: shape.SSESpecification && {
+      Enabled: resolve(Enabled),
+      KMSMasterKeyId: resolve(KMSMasterKeyId),
+    },
     PointInTimeRecoverySpecification:
       recovery.PointInTimeRecoveryEnabled === undefined
         ? undefined

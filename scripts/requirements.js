@@ -19,6 +19,12 @@ export const findChromium = () => findPrograms("chromium", "chromium-browser", "
 export const findPythonWithBoto3 = () =>
   findPrograms("python3").find((python) => spawnSync(python, ["-c", "import boto3"]).status === 0);
 
+/** Returns the plugin directory with the AWS provider that conda-forge installs beside Terraform. */
+export const findTerraformPlugins = () =>
+  findPrograms("terraform")
+    .map((terraform) => resolve(terraform, "../../plugins"))
+    .find((folder) => existsSync(join(folder, "registry.terraform.io/hashicorp/aws")));
+
 /** Third-party histories with known verdicts. They are not part of this repository. */
 export const checkerData = process.env.CHECKER_DATA
   ? pathToFileURL(`${resolve(process.env.CHECKER_DATA)}/`)
@@ -34,6 +40,7 @@ const programs = {
   ),
   boto3: findPythonWithBoto3,
   chromium: findChromium,
+  terraform: () => findTerraformPlugins() && findPrograms("terraform")[0],
 };
 
 export const programNames = Object.keys(programs);

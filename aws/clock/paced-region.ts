@@ -13,7 +13,12 @@ import type { Region } from "../region.ts";
 import { nextLoopTurn, nextTick, realNow, realSetTimeout } from "./real.ts";
 
 export interface PacedRegion {
-  call(operation: string, input: unknown): Promise<ApiResponse>;
+  /** @param caller replaces the account's Region and endpoint for this call */
+  call(
+    operation: string,
+    input: unknown,
+    caller?: Partial<Pick<Account, "region" | "endpoint">>,
+  ): Promise<ApiResponse>;
   /** Advances the simulated clock immediately. */
   skip(milliseconds: number): Promise<void>;
   /**
@@ -92,7 +97,8 @@ export function paceRegion(
     keepUp: () => {
       if (pendingCalls === 0) keepUp();
     },
-    call: (operation, input) => trackCall(() => call(operation, input, front, account)),
+    call: (operation, input, caller) =>
+      trackCall(() => call(operation, input, front, { ...account, ...caller })),
     async skip(milliseconds) {
       await trackCall(() => front.wait(milliseconds));
       if (!asDue) offset += milliseconds;

@@ -116,8 +116,11 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
   });
 
   return {
-    call(operation, input) {
-      const response = paced.call(operation, input);
+    call(operation, input, details) {
+      const response = paced.call(operation, input, {
+        region: details?.region ?? account.region,
+        endpoint: details?.host,
+      });
       return store?.afterSave(response) ?? response;
     },
     pick: paced.front.pick,

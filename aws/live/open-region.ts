@@ -130,7 +130,11 @@ export function openRegion(
 ): OpenRegion {
   const { seed, system, began, processes: names, faults = [], timeout = seconds(5) } = options;
   const { calm = false, record = false } = options;
-  const fleetSystem = fleet({ ...programFleetOptions, ...system, tables: system.tables.map((spec) => toInternalSpec(spec, began / 1000)) });
+  const fleetSystem = fleet({
+    ...programFleetOptions,
+    ...system,
+    tables: system.tables.map((spec) => toInternalSpec(spec, began / 1000)),
+  });
   const deployment = fleetSystem.deploy({
     zones: zones.map((name) => ({ name, machines: 1 })),
     clients: names.length,

@@ -13,7 +13,7 @@ export interface Account {
    */
   readonly region: string;
   /** The host and port to which the request was sent, for `DescribeEndpoints`. */
-  readonly endpoint?: string;
+  readonly endpoint?: string | undefined;
   readonly tables: Map<string, Table>;
   readonly delays: ControlPlaneDelays;
 }

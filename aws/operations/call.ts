@@ -29,11 +29,11 @@ import { getRecords } from "./streams/get-records.ts";
 import { getShardIterator } from "./streams/get-shard-iterator.ts";
 import { listStreams } from "./streams/list-streams.ts";
 import { isTableArn, resolveTableName } from "./table-arn.ts";
+import { describeContinuousBackups, updateContinuousBackups } from "./tables/continuous-backups.ts";
 import { createTable } from "./tables/create-table.ts";
 import { deleteTable } from "./tables/delete-table.ts";
 import { handleDescribeTable } from "./tables/describe-table.ts";
 import { listTables } from "./tables/list-tables.ts";
-import { describeContinuousBackups, updateContinuousBackups } from "./tables/continuous-backups.ts";
 import { describeEndpoints, describeLimits } from "./tables/quotas.ts";
 import { listTagsOfResource, tagResource, untagResource } from "./tables/tag-resource.ts";
 import { describeTimeToLive, updateTimeToLive } from "./tables/time-to-live.ts";
@@ -109,7 +109,11 @@ const toErrorResponse = ({ status, body }: ApiError): ApiResponse => ({ status, 
 
 function dispatch(operation: string, input: unknown, context: Context): object | Promise<object> {
   const handler = Object.hasOwn(handlers, operation) ? handlers[operation as Operation] : undefined;
-  if (handler === undefined) throw new ApiError("UnknownOperationException", `Quorate does not support the operation "${operation}"`);
+  if (handler === undefined)
+    throw new ApiError(
+      "UnknownOperationException",
+      `Quorate does not support the operation "${operation}"`,
+    );
   const shape = requests[operation as Operation];
   const request = readRequest(shape, input);
   const run = (resolved: typeof request): object => {

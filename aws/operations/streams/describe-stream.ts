@@ -43,7 +43,9 @@ function describeShard({ id, parent, to }: ShardInfo) {
     ...(parent === undefined ? {} : { ParentShardId: formatShardId(parent) }),
     SequenceNumberRange: {
       StartingSequenceNumber: formatSequenceNumber(id, first),
-      ...(to === undefined ? {} : { EndingSequenceNumber: formatSequenceNumber(id, Math.max(first, to)) }),
+      ...(to === undefined
+        ? {}
+        : { EndingSequenceNumber: formatSequenceNumber(id, Math.max(first, to)) }),
     },
   };
 }

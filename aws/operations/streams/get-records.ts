@@ -23,7 +23,8 @@ export const getRecords: Handler<"GetRecords"> = async (request, context) => {
     throw new ApiError("InternalServerError", "Internal server error");
   }
   const { records, came: arrivalTimes } = response;
-  const next = response.next && !(await isAtEnd(source, response.next, context)) ? response.next : undefined;
+  const next =
+    response.next && !(await isAtEnd(source, response.next, context)) ? response.next : undefined;
   return {
     Records: records.map((record, index) => ({
       eventID: keyHash(`${source.stream.label}/${iterator.shard}/${record.sequence}`),
@@ -44,7 +45,11 @@ export const getRecords: Handler<"GetRecords"> = async (request, context) => {
 };
 
 /** A stream server does not learn that a stream was disabled, so its last shards end here. */
-async function isAtEnd(source: TableWithStream, { shard, after }: ShardIterator, context: Context): Promise<boolean> {
+async function isAtEnd(
+  source: TableWithStream,
+  { shard, after }: ShardIterator,
+  context: Context,
+): Promise<boolean> {
   if (source.stream.isOn) return false;
   const { to } = (await listShards(source, context)).find(({ id }) => id === shard) ?? {};
   return to !== undefined && after >= to;

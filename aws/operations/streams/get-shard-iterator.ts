@@ -3,7 +3,13 @@ import { ApiError, invalid, notFound } from "../api-error.ts";
 import type { Handler } from "../context.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
 import { encodeIterator } from "./iterator-text.ts";
-import { formatSequenceNumber, formatShardId, getShardStart, listShards, parseSequenceNumber } from "./shards.ts";
+import {
+  formatSequenceNumber,
+  formatShardId,
+  getShardStart,
+  listShards,
+  parseSequenceNumber,
+} from "./shards.ts";
 import { findStreamTable } from "./stream-table.ts";
 
 export const getShardIterator: Handler<"GetShardIterator"> = async (request, context) => {

@@ -1,8 +1,8 @@
 import { inKeyOrder } from "../../../sim/parts/key-range.ts";
 import { inCallerRegion } from "../account.ts";
-import { listTableStreams } from "../tables/table-stream.ts";
 import type { Handler } from "../context.ts";
 import { findTableAt } from "../tables/status.ts";
+import { listTableStreams } from "../tables/table-stream.ts";
 
 const maxStreamsPerPage = 100;
 

@@ -21,14 +21,18 @@ export async function listShards(
   // The shards of an initial table appear during the first milliseconds of the run.
   if (status === "ENABLED") await waitUntil(context, () => region.isReady(table), 1_000);
   const response = await region.readStream({ kind: "list-shards", table });
-  if (response?.kind !== "shards") throw new ApiError("InternalServerError", "Internal server error");
+  if (response?.kind !== "shards")
+    throw new ApiError("InternalServerError", "Internal server error");
   // After a split, the parent's server reports the child's first shard too.
   const shards = new Map<string, ShardInfo>();
   for (const shard of response.shards) {
     const { label = source.stream.label } = shard;
     if (label === source.stream.label) shards.set(shard.id, { ...shards.get(shard.id), ...shard });
   }
-  const close = (shard: ShardInfo): ShardInfo => ({ to: shard.last ?? getShardStart(shard.id), ...shard });
+  const close = (shard: ShardInfo): ShardInfo => ({
+    to: shard.last ?? getShardStart(shard.id),
+    ...shard,
+  });
   return [...shards.values()]
     .map((shard) => (status === "DISABLED" ? close(shard) : shard))
     .sort((one, other) => inKeyOrder(formatShardId(one.id), formatShardId(other.id)));

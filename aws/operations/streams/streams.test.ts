@@ -22,7 +22,8 @@ test("a reader finds its shard and gets the images that the view type selects fo
       Records.map(({ eventName }) => eventName),
       ["INSERT", "MODIFY"],
     );
-    const { ApproximateCreationDateTime, SizeBytes, SequenceNumber, ...change } = Records[1]!.dynamodb as {
+    const { ApproximateCreationDateTime, SizeBytes, SequenceNumber, ...change } = Records[1]!
+      .dynamodb as {
       readonly ApproximateCreationDateTime: number;
       readonly SizeBytes: number;
       readonly SequenceNumber: string;

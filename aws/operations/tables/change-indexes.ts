@@ -3,9 +3,14 @@
 import type { ControlPlaneDelays } from "../account.ts";
 import { invalid, invalidValue, notFound } from "../api-error.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
-import { checkDistinctDefinitions, checkKeys, concurrentIndexChangeError, dropUnusedDefinitions } from "./key-schema.ts";
-import { checkOnDemandLimits, raiseWarmThroughput } from "./throughput-settings.ts";
+import {
+  checkDistinctDefinitions,
+  checkKeys,
+  concurrentIndexChangeError,
+  dropUnusedDefinitions,
+} from "./key-schema.ts";
 import type { GlobalIndex, Table } from "./table.ts";
+import { checkOnDemandLimits, raiseWarmThroughput } from "./throughput-settings.ts";
 
 type Request = ApiRequest<"UpdateTable">;
 type Update = NonNullable<Request["GlobalSecondaryIndexUpdates"]>[number];
@@ -101,7 +106,9 @@ function applyIndexUpdate(table: Table, update: Update, { now, delays }: UpdateT
   return withIndex({
     ...existing,
     ...(ProvisionedThroughput === undefined ? {} : { ProvisionedThroughput }),
-    ...(OnDemandThroughput === undefined ? {} : { OnDemandThroughput: { ...existing.OnDemandThroughput, ...OnDemandThroughput } }),
+    ...(OnDemandThroughput === undefined
+      ? {}
+      : { OnDemandThroughput: { ...existing.OnDemandThroughput, ...OnDemandThroughput } }),
     WarmThroughput: raiseWarmThroughput(existing.WarmThroughput, WarmThroughput),
     // An index that is being created or deleted keeps that status.
     work: existing.work ?? { status: "UPDATING", until: now + delays.update },

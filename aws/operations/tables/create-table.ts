@@ -2,14 +2,14 @@ import { inUse, invalid, invalidValue } from "../api-error.ts";
 import type { Context, Handler } from "../context.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
 import { describeTable, zeroThroughput } from "./describe.ts";
+import { parseEncryption } from "./encryption.ts";
 import { checkKeys } from "./key-schema.ts";
+import { completeIfImmediate } from "./progress.ts";
 import { toTableSpec } from "./spec.ts";
 import { findTableAt } from "./status.ts";
 import type { Billing, GlobalIndex, PendingOperation, Table, Throughput } from "./table.ts";
 import { createTableStream } from "./table-stream.ts";
 import { checkTags, maxTags, type Tags } from "./tags.ts";
-import { parseEncryption } from "./encryption.ts";
-import { completeIfImmediate } from "./progress.ts";
 import { checkOnDemandLimits } from "./throughput-settings.ts";
 import { rejectUnsupportedParameters } from "./unsupported-parameters.ts";
 
@@ -23,7 +23,8 @@ export const createTable: Handler<"CreateTable"> = async (request, context) => {
   checkIndexCapacity(request);
   const gsis = request.GlobalSecondaryIndexes;
   checkKeys(request.KeySchema, request.AttributeDefinitions, { locals: lsis, globals: gsis });
-  for (const each of [request, ...(gsis ?? [])]) checkOnDemandLimits(billing.mode, each.OnDemandThroughput);
+  for (const each of [request, ...(gsis ?? [])])
+    checkOnDemandLimits(billing.mode, each.OnDemandThroughput);
   const tags = parseTags(request);
   const now = region.now();
   if (findTableAt(account, name, now) !== undefined) throw inUse(`Table already exists: ${name}`);
@@ -102,7 +103,8 @@ function checkIndexCapacity({ BillingMode, GlobalSecondaryIndexes = [] }: Reques
 
 function parseTags({ Tags = [] }: Request): Tags {
   checkTags(Tags);
-  if (Tags.length > maxTags) throw invalidValue(`Number of Tags exceed the current limit of ${maxTags}`);
+  if (Tags.length > maxTags)
+    throw invalidValue(`Number of Tags exceed the current limit of ${maxTags}`);
   return Object.fromEntries(Tags.map(({ Key, Value }) => [Key, Value]));
 }
 

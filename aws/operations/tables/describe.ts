@@ -9,8 +9,8 @@ import { decreasesToday } from "../../../sim/systems/dynamodb/control-plane/decr
 import { inCallerRegion } from "../account.ts";
 import type { Context } from "../context.ts";
 import { describeEncryption } from "./encryption.ts";
-import { getWarmThroughput } from "./throughput-settings.ts";
 import type { Billing, GlobalIndex, Table, Throughput } from "./table.ts";
+import { getWarmThroughput } from "./throughput-settings.ts";
 
 export function describeTable(stored: Table, { account, region }: Context): object {
   const now = region.now();

@@ -60,7 +60,10 @@ export function dropUnusedDefinitions(table: Table): Table {
   const { definitions, keys, locals, globals } = table;
   const schemas = [keys, ...[...locals, ...globals].map(({ KeySchema }) => KeySchema)];
   const used = new Set(schemas.flatMap(listAttributeNames));
-  return { ...table, definitions: definitions.filter(({ AttributeName }) => used.has(AttributeName)) };
+  return {
+    ...table,
+    definitions: definitions.filter(({ AttributeName }) => used.has(AttributeName)),
+  };
 }
 
 function checkLsis(

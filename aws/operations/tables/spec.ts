@@ -21,13 +21,20 @@ export function toTableSpec(table: Table): TableSpec {
       ...activeGlobals.map(
         (index): IndexSpec => ({
           ...toIndexSpec(table, index),
-          capacity: toCapacity(table, index.ProvisionedThroughput, index.OnDemandThroughput, index.WarmThroughput),
+          capacity: toCapacity(
+            table,
+            index.ProvisionedThroughput,
+            index.OnDemandThroughput,
+            index.WarmThroughput,
+          ),
         }),
       ),
     ],
     // The Region always records both images, because keys are read from them.
     // `streams/get-records.ts` applies the table's view type.
-    ...(stream?.isOn === true ? { stream: { view: "new-and-old-images", label: stream.label } } : {}),
+    ...(stream?.isOn === true
+      ? { stream: { view: "new-and-old-images", label: stream.label } }
+      : {}),
     ...(expiry?.isOn === true ? { expiry: { attribute: expiry.attribute } } : {}),
   };
 }

@@ -27,7 +27,10 @@ export function createTableStream(
 /** A disabled stream stays readable for 24 hours (Developer Guide, DynamoDB Streams). */
 const retentionMs = 86_400_000;
 
-export const listTableStreams = ({ stream, earlierStreams = [] }: Table, now: number): readonly TableStream[] =>
+export const listTableStreams = (
+  { stream, earlierStreams = [] }: Table,
+  now: number,
+): readonly TableStream[] =>
   [...earlierStreams, ...(stream === undefined ? [] : [stream])].filter(
     ({ disabledAt = now }) => now - disabledAt < retentionMs,
   );

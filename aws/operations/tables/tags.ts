@@ -22,7 +22,8 @@ export function checkTags(tags: readonly Tag[]): void {
     }
     if (value.length > 256) throw invalid("Tag value must have at most 256 characters");
     if (!tagPattern.test(key)) throw invalid(`The Tag Key provided is invalid, Key: ${key}`);
-    if (!tagPattern.test(value)) throw invalid(`The Tag Value provided is invalid, Value: ${value}`);
+    if (!tagPattern.test(value))
+      throw invalid(`The Tag Value provided is invalid, Value: ${value}`);
     if (key.toLowerCase().startsWith("aws:")) {
       throw invalid("System tags cannot be added/updated by requester");
     }

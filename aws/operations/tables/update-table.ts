@@ -5,13 +5,17 @@ import { applyBillingUpdate } from "./change-billing.ts";
 import { applyIndexUpdates } from "./change-indexes.ts";
 import { checkIdle } from "./delete-table.ts";
 import { describeTable } from "./describe.ts";
+import { parseEncryption } from "./encryption.ts";
 import { completeIfImmediate, refreshBackfillStatus } from "./progress.ts";
 import { toTableSpec } from "./spec.ts";
 import { requireTable } from "./status.ts";
 import type { Table } from "./table.ts";
 import { createTableStream, listTableStreams } from "./table-stream.ts";
-import { parseEncryption } from "./encryption.ts";
-import { checkOnDemandLimits, raiseWarmThroughput, retainWarmThroughput } from "./throughput-settings.ts";
+import {
+  checkOnDemandLimits,
+  raiseWarmThroughput,
+  retainWarmThroughput,
+} from "./throughput-settings.ts";
 import { rejectUnsupportedParameters } from "./unsupported-parameters.ts";
 
 type Request = ApiRequest<"UpdateTable">;
@@ -35,7 +39,9 @@ export const updateTable: Handler<"UpdateTable"> = async (request, context) => {
     class: request.TableClass ?? table.class,
     ...(request.SSESpecification && parseEncryption(request.SSESpecification)),
     warm: raiseWarmThroughput(withBilling.warm, request.WarmThroughput),
-    ...(request.OnDemandThroughput === undefined ? {} : { onDemand: { ...table.onDemand, ...request.OnDemandThroughput } }),
+    ...(request.OnDemandThroughput === undefined
+      ? {}
+      : { onDemand: { ...table.onDemand, ...request.OnDemandThroughput } }),
     work,
   };
   account.tables.set(table.name, changed);
@@ -61,7 +67,8 @@ function applyStreamUpdate(
   if (specification === undefined) return {};
   const { stream } = table;
   if (specification.StreamEnabled) {
-    if (stream?.isOn) throw invalid(`Table already has an enabled stream: TableName: ${table.name}`);
+    if (stream?.isOn)
+      throw invalid(`Table already has an enabled stream: TableName: ${table.name}`);
     const earlierStreams = listTableStreams(table, now);
     return { ...createTableStream(table.arn, specification, now), earlierStreams };
   }

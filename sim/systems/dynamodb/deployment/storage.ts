@@ -130,7 +130,7 @@ function placeReplicas(
       address: member,
       machine: node,
       role: replica,
-      ...(!startsAtOnce && { lazy: true as const }),
+      ...(!startsAtOnce && spec?.stream?.label === undefined && { lazy: true as const }),
       setup: {
         members,
         config: options.config,

@@ -50,7 +50,8 @@ export function appendStreamBatch(
   at: LocalTime,
   acceptsDuplicates = false,
 ): void {
-  if (since !== undefined && since > partitionShards.upTo) restartStream(partitionShards, since, label);
+  if (since !== undefined && since > partitionShards.upTo)
+    restartStream(partitionShards, since, label);
   if (rolls === true)
     closeShard(partitionShards, partitionShards.upTo, [partitionShards.partition]);
   const storedUpTo = acceptsDuplicates ? (0 as Lsn) : partitionShards.upTo;

@@ -62,7 +62,16 @@ function buildNextBatch(state: ReplicaState, after: Lsn): StreamAppend | undefin
     if (change !== undefined) records.push(change);
   }
   const table = derived?.table.name ?? "";
-  const append = { kind: "stream-append", table, partition, after, upTo, records, splits, ...(label === undefined ? {} : { label }) } as const;
+  const append = {
+    kind: "stream-append",
+    table,
+    partition,
+    after,
+    upTo,
+    records,
+    splits,
+    ...(label === undefined ? {} : { label }),
+  } as const;
   // The log records where the stream starts if it was enabled after the table was created.
   const since = state.followed?.get(streamSince);
   return since === undefined ? append : { ...append, since };

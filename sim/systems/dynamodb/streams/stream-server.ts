@@ -124,12 +124,14 @@ function onAppend(
   effects: StreamServerEffects,
 ): void {
   const { partition, after, upTo, since = 0 } = append;
+  // The first batch is persisted even if it is empty, so that its shard survives a restart.
+  const isFirst = !state.shelves.has(partition);
   const partitionShards = getOrCreatePartitionShards(state, append);
   state.tellers.set(partition, from);
   const acceptsDuplicates = state.setup.config.bugs.includes("stream-takes-batches-twice");
   if (
     after > Math.max(partitionShards.upTo, since) ||
-    (upTo <= partitionShards.upTo && !acceptsDuplicates)
+    (upTo <= partitionShards.upTo && !acceptsDuplicates && !isFirst)
   ) {
     if (partitionShards.kept >= partitionShards.upTo) sendAck(state, partitionShards, effects);
     return;

@@ -1,4 +1,4 @@
-/** Says how many tests of a vitest report passed, and which did not; fails below the least that is expected. */
+/** Prints the failed tests of a Vitest report and the number that passed. Fails below the minimum. */
 import { readFileSync } from "node:fs";
 
 const [file, least, name, seconds] = process.argv.slice(2);

@@ -129,6 +129,32 @@ test("a backfill leaves out items with an empty or oversized index key", async (
   });
 });
 
+test("an LSI query returns only projected attributes, although its filter reads others", async (t) => {
+  await run(async (db) => {
+    const KeySchema = (AttributeName: string) => [
+      ...hashKey("id"),
+      { AttributeName, KeyType: "RANGE" as const },
+    ];
+    await db.createTable({
+      ...plain,
+      TableName: "sorted",
+      AttributeDefinitions: strings("id", "sk", "g"),
+      KeySchema: KeySchema("sk"),
+      LocalSecondaryIndexes: [{ ...index, KeySchema: KeySchema("g") }],
+    });
+    const projected = { ...Key, sk: text(1), g: text(1), m: text(1) };
+    await db.putItem({ TableName: "sorted", Item: { ...projected, note: text(1) } });
+    const { Items } = await db.query({
+      TableName: "sorted",
+      IndexName: "by-g",
+      KeyConditionExpression: "id = :id",
+      FilterExpression: "attribute_exists(note)",
+      ExpressionAttributeValues: { ":id": Key.id },
+    });
+    t.deepEqual(Items, [projected]);
+  });
+});
+
 test("a transaction reports the capacity of each table and index", async (t) => {
   await run(async (db) => {
     await db.putItem({ TableName: "plain", Item: { ...Key, data: text(5000) } });

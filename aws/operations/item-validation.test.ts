@@ -77,6 +77,13 @@ const invalidRequests: readonly (readonly [string, string, object, RegExp])[] = 
     /Max Size: 1024 bytes/,
   ],
   ["an oversized index key", "UpdateItem", setG(text(2049)), /Size limit exceeded for Index Key g/],
+  [
+    "an oversized placeholder",
+    "Scan",
+    { ProjectionExpression: "a", ExpressionAttributeNames: { [`#${"n".repeat(255)}`]: "a" } },
+    /size of key: 256/,
+  ],
+  ["over 2 MB of expression values", "UpdateItem", setG(text(2_097_152)), /exceeds max size/],
   ["an empty attribute name", "PutItem", { Item: { ...Key, "": text(1) } }, /Empty attribute name/],
   [
     "an empty map key",

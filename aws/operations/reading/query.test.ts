@@ -1,6 +1,7 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
-import { type Ask, askOrders } from "../region.test-helper.ts";
+import { call } from "../call.ts";
+import { type Ask, askOrders, withTable } from "../region.test-helper.ts";
 
 const withItems = async (count: number, more?: object): Promise<Ask> => {
   const ask = await askOrders(more);
@@ -132,4 +133,23 @@ test("an invalid key condition is rejected with AWS's message", async (t) => {
   for (const [KeyConditionExpression, message] of Object.entries(messages)) {
     t.is((await ask("Query", { ...ofA, KeyConditionExpression })).message, message);
   }
+});
+
+test("a page can be cut short or empty, and the next page continues after it", async (t) => {
+  const { region, account, ask } = await withTable();
+  await region.wait(60_000);
+  const rows = ["1", "2", "3"].map((N) => ({ pk: { S: "a" }, sk: { N } }));
+  for (const Item of rows) await ask("PutItem", { TableName: "orders", Item });
+  const read = async (maxPageItems: number, ExclusiveStartKey?: object) => {
+    const input = { TableName: "orders", ...ofA, ExclusiveStartKey };
+    return (await call("Query", input, region, account, { maxPageItems })).body;
+  };
+  t.like(await read(0), { Count: 1, LastEvaluatedKey: rows[0] });
+  t.deepEqual(await read(0, rows[0]), {
+    Items: [],
+    Count: 0,
+    ScannedCount: 0,
+    LastEvaluatedKey: rows[0],
+  });
+  t.deepEqual(await read(5, rows[0]), { Items: rows.slice(1), Count: 2, ScannedCount: 2 });
 });

@@ -3,6 +3,7 @@
 import type { AttributeValue, Document } from "./document.ts";
 import type { Condition, Path, UpdateAction } from "./expression.ts";
 import { ExpressionReader } from "./expression-reader.ts";
+import { documentSize } from "./item-size.ts";
 import { parseCondition } from "./parse-condition.ts";
 import { parseUpdate } from "./parse-update.ts";
 import { findPathConflict } from "./path-conflicts.ts";
@@ -64,6 +65,10 @@ export type ExpressionParameter =
   | "FilterExpression"
   | "ProjectionExpression";
 
+/** Limits from the developer guide (constraints, expression parameters). */
+const maxPlaceholderBytes = 255;
+const maxValuesBytes = 2_097_152;
+
 type DefinitionParameter = "ExpressionAttributeNames" | "ExpressionAttributeValues";
 
 function readNames(json: unknown): Readonly<Record<string, string>> | undefined {
@@ -91,7 +96,8 @@ function readValues(json: unknown): Document | undefined {
   )) {
     values[key] = readValueFor(key, value);
   }
-  return values;
+  if (documentSize(values) <= maxValuesBytes) return values;
+  throw new ValidationError("ExpressionAttributeValues exceeds max size");
 }
 
 function readValueFor(key: string, json: unknown): AttributeValue {
@@ -112,6 +118,12 @@ function readDefinitions(
 ): [string, unknown][] {
   const entries = Object.entries(requireJsonMap(json));
   if (entries.length === 0) throw new ValidationError(`${parameter} must not be empty`);
+  const longKey = entries.find(([name]) => name.length > maxPlaceholderBytes)?.[0];
+  if (longKey !== undefined) {
+    throw new ValidationError(
+      `${parameter} contains invalid key: The expression attribute map contains a key that is too long; size of key: ${longKey.length}`,
+    );
+  }
   const invalidEntry = entries.find(([name]) => !key.test(name));
   if (invalidEntry === undefined) return entries;
   throw new ValidationError(

@@ -46,16 +46,21 @@ export function planCallFaults(
   faultFreeCalls: readonly CallRecord[],
   options: CallFaultOptions,
 ): (seed: number) => readonly (CallFault | LagFault)[] {
-  const { mode, timers = [], began, calm = false, hasFixedLag = false } = options;
+  const { mode, timers = [], processes = [], began, calm = false, hasFixedLag = false } = options;
   // A retried CreateTable fails with ResourceInUseException, which hardly any test setup handles.
   const targets = mode === "strict" ? faultFreeCalls : faultFreeCalls.filter(accessesItems);
-  const groups = groupSimilarCalls(targets);
+  const isInProcess = ({ process }: CallRecord): boolean => processes.includes(process);
+  const processGroups = groupSimilarCalls(targets.filter(isInProcess));
+  // If there are processes, the main program mostly prepares and checks, so it gets fewer faults.
+  const groups = [
+    ...groupSimilarCalls(targets.filter((call) => !isInProcess(call))),
+    ...processGroups.flatMap((group) => [group, group, group]),
+  ];
   const clockAt = began === undefined ? undefined : ({ sentAt }: CallRecord) => began + sentAt;
   const waits = listProgramWaits(targets, timers, clockAt);
-  const isConcurrent = targets.some(
-    ({ process, sentAt }, index) =>
-      process !== targets[0]!.process || sentAt < (targets[index - 1]?.completedAt ?? 0),
-  );
+  const isConcurrent =
+    processes.length > 1 ||
+    targets.some(({ sentAt }, index) => sentAt < (targets[index - 1]?.completedAt ?? 0));
   const peers = groupPeerProcesses(targets);
   return (seed) => {
     if (groups.length === 0) return [];
@@ -77,7 +82,7 @@ export function planCallFaults(
       // The first call of its kind is special: it wins the lock or creates the item.
       const target = random.below(3) === 0 ? group[0]! : pick(random, group);
       const ms = drawPauseLength(random, waits, isConcurrent);
-      const effect = drawEffect(random, target, ms, options);
+      const effect = drawEffect(random, target, ms, { ...options, isConcurrent });
       add(effect, target.process, target.call);
       // On this seed, a peer may win the race that the target's process won without faults.
       const others = peers.get(target.process)!.filter((name) => name !== target.process);
@@ -132,7 +137,12 @@ function drawEffect(
   random: RandomStream,
   target: CallRecord,
   ms: number,
-  { mode, processes = [], calm = false }: CallFaultOptions,
+  {
+    mode,
+    processes = [],
+    calm = false,
+    isConcurrent,
+  }: CallFaultOptions & { readonly isConcurrent: boolean },
 ): CallFaultEffect {
   const isStrict = mode === "strict";
   const isWrite = writesItems(target);
@@ -144,13 +154,16 @@ function drawEffect(
   const timeoutMs = target.timeoutMs ?? Number.POSITIVE_INFINITY;
   // A request that arrives after its own retry can overwrite a later write. That is very rare.
   const delay = isStrict ? ms : Math.min(ms, Math.ceil(timeoutMs / 2));
+  const pauseWeight = isConcurrent ? 10 : 4;
+  // A delay is the only way to stall a process that cannot be paused.
+  const delayWeight = isProcess ? 1 : pauseWeight / 2;
   const choices: readonly (readonly [weight: number, effect: CallFaultEffect])[] = [
     [1, { kind: "lose-request" }],
     [isWrite ? 5 : 1, { kind: "lose-response" }],
-    [isProcess ? 1 : 3, { kind: "delay-request", ms: delay }],
-    [isProcess ? 1 : 3, { kind: "delay-response", ms: delay }],
-    [isProcess ? 6 : 0, { kind: "pause-process", at: pauseAt, ms }],
-    [isProcess ? 4 : 0, { kind: "crash-process", at, ms: pick(random, [1, 100, ms]) }],
+    [delayWeight, { kind: "delay-request", ms: delay }],
+    [delayWeight, { kind: "delay-response", ms: delay }],
+    [isProcess ? pauseWeight : 0, { kind: "pause-process", at: pauseAt, ms }],
+    [isProcess ? 6 : 0, { kind: "crash-process", at, ms: pick(random, [1, 100, ms]) }],
     [calm ? 0 : 1, { kind: "throttle" }],
     [1, { kind: "server-error", applied: isWrite && random.below(2) === 0 }],
     [batchSize > 1 && !calm ? 10 : 0, { kind: "unprocessed", items: drawItems(random, batchSize) }],

@@ -1,9 +1,11 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { DynamoDBClient, GetItemCommand, PutItemCommand } from "@aws-sdk/client-dynamodb";
 import test from "ava";
 import { everySeedPasses, FailedSeed } from "./every-seed-passes.ts";
+import { connect, knownBugs, things } from "./known-bugs.test-helper.ts";
 import type { Program } from "./run-program.ts";
 
 const orders = {
@@ -24,25 +26,121 @@ const readsBack =
     if ((await dynamodb.send(read)).Item === undefined) throw new Error("the order is not there");
   };
 
-test("a failing program is reported with its seed, reproducibly, and gets a report page", async (t) => {
-  const page = join(tmpdir(), `quorate-${process.pid}.html`);
-  t.teardown(() => rmSync(page, { force: true }));
-  const fails = () =>
-    t.throwsAsync(everySeedPasses(readsBack(false), { tables: [orders], page }), {
-      instanceOf: FailedSeed,
+test.serial(
+  "a failing program is reported with its seed, reproducibly, and gets a report page",
+  async (t) => {
+    const page = join(tmpdir(), `quorate-${process.pid}.html`);
+    t.teardown(() => rmSync(page, { force: true }));
+    const fails = () =>
+      t.throwsAsync(everySeedPasses(readsBack(false), { tables: [orders], page }), {
+        instanceOf: FailedSeed,
+      });
+    const first = await fails();
+    t.regex(
+      first!.message,
+      /^the order is not there\n\nThe program fails on seed \d+, without any faults\n/,
+    );
+    t.true(existsSync(page));
+    t.regex(readFileSync(page, "utf8"), /the order is not there/);
+    t.is((await fails())!.message, first!.message);
+  },
+);
+
+test.serial(
+  "the fixed program passes on every seed, and so does the original with the calm option [long]",
+  async (t) => {
+    await everySeedPasses(readsBack(true), { tables: [orders], seeds: 50, quiet: true });
+    await everySeedPasses(readsBack(false), {
+      tables: [orders],
+      seeds: 50,
+      quiet: true,
+      calm: true,
     });
-  const first = await fails();
-  t.regex(
-    first!.message,
-    /^the order is not there\n\nThe program fails on seed \d+, without any faults\n/,
-  );
-  t.true(existsSync(page));
-  t.regex(readFileSync(page, "utf8"), /the order is not there/);
-  t.is((await fails())!.message, first!.message);
+    t.pass();
+  },
+);
+
+const quietly = { tables: [things], page: false, quiet: true } as const;
+const isFailedSeed = { instanceOf: FailedSeed };
+
+test.serial(
+  "QUORATE_SEED, the seeds option and the error's faults each replay a failure [long]",
+  async (t) => {
+    const program = knownBugs["a retried ADD"](false);
+    const { seed, faults, message } = await t.throwsAsync(
+      everySeedPasses(program, quietly),
+      isFailedSeed,
+    );
+    t.is(faults.length, 1);
+    t.true(message.includes(`QUORATE_SEED=${seed} `));
+    await t.throwsAsync(everySeedPasses(program, { ...quietly, seeds: [seed] }), { message });
+    await t.throwsAsync(everySeedPasses(program, { ...quietly, seeds: [seed], faults }), {
+      message,
+    });
+    t.teardown(() => void Reflect.deleteProperty(process.env, "QUORATE_SEED"));
+    process.env.QUORATE_SEED = `${seed}`;
+    await t.throwsAsync(everySeedPasses(program, { ...quietly, seeds: [1_000] }), { message });
+    process.env.QUORATE_SEED = "last";
+    await t.throwsAsync(everySeedPasses(program, quietly), { message: /invalid QUORATE_SEED/ });
+  },
+);
+
+test.serial(
+  "a failure that does not repeat blames no fault, and names the call that differs",
+  async (t) => {
+    let runs = 0;
+    const program: Program = async (world) => {
+      runs += 1;
+      await connect(world).put({ TableName: "things", Item: { id: "a", runs } });
+      if (runs === 2) throw new Error("only once");
+    };
+    const { message, repeats } = await t.throwsAsync(
+      everySeedPasses(program, quietly),
+      isFailedSeed,
+    );
+    t.false(repeats);
+    t.regex(message, /did not repeat: the replay passed\.\nThe first call that differs .* in Item/);
+    t.notRegex(message, /with these faults/);
+  },
+);
+
+test.serial("replicas stay behind for as long as lag says, and no longer", async (t) => {
+  const staleAt = new Set<number>();
+  const program: Program = async (world) => {
+    const db = connect(world);
+    const start = Date.now();
+    await db.put({ TableName: "things", Item: { id: "a" } });
+    for (const time of [4_500, 5_500]) {
+      await sleep(start + time - Date.now());
+      for (let count = 0; count < 10; count += 1) {
+        // Each write carries the commit position to the followers.
+        await db.put({ TableName: "things", Item: { id: "a", count } });
+        const { Item } = await db.get({ TableName: "things", Key: { id: "a" } });
+        if (Item === undefined) staleAt.add(time);
+      }
+    }
+  };
+  await everySeedPasses(program, { ...quietly, seeds: 1, faults: "none", lag: "5s" });
+  t.deepEqual([...staleAt], [4_500]);
 });
 
-test("the fixed program passes on every seed, and so does the original with the calm option [long]", async (t) => {
-  await everySeedPasses(readsBack(true), { tables: [orders], seeds: 50 });
-  await everySeedPasses(readsBack(false), { tables: [orders], seeds: 50, calm: true });
-  t.pass();
+test.serial("only strict faults cut a small result into pages [long]", async (t) => {
+  const program: Program = async (world) => {
+    const db = connect(world);
+    for (const id of "abc") await db.put({ TableName: "things", Item: { id } });
+    const { Count } = await db.scan({ TableName: "things", ConsistentRead: true });
+    if (Count !== 3) throw new Error("items are missing");
+  };
+  await everySeedPasses(program, { ...quietly, seeds: 30 });
+  const strict = everySeedPasses(program, { ...quietly, seeds: 30, faults: "strict" });
+  await t.throwsAsync(strict, { message: /\(Scan\): the page ended after/ });
+});
+
+test.serial("hard faults include timed faults in the Region [long]", async (t) => {
+  const program: Program = (world) =>
+    connect(world)
+      .get({ TableName: "things", Key: { id: "a" } })
+      .catch(() => {});
+  const { faults } = await everySeedPasses(program, { ...quietly, seeds: 20, faults: "hard" });
+  t.true(faults.crash! > 0);
 });

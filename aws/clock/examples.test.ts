@@ -13,11 +13,11 @@ const examples = fileURLToPath(new URL("../../docs/your-own-code/", import.meta.
 const files = readdirSync(examples).filter((name) => name.endsWith(".js"));
 
 for (const file of files.filter((name) => name.endsWith(".test.js"))) {
-  test.serial(`${file} finds its bug within 200 seeds, and the fix passes [long]`, (t) => {
+  test.serial(`${file} finds its bug within 100 seeds, and the fix passes [long]`, (t) => {
     const { directory, run } = consumer(t);
     for (const each of files) copyFileSync(join(examples, each), join(directory, each));
     const { status, printed } = run(file);
     t.is(status, 0, printed);
-    t.regex(printed, /# pass 2\n/);
+    t.regex(printed, /# pass [23]\n/);
   });
 }

@@ -1,4 +1,4 @@
-// A lock ensures that only one worker sends a report. A stale read lets a second worker acquire it.
+// A lock must be granted to exactly one of two workers, despite stale reads, retries and crashes.
 
 import assert from "node:assert/strict";
 import test from "node:test";
@@ -10,15 +10,15 @@ import { table } from "./table.js";
 const TableName = "locks";
 const lock = { id: "report" };
 
-const lookFirst = async (db) => {
+const lookFirst = async (db, holder) => {
   const { Item } = await db.get({ TableName, Key: lock });
-  if (Item === undefined) await db.put({ TableName, Item: lock });
-  return Item === undefined;
+  if (Item === undefined) await db.put({ TableName, Item: { ...lock, holder } });
+  return Item === undefined || Item.holder === holder;
 };
 
-const takeIt = async (db) => {
+const putIf = async (db, holder, condition) => {
   try {
-    await db.put({ TableName, Item: lock, ConditionExpression: "attribute_not_exists(id)" });
+    await db.put({ TableName, Item: { ...lock, holder }, ...condition });
     return true;
   } catch (error) {
     if (error.name !== "ConditionalCheckFailedException") throw error;
@@ -26,21 +26,34 @@ const takeIt = async (db) => {
   }
 };
 
-const sendsOnce =
-  (isMine) =>
+const takeIfFree = (db, holder) =>
+  putIf(db, holder, { ConditionExpression: "attribute_not_exists(id)" });
+
+/** A retry finds the lock that its own first attempt wrote, so the condition must allow that. */
+const takeIfFreeOrMine = (db, holder) =>
+  putIf(db, holder, {
+    ConditionExpression: "attribute_not_exists(id) OR holder = :holder",
+    ExpressionAttributeValues: { ":holder": holder },
+  });
+
+const grantsOnce =
+  (acquire) =>
   async ({ client, process }) => {
-    let sent = 0;
-    const worker = async () => {
-      if (await isMine(DynamoDBDocument.from(new DynamoDBClient(client)))) sent += 1;
-    };
-    await process("one", worker);
-    await process("two", worker);
-    assert.equal(sent, 1);
+    const db = DynamoDBDocument.from(new DynamoDBClient(client));
+    let holders = 0;
+    for (const name of ["one", "two"]) {
+      if (await process(name, () => acquire(db, name))) holders += 1;
+    }
+    assert.equal(holders, 1);
   };
 
-const options = { tables: [table(TableName)], faults: "none" };
+const options = { tables: [table(TableName)] };
 
 test("an eventually consistent read misses the lock", () =>
-  assert.rejects(everySeedPasses(sendsOnce(lookFirst), options), /2 !== 1/));
+  assert.rejects(everySeedPasses(grantsOnce(lookFirst), options), /2 !== 1/));
 
-test("a conditional write grants the lock once", () => everySeedPasses(sendsOnce(takeIt), options));
+test("a retried conditional write fails on its own lock", () =>
+  assert.rejects(everySeedPasses(grantsOnce(takeIfFree), options), /0 !== 1/));
+
+test("a condition that recognizes the holder grants the lock once", () =>
+  everySeedPasses(grantsOnce(takeIfFreeOrMine), options));

@@ -7,3 +7,6 @@ export type { Clock, Program, World } from "../aws/clock/run-program.ts";
 export type { SdkConfiguration } from "../aws/clock/sdk.ts";
 export type { SeedsOptions } from "../aws/clock/seeds-options.ts";
 export { type SimulatedOptions, simulatedDynamoDB } from "../aws/clock/simulated-dynamodb.ts";
+export type { StreamHandlerOptions } from "../aws/lambda/handler-options.ts";
+export type { LambdaContext, StreamEvent, StreamEventRecord } from "../aws/lambda/stream-event.ts";
+export type { StreamHandler, StreamSubscription } from "../aws/lambda/stream-handler.ts";

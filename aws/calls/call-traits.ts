@@ -4,7 +4,15 @@ import type { CallRecord } from "./call-record.ts";
 
 type Call = Pick<CallRecord, "operation" | "input">;
 
-const itemWrites = ["PutItem", "UpdateItem", "DeleteItem", "BatchWriteItem", "TransactWriteItems"];
+/** "Invoke" is the delivery of a stream event to a Lambda handler, which may write. */
+const itemWrites = [
+  "PutItem",
+  "UpdateItem",
+  "DeleteItem",
+  "BatchWriteItem",
+  "TransactWriteItems",
+  "Invoke",
+];
 const itemReads = ["GetItem", "BatchGetItem", "TransactGetItems", "Query", "Scan", "GetRecords"];
 const statements = ["ExecuteStatement", "BatchExecuteStatement", "ExecuteTransaction"];
 

@@ -5,6 +5,7 @@ import { pause } from "../../sim/faults/pause.ts";
 import { createFault } from "../../sim/faults/schedule.ts";
 import { ms, toMs, us } from "../../sim/kernel/time.ts";
 import type { CallInterceptor, CallingProcess } from "../calls/call-interceptor.ts";
+import type { LambdaHost } from "../lambda/stream-handler.ts";
 import type { OpenRegion } from "../live/open-region.ts";
 import type { Account } from "../operations/account.ts";
 import { call } from "../operations/call.ts";
@@ -89,6 +90,24 @@ export class ProgramProcesses {
       this.running.add(process);
       if (!this.crashedHosts.has(host)) process.start();
     });
+  }
+
+  /** The Lambda service runs on the main program's machine, and handlers in their own processes. */
+  createLambdaHost(): LambdaHost {
+    const { region, account } = this;
+    return {
+      account,
+      region: region.front(region.processes.get(mainProcess)!),
+      invoke: (name, input, execute) =>
+        this.run(name, (context) => {
+          const caller = this.createCaller(name, region.processes.has(name) ? name : mainProcess);
+          return this.interceptor.call(
+            { ...caller, send: () => execute(context) },
+            "Invoke",
+            input,
+          );
+        }),
+    };
   }
 
   private createContext(name: string, host: string, isAlive: () => boolean): ProcessContext {

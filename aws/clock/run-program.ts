@@ -11,6 +11,13 @@ import type { FleetOptions } from "../../sim/systems/dynamodb/fleet.ts";
 import { isTimedFault, type ProgramFault } from "../calls/call-fault.ts";
 import { CallInterceptor, defaultTimeoutMs } from "../calls/call-interceptor.ts";
 import type { SeedRun } from "../calls/seed-search.ts";
+import type { StreamHandlerOptions } from "../lambda/handler-options.ts";
+import type { LambdaContext, StreamEvent } from "../lambda/stream-event.ts";
+import {
+  type StreamHandler,
+  type StreamSubscription,
+  subscribeToStream,
+} from "../lambda/stream-handler.ts";
 import { type OpenRegion, openRegion } from "../live/open-region.ts";
 import { createInitialTables } from "../live/tables.ts";
 import { findBlockedOperation, installNetworkBlock } from "./network-block.ts";
@@ -32,6 +39,12 @@ export interface World {
    * value.
    */
   process<Result>(name: string, code: (world: World) => Promise<Result>): Promise<Result>;
+  /** Delivers the records of a table's stream to a Lambda handler, at least once. */
+  streamHandler<Event = StreamEvent, Context = LambdaContext>(
+    table: string,
+    handler: StreamHandler<Event, Context>,
+    options?: StreamHandlerOptions,
+  ): StreamSubscription;
 }
 
 export interface Clock {
@@ -109,6 +122,8 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
         sleep: (length) => new Promise((resolve) => void findCaller().after(length, resolve)),
       },
       process: (name, code) => processes.run(name, (context) => code(createWorld(context))),
+      streamHandler: (...parameters) =>
+        subscribeToStream(processes.createLambdaHost(), ...parameters),
     };
   };
 

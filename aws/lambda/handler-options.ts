@@ -1,0 +1,61 @@
+/** The options of `streamHandler`, which are named after those of a Lambda event source mapping. */
+
+import { inspect } from "node:util";
+import { isObject } from "../../scenarios/inputs/parsing.ts";
+import { didYouMean } from "../../sim/parts/nearest.ts";
+
+export interface StreamHandlerOptions {
+  /** The name of the function and of its process. Defaults to "TABLE-handler". */
+  readonly name?: string;
+  /** The maximum number of records in an event, from 1 to 10,000. Defaults to 100. */
+  readonly batchSize?: number;
+  /** A failing batch is discarded after this many retries. Defaults to -1, which is unlimited. */
+  readonly maximumRetryAttempts?: number;
+  /** Splits a failing batch in two. A split does not count as a retry. */
+  readonly bisectBatchOnFunctionError?: boolean;
+  /** Reads `batchItemFailures` from the handler's result, which is otherwise ignored. */
+  readonly reportBatchItemFailures?: boolean;
+}
+
+type Rule = readonly [expected: string, isValid: (value: unknown) => boolean];
+
+const flag: Rule = ["true or false", (value) => typeof value === "boolean"];
+const integerFrom = (min: number): Rule => [
+  `an integer from ${min} to 10000`,
+  (value) => Number.isInteger(value) && Number(value) >= min && Number(value) <= 10_000,
+];
+
+const rules: Readonly<Record<keyof StreamHandlerOptions, Rule>> = {
+  name: ["a non-empty string", (value) => typeof value === "string" && value !== ""],
+  batchSize: integerFrom(1),
+  maximumRetryAttempts: integerFrom(-1),
+  bisectBatchOnFunctionError: flag,
+  reportBatchItemFailures: flag,
+};
+
+/** @throws RangeError that names the invalid option */
+export function readHandlerOptions(
+  table: string,
+  options: StreamHandlerOptions = {},
+): Required<StreamHandlerOptions> {
+  if (!isObject(options as unknown)) {
+    throw new RangeError(`invalid streamHandler options ${inspect(options)}: expected an object`);
+  }
+  for (const [name, value] of Object.entries(options)) {
+    if (!Object.hasOwn(rules, name)) {
+      const suggestion = didYouMean(name, Object.keys(rules));
+      throw new RangeError(`unknown streamHandler option "${name}"${suggestion}`);
+    }
+    const [expected, isValid] = rules[name as keyof StreamHandlerOptions];
+    if (value !== undefined && !isValid(value)) {
+      throw new RangeError(`invalid ${name} ${inspect(value)}: expected ${expected}`);
+    }
+  }
+  return {
+    name: options.name ?? `${table}-handler`,
+    batchSize: options.batchSize ?? 100,
+    maximumRetryAttempts: options.maximumRetryAttempts ?? -1,
+    bisectBatchOnFunctionError: options.bisectBatchOnFunctionError ?? false,
+    reportBatchItemFailures: options.reportBatchItemFailures ?? false,
+  };
+}

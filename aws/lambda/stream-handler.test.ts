@@ -1,0 +1,185 @@
+import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
+import { DynamoDBDocument } from "@aws-sdk/lib-dynamodb";
+import test from "ava";
+import {
+  everySeedPasses,
+  FailedSeed,
+  type SeedsOptions,
+  type StreamEvent,
+  type StreamHandlerOptions,
+  type World,
+} from "../../api/aws.ts";
+
+const table = (TableName: string) => ({
+  TableName,
+  AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+  KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+});
+const sales = { ...table("sales"), StreamSpecification: { StreamViewType: "NEW_IMAGE" } };
+
+const check = (
+  program: (world: World, db: DynamoDBDocument) => Promise<void>,
+  options: SeedsOptions = {},
+) =>
+  everySeedPasses(
+    (world) => program(world, DynamoDBDocument.from(new DynamoDBClient(world.client))),
+    {
+      tables: [sales, table("receipts")],
+      page: false,
+      quiet: true,
+      ...options,
+    },
+  );
+const once = { seeds: 1, faults: "none" } as const;
+
+const listVersions = ({ Records }: StreamEvent): number[] =>
+  Records.map(({ dynamodb }) => Number((dynamodb.NewImage!.version as { N: string }).N));
+
+/** Writes the versions 1 to 4 of one item, and returns the batches that the handler receives. */
+async function deliverFour(
+  options: StreamHandlerOptions,
+  respond: (event: StreamEvent, count: number) => unknown,
+) {
+  let outcome = { batches: "", discarded: [0] };
+  await check(async ({ streamHandler, clock }, db) => {
+    for (const version of [1, 2, 3, 4])
+      await db.put({ TableName: "sales", Item: { id: "a", version } });
+    await clock.sleep(2_000);
+    const batches: string[] = [];
+    const stream = streamHandler(
+      "sales",
+      (event) => respond(event, batches.push(listVersions(event).join(""))),
+      options,
+    );
+    await stream.drained();
+    outcome = {
+      batches: batches.join(" "),
+      discarded: listVersions({ Records: [...stream.discarded] }),
+    };
+  }, once);
+  return outcome;
+}
+
+function rejectThird(event: StreamEvent): void {
+  if (listVersions(event).includes(3)) throw new Error("bad record");
+}
+
+const reportOnce =
+  (identify: (event: StreamEvent) => unknown) => (event: StreamEvent, count: number) => ({
+    batchItemFailures: count === 1 ? [{ itemIdentifier: identify(event) }] : [],
+  });
+const reportThirdOnce = reportOnce(({ Records }) => Records[2]!.dynamodb.SequenceNumber);
+
+test.serial("a failing batch is retried and then discarded", async (t) => {
+  t.deepEqual(await deliverFour({ batchSize: 2, maximumRetryAttempts: 2 }, rejectThird), {
+    batches: "12 34 34 34",
+    discarded: [3, 4],
+  });
+});
+
+test.serial("bisecting isolates the failing record", async (t) => {
+  const options = { bisectBatchOnFunctionError: true, maximumRetryAttempts: 1 };
+  t.deepEqual(await deliverFour(options, rejectThird), {
+    batches: "1234 12 34 3 3 4",
+    discarded: [3],
+  });
+});
+
+test.serial(
+  "a partial failure is retried from its record, but only if reports are enabled",
+  async (t) => {
+    const options = { reportBatchItemFailures: true };
+    t.like(await deliverFour(options, reportThirdOnce), { batches: "1234 34" });
+    t.like(
+      await deliverFour(
+        options,
+        reportOnce(({ Records }) => Records[2]!.eventID),
+      ),
+      { batches: "1234 1234" },
+    );
+    t.like(await deliverFour({}, reportThirdOnce), { batches: "1234" });
+  },
+);
+
+test.serial("[long] a handler that always fails is reported with its error", async (t) => {
+  await t.throwsAsync(deliverFour({}, rejectThird), {
+    message: /sales-handler still fails .*: Error: bad record/,
+  });
+});
+
+test.serial("invalid arguments are rejected with their cause", async (t) => {
+  await check(async ({ streamHandler }) => {
+    t.throws(() => streamHandler("sale", () => {}), { message: /unknown table "sale".*sales/ });
+    t.throws(() => streamHandler("receipts", () => {}), { message: /has no enabled stream/ });
+    t.throws(() => streamHandler("sales", () => {}, { batchSize: 0 }), {
+      message: /invalid batchSize 0/,
+    });
+    t.throws(() => streamHandler("sales", () => {}, { BatchSize: 1 } as never), {
+      message: /batchSize/,
+    });
+  }, once);
+});
+
+test.serial(
+  "[long] under faults, every record of every shard arrives, in order per item",
+  async (t) => {
+    const ids = [..."abcdefgh"];
+    await check(
+      async ({ streamHandler, clock }, db) => {
+        const seen = new Map(ids.map((id) => [id, new Set<number>()]));
+        const handler = async (event: StreamEvent): Promise<void> => {
+          for (const [index, version] of listVersions(event).entries()) {
+            await clock.sleep(10);
+            seen.get((event.Records[index]!.dynamodb.Keys.id as { S: string }).S)!.add(version);
+          }
+        };
+        const stream = streamHandler("sales", handler, { batchSize: 2 });
+        for (const version of [1, 2, 3]) {
+          for (const id of ids) {
+            const put = () => db.put({ TableName: "sales", Item: { id, version } });
+            while (!(await put().catch(() => false)));
+          }
+        }
+        await stream.drained();
+        t.deepEqual(
+          [...seen.values()].map((versions) => [...versions].join("")),
+          ids.map(() => "123"),
+        );
+      },
+      { seeds: 20, faults: "hard" },
+    );
+  },
+);
+
+/** The put is safe against the SDK's retries, so only a redelivered event can duplicate it. */
+const issuesOneReceipt =
+  (isIdempotent: boolean, sleepMs: number) =>
+  async ({ streamHandler, clock }: World, db: DynamoDBDocument) => {
+    const stream = streamHandler("sales", async ({ Records }, { awsRequestId }) => {
+      for (const { eventID } of Records) {
+        await db.put({
+          TableName: "receipts",
+          Item: { id: isIdempotent ? eventID : awsRequestId },
+        });
+      }
+    });
+    await db.put({ TableName: "sales", Item: { id: "a" } });
+    await clock.sleep(sleepMs);
+    await stream.drained();
+    const { Count } = await db.scan({ TableName: "receipts", ConsistentRead: true });
+    if (Count !== 1) throw new Error(`${Count} receipts`);
+  };
+
+for (const sleepMs of [0, 60_000]) {
+  test.serial(
+    `[long] the defaults find a non-idempotent handler and pass its fix, with a sleep of ${sleepMs} ms`,
+    async (t) => {
+      const error = await t.throwsAsync(check(issuesOneReceipt(false, sleepMs)), {
+        instanceOf: FailedSeed,
+        message: /^2 receipts/,
+      });
+      t.not(error.faults.length, 0);
+      await check(issuesOneReceipt(true, sleepMs));
+    },
+  );
+}

@@ -1,0 +1,176 @@
+/** Connects a Lambda handler to a table's stream, as an event source mapping does. */
+
+import { suggestNearest } from "../../sim/parts/nearest.ts";
+import type { ProcessContext } from "../clock/process-context.ts";
+import type { ApiResponse } from "../operations/call.ts";
+import type { Context } from "../operations/context.ts";
+import { findTableAt } from "../operations/tables/status.ts";
+import { readHandlerOptions, type StreamHandlerOptions } from "./handler-options.ts";
+import { type DeliveryTarget, deliverNextBatch, type InvocationResult } from "./shard-delivery.ts";
+import {
+  createLambdaContext,
+  type LambdaContext,
+  type StreamEvent,
+  type StreamEventRecord,
+} from "./stream-event.ts";
+import { type ShardQueue, StreamReader } from "./stream-reader.ts";
+
+/** The type parameters admit handlers that are typed with `@types/aws-lambda`. */
+export type StreamHandler<Event = StreamEvent, HandlerContext = LambdaContext> = (
+  event: Event,
+  context: HandlerContext,
+  callback: (error?: unknown, result?: unknown) => void,
+) => unknown;
+
+export interface StreamSubscription {
+  /**
+   * Resolves once the records of all writes so far have been processed or discarded. Rejects if a
+   * batch with unlimited retries keeps failing.
+   */
+  drained(): Promise<void>;
+  /** The records that were given up after `maximumRetryAttempts`. */
+  readonly discarded: readonly StreamEventRecord[];
+}
+
+/** The Region and the account as the Lambda service sees them, and the place where handlers run. */
+export interface LambdaHost extends Context {
+  /** Runs `execute` in the named process as an `Invoke` call, to which faults can be applied. */
+  invoke(
+    name: string,
+    input: object,
+    execute: (process: ProcessContext) => Promise<ApiResponse>,
+  ): Promise<ApiResponse>;
+}
+
+/** Lambda polls each shard four times per second. */
+const pollIntervalMs = 250;
+
+/** @throws RangeError if the table has no stream or an option is invalid */
+export function subscribeToStream(
+  host: LambdaHost,
+  table: string,
+  handler: StreamHandler<never, never>,
+  handlerOptions?: StreamHandlerOptions,
+): StreamSubscription {
+  const { region, account } = host;
+  const arn = findStreamArn(host, table);
+  if (typeof handler !== "function") {
+    throw new TypeError("expected a function as the second argument of streamHandler");
+  }
+  const options = readHandlerOptions(table, handlerOptions);
+  const reader = new StreamReader(arn, { region, account });
+  const target: DeliveryTarget = {
+    options,
+    discarded: [],
+    invoke: (records) => invokeHandler(host, options.name, handler as StreamHandler, records),
+    wait: region.wait,
+  };
+  const busy = new Set<ShardQueue>();
+  let failure: { readonly error: unknown } | undefined;
+  let drainCount = 0;
+
+  const startDeliveries = (): void => {
+    for (const queue of reader.listReadyQueues().filter((each) => !busy.has(each))) {
+      busy.add(queue);
+      deliverNextBatch(queue.records, target).then(
+        () => {
+          busy.delete(queue);
+          startDeliveries();
+        },
+        (error: unknown) => {
+          failure ??= { error };
+        },
+      );
+    }
+  };
+
+  const pollForever = async (): Promise<void> => {
+    /** The version of the stream that has been read completely. An idle stream costs no requests. */
+    let readVersion: number | undefined;
+    await region.wait(region.pick(pollIntervalMs));
+    for (; ; await region.wait(pollIntervalMs)) {
+      if (findStreamArn(host, table) !== arn)
+        throw new Error(`the stream of ${table} was replaced`);
+      const { version, isCurrent } = region.streamProgress(table);
+      if (version !== readVersion) {
+        if (await reader.poll()) readVersion = version;
+        startDeliveries();
+      } else if (isCurrent && reader.isEmpty) drainCount += 1;
+    }
+  };
+  pollForever().catch((error: unknown) => {
+    failure ??= { error };
+  });
+
+  return {
+    discarded: target.discarded,
+    async drained() {
+      const countBefore = drainCount;
+      while (drainCount === countBefore) {
+        if (failure !== undefined) throw failure.error;
+        await region.wait(pollIntervalMs);
+      }
+    },
+  };
+}
+
+function findStreamArn({ account, region }: Context, name: string): string {
+  const table = findTableAt(account, name, region.now());
+  if (table === undefined) {
+    const names = [...account.tables.keys()];
+    const suggestion =
+      names.length === 0 ? "there are no tables" : suggestNearest(String(name), names);
+    throw new RangeError(`streamHandler: unknown table "${name}"; ${suggestion}`);
+  }
+  if (table.stream?.isOn === true) return table.stream.arn;
+  throw new RangeError(
+    `streamHandler: table ${name} has no enabled stream; expected a StreamSpecification`,
+  );
+}
+
+async function invokeHandler(
+  host: LambdaHost,
+  name: string,
+  handler: StreamHandler,
+  records: readonly StreamEventRecord[],
+): Promise<InvocationResult> {
+  const event = JSON.stringify({ Records: records });
+  const summary = {
+    Records: records.map(({ eventName, dynamodb }) => ({ eventName, Key: dynamodb.Keys })),
+  };
+  const results = new Map<ApiResponse, InvocationResult>();
+  const response = await host.invoke(name, summary, async (process) => {
+    const context = createLambdaContext(name, host.account, process);
+    const result = await runHandler(handler, JSON.parse(event) as StreamEvent, context);
+    const reported = toResponse(result);
+    results.set(reported, result);
+    return reported;
+  });
+  // A fault replaces the response, so Lambda does not learn the result.
+  return results.get(response) ?? { kind: "unknown" };
+}
+
+async function runHandler(
+  handler: StreamHandler,
+  event: StreamEvent,
+  context: LambdaContext,
+): Promise<Exclude<InvocationResult, { kind: "unknown" }>> {
+  try {
+    const value = await new Promise((resolve, reject) => {
+      const returned = handler(event, context, (error, result) =>
+        error ? reject(error) : resolve(result),
+      );
+      const isPromise = typeof (returned as Partial<Promise<unknown>> | null)?.then === "function";
+      if (isPromise || handler.length < 3) resolve(returned);
+    });
+    return { kind: "returned", value: JSON.parse(JSON.stringify(value) ?? "null") };
+  } catch (error) {
+    return { kind: "threw", error };
+  }
+}
+
+/** Converts a result to the form in which a failure message lists it. */
+const toResponse = (result: Exclude<InvocationResult, { kind: "unknown" }>): ApiResponse =>
+  result.kind === "threw"
+    ? { status: 400, body: { __type: "FunctionError", message: String(result.error) } }
+    : { status: 200, body: result.value === null ? {} : { Payload: result.value } };

@@ -5,32 +5,35 @@
 
 import { currentProcessContext } from "./process-context.ts";
 
-const RealDate = Date;
+const realDateNow = Date.now;
 const realPerformanceNow = performance.now.bind(performance);
 const realHrtime = process.hrtime.bind(process);
 const realHrtimeBigint = process.hrtime.bigint;
 
-function SimulatedDate(this: unknown, ...args: []): unknown {
-  if (new.target === undefined) return new RealDate(now()).toString();
-  return Reflect.construct(RealDate, args.length === 0 ? [now()] : args, new.target);
-}
-
 const now = (): number => {
   const context = currentProcessContext();
-  return context === undefined ? RealDate.now() : Math.floor(context.now());
+  return context === undefined ? realDateNow() : Math.floor(context.now());
 };
 
-export const VirtualDate = Object.defineProperties(SimulatedDate, {
-  ...Object.getOwnPropertyDescriptors(RealDate),
-  now: { value: now, configurable: true, writable: true },
-}) as unknown as DateConstructor;
+/** Returns a `Date` constructor that shares the prototype of the real one. */
+export function createVirtualDate(RealDate: DateConstructor): DateConstructor {
+  function SimulatedDate(this: unknown, ...args: []): unknown {
+    if (new.target === undefined) return new RealDate(now()).toString();
+    return Reflect.construct(RealDate, args.length === 0 ? [now()] : args, new.target);
+  }
+  return Object.defineProperties(SimulatedDate, {
+    ...Object.getOwnPropertyDescriptors(RealDate),
+    now: { value: now, configurable: true, writable: true },
+  }) as unknown as DateConstructor;
+}
 
 /** Inside a simulated process, the time origin is the Unix epoch. */
-export const performanceNow = (): number => currentProcessContext()?.now() ?? realPerformanceNow();
+export const performanceNow = (): number =>
+  currentProcessContext()?.monotonicNow() ?? realPerformanceNow();
 
 const simulatedNanoseconds = (): bigint | undefined => {
   const context = currentProcessContext();
-  return context && BigInt(Math.round(context.now() * 1_000)) * 1_000n;
+  return context && BigInt(Math.round(context.monotonicNow() * 1_000)) * 1_000n;
 };
 
 const billion = 1_000_000_000n;

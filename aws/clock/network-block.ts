@@ -6,7 +6,7 @@
  */
 
 import { AsyncResource } from "node:async_hooks";
-import { ChildProcess } from "node:child_process";
+import childProcess, { ChildProcess } from "node:child_process";
 import dgram from "node:dgram";
 import { subscribe } from "node:diagnostics_channel";
 import dns from "node:dns";
@@ -40,6 +40,9 @@ export function installNetworkBlock(): void {
   blockQueuedFetches();
   forbid(dgram.Socket.prototype, "send", "send a datagram");
   forbid(ChildProcess.prototype, "spawn", "start another program");
+  for (const name of ["spawnSync", "execSync", "execFileSync"]) {
+    forbid(childProcess, name, "start another program");
+  }
   for (const api of [dns, dns.promises, dns.Resolver.prototype, dns.promises.Resolver.prototype]) {
     for (const name of Object.getOwnPropertyNames(api)) {
       if (/^(lookup|resolve|reverse)/.test(name)) forbid(api, name, "send a DNS query");
@@ -152,7 +155,8 @@ function intercept<Owner extends object>(
 function recordAttempt({ run }: ProcessContext, action: string): Error {
   const error = new Error(
     `The program tried to ${action}, which is blocked in a simulated run. Nothing was sent. ` +
-      "Create DynamoDB clients with new DynamoDBClient(simulatedDynamoDB()), and mock other services.",
+      "Load quorate/aws/register before any DynamoDB client is created, or use " +
+      "new DynamoDBClient(simulatedDynamoDB()). Mock other services.",
   );
   const record = blocked.get(run) ?? { error, attempts: 0 };
   record.attempts += 1;

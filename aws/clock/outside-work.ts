@@ -7,6 +7,7 @@
 import { createHook } from "node:async_hooks";
 import { currentProcessContext } from "./process-context.ts";
 import { nextLoopTurn, nextTick } from "./real.ts";
+import { catchUncaughtErrors } from "./uncaught-errors.ts";
 
 /** The operations that count as escapes, keyed by Node.js async resource type. */
 const escapes: Readonly<Record<string, string>> = {
@@ -16,7 +17,7 @@ const escapes: Readonly<Record<string, string>> = {
   GETADDRINFOREQWRAP: "performed a DNS lookup",
   WORKER: "started a worker thread",
   PROCESSWRAP: "started another program",
-  Timeout: "set a real timer, using a `setTimeout` reference saved before the simulation started",
+  Timeout: "set a real timer, using a `setTimeout` reference saved before quorate/aws/register was loaded",
 };
 
 const selfCompletingTypes = /^(FSREQ.*|FILEHANDLECLOSEREQ|Immediate|(?!HTTPCLIENT).*REQUEST)$/;
@@ -40,13 +41,19 @@ export interface OutsideWork {
    * nothing.
    */
   readonly escape: string | undefined;
-  stop(): void;
+  /** The first unhandled rejection or uncaught exception. It is final once `stop` has resolved. */
+  readonly uncaught: { readonly error: unknown } | undefined;
+  stop(): Promise<void>;
 }
 
 /** @param run the run whose processes are watched */
 export function watchOutsideWork(run: object): OutsideWork {
   const pending = new Set<number>();
   let escaped: string | undefined;
+  let uncaught: OutsideWork["uncaught"];
+  const stopCatching = catchUncaughtErrors(run, (error) => {
+    uncaught ??= { error };
+  });
   let yields = 0;
   /**
    * The number of yields that are still needed after a process scheduled a tick. A yield ends with
@@ -60,21 +67,25 @@ export function watchOutsideWork(run: object): OutsideWork {
   // This hook is enabled only while work is pending, because Node.js also calls it for every
   // promise.
   const endHook = createHook({ before: onEnd, destroy: onEnd });
+  const onStart = (id: number): void => {
+    pending.add(id);
+    endHook.enable();
+  };
   const initHook = createHook({
-    init(id, type) {
+    init(id, type, resource) {
       if (type === "PROMISE" || currentProcessContext()?.run !== run) return;
       if (type === "TickObject") yieldsUntilSettled = 2;
-      else if (selfCompletingTypes.test(type)) {
-        pending.add(id);
-        endHook.enable();
-      } else escaped ??= escapes[type];
+      else if (type === "ZLIB") watchCompression(resource, () => onStart(id));
+      else if (selfCompletingTypes.test(type)) onStart(id);
+      else escaped ??= escapes[type];
     },
   }).enable();
   return {
     rest() {
-      yields += 1;
       if (yieldsUntilSettled > 0) yieldsUntilSettled -= 1;
-      return pending.size > 0 || yields % yieldsPerLoopTurn === 0 ? nextLoopTurn() : nextTick();
+      if (pending.size > 0) return nextLoopTurn();
+      yields += 1;
+      return yields % yieldsPerLoopTurn === 0 ? nextLoopTurn() : nextTick();
     },
     get isUnderWay() {
       return pending.size > 0 || yieldsUntilSettled > 0;
@@ -82,9 +93,25 @@ export function watchOutsideWork(run: object): OutsideWork {
     get escape() {
       return escaped;
     },
-    stop() {
+    get uncaught() {
+      return uncaught;
+    },
+    async stop() {
+      // Node.js reports unhandled rejections only between turns of the event loop.
+      await nextLoopTurn();
+      stopCatching();
       initHook.disable();
       endHook.disable();
+      pending.clear();
     },
   };
+}
+
+/** A zlib handle lives as long as its stream, and each `write` is one job in the thread pool. */
+function watchCompression(handle: object, onWrite: () => void): void {
+  const write = Reflect.get(handle, "write");
+  Reflect.set(handle, "write", (...args: unknown[]) => {
+    onWrite();
+    return Reflect.apply(write, handle, args);
+  });
 }

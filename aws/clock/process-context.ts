@@ -10,6 +10,8 @@ export interface ProcessContext {
   readonly run: object;
   /** Returns its machine's clock in Unix milliseconds. */
   now(): number;
+  /** Like `now`, but clock faults do not affect it. */
+  monotonicNow(): number;
   /**
    * Calls `then` after this much simulated time, unless the process has ended. Returns a function
    * that cancels the timer.
@@ -21,13 +23,16 @@ export interface ProcessContext {
   call(operation: string, input: unknown, origin?: CallOrigin): Promise<ApiResponse>;
 }
 
-const contexts = new AsyncLocalStorage<ProcessContext>();
+const contexts = new AsyncLocalStorage<ProcessContext | undefined>();
 
 /** Returns undefined if the running code is not part of a simulated program. */
 export const currentProcessContext = (): ProcessContext | undefined => contexts.getStore();
 
 export const runInProcessContext = <Result>(context: ProcessContext, code: () => Result): Result =>
   contexts.run(context, code);
+
+export const runOutsideProcessContext = <Result>(code: () => Result): Result =>
+  contexts.run(undefined, code);
 
 /** Binds a callback to the current async context. */
 export const bindToCurrentContext = (then: () => void): (() => void) => {

@@ -5,12 +5,14 @@
 
 import crypto from "node:crypto";
 import { currentProcessContext, type ProcessContext } from "./process-context.ts";
+import { trackRandomPool } from "./random-pools.ts";
 
 const originals = {
   random: Math.random,
   randomUUID: crypto.randomUUID,
   randomBytes: crypto.randomBytes,
   randomInt: crypto.randomInt,
+  randomFill: crypto.randomFill,
   randomFillSync: crypto.randomFillSync,
   getRandomValues: crypto.webcrypto.getRandomValues.bind(crypto.webcrypto),
 };
@@ -19,8 +21,10 @@ function fill(context: ProcessContext, bytes: Uint8Array): void {
   for (let index = 0; index < bytes.length; index += 1) bytes[index] = context.pick(256);
 }
 
-const toBytes = ({ buffer, byteOffset, byteLength }: NodeJS.ArrayBufferView): Uint8Array =>
-  new Uint8Array(buffer, byteOffset, byteLength);
+const toBytes = (view: NodeJS.ArrayBufferView | ArrayBuffer): Uint8Array =>
+  ArrayBuffer.isView(view)
+    ? new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
+    : new Uint8Array(view);
 
 /** Generates a version 4 UUID, as `crypto.randomUUID` does. */
 function generateUuid(context: ProcessContext): string {
@@ -73,15 +77,31 @@ export const random = {
   },
   randomFillSync<View extends NodeJS.ArrayBufferView>(
     view: View,
-    offset = 0,
-    size = view.byteLength - offset,
+    offset?: number,
+    size?: number,
   ): View {
+    trackRandomPool(view);
+    // The original also validates the arguments.
+    originals.randomFillSync(view, offset, size);
     const context = currentProcessContext();
-    if (context === undefined) return originals.randomFillSync(view, offset, size);
-    fill(context, toBytes(view).subarray(offset, offset + size));
+    if (context === undefined) return view;
+    // The offset and the size count elements, not bytes.
+    const width = (view as { BYTES_PER_ELEMENT?: number }).BYTES_PER_ELEMENT ?? 1;
+    const start = (offset ?? 0) * width;
+    const end = size === undefined ? undefined : start + size * width;
+    fill(context, toBytes(view).subarray(start, end));
     return view;
   },
+  randomFill(view: NodeJS.ArrayBufferView, ...args: readonly unknown[]): void {
+    const done = args.at(-1);
+    if (currentProcessContext() === undefined || typeof done !== "function") {
+      Reflect.apply(originals.randomFill, crypto, [view, ...args]);
+      return;
+    }
+    process.nextTick(done, null, random.randomFillSync(view, ...(args.slice(0, -1) as number[])));
+  },
   getRandomValues<View extends NodeJS.ArrayBufferView>(view: View): View {
+    trackRandomPool(view);
     const context = currentProcessContext();
     if (context === undefined) return originals.getRandomValues(view as never);
     fill(context, toBytes(view));

@@ -2,8 +2,11 @@
  * Builds the client configuration that connects the AWS SDK for JavaScript v3 to a simulated table.
  */
 
+import type { CallOrigin } from "../calls/call-record.ts";
 import type { ApiResponse } from "../operations/call.ts";
+import { findCallSource } from "./call-source.ts";
 import { currentProcessContext } from "./process-context.ts";
+import { getTestRealm } from "./realm.ts";
 
 /**
  * These types are copied from `@smithy/types`, so that users of the simulator do not need the SDK.
@@ -41,20 +44,47 @@ export interface SdkConfiguration {
   readonly endpointDiscoveryEnabled: false;
 }
 
-export type CallApi = (operation: string, input: unknown) => Promise<ApiResponse>;
+export type CallApi = (
+  operation: string,
+  input: unknown,
+  origin?: CallOrigin,
+) => Promise<ApiResponse>;
+
+export const simulatedRegion = "us-east-1";
+export const dummyCredentials = { accessKeyId: "simulated", secretAccessKey: "simulated" } as const;
+
+interface SendOptions {
+  readonly abortSignal?: unknown;
+  readonly source?: string | undefined;
+  readonly timeoutMs?: number | undefined;
+}
+
+/** Converts one HTTP request of the SDK to an API call, and its result to an HTTP response. */
+export async function sendRequest(
+  call: CallApi,
+  { headers, body }: HttpRequest,
+  { abortSignal, source = findCallSource(), timeoutMs }: SendOptions = {},
+): Promise<{ readonly response: HttpResponse }> {
+  // As in the SDK's own handler, a request that is already aborted is not sent.
+  if ((abortSignal as AbortSignal | undefined)?.aborted) throw createAbortError();
+  const operation = (headers["x-amz-target"] ?? headers["X-Amz-Target"])?.split(".")[1] ?? "";
+  const attempt = /attempt=(\d+)/.exec(headers["amz-sdk-request"] ?? "")?.[1];
+  const pendingResponse = call(operation, JSON.parse(decodeBody(body)), {
+    ...(attempt !== undefined && { attempt: Number(attempt) }),
+    ...(source !== undefined && { source }),
+    ...(timeoutMs !== undefined && { timeoutMs }),
+  });
+  return { response: toHttpResponse(await raceWithAbort(pendingResponse, abortSignal)) };
+}
 
 /** @param fallback handles calls from code that is not part of a simulated program */
 export const sdkConfiguration = (fallback: CallApi): SdkConfiguration => ({
-  region: "us-east-1",
+  region: simulatedRegion,
   endpoint: "http://simulated.invalid",
-  credentials: { accessKeyId: "simulated", secretAccessKey: "simulated" },
+  credentials: { ...dummyCredentials },
   requestHandler: {
-    async handle({ headers, body }, { abortSignal } = {}) {
-      const call = currentProcessContext()?.call ?? fallback;
-      const operation = headers["x-amz-target"]?.split(".")[1] ?? "";
-      const pendingResponse = call(operation, JSON.parse(decodeBody(body)));
-      return { response: toHttpResponse(await raceWithAbort(pendingResponse, abortSignal)) };
-    },
+    handle: (request, options) =>
+      sendRequest(currentProcessContext()?.call ?? fallback, request, options),
     updateHttpClientConfig: () => {},
     httpHandlerConfigs: () => ({}),
   },
@@ -73,16 +103,22 @@ export const sdkConfiguration = (fallback: CallApi): SdkConfiguration => ({
 const decodeBody = (body: unknown): string =>
   typeof body === "string" ? body : new TextDecoder().decode(body as Uint8Array);
 
+/** The SDK replaces an error that is not an instance of its own realm's `Error`. */
+const createError = (name: string, message: string): Error =>
+  Object.assign(new (getTestRealm().Error)(message), { name });
+
+const createAbortError = (): Error => createError("AbortError", "Request aborted");
+
 const encoder = new TextEncoder();
 
 function toHttpResponse({ status, body, isUnanswered }: ApiResponse): HttpResponse {
   // The SDK retries this error, as it does a real connection timeout.
-  if (isUnanswered)
-    throw Object.assign(new Error("the request timed out"), { name: "TimeoutError" });
+  if (isUnanswered) throw createError("TimeoutError", "the request timed out");
   return {
     statusCode: status,
     headers: { "content-type": "application/x-amz-json-1.0" },
-    body: encoder.encode(JSON.stringify(body)),
+    // Older SDK versions accept only a stream or a Uint8Array of their own realm.
+    body: new (getTestRealm().Uint8Array)(encoder.encode(JSON.stringify(body))),
   };
 }
 
@@ -92,9 +128,7 @@ function raceWithAbort(
 ): Promise<ApiResponse> {
   if (!(signal instanceof AbortSignal)) return pendingResponse;
   return new Promise((resolve, reject) => {
-    const stop = (): void =>
-      reject(Object.assign(new Error("Request aborted"), { name: "AbortError" }));
-    if (signal.aborted) return stop();
+    const stop = (): void => reject(createAbortError());
     signal.addEventListener("abort", stop, { once: true });
     pendingResponse.then(resolve, reject).finally(() => signal.removeEventListener("abort", stop));
   });

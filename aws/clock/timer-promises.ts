@@ -51,6 +51,11 @@ export const timerPromises = {
   },
 };
 
+export const scheduler = {
+  wait: (delay: number, options?: Options) => timerPromises.setTimeout(delay, undefined, options),
+  yield: () => timerPromises.setImmediate(),
+};
+
 export function timeout(delay: number): AbortSignal {
   if (currentProcessContext() === undefined) return originals.timeout(delay);
   const controller = new AbortController();

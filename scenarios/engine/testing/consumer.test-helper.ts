@@ -52,12 +52,12 @@ function packageOfSources() {
     path.startsWith("./dist/stubs/")
       ? path.replace("./dist/", "./source/dist-test/")
       : path.replace("./dist/", "./source/").replace(/\.js$/, ".ts");
-  const entries = Object.entries(exports as Record<string, string | { default: string }>);
+  const entries = Object.entries(exports as Record<string, string | { "module-sync": string }>);
   return {
     name,
     type,
     exports: Object.fromEntries(
-      entries.map(([key, to]) => [key, toSource(typeof to === "string" ? to : to.default)]),
+      entries.map(([key, to]) => [key, toSource(typeof to === "string" ? to : to["module-sync"])]),
     ),
   };
 }

@@ -19,6 +19,8 @@ const batches = Object.entries({
   systems: /^scenarios\/systems\//,
   runner: /^scenarios\//,
   sim: /^sim\//,
+  // quorate/aws/register permanently captures every SDK client of its worker.
+  register: /^aws\/clock\/register\.test/,
   // The AWS tests replace global timers and clocks.
   aws: /^aws\//,
   other: /./,

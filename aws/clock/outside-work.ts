@@ -17,7 +17,8 @@ const escapes: Readonly<Record<string, string>> = {
   GETADDRINFOREQWRAP: "performed a DNS lookup",
   WORKER: "started a worker thread",
   PROCESSWRAP: "started another program",
-  Timeout: "set a real timer, using a `setTimeout` reference saved before quorate/aws/register was loaded",
+  Timeout:
+    "set a real timer, using a `setTimeout` reference saved before quorate/aws/register was loaded",
 };
 
 const selfCompletingTypes = /^(FSREQ.*|FILEHANDLECLOSEREQ|Immediate|(?!HTTPCLIENT).*REQUEST)$/;
@@ -72,7 +73,7 @@ export function watchOutsideWork(run: object): OutsideWork {
     endHook.enable();
   };
   const initHook = createHook({
-    init(id, type, resource) {
+    init(id, type, _trigger, resource) {
       if (type === "PROMISE" || currentProcessContext()?.run !== run) return;
       if (type === "TickObject") yieldsUntilSettled = 2;
       else if (type === "ZLIB") watchCompression(resource, () => onStart(id));

@@ -11,6 +11,9 @@ import type { Account } from "../operations/account.ts";
 import { call } from "../operations/call.ts";
 import { type ProcessContext, runInProcessContext } from "./process-context.ts";
 
+/** Later than any real `performance.now()` that a module read when it loaded. */
+const monotonicOrigin = Date.UTC(2026, 0, 1);
+
 /** The process that runs the main program. It never crashes or pauses. */
 export const mainProcess = "program";
 
@@ -117,6 +120,7 @@ export class ProgramProcesses {
     return {
       run: region,
       now: process.now,
+      monotonicNow: () => monotonicOrigin + toMs(region.simulation.now),
       after(length, then) {
         if (!isAlive()) return () => {};
         if (timers.size < maxTimerLengths) timers.add(length);

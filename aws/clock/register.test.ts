@@ -11,6 +11,8 @@ import { DynamoDB } from "@aws-sdk/client-dynamodb";
 import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
 import test from "ava";
 import { everySeedPasses, FailedSeed } from "../../api/aws.ts";
+import { clockOffset } from "../../sim/faults/clock-offset.ts";
+import { ms } from "../../sim/kernel/time.ts";
 import { type Program, type ProgramOptions, runProgram } from "./run-program.ts";
 
 const TableName = "orders";
@@ -85,27 +87,30 @@ test.serial("other objects do not notice the accessors", (t) => {
 const loseResponses = (count: number) =>
   Array.from(
     { length: count },
-    (_, index) => ({ kind: "lost-response", process: "program", call: index + 1 }) as const,
+    (_, index) => ({ kind: "lose-response", process: "program", call: index + 1 }) as const,
   );
 
-test.serial("a call keeps its client's attempts and timeout, and has its source line", async (t) => {
-  const client = new DynamoDB({ maxAttempts: 2, requestHandler: { socketTimeout: 700 } });
-  let line = "";
-  const { calls } = await run(
-    async () => {
-      line = `${Number(/:(\d+):\d+\)?$/m.exec(new Error().stack!)![1]) + 1}`;
-      const response = client.putItem({ TableName, Item: Key });
-      await t.throwsAsync(response, { name: "TimeoutError" });
-    },
-    { faults: loseResponses(3) },
-  );
-  t.like(calls, [
-    { attempt: 1, timeoutMs: 700 },
-    { attempt: 2, timeoutMs: 700 },
-  ]);
-  t.is(calls.length, 2);
-  t.regex(calls[1]!.source!, new RegExp(`register\\.test\\.[jt]s:${line}$`));
-});
+test.serial(
+  "a call keeps its client's attempts and timeout, and has its source line",
+  async (t) => {
+    const client = new DynamoDB({ maxAttempts: 2, requestHandler: { socketTimeout: 700 } });
+    let line = "";
+    const { calls } = await run(
+      async () => {
+        line = `${Number(/:(\d+):\d+\)?$/m.exec(new Error().stack!)![1]) + 1}`;
+        const response = client.putItem({ TableName, Item: Key });
+        await t.throwsAsync(response, { name: "TimeoutError" });
+      },
+      { faults: loseResponses(3) },
+    );
+    t.like(calls, [
+      { attempt: 1, timeoutMs: 700 },
+      { attempt: 2, timeoutMs: 700 },
+    ]);
+    t.is(calls.length, 2);
+    t.regex(calls[1]!.source!, new RegExp(`register\\.test\\.[jt]s:${line}$`));
+  },
+);
 
 test.serial("a run does not inherit the retry quota that earlier runs used up", async (t) => {
   const client = new DynamoDB({ maxAttempts: 1_000 });
@@ -177,7 +182,11 @@ test.serial("a clock fault moves Date but not performance.now", async (t) => {
           steps.push([Date.now() - date, performance.now() - monotonic]);
         }
       }),
-    { seeds: 1, faults: [CLOCKFAULT], page: false },
+    {
+      seeds: 1,
+      faults: [clockOffset({ machine: "worker", from: ms(50), until: ms(100), by: ms(640) })],
+      page: false,
+    },
   );
   t.true(steps.some(([date]) => date < 0));
   t.true(steps.every(([, monotonic]) => monotonic > 9));

@@ -144,7 +144,7 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
     await runToCompletion(region, outside, {
       atMost: options.atMost,
       grace: sumInjectedWaits(faults),
-      isOver: () => isOver,
+      isOver: () => isOver || outside.uncaught !== undefined,
       // `region.open` is the number of pending calls.
       isWaiting: () => region.open > 0 || processes.isRestartPending,
     });
@@ -152,9 +152,11 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
     failure = { error };
   } finally {
     processes.stopAll();
-    outside.stop();
+    await outside.stop();
     restoreGlobals();
   }
+  // A real process would have ended at the uncaught error, before any later failure.
+  if (findBlockedOperation(region) === undefined) failure = outside.uncaught ?? failure;
   const names = [...processes.names];
   return {
     failure,

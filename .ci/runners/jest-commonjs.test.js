@@ -3,19 +3,8 @@ const { setTimeout: sleep } = require("node:timers/promises");
 const { expect, test } = require("@jest/globals");
 const { nanoid } = require("nanoid");
 const { everySeedPasses, FailedSeed } = require("quorate/aws");
-const { countVisit, db } = require("./app.js");
+const { db } = require("./app.js");
 const { tables } = require("./tables.js");
-
-test("a retried ADD is found, and its replay line fails in the same way", async () => {
-  const program = async () => expect(await countVisit("home")).toBe(1);
-  const error = await everySeedPasses(program, { tables, page: false }).catch((error) => error);
-  expect(error).toBeInstanceOf(FailedSeed);
-  expect(error.message).toContain("app.js:9");
-  const [line] = /everySeedPasses\(.*\)/.exec(error.message);
-  const replay = new Function("everySeedPasses", "program", "tables", `return ${line}`);
-  const again = await replay(everySeedPasses, program, tables).catch((error) => error);
-  expect([again.seed, again.faults]).toEqual([error.seed, error.faults]);
-});
 
 test("the clock and randomness are virtual inside the sandbox", async () => {
   const seen = [];

@@ -31,6 +31,7 @@ interface ClientConfig {
   readonly endpoint?: unknown;
   credentials: unknown;
   region: () => Promise<string>;
+  useFipsEndpoint: () => Promise<boolean>;
   retryStrategy: () => Promise<object>;
   requestHandler: RequestHandler;
 }
@@ -76,6 +77,8 @@ function replaceCredentials(config: ClientConfig): void {
 /** Every call resolves the Region first, so this also stops a call to AWS from outside a run. */
 function replaceRegion(config: ClientConfig): void {
   const { region, endpoint } = config;
+  // The SDK's provider would look for the original Region.
+  config.useFipsEndpoint = async () => false;
   config.region = async () => {
     if (currentProcessContext() !== undefined) return simulatedRegion;
     const { env } = getTestRealm().process;

@@ -135,7 +135,7 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
   processes
     .run(mainProcess, (context) => program(createWorld(context)))
     .catch((error: unknown) => {
-      failure = { error };
+      failure ??= { error };
     })
     .finally(() => {
       isOver = true;

@@ -123,6 +123,12 @@ export const commands: readonly ListedCommand[] = [
     load: async () => (await import("./commands/serve/serve.ts")).serveCommand,
   },
   {
+    name: "test",
+    group: "Test your own code",
+    summary: "run a test command with many seeds, each against a fresh DynamoDB with faults",
+    load: async () => (await import("./commands/test/test.ts")).testCommand,
+  },
+  {
     name: "new",
     group: "Test your own code",
     summary: "create a starter file for your own scenario or protocol",

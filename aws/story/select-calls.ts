@@ -3,6 +3,7 @@
 import { isObject } from "../../scenarios/inputs/parsing.ts";
 import type { CallRecord } from "../calls/call-record.ts";
 import { formatCallLabel } from "./describe-call.ts";
+import { findMissedWrite } from "./stale-reads.ts";
 
 /**
  * Returns at most `maxCalls` calls in their original order. A number stands for that many omitted
@@ -35,16 +36,16 @@ function* rankCalls(calls: readonly CallRecord[], maxCalls: number): Generator<n
   yield* [last, last - 1];
   const noted = calls.flatMap(({ notes }, index) => (notes.length > 0 ? [index] : [])).reverse();
   // A polling loop can have hundreds of stale reads, which must not push out the injected faults.
-  const isStale = (index: number): boolean => calls[index]!.notes.some((note) => / #\d+$/.test(note));
+  const isStale = (index: number): boolean => findMissedWrite(calls[index]!) !== undefined;
   const anchors = [...noted.filter((index) => !isStale(index)), ...noted.filter(isStale)].slice(
     0,
     Math.ceil(maxCalls / 3),
   );
   for (const index of anchors) {
-    const { process, call, notes } = calls[index]!;
+    const { process, call } = calls[index]!;
+    const missed = findMissedWrite(calls[index]!);
     yield index;
-    // A note about a stale read ends with the label of the write that the read missed.
-    yield calls.findIndex((each) => notes.some((note) => note.endsWith(` ${formatCallLabel(each)}`)));
+    if (missed !== undefined) yield calls.findIndex((each) => formatCallLabel(each) === missed);
     yield calls.findIndex((each) => each.process === process && each.call === call + 1);
   }
   const related = [...anchors, last].map((index) => listCallsOnSameItem(calls, index));

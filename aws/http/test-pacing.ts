@@ -1,0 +1,76 @@
+/**
+ * Decides how much simulated time passes before each call of an external program. The server cannot
+ * use the wall clock for this, so it infers from the sequence of calls that the program is waiting.
+ */
+
+import { asObject } from "../../scenarios/inputs/parsing.ts";
+import type { CallRecord } from "../calls/call-record.ts";
+import { writesItems } from "../calls/call-traits.ts";
+import { findMissedWrite } from "../story/stale-reads.ts";
+
+type Call = Pick<CallRecord, "operation" | "input">;
+
+/** The backoff before a retry and the interval of a polling loop, in milliseconds. */
+const intervalMs = 1_000;
+/** Further repeats of a read take no time, because they are unlikely to be waiting for a change. */
+const maxDoublings = 6;
+
+const toRequestKey = ({ operation, input }: Call): string => JSON.stringify([operation, input]);
+
+/** Leaves out the values of a query, which may contain the current time. */
+function toTargetKey({ operation, input }: Call): string {
+  const { TableName, IndexName, Key } = asObject(input);
+  return JSON.stringify([operation, TableName, IndexName, Key]);
+}
+
+export class CallPacing {
+  /** Whether the last response asks the client to back off and try again. */
+  expectsRetry = false;
+  /** The longest time by which a replica or a GSI can be behind. */
+  private readonly catchUpMs: number;
+  /** The number of times that each read has been made since the last write. */
+  private readonly repeats = new Map<string, number>();
+  private readonly staleRequests = new Set<string>();
+  /** The targets of stale reads since the last write. */
+  private readonly staleTargets = new Set<string>();
+
+  constructor(lagMs: number) {
+    this.catchUpMs = Math.max(intervalMs, 4 * lagMs);
+  }
+
+  /** Returns the simulated milliseconds that pass before the call. */
+  getWait(call: Call): number {
+    if (this.expectsRetry || call.operation === "GetRecords") return intervalMs;
+    if (writesItems(call)) return 0;
+    const request = toRequestKey(call);
+    if (this.staleRequests.has(request) || this.staleTargets.has(toTargetKey(call)))
+      return this.catchUpMs;
+    // Reading something twice is common. The third read is taken for a polling loop.
+    const doublings = (this.repeats.get(request) ?? 0) - 2;
+    return doublings >= 0 && doublings < maxDoublings ? intervalMs << doublings : 0;
+  }
+
+  add(call: CallRecord): void {
+    this.expectsRetry = asksForRetry(call);
+    if (this.expectsRetry) return;
+    if (writesItems(call)) {
+      this.repeats.clear();
+      this.staleTargets.clear();
+      return;
+    }
+    const [request, target] = [toRequestKey(call), toTargetKey(call)];
+    this.repeats.set(request, (this.repeats.get(request) ?? 0) + 1);
+    const change = findMissedWrite(call) === undefined ? "delete" : "add";
+    this.staleRequests[change](request);
+    this.staleTargets[change](target);
+  }
+}
+
+function asksForRetry({ response }: CallRecord): boolean {
+  if (response === undefined || response.status >= 500) return true;
+  const { __type: type, UnprocessedItems, UnprocessedKeys } = asObject(response.body);
+  return (
+    /Throttling|ThroughputExceeded|LimitExceeded|InProgress/.test(String(type)) ||
+    Object.keys(asObject(UnprocessedItems ?? UnprocessedKeys)).length > 0
+  );
+}

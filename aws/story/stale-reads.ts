@@ -1,0 +1,182 @@
+/**
+ * Detects reads that miss a completed write, by watching the requests that API calls send to the
+ * Region. It reports only what is certain: an item is skipped while its value is in doubt.
+ */
+
+import { matchesSortCondition } from "../../properties/histories/sort-order.ts";
+import type { Page, PartDone, Response, SortKey } from "../../sim/client/operation.ts";
+import { projectIndexEntry } from "../../sim/systems/dynamodb/index-propagation/entries.ts";
+import type { IndexSpec } from "../../sim/systems/dynamodb/tables.ts";
+import type { CallRecord } from "../calls/call-record.ts";
+import type { Account } from "../operations/account.ts";
+import { parseStoredItem } from "../operations/items/document-text.ts";
+import type { RegionRequest } from "../operations/region-request.ts";
+import { toTableSpec } from "../operations/tables/spec.ts";
+import type { Table } from "../operations/tables/table.ts";
+import type { Region } from "../region.ts";
+import { formatCallLabel } from "./describe-call.ts";
+
+type CallId = Pick<CallRecord, "process" | "call">;
+type ReadRequest = Extract<RegionRequest, { readonly kind: "get" | "query" | "scan" }>;
+type PageRequest = Exclude<ReadRequest, { readonly kind: "get" }>;
+
+interface ItemAddress {
+  readonly table?: string;
+  readonly key: string;
+  readonly sort?: SortKey | undefined;
+}
+
+interface WrittenItem extends ItemAddress {
+  /** The number of writes that are in flight or whose outcome is unknown. */
+  pending: number;
+  /** The value of `clock` when a write last completed. */
+  changedAt: number;
+  latest?: { readonly value: PartDone["value"]; readonly version: number; readonly by: CallId };
+}
+
+/** A query or scan is compared with this many recently written items, which bounds its cost. */
+const maxRecentItems = 100;
+
+const missedWriteText = "it missed the write of ";
+
+/** Returns the label of the write that the call missed, if it has a note about a stale read. */
+export const findMissedWrite = ({ notes }: CallRecord): string | undefined =>
+  notes.find((note) => note.includes(missedWriteText))?.split(missedWriteText)[1];
+
+const toItemId = ({ key, sort }: ItemAddress): string => JSON.stringify([key, sort]);
+
+export class StaleReadDetector {
+  private readonly account: Account;
+  /** Indexed by table ID, so that a recreated table starts empty. */
+  private readonly tables = new Map<
+    string,
+    { readonly items: Map<string, WrittenItem>; readonly recent: Set<WrittenItem> }
+  >();
+  /** Counts completed writes. */
+  private clock = 0;
+
+  constructor(account: Account) {
+    this.account = account;
+  }
+
+  /** Returns the Region for one call. If the call reads stale data, a note is added to `notes`. */
+  watch(region: Region<RegionRequest>, by: CallId, notes: string[]): Region<RegionRequest> {
+    let isNoted = false;
+    const read = async (request: ReadRequest): Promise<Response> => {
+      const sentAt = this.clock;
+      const response = await region.ask(request);
+      const missed = isNoted ? undefined : this.findMissed(request, response, sentAt);
+      if (missed !== undefined) {
+        const kind = "index" in request && request.index ? "the index was behind" : "stale read";
+        notes.push(`${kind}: ${missedWriteText}${formatCallLabel(missed)}`);
+        isNoted = true;
+      }
+      return response;
+    };
+    const ask = (request: RegionRequest): Promise<Response> => {
+      if (request.kind === "transact-get") return region.ask(request);
+      if (request.kind === "change-document" || request.kind === "transact-write")
+        return this.trackWrite(request, region.ask(request), by);
+      return request.consistency === "strong" ? region.ask(request) : read(request);
+    };
+    return { ...region, ask };
+  }
+
+  private async trackWrite(
+    request: Extract<RegionRequest, { readonly kind: "change-document" | "transact-write" }>,
+    sent: Promise<Response>,
+    by: CallId,
+  ): Promise<Response> {
+    const actions = request.kind === "transact-write" ? request.actions : [request];
+    const items = actions.map((action) =>
+      action.change.write.kind === "check" ? undefined : this.beginWrite(action),
+    );
+    const response = await sent;
+    if (response.kind === "failed") return response;
+    this.clock += 1;
+    for (const [index, item] of items.entries()) {
+      if (item === undefined) continue;
+      item.changedAt = this.clock;
+      if (response.kind === "done" && !response.replayed) {
+        const { value, version } = response.parts?.[index] ?? response;
+        // Without a version, the order of the writes is unknown, so the item stays in doubt.
+        if (!version && (value !== undefined || item.latest?.value !== undefined)) continue;
+        if (version && version >= (item.latest?.version ?? 0)) item.latest = { value, version, by };
+      }
+      item.pending -= 1;
+    }
+    return response;
+  }
+
+  private beginWrite(address: ItemAddress): WrittenItem | undefined {
+    const id = this.account.tables.get(address.table ?? "")?.id;
+    if (id === undefined) return undefined;
+    const written = this.tables.get(id) ?? { items: new Map(), recent: new Set() };
+    this.tables.set(id, written);
+    const { items, recent } = written;
+    const { key, sort } = address;
+    const item = items.get(toItemId(address)) ?? { key, sort, pending: 0, changedAt: 0 };
+    items.set(toItemId(address), item);
+    item.pending += 1;
+    recent.delete(item);
+    recent.add(item);
+    if (recent.size > maxRecentItems) recent.delete(recent.values().next().value!);
+    return item;
+  }
+
+  private findMissed(request: ReadRequest, response: Response, sentAt: number): CallId | undefined {
+    const table = this.account.tables.get(request.table ?? "");
+    const written = table && this.tables.get(table.id);
+    if (response.kind !== "done" || table === undefined || written === undefined) return undefined;
+    const isKnown = (item: WrittenItem | undefined): item is Required<WrittenItem> =>
+      item?.latest !== undefined && item.pending === 0 && item.changedAt <= sentAt;
+    if (request.kind === "get") {
+      const item = written.items.get(toItemId(request));
+      if (!isKnown(item) || response.value === item.latest.value) return undefined;
+      return response.value === undefined && mayExpire(table, item) ? undefined : item.latest.by;
+    }
+    const index = toTableSpec(table).indexes?.find(({ name }) => name === request.index);
+    if (response.page === undefined || (request.index !== undefined && index === undefined))
+      return undefined;
+    const differs = createPageCheck(request, response.page, table, index);
+    return [...written.recent].filter(isKnown).findLast(differs)?.latest.by;
+  }
+}
+
+/** TTL deletes items without a call, so a missing item is not proof of a stale read. */
+const mayExpire = ({ expiry }: Table, { latest }: WrittenItem): boolean =>
+  expiry !== undefined && expiry.attribute in (parseStoredItem(latest?.value) ?? {});
+
+/** Returns a function that is true for an item that the page shows differently than it is. */
+function createPageCheck(
+  request: PageRequest,
+  page: Page,
+  table: Table,
+  index: IndexSpec | undefined,
+): (item: Required<WrittenItem>) => boolean {
+  const isComplete =
+    request.startAfter === undefined &&
+    page.last === undefined &&
+    (request.kind === "query" || request.segment === undefined);
+  const shown = new Map<string, unknown[]>();
+  for (const entry of page.items) {
+    const id = toItemId(entry.of ?? entry);
+    shown.set(id, [...(shown.get(id) ?? []), entry.value]);
+  }
+  return (item) => {
+    const { value } = item.latest;
+    const entry =
+      index === undefined
+        ? { partition: item.key, sort: item.sort, value }
+        : projectIndexEntry(index, "", { value, bytes: 0 });
+    const isSelected =
+      entry !== undefined &&
+      (request.kind === "scan" ||
+        ((entry.partition ?? item.key) === request.key &&
+          matchesSortCondition(request.wanted, entry.sort)));
+    const expected = isSelected ? (request.fetches ? value : entry.value) : undefined;
+    const values = shown.get(toItemId(item));
+    if (values !== undefined) return values.some((each) => each !== expected);
+    return expected !== undefined && isComplete && !mayExpire(table, item);
+  };
+}

@@ -1,0 +1,118 @@
+/** Reads the flags of `quorate test`, and formats the command that replays one seed. */
+
+import { formatMilliseconds } from "../../../aws/calls/call-fault.ts";
+import type { TestServerOptions } from "../../../aws/http/test-server.ts";
+import { type Duration, toMs } from "../../../sim/kernel/time.ts";
+import { parseDuration } from "../../../sim/parts/duration-text.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
+import type { Io } from "../../io.ts";
+import { chooseSeed, parseSeedRange, type SeedRange } from "../../options/seed.ts";
+import { readTableShapes } from "../../reading/read-table.ts";
+import { shellQuote } from "../../run-store/replay-command.ts";
+import { printable } from "../../terminal/printable.ts";
+import { UsageError } from "../../usage-error.ts";
+import type { Sleeps } from "./sleeps.ts";
+
+export interface TestFlags {
+  readonly seeds?: string;
+  readonly seed?: string;
+  readonly table?: readonly string[];
+  readonly faults?: string;
+  readonly lag?: string;
+  readonly calm?: true;
+  readonly sleep?: readonly string[];
+  readonly timeout?: string;
+  /** False for `--no-page`. */
+  readonly page?: string | false;
+  readonly json?: true;
+}
+
+const faultModes = ["random", "strict", "none"] as const;
+
+export interface TestPlan extends Omit<TestServerOptions, "seed" | "faults"> {
+  readonly command: readonly string[];
+  readonly seeds: SeedRange;
+  readonly mode: (typeof faultModes)[number];
+  readonly timeoutMs: number;
+}
+
+export function readTestPlan(io: Io, command: readonly string[], flags: TestFlags): TestPlan {
+  const { faults = "random", lag, timeout = "10min" } = flags;
+  if (!command[0])
+    throw new UsageError("test requires a command: expected `quorate test [options] -- pytest`");
+  const mode = faultModes.find((each) => each === faults);
+  if (mode === undefined) {
+    throw new UsageError(
+      `invalid --faults "${faults}": expected random, strict or none${didYouMean(faults, faultModes)}`,
+    );
+  }
+  if (flags.page === "") throw new UsageError('invalid --page "": expected the path of a file');
+  return {
+    command,
+    seeds: readSeeds(io, flags),
+    mode,
+    tables: (flags.table ?? []).flatMap((file) => readTableShapes(io, file)),
+    lag: lag === undefined ? undefined : parseLength("--lag", lag),
+    calm: flags.calm ?? false,
+    sleeps: new Map((flags.sleep ?? []).map(parseSleep)),
+    timeoutMs: toMs(parseLength("--timeout", timeout)),
+  };
+}
+
+function readSeeds(io: Io, { seeds, seed }: TestFlags): SeedRange {
+  if (seeds !== undefined) return parseSeedRange(seeds);
+  const chosen = chooseSeed(io, seed);
+  return chosen.seedFrom === "drawn"
+    ? { first: 1, last: 50 }
+    : { first: chosen.seed, last: chosen.seed };
+}
+
+const oneDayMs = 86_400_000;
+
+function parseLength(flag: string, text: string): Duration {
+  const length = parseDuration(text);
+  if (length !== undefined && length > 0 && toMs(length) <= oneDayMs) return length;
+  throw new UsageError(
+    `invalid ${flag} "${text}": expected a duration above 0 and up to 1d, such as 500ms or 2s`,
+  );
+}
+
+function parseSleep(text: string): readonly [request: number, milliseconds: number] {
+  const [, request, length = ""] = /^([1-9]\d{0,8})=(.*)$/.exec(text) ?? [];
+  if (request !== undefined) return [Number(request), toMs(parseLength("--sleep", length))];
+  throw new UsageError(
+    `invalid --sleep "${text}": expected the number of a request and a duration, such as 3=2s`,
+  );
+}
+
+export function formatReplayCommand(
+  command: readonly string[],
+  flags: TestFlags,
+  { seed, sleeps }: { readonly seed: number; readonly sleeps: Sleeps },
+): string {
+  const words = [
+    ...["npx", "quorate", "test", "--seed", String(seed)],
+    ...(flags.table ?? []).flatMap((file) => ["--table", file]),
+    ...(["faults", "lag", "timeout"] as const).flatMap((name) =>
+      flags[name] === undefined ? [] : [`--${name}`, flags[name]],
+    ),
+    ...(flags.calm ? ["--calm"] : []),
+    ...[...sleeps].flatMap(([request, ms]) => ["--sleep", `${request}=${formatMilliseconds(ms)}`]),
+    "--",
+    ...command,
+  ];
+  return words.map(quoteOnOneLine).join(" ");
+}
+
+/** Uses the `$'…'` quoting of bash and zsh for control characters, such as a script's newlines. */
+function quoteOnOneLine(word: string): string {
+  if (printable(word) === word) return shellQuote(word);
+  const escapeByte = (byte: number): string => `\\x${byte.toString(16).padStart(2, "0")}`;
+  const escaped = [...word].map((character) => {
+    if (character === "'" || character === "\\") return `\\${character}`;
+    if (character === "\n") return "\\n";
+    if (printable(character) === character) return character;
+    return [...Buffer.from(character)].map(escapeByte).join("");
+  });
+  return `$'${escaped.join("")}'`;
+}

@@ -1,0 +1,148 @@
+/** Converts the outcome of `quorate test` to its verdict, its page and its terminal output. */
+
+import {
+  describeCallFault,
+  formatMilliseconds,
+  type ProgramFault,
+} from "../../../aws/calls/call-fault.ts";
+import type { CallRecord } from "../../../aws/calls/call-record.ts";
+import type { SeedFailure } from "../../../aws/calls/seed-search.ts";
+import { describeSummary, type SeedsSummary } from "../../../aws/calls/seeds-summary.ts";
+import { findFirstDifference } from "../../../aws/story/first-difference.ts";
+import { formatStory } from "../../../aws/story/format-story.ts";
+import { escapeControls, truncate } from "../../../aws/story/value-text.ts";
+import { writeFailurePage } from "../../../aws/story/write-failure-page.ts";
+import type { Verdict } from "../../../properties/property.ts";
+import { counted } from "../../../sim/parts/counted.ts";
+import type { Io } from "../../io.ts";
+import { printable } from "../../terminal/printable.ts";
+import type { Paint } from "../../terminal/terminal.ts";
+import { describeSystemError, isSystemError } from "../../usage-error.ts";
+import { formatReplayCommand, type TestFlags, type TestPlan } from "./options.ts";
+import type { CommandRun, TestOutcome } from "./run-seeds.ts";
+import type { Sleeps } from "./sleeps.ts";
+
+/** The document that `--json` prints. */
+export interface TestResult {
+  readonly verdict: Verdict;
+  readonly sentence: string;
+  readonly warnings: readonly string[];
+  /** Covers the seeds that passed. */
+  readonly summary?: SeedsSummary;
+  /** The run that failed or was inconclusive. */
+  readonly run?: {
+    readonly seed: number;
+    readonly faults: readonly ProgramFault[];
+    readonly exitCode: number | null;
+    readonly output: string;
+    readonly calls: readonly CallRecord[];
+    readonly replay: string;
+    readonly repeats?: boolean;
+    readonly page?: string;
+  };
+}
+
+export function toTestResult(outcome: TestOutcome, plan: TestPlan, flags: TestFlags): TestResult {
+  const describeRun = (run: CommandRun): NonNullable<TestResult["run"]> => {
+    const { seed, faults, exitCode, output, calls } = run;
+    const replay = formatReplayCommand(plan.command, flags, run);
+    return { seed, faults, exitCode, output, calls, replay };
+  };
+  if ("inconclusive" in outcome) {
+    const run = outcome.inconclusive;
+    const sentence = describeInconclusiveRun(run, plan);
+    const details = run.stoppedBy === "interrupt" ? {} : { run: describeRun(run) };
+    return { verdict: "unknown", sentence, warnings: [], ...details };
+  }
+  const { summary, failure, sleeps } = outcome;
+  if (failure === undefined) {
+    const sentence = `${describeSummary(summary)}.`;
+    return { verdict: "holds", sentence, warnings: describeSleeps(sleeps), summary };
+  }
+  const { seed, faults, run, repeats } = failure;
+  const cause = faults.length === 0 ? "without any faults" : `with ${counted(faults.length, "fault")}`;
+  return {
+    verdict: "broken",
+    sentence: `The command ${String(run.failure?.error)} on seed ${seed}, ${cause}${repeats ? "" : ", but the failure did not repeat"}.`,
+    warnings: [...describeSleeps(run.sleeps), ...describeReplay(failure)],
+    summary,
+    run: { ...describeRun(run), repeats },
+  };
+}
+
+function describeInconclusiveRun({ stoppedBy, seed }: CommandRun, { timeoutMs }: TestPlan): string {
+  if (stoppedBy === "interrupt") return `The test was interrupted on seed ${seed}.`;
+  if (stoppedBy === "timeout")
+    return `The command did not finish within ${formatMilliseconds(timeoutMs)} on seed ${seed}. If it is just slow, raise --timeout.`;
+  return `The command made no DynamoDB call on seed ${seed}, so nothing was tested. Its client must use the endpoint in AWS_ENDPOINT_URL.`;
+}
+
+const describeSleeps = (sleeps: Sleeps): readonly string[] =>
+  [...sleeps].map(
+    ([request, length]) =>
+      `The command's sleep of ${formatMilliseconds(length)} before request ${request} was simulated.`,
+  );
+
+function describeReplay({ run, replay, repeats }: SeedFailure<CommandRun>): readonly string[] {
+  const overlap = run.hasOverlap
+    ? ["The command made concurrent calls. The seed does not control their order."]
+    : [];
+  if (repeats) return overlap;
+  return [
+    "The failure did not repeat with the same seed and faults, so the faults may not be its cause.",
+    ...overlap,
+    ...(findFirstDifference(run.calls, replay.calls) ?? [
+      "Both runs made the same calls and received the same responses.",
+    ]),
+  ];
+}
+
+/** Writes the page of a failed or timed-out run. A page that cannot be written is only a warning. */
+export function withPage(io: Io, result: TestResult, path: string | undefined): TestResult {
+  const { run, sentence: message, warnings } = result;
+  if (run === undefined || (result.verdict !== "broken" && run.calls.length === 0)) return result;
+  const faults = run.faults.map((fault) => describeCallFault(fault, run.calls));
+  try {
+    const page = writeFailurePage({ ...run, faults, message, warnings }, path, io.directory);
+    return { ...result, run: { ...run, page } };
+  } catch (error) {
+    if (!isSystemError(error)) throw error;
+    const warning = `The page could not be written to ${error.path}: ${describeSystemError(error)}.`;
+    return { ...result, warnings: [...warnings, warning] };
+  }
+}
+
+export function renderTestResult(result: TestResult, paint: Paint): string {
+  const { verdict, sentence, warnings, run } = result;
+  const sections =
+    run === undefined
+      ? [warnings]
+      : [
+          formatOutput(run.output),
+          formatStory(run.calls),
+          formatFaults(run),
+          warnings,
+          [`replay   ${run.replay}`, ...(run.page === undefined ? [] : [`page     ${run.page}`])],
+        ];
+  const text = sections
+    .filter((lines) => lines.length > 0)
+    .map((lines) => `${lines.map(escapeControls).join("\n")}\n`)
+    .join("\n");
+  return `${text}verdict: ${paint.verdict[verdict](paint.bold(verdict))} — ${printable(sentence)}\n`;
+}
+
+const formatFaults = ({ faults, calls }: NonNullable<TestResult["run"]>): readonly string[] =>
+  faults.length === 0
+    ? []
+    : ["Injected faults:", ...faults.map((fault) => `  ${describeCallFault(fault, calls)}`)];
+
+const maxOutputLines = 60;
+
+function formatOutput(output: string): readonly string[] {
+  if (output.trim() === "") return [];
+  const lines = output.trimEnd().replaceAll("\t", "    ").split("\n");
+  return [
+    `Output of the command${lines.length > maxOutputLines ? ` (last ${maxOutputLines} lines)` : ""}:`,
+    ...lines.slice(-maxOutputLines).map((line) => `  | ${truncate(line, 500)}`.trimEnd()),
+  ];
+}

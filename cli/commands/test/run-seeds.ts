@@ -1,0 +1,118 @@
+/** Connects the seed search to a command that runs against a fresh server each time. */
+
+import type { ProgramFault } from "../../../aws/calls/call-fault.ts";
+import { planCallFaults } from "../../../aws/calls/draw-call-faults.ts";
+import { type SeedRun, type SeedSearchResult, searchSeeds } from "../../../aws/calls/seed-search.ts";
+import { type ServedCalls, startTestServer } from "../../../aws/http/test-server.ts";
+import type { Io } from "../../io.ts";
+import { createProgress } from "../../terminal/progress.ts";
+import { UsageError } from "../../usage-error.ts";
+import { type ChildResult, runChild } from "./child-process.ts";
+import { createTestEnvironment } from "./environment.ts";
+import type { TestPlan } from "./options.ts";
+import { confirmSleeps, findNewSleeps, type Sleeps } from "./sleeps.ts";
+
+export interface CommandRun extends SeedRun, ServedCalls, ChildResult {
+  readonly seed: number;
+  readonly faults: readonly ProgramFault[];
+  readonly sleeps: Sleeps;
+}
+
+export type TestOutcome =
+  | (SeedSearchResult<CommandRun> & { readonly sleeps: Sleeps })
+  /** The run timed out, was interrupted, or passed without making a call. */
+  | { readonly inconclusive: CommandRun };
+
+/** Ends the seed search early. */
+class InconclusiveRun extends Error {
+  readonly run: CommandRun;
+
+  constructor(run: CommandRun) {
+    super("the run was inconclusive");
+    this.run = run;
+  }
+}
+
+export async function runSeeds(io: Io, plan: TestPlan): Promise<TestOutcome> {
+  const { seeds, mode, calm, lag } = plan;
+  const interrupt = new AbortController();
+  void io.askedToEnd().then(() => {
+    // A second Ctrl-C must not end this process before it has killed the command.
+    void io.askedToEnd();
+    interrupt.abort();
+  });
+  const progress = createProgress(io, true);
+  let { sleeps } = plan;
+  /** The last run that failed, while the search is replaying and shrinking it. */
+  let failedRun: CommandRun | undefined;
+
+  const runOnce = async (seed: number, faults: readonly ProgramFault[]): Promise<CommandRun> => {
+    const step = failedRun === undefined ? `of ${seeds.first}..${seeds.last}` : "failed; shrinking";
+    progress.show(() => `seed ${seed} ${step}`);
+    const runWith = (some: Sleeps) =>
+      runCommand(io, { ...plan, sleeps: some }, seed, faults, interrupt.signal);
+    let run = await runWith(sleeps);
+    // Once a failure is established, the sleeps are fixed, so that its replays are comparable.
+    while (failedRun === undefined && run.failure !== undefined) {
+      const suspected = findNewSleeps(run, sleeps);
+      if (suspected.size === 0) break;
+      const rerun = await runWith(new Map([...sleeps, ...suspected]));
+      const confirmed = confirmSleeps(suspected, rerun);
+      if (confirmed.size === 0) break;
+      sleeps = new Map([...sleeps, ...confirmed]);
+      run = confirmed.size === suspected.size ? rerun : await runWith(sleeps);
+    }
+    if (run.failure !== undefined) failedRun = run;
+    else if (run.calls.length === 0 && failedRun === undefined) throw new InconclusiveRun(run);
+    return run;
+  };
+
+  try {
+    const result = await searchSeeds({
+      seeds: listSeeds(plan),
+      runOnce,
+      planFaults: ({ calls }) =>
+        mode === "none"
+          ? () => []
+          : planCallFaults(calls, { mode, calm, hasFixedLag: lag !== undefined }),
+    });
+    return { ...result, sleeps };
+  } catch (error) {
+    if (error instanceof InconclusiveRun) return { inconclusive: error.run };
+    throw error;
+  } finally {
+    progress.done();
+  }
+}
+
+function* listSeeds({ seeds }: TestPlan): Generator<number> {
+  for (let seed = seeds.first; seed <= seeds.last; seed += 1) yield seed;
+}
+
+async function runCommand(
+  { directory, environment }: Io,
+  plan: TestPlan,
+  seed: number,
+  faults: readonly ProgramFault[],
+  interrupt: AbortSignal,
+): Promise<CommandRun> {
+  const server = await startTestServer({ ...plan, seed, faults }).catch((error: unknown) => {
+    throw error instanceof RangeError ? new UsageError(error.message) : error;
+  });
+  const child = await runChild(plan.command, {
+    directory,
+    environment: createTestEnvironment(environment, server.url),
+    timeoutMs: plan.timeoutMs,
+    interrupt,
+  }).catch(async (error: unknown) => {
+    await server.close();
+    throw error;
+  });
+  const failure = child.exitCode === 0 ? undefined : { error: describeExit(child) };
+  const run = { ...child, ...(await server.close()), failure, seed, faults, sleeps: plan.sleeps };
+  if (run.stoppedBy !== undefined) throw new InconclusiveRun(run);
+  return run;
+}
+
+const describeExit = ({ exitCode, signal }: ChildResult): string =>
+  signal === null ? `exited with code ${exitCode}` : `was killed by ${signal}`;

@@ -1,0 +1,63 @@
+import { Option } from "commander";
+import { type CommandFactory, createCommand } from "../../command.ts";
+import { exitCode } from "../../exit-code.ts";
+import { collect } from "../../options/settings.ts";
+import { printableJson } from "../../terminal/printable.ts";
+import { createPaint } from "../../terminal/terminal.ts";
+import { readTestPlan, type TestFlags } from "./options.ts";
+import { renderTestResult, toTestResult, withPage } from "./result.ts";
+import { runSeeds } from "./run-seeds.ts";
+
+/** `quorate test`: seeded faults for a test suite in any language. */
+export const testCommand: CommandFactory = (io, done) =>
+  createCommand(
+    io,
+    "test",
+    "run a test command with many seeds, each against a fresh DynamoDB with faults",
+  )
+    .usage("[options] -- <command...>")
+    .argument("[command...]", "the program and its arguments; it passes if it exits with code 0")
+    .option("--seeds <range>", "the first and last seed; default $QUORATE_SEED, else 1..50")
+    .addOption(new Option("--seed <n>", "run only this seed").conflicts("seeds"))
+    .option(
+      "--table <file>",
+      "create tables before each run from describe-table output, a CloudFormation template or a Terraform plan; may be repeated",
+      collect,
+    )
+    .option("--faults <mode>", "random (the default), strict (adds very rare behavior) or none")
+    .option("--lag <length>", "the replication lag of replicas and indexes, such as 2s")
+    .addOption(
+      new Option(
+        "--calm",
+        "make all reads strongly consistent, with no index or stream lag and no throttling",
+      ).conflicts("lag"),
+    )
+    .option(
+      "--sleep <n=length>",
+      "let simulated time pass before request n, as in 3=2s; may be repeated",
+      collect,
+    )
+    .option("--timeout <length>", "the real time that one run of the command may take; default 10min")
+    .option("--page <file>", "the path of the failure page; default a file in quorate-failures/")
+    .option("--no-page", "write no failure page")
+    .option("--json", "print the result as JSON")
+    .addHelpText(
+      "after",
+      [
+        "\nThe command finds the endpoint in AWS_ENDPOINT_URL, and gets dummy credentials.",
+        "\nExamples:",
+        "  $ npx quorate test --seeds 1..50 -- pytest -x",
+        "  $ npx quorate test --table template.yaml --calm -- go test -count=1 ./...",
+      ].join("\n"),
+    )
+    .action(async (command: readonly string[], flags: TestFlags) => {
+      const plan = readTestPlan(io, command, flags);
+      const found = toTestResult(await runSeeds(io, plan), plan, flags);
+      const result = flags.page === false ? found : withPage(io, found, flags.page);
+      io.out.write(
+        flags.json
+          ? `${printableJson(result, 2)}\n`
+          : renderTestResult(result, createPaint(io.out, io.environment, true)),
+      );
+      done(exitCode[result.verdict]);
+    });

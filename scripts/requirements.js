@@ -16,8 +16,11 @@ const findPrograms = (...names) =>
 export const findChromium = () => findPrograms("chromium", "chromium-browser", "google-chrome")[0];
 
 /** The first Python on the PATH is not always the one that the package manager installs into. */
-export const findPythonWithBoto3 = () =>
-  findPrograms("python3").find((python) => spawnSync(python, ["-c", "import boto3"]).status === 0);
+const findPython = (/** @type {string} */ modules) =>
+  findPrograms("python3").find((path) => spawnSync(path, ["-c", `import ${modules}`]).status === 0);
+
+export const findPythonWithBoto3 = () => findPython("boto3");
+export const findPythonWithPytest = () => findPython("boto3, pytest");
 
 /** Returns the plugin directory with the AWS provider that conda-forge installs beside Terraform. */
 export const findTerraformPlugins = () =>
@@ -41,6 +44,7 @@ const programs = {
   boto3: findPythonWithBoto3,
   chromium: findChromium,
   terraform: () => findTerraformPlugins() && findPrograms("terraform")[0],
+  pytest: findPythonWithPytest,
 };
 
 export const programNames = Object.keys(programs);

@@ -21,13 +21,13 @@ export interface CallingProcess {
   /**
    * Executes the call against the Region.
    *
-   * @param notes the notes of the call's record, to which `send` may add
+   * @param record the call's record, to whose notes `send` may add
    */
   send(
     operation: string,
     input: unknown,
     partialResults: PartialResults,
-    notes: string[],
+    record: CallRecord & { readonly notes: string[] },
   ): Promise<ApiResponse>;
   wait(milliseconds: number): Promise<void>;
   /** Stops the process, and resolves when it resumes. Absent if the process cannot be paused. */
@@ -92,7 +92,7 @@ export class CallInterceptor {
     );
     if (fault !== undefined) this.injected.push(fault);
     const response = await (fault === undefined
-      ? process.send(operation, input, {}, record.notes)
+      ? process.send(operation, input, {}, record)
       : sendWithFault(process, record, fault));
     record.completedAt = process.elapsed();
     record.response = response;
@@ -116,7 +116,7 @@ async function sendWithFault(
 ): Promise<ApiResponse> {
   const { operation, input, notes, sentAt, timeoutMs = defaultTimeoutMs } = record;
   const send = (partialResults: PartialResults = {}) =>
-    process.send(operation, input, partialResults, notes);
+    process.send(operation, input, partialResults, record);
   const timeOut = async (): Promise<ApiResponse> => {
     await process.wait(Math.max(0, sentAt + timeoutMs - process.elapsed()));
     return noResponse;

@@ -9,6 +9,7 @@ import type { LambdaHost } from "../lambda/stream-handler.ts";
 import type { OpenRegion } from "../live/open-region.ts";
 import type { Account } from "../operations/account.ts";
 import { call } from "../operations/call.ts";
+import { StaleReadDetector } from "../story/stale-reads.ts";
 import { type ProcessContext, runInProcessContext } from "./process-context.ts";
 
 /** Later than any real `performance.now()` that a module read when it loaded. */
@@ -34,12 +35,14 @@ export class ProgramProcesses {
   private readonly region: OpenRegion;
   private readonly account: Account;
   private readonly interceptor: CallInterceptor;
+  private readonly staleReads: StaleReadDetector;
   private isOver = false;
 
   constructor(region: OpenRegion, account: Account, interceptor: CallInterceptor) {
     this.region = region;
     this.account = account;
     this.interceptor = interceptor;
+    this.staleReads = new StaleReadDetector(account);
   }
 
   /** True if a process is waiting for its machine to restart. */
@@ -139,8 +142,8 @@ export class ProgramProcesses {
     const caller: CallingProcess = {
       name,
       elapsed: () => toMs(simulation.now),
-      send: (operation, input, partialResults) =>
-        call(operation, input, front, account, partialResults),
+      send: (operation, input, partialResults, record) =>
+        call(operation, input, this.staleReads.watch(front, record), account, partialResults),
       wait: front.wait,
     };
     if (host === mainProcess) return caller;

@@ -162,7 +162,7 @@ function parseFaultsJson(text: string): unknown {
   }
 }
 
-function parseClockSkip(text: string): Duration {
+export function parseClockSkip(text: string): Duration {
   const length = parseDuration(text);
   if (length === undefined)
     throw new RangeError(`expected a duration such as 10min, got "${text}"`);

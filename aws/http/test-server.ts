@@ -7,7 +7,7 @@ import type { AddressInfo } from "node:net";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import { type Duration, toMs } from "../../sim/kernel/time.ts";
 import { findLag, type ProgramFault } from "../calls/call-fault.ts";
-import { type CallingProcess, CallInterceptor } from "../calls/call-interceptor.ts";
+import { CallInterceptor, type CallingProcess } from "../calls/call-interceptor.ts";
 import type { SeedRun } from "../calls/seed-search.ts";
 import { nextLoopTurn, realNow } from "../clock/real.ts";
 import { toConsistencySettings } from "../live/consistency-options.ts";
@@ -42,6 +42,8 @@ export interface ServedCalls extends Pick<SeedRun, "calls" | "appliedFaults"> {
   readonly arrivals: readonly Arrival[];
   /** Whether a call arrived while another was in progress. */
   readonly hasOverlap: boolean;
+  /** The hosts that the program tried to reach with the server as its HTTPS proxy. */
+  readonly blockedHosts: readonly string[];
 }
 
 export interface TestServer {
@@ -54,8 +56,14 @@ const processName = "program";
 const began = Date.UTC(2026, 0, 1);
 const address = "127.0.0.1";
 
-/** @throws RangeError for a table that DynamoDB would reject */
-export async function startTestServer(options: TestServerOptions): Promise<TestServer> {
+/**
+ * @param onBlocked called with the host of each proxy request, all of which are rejected
+ * @throws RangeError for a table that DynamoDB would reject
+ */
+export async function startTestServer(
+  options: TestServerOptions,
+  onBlocked: (host: string) => void = () => {},
+): Promise<TestServer> {
   const { seed, faults, calm, sleeps } = options;
   const lag = options.lag ?? findLag(faults);
   // Table changes are always immediate, because suites written for DynamoDB Local do not wait.
@@ -99,14 +107,15 @@ export async function startTestServer(options: TestServerOptions): Promise<TestS
     name: processName,
     elapsed,
     wait: front.wait,
-    send: (operation, input, partialResults, notes) => {
-      const watched = staleReads.watch(front, interceptor.calls.at(-1)!, notes);
-      return call(operation, input, watched, account, partialResults);
+    send: (operation, input, partialResults, record) => {
+      const watched = staleReads.watch(front, record);
+      // DescribeEndpoints must lead back to this server.
+      return call(operation, input, watched, { ...account, endpoint }, partialResults);
     },
   };
   const requestIds = createStreams(seed)("request-ids");
   const backend: ApiBackend = {
-    call: (operation, input, origin?: { readonly attempt?: number | undefined }) =>
+    call: (operation, input, details) =>
       enqueue(async () => {
         const isRetry = pacing.expectsRetry;
         const request = (arrivals.at(-1)?.request ?? 0) + (isRetry ? 0 : 1);
@@ -115,7 +124,7 @@ export async function startTestServer(options: TestServerOptions): Promise<TestS
         const sleep = isRetry ? 0 : (sleeps.get(request) ?? 0);
         const wait = Math.max(sleep, pacing.getWait({ operation, input }));
         if (wait > 0) await front.wait(wait);
-        const attempt = origin?.attempt === undefined ? {} : { attempt: origin.attempt };
+        const attempt = details?.attempt === undefined ? {} : { attempt: details.attempt };
         const response = await interceptor.call(program, operation, input, attempt);
         pacing.add(interceptor.calls.at(-1)!);
         return response;
@@ -135,15 +144,24 @@ export async function startTestServer(options: TestServerOptions): Promise<TestS
   const server = await serveApi(backend, 0, address);
   // Closing an idle connection can race with the next request, which the client would then retry.
   server.keepAliveTimeout = 0;
+  const blockedHosts = new Set<string>();
+  server.on("connect", ({ url = "" }, socket) => {
+    const host = url.replace(/:\d+$/, "");
+    blockedHosts.add(host);
+    socket.on("error", () => {});
+    socket.end("HTTP/1.1 403 Blocked by quorate test\r\n\r\n", () => socket.destroy());
+    onBlocked(host);
+  });
+  const endpoint = `${address}:${(server.address() as AddressInfo).port}`;
   return {
-    url: `http://${address}:${(server.address() as AddressInfo).port}`,
+    url: `http://${endpoint}`,
     async close() {
       server.close();
       server.closeAllConnections();
       await queue;
       if (errors.length > 0) throw errors[0];
       const { calls, appliedFaults } = interceptor;
-      return { calls, appliedFaults, arrivals, hasOverlap };
+      return { calls, appliedFaults, arrivals, hasOverlap, blockedHosts: [...blockedHosts] };
     },
   };
 }

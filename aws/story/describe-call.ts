@@ -49,6 +49,8 @@ const formatFields = (fields: object, maxLength: number): readonly string[] =>
   Object.entries(fields)
     .filter(([, value]) => value !== undefined)
     .slice(0, 20)
-    .map(([name, value]) => truncate(`${formatName(name)}: ${formatField(name, value)}`, maxLength));
+    .map(([name, value]) =>
+      truncate(`${formatName(name)}: ${formatField(name, value)}`, maxLength),
+    );
 
 const formatTime = (milliseconds: number): string => `${(milliseconds / 1_000).toFixed(3)} s`;

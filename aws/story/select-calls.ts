@@ -62,7 +62,9 @@ function listCallsOnSameItem(calls: readonly CallRecord[], index: number): reado
     if (!isObject(other) || other.TableName !== input.TableName) return false;
     const [key, item] = input.Key ? [input.Key, other.Key ?? other.Item] : [other.Key, input.Item];
     if (!isObject(key) || !isObject(item)) return false;
-    return Object.keys(key).every((name) => JSON.stringify(key[name]) === JSON.stringify(item[name]));
+    return Object.keys(key).every(
+      (name) => JSON.stringify(key[name]) === JSON.stringify(item[name]),
+    );
   };
   return calls
     .flatMap((each, position) => (matches(each.input) ? [position] : []))

@@ -59,8 +59,11 @@ export class StaleReadDetector {
     this.account = account;
   }
 
-  /** Returns the Region for one call. If the call reads stale data, a note is added to `notes`. */
-  watch(region: Region<RegionRequest>, by: CallId, notes: string[]): Region<RegionRequest> {
+  /** Returns the Region for one call. If the call reads stale data, a note is added to it. */
+  watch(
+    region: Region<RegionRequest>,
+    by: CallId & { readonly notes: string[] },
+  ): Region<RegionRequest> {
     let isNoted = false;
     const read = async (request: ReadRequest): Promise<Response> => {
       const sentAt = this.clock;
@@ -68,7 +71,7 @@ export class StaleReadDetector {
       const missed = isNoted ? undefined : this.findMissed(request, response, sentAt);
       if (missed !== undefined) {
         const kind = "index" in request && request.index ? "the index was behind" : "stale read";
-        notes.push(`${kind}: ${missedWriteText}${formatCallLabel(missed)}`);
+        by.notes.push(`${kind}: ${missedWriteText}${formatCallLabel(missed)}`);
         isNoted = true;
       }
       return response;

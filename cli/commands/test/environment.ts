@@ -12,7 +12,10 @@ const isLocalEndpoint = (name: string, value: string): boolean =>
   name.startsWith("AWS_ENDPOINT_URL_") &&
   /^https?:\/\/(localhost|127\.0\.0\.1|\[::1\])(:\d+)?(\/|$)/.test(value);
 
-export function createTestEnvironment(inherited: Io["environment"], url: string): Io["environment"] {
+export function createTestEnvironment(
+  inherited: Io["environment"],
+  url: string,
+): Io["environment"] {
   const kept = Object.entries(inherited).filter(
     ([name, value = ""]) => !removed.test(name) || isLocalEndpoint(name, value),
   );
@@ -30,7 +33,9 @@ export function createTestEnvironment(inherited: Io["environment"], url: string)
     AWS_CONFIG_FILE: devNull,
     AWS_SHARED_CREDENTIALS_FILE: devNull,
     BOTO_CONFIG: devNull,
-    // Python also uses the proxy settings of the operating system.
+    // An older SDK ignores the endpoint variables. As its proxy, the server rejects the connection.
+    HTTPS_PROXY: url,
+    https_proxy: url,
     NO_PROXY: "127.0.0.1,localhost",
     no_proxy: "127.0.0.1,localhost",
   };

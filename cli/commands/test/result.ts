@@ -19,7 +19,7 @@ import { printable } from "../../terminal/printable.ts";
 import type { Paint } from "../../terminal/terminal.ts";
 import { describeSystemError, isSystemError } from "../../usage-error.ts";
 import { formatReplayCommand, type TestFlags, type TestPlan } from "./options.ts";
-import type { CommandRun, TestOutcome } from "./run-seeds.ts";
+import { type CommandRun, isDynamoDbHost, type TestOutcome } from "./run-seeds.ts";
 import type { Sleeps } from "./sleeps.ts";
 
 /** The document that `--json` prints. */
@@ -52,7 +52,7 @@ export function toTestResult(outcome: TestOutcome, plan: TestPlan, flags: TestFl
     const run = outcome.inconclusive;
     const sentence = describeInconclusiveRun(run, plan);
     const details = run.stoppedBy === "interrupt" ? {} : { run: describeRun(run) };
-    return { verdict: "unknown", sentence, warnings: [], ...details };
+    return { verdict: "unknown", sentence, warnings: describeBlockedHosts(run), ...details };
   }
   const { summary, failure, sleeps } = outcome;
   if (failure === undefined) {
@@ -60,22 +60,39 @@ export function toTestResult(outcome: TestOutcome, plan: TestPlan, flags: TestFl
     return { verdict: "holds", sentence, warnings: describeSleeps(sleeps), summary };
   }
   const { seed, faults, run, repeats } = failure;
-  const cause = faults.length === 0 ? "without any faults" : `with ${counted(faults.length, "fault")}`;
+  const cause =
+    faults.length === 0 ? "without any faults" : `with ${counted(faults.length, "fault")}`;
   return {
     verdict: "broken",
     sentence: `The command ${String(run.failure?.error)} on seed ${seed}, ${cause}${repeats ? "" : ", but the failure did not repeat"}.`,
-    warnings: [...describeSleeps(run.sleeps), ...describeReplay(failure)],
+    warnings: [
+      ...describeBlockedHosts(run),
+      ...describeSleeps(run.sleeps),
+      ...describeReplay(failure),
+    ],
     summary,
     run: { ...describeRun(run), repeats },
   };
 }
 
-function describeInconclusiveRun({ stoppedBy, seed }: CommandRun, { timeoutMs }: TestPlan): string {
+function describeInconclusiveRun(run: CommandRun, { timeoutMs }: TestPlan): string {
+  const { stoppedBy, seed } = run;
+  const host = run.blockedHosts.find(isDynamoDbHost);
+  if (host !== undefined)
+    return `The command tried to connect to ${host}, which was blocked. Pass the value of AWS_ENDPOINT_URL to its client, or use an SDK that reads it, such as boto3 1.28 or later.`;
   if (stoppedBy === "interrupt") return `The test was interrupted on seed ${seed}.`;
   if (stoppedBy === "timeout")
     return `The command did not finish within ${formatMilliseconds(timeoutMs)} on seed ${seed}. If it is just slow, raise --timeout.`;
   return `The command made no DynamoDB call on seed ${seed}, so nothing was tested. Its client must use the endpoint in AWS_ENDPOINT_URL.`;
 }
+
+const describeBlockedHosts = ({ blockedHosts }: CommandRun): readonly string[] =>
+  blockedHosts
+    .filter((host) => !isDynamoDbHost(host))
+    .map(
+      (host) =>
+        `A connection to ${host} was blocked. To allow it, add the host to no_proxy in the command.`,
+    );
 
 const describeSleeps = (sleeps: Sleeps): readonly string[] =>
   [...sleeps].map(

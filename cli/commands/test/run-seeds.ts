@@ -2,7 +2,11 @@
 
 import type { ProgramFault } from "../../../aws/calls/call-fault.ts";
 import { planCallFaults } from "../../../aws/calls/draw-call-faults.ts";
-import { type SeedRun, type SeedSearchResult, searchSeeds } from "../../../aws/calls/seed-search.ts";
+import {
+  type SeedRun,
+  type SeedSearchResult,
+  searchSeeds,
+} from "../../../aws/calls/seed-search.ts";
 import { type ServedCalls, startTestServer } from "../../../aws/http/test-server.ts";
 import type { Io } from "../../io.ts";
 import { createProgress } from "../../terminal/progress.ts";
@@ -20,7 +24,7 @@ export interface CommandRun extends SeedRun, ServedCalls, ChildResult {
 
 export type TestOutcome =
   | (SeedSearchResult<CommandRun> & { readonly sleeps: Sleeps })
-  /** The run timed out, was interrupted, or passed without making a call. */
+  /** The run timed out, was interrupted, used another endpoint, or passed without a call. */
   | { readonly inconclusive: CommandRun };
 
 /** Ends the seed search early. */
@@ -96,23 +100,34 @@ async function runCommand(
   faults: readonly ProgramFault[],
   interrupt: AbortSignal,
 ): Promise<CommandRun> {
-  const server = await startTestServer({ ...plan, seed, faults }).catch((error: unknown) => {
-    throw error instanceof RangeError ? new UsageError(error.message) : error;
-  });
+  const stop = new AbortController();
+  const abort = (): void => stop.abort();
+  const onBlocked = (host: string): void => void (isDynamoDbHost(host) && abort());
+  const server = await startTestServer({ ...plan, seed, faults }, onBlocked).catch(
+    (error: unknown) => {
+      throw error instanceof RangeError ? new UsageError(error.message) : error;
+    },
+  );
+  interrupt.addEventListener("abort", abort);
+  if (interrupt.aborted) abort();
   const child = await runChild(plan.command, {
     directory,
     environment: createTestEnvironment(environment, server.url),
     timeoutMs: plan.timeoutMs,
-    interrupt,
+    interrupt: stop.signal,
   }).catch(async (error: unknown) => {
     await server.close();
     throw error;
   });
+  interrupt.removeEventListener("abort", abort);
   const failure = child.exitCode === 0 ? undefined : { error: describeExit(child) };
   const run = { ...child, ...(await server.close()), failure, seed, faults, sleeps: plan.sleeps };
-  if (run.stoppedBy !== undefined) throw new InconclusiveRun(run);
+  if (run.stoppedBy !== undefined || stop.signal.aborted) throw new InconclusiveRun(run);
   return run;
 }
+
+export const isDynamoDbHost = (host: string): boolean =>
+  /(^|\.)(dynamodb(-fips)?|ddb)\./.test(host);
 
 const describeExit = ({ exitCode, signal }: ChildResult): string =>
   signal === null ? `exited with code ${exitCode}` : `was killed by ${signal}`;

@@ -37,7 +37,10 @@ export const testCommand: CommandFactory = (io, done) =>
       "let simulated time pass before request n, as in 3=2s; may be repeated",
       collect,
     )
-    .option("--timeout <length>", "the real time that one run of the command may take; default 10min")
+    .option(
+      "--timeout <length>",
+      "the real time that one run of the command may take; default 10min",
+    )
     .option("--page <file>", "the path of the failure page; default a file in quorate-failures/")
     .option("--no-page", "write no failure page")
     .option("--json", "print the result as JSON")
@@ -57,7 +60,7 @@ export const testCommand: CommandFactory = (io, done) =>
       io.out.write(
         flags.json
           ? `${printableJson(result, 2)}\n`
-          : renderTestResult(result, createPaint(io.out, io.environment, true)),
+          : renderTestResult(result, createPaint(io.out, io)),
       );
       done(exitCode[result.verdict]);
     });

@@ -80,6 +80,7 @@ export async function startTestServer(
   let queue: Promise<unknown> = Promise.resolve();
   let queued = 0;
   let hasOverlap = false;
+  let callerRegion = account.region;
   let idleSince: number | undefined;
 
   const runToCompletion = async <Result>(work: () => Promise<Result>): Promise<Result> => {
@@ -110,13 +111,14 @@ export async function startTestServer(
     send: (operation, input, partialResults, record) => {
       const watched = staleReads.watch(front, record);
       // DescribeEndpoints must lead back to this server.
-      return call(operation, input, watched, { ...account, endpoint }, partialResults);
+      return call(operation, input, watched, { ...account, region: callerRegion, endpoint }, partialResults);
     },
   };
   const requestIds = createStreams(seed)("request-ids");
   const backend: ApiBackend = {
     call: (operation, input, details) =>
       enqueue(async () => {
+        callerRegion = details?.region ?? account.region;
         const isRetry = pacing.expectsRetry;
         const request = (arrivals.at(-1)?.request ?? 0) + (isRetry ? 0 : 1);
         const idleMs = isRetry || idleSince === undefined ? 0 : realNow() - idleSince;

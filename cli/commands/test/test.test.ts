@@ -47,11 +47,11 @@ const findLine = (out: string, name: string): string =>
 test("a command that fails without faults shows its output, its calls and a page", async (t) => {
   const run = createProject(
     t,
-    `await send("PutItem", { Item: Key }); console.log("\\x1b[31mred\\x07"); process.exit(3);`,
+    `await send("PutItem", { Item: Key }); console.log("\\x1b[31mred \\x08"); process.exit(3);`,
   );
   const { code, out } = await run();
   t.is(code, 1);
-  t.regex(out, /\| red\\u0007\n\nThe program made 1 call:\n {2}program #1 {2}PutItem orders/);
+  t.regex(out, /\| red \\u0008\n\nThe program made 1 call:\n {2}program #1 {2}PutItem orders/);
   t.regex(findLine(out, "replay"), /^npx quorate test --seed 0 --table table.json -- \S+ app.mjs$/);
   t.is(
     findLine(out, "verdict:"),

@@ -1,5 +1,6 @@
 import { request } from "node:http";
 import type { AddressInfo } from "node:net";
+import { gzipSync } from "node:zlib";
 import test, { type ExecutionContext } from "ava";
 import { isAllowed } from "./origin-check.ts";
 import { serveApi } from "./serve-api.ts";
@@ -28,7 +29,7 @@ interface Reply {
 
 const ask = (
   port: number,
-  body: string | undefined,
+  body: string | Buffer | undefined,
   headers: Readonly<Record<string, string>> = {},
   path = "/",
 ): Promise<Reply> =>
@@ -83,4 +84,37 @@ test("a body over 16 MB is rejected, and the server keeps running", async (t) =>
   const large = await ask(port, `{"a":"${"x".repeat(17 * 1024 * 1024)}"}`, api);
   t.is(large.status, 413);
   t.is((await ask(port, "{}", api)).status, 200);
+});
+
+test("a gzip request is decompressed, within the size limit", async (t) => {
+  const port = await start(t);
+  const headers = { ...api, "content-encoding": "gzip" };
+  const { text } = await ask(port, gzipSync('{"TableName":"a"}'), headers);
+  t.deepEqual(JSON.parse(text).input, { TableName: "a" });
+  t.is((await ask(port, "{}", headers)).status, 400);
+  t.is((await ask(port, gzipSync(Buffer.alloc(17_000_000)), headers)).status, 413);
+});
+
+test("only web pages on this machine get CORS headers", async (t) => {
+  const port = await start(t);
+  const preflight = (origin: string) =>
+    fetch(`http://127.0.0.1:${port}`, {
+      method: "OPTIONS",
+      headers: { origin, "access-control-request-headers": "x-amz-target" },
+    });
+  const { status, headers } = await preflight("http://localhost:3000");
+  t.is(status, 200);
+  t.is(headers.get("access-control-allow-origin"), "http://localhost:3000");
+  t.is(headers.get("access-control-allow-headers"), "x-amz-target");
+  const other = await preflight("https://example.com");
+  t.deepEqual([other.status, other.headers.get("access-control-allow-origin")], [403, null]);
+});
+
+test("a request for another host name is told about --address", async (t) => {
+  const { status, text } = await ask(await start(t), "{}", {
+    ...api,
+    host: "host.docker.internal:8000",
+  });
+  t.is(status, 403);
+  t.regex(text, /--address/);
 });

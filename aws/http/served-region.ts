@@ -7,8 +7,9 @@ import { drawSchedule } from "../../properties/generators/fault-schedule.ts";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import { createFault, type FaultSpec } from "../../sim/faults/schedule.ts";
 import { validateFaultTargets } from "../../sim/faults/unknown-targets.ts";
+import { constant } from "../../sim/kernel/random/distribution.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
-import { type Duration, minutes, toMs } from "../../sim/kernel/time.ts";
+import { type Duration, minutes, toMs, us } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { paceRegion } from "../clock/paced-region.ts";
@@ -49,6 +50,12 @@ export interface ServedRegion extends Omit<ApiBackend, "onError"> {
   summary(): string;
 }
 
+/**
+ * Responses are sent before their simulated latency has passed, which moves the clock ahead of the
+ * machine's. On this network, a call takes less simulated time than it takes to compute.
+ */
+const localNetwork = { withinZone: constant(us(2)), acrossZones: constant(us(2)), bandwidth: 1e12 };
+
 const caller = "outside";
 /** Random faults are generated for one interval of this length at a time. */
 const faultInterval = minutes(2);
@@ -66,6 +73,7 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
     processes: [caller],
     system: { tables: specs, ...toConsistencySettings(consistency) },
     calm: consistency.calm,
+    ...(calm && !asDue && { network: localNetwork }),
   };
   const region = store?.restore(account, regionOptions) ?? openRegion(regionOptions);
   const { simulation } = region;

@@ -18,6 +18,7 @@ import type { Observer } from "../../sim/kernel/observer.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import type { Address } from "../../sim/kernel/role.ts";
 import { createSimulation, type Simulation } from "../../sim/kernel/simulation.ts";
+import type { SimulationOptions } from "../../sim/kernel/simulation-options.ts";
 import type { Stored } from "../../sim/kernel/system.ts";
 import { at, type Duration, ms, seconds, toMs } from "../../sim/kernel/time.ts";
 import { type MachineSpec, place } from "../../sim/kernel/topology.ts";
@@ -57,6 +58,8 @@ export interface RegionOptions {
   readonly timeout?: Duration;
   /** Makes all reads strongly consistent. */
   readonly calm?: boolean;
+  /** Defaults to the latencies of a real Region. */
+  readonly network?: SimulationOptions["network"];
   /** Whether to record the history and the status of replicas. */
   readonly record?: boolean;
   /** The items that the tables contain at the start. */
@@ -169,7 +172,7 @@ export function openRegion(
   const simulation = createSimulation({
     seed,
     machines,
-    network: region,
+    network: options.network ?? region,
     placements: [
       ...deployment.placements,
       ...callers.map(({ machine, address, setup }) =>

@@ -5,6 +5,7 @@ import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
 import type { JsonObject } from "../../scenarios/inputs/parsing.ts";
 import { expected } from "../../scenarios/inputs/tables/find-tables.ts";
 import type { Io } from "../io.ts";
+import { printable } from "../terminal/printable.ts";
 import { describeSystemError, UsageError, withUsageErrors } from "../usage-error.ts";
 import { readText } from "./text-file.ts";
 
@@ -17,9 +18,19 @@ export function readTable(io: Io, tableFlag: string): DescribedTable {
   return parseFile(io, tableFlag, parseTable).described;
 }
 
-/** Reads every table that a file defines, in the API's format. "FILE#NAME" selects only one. */
+/**
+ * Reads every table that a file defines, in the API's format, and prints what was ignored or
+ * assumed. "FILE#NAME" selects only one.
+ */
 export function readTableShapes(io: Io, tableFlag: string): readonly JsonObject[] {
-  return parseFile(io, tableFlag, parseTables).map(({ request }) => request);
+  return parseFile(io, tableFlag, parseTables).map(({ request, described }) => {
+    for (const note of described.notes ?? []) {
+      // A note ends with the flags of `run` and `plan` that override it, which do not apply here.
+      const text = note.replace(/ \(--[^()]*\)\.$/, ".");
+      io.err.write(`quorate: note: table ${printable(`${request.TableName}: ${text}`)}\n`);
+    }
+    return request;
+  });
 }
 
 function parseFile<Parsed>(

@@ -231,3 +231,37 @@ function run([program = "", ...words]: readonly string[]): Promise<string> {
     child.on("close", () => resolve(out));
   });
 }
+
+test("DynamoDB Local's flags start a server whose new tables are usable at once", async (t) => {
+  const { url } = await serve(t, "-inMemory", "-sharedDb");
+  const credentials = { accessKeyId: "any", secretAccessKey: "any" };
+  const client = new DynamoDBClient({ endpoint: url, region: "us-east-1", credentials });
+  t.teardown(() => client.destroy());
+  await client.send(new CreateTableCommand({ ...orders, TableName: "users" }));
+  const Item = { id: { S: "u-1" } };
+  await client.send(new PutItemCommand({ TableName: "users", Item }));
+  t.deepEqual(
+    (await client.send(new GetItemCommand({ TableName: "users", Key: Item }))).Item,
+    Item,
+  );
+});
+
+test("fields of a table file that are ignored are reported", async (t) => {
+  const { directory } = createTestCli(t);
+  writeFileSync(join(directory, "orders.json"), JSON.stringify({ ...orders, Colour: "red" }));
+  const { io } = await serveIn(t, directory);
+  t.regex(io.written.err, /^quorate: note: table orders: .*Colour/);
+});
+
+test("the server stops in the middle of a long skip", async (t) => {
+  const { url, end, code } = await serve(t);
+  const skip = fetch(`${url}/_quorate/clock`, { method: "POST", body: "720h" }).catch(
+    () => "closed",
+  );
+  const readAge = async () =>
+    ((await (await fetch(`${url}/_quorate`)).json()) as { age: string }).age;
+  while (Number.parseInt(await readAge(), 10) < 60_000);
+  end();
+  t.is(await code, 0);
+  t.is(await skip, "closed");
+});

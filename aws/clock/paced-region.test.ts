@@ -1,0 +1,35 @@
+import test from "ava";
+import { openServedRegion } from "../http/served-region.ts";
+
+const orders = {
+  TableName: "orders",
+  AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+  KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+  BillingMode: "PAY_PER_REQUEST",
+};
+
+async function openCalmRegion() {
+  const options = { seed: 1, began: 0, tables: [orders], faults: [], asDue: false, calm: true };
+  const region = await openServedRegion(options);
+  const readClock = async (): Promise<number> =>
+    Date.parse(((await region.control("GET", "", "")) as { now: string }).now);
+  const put = () => region.call("PutItem", { TableName: "orders", Item: { id: { S: "a" } } });
+  return { region, readClock, put };
+}
+
+test("real time that passes during a call is not lost", async (t) => {
+  const { region, readClock, put } = await openCalmRegion();
+  const call = put();
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
+  await call;
+  region.keepUp();
+  t.true((await readClock()) >= 299);
+});
+
+test("calm calls hardly move the clock ahead of real time", async (t) => {
+  const started = performance.now();
+  const { readClock, put } = await openCalmRegion();
+  for (let count = 0; count < 1_000; count += 1) await put();
+  // With a Region's latencies, 1,000 writes take more than two simulated seconds.
+  t.true((await readClock()) - (performance.now() - started) < 500);
+});

@@ -1,0 +1,22 @@
+import test from "ava";
+import { translateDynamoDbLocalFlags } from "./dynamodb-local-flags.ts";
+
+const translate = (line: string): string => translateDynamoDbLocalFlags(line.split(" ")).join(" ");
+
+test("DynamoDB Local's flags are translated and imply --calm", (t) => {
+  t.is(translate("-port 8001 -sharedDb -dbPath ./data"), "--calm --port 8001 --keep ./data");
+  t.is(translate("-inMemory -disableTelemetry"), "--calm");
+});
+
+test("a request for lag, faults or slow table changes is not overridden", (t) => {
+  t.is(translate("-sharedDb --lag=2s"), "--lag=2s");
+  t.is(translate("-port 1 --faults random"), "--port 1 --faults random");
+  t.is(translate("-port 1 -delayTransientStatuses"), "--port 1");
+  t.is(translate("--port 1 -h"), "--port 1 -h");
+});
+
+test("contradictory, misspelled and unsupported flags are rejected", (t) => {
+  t.throws(() => translate("-inMemory -dbPath ."), { message: /cannot be used with -dbPath/ });
+  t.throws(() => translate("-sharedDB"), { message: /did you mean.*-sharedDb/i });
+  t.throws(() => translate("-cors *"), { message: /-cors is not supported/ });
+});

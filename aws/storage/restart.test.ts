@@ -70,6 +70,10 @@ function drawCall(draw: Draw): readonly [string, object] {
   return pick<readonly [string, object]>(
     ["CreateTable", defineTable(TableName, sorted)],
     ["CreateTable", defineTable(TableName, { ...sorted, SSESpecification: { Enabled: true } })],
+    [
+      "UpdateContinuousBackups",
+      { TableName, PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: draw(2) > 0 } },
+    ],
     ["DeleteTable", { TableName }],
     ["TagResource", { ResourceArn, Tags: [{ Key: pick("team", "cost"), Value: `${draw(9)}` }] }],
     ["UpdateTimeToLive", { TableName, TimeToLiveSpecification }],
@@ -90,7 +94,7 @@ function drawCall(draw: Draw): readonly [string, object] {
   );
 }
 
-/** Returns everything that the API shows, except item counts, which AWS refreshes only rarely. */
+/** Returns everything that the API shows, except the fields that change with time. */
 async function readEverything(server: TestServer): Promise<unknown> {
   const tables: object[] = [];
   for (const TableName of await server.listTables()) {
@@ -102,11 +106,12 @@ async function readEverything(server: TestServer): Promise<unknown> {
     }
     const ttl = await server.send("DescribeTimeToLive", { TableName });
     const tags = await server.send("ListTagsOfResource", { ResourceArn: table.TableArn });
-    tables.push({ table, contents, ttl, tags });
+    const backups = await server.send("DescribeContinuousBackups", { TableName });
+    tables.push({ table, contents, ttl, tags, backups });
   }
-  const withoutCounts = (key: string, value: unknown): unknown =>
-    /ItemCount|SizeBytes/.test(key) ? undefined : value;
-  return JSON.parse(JSON.stringify(tables, withoutCounts));
+  const withoutTimedFields = (key: string, value: unknown): unknown =>
+    /ItemCount|SizeBytes|LatestRestorable/.test(key) ? undefined : value;
+  return JSON.parse(JSON.stringify(tables, withoutTimedFields));
 }
 
 for (const seed of [1, 2, 3, 4]) {

@@ -5,7 +5,6 @@ import { provisionedRates } from "../../sim/systems/dynamodb/control-plane/quota
 import type { FleetOptions } from "../../sim/systems/dynamodb/fleet.ts";
 import { type TableSpec, withIndexTables } from "../../sim/systems/dynamodb/tables.ts";
 import type { Account } from "../operations/account.ts";
-import { toTableSpec } from "../operations/tables/spec.ts";
 import { findTableAt } from "../operations/tables/status.ts";
 import type { Table } from "../operations/tables/table.ts";
 
@@ -17,7 +16,7 @@ export function settleTable(account: Account, table: Table): Table | undefined {
   const scratch = { ...account, tables: new Map([[table.name, table]]) };
   const settled = findTableAt(scratch, table.name, Number.POSITIVE_INFINITY);
   if (settled === undefined) return undefined;
-  const { counted: _counted, ...settings } = settled;
+  const { counted: _counted, restoredAt: _restoredAt, ...settings } = settled;
   // Loading builds every index entry, which completes a backfill.
   return { ...settings, globals: settled.globals.map(({ work: _work, ...index }) => index) };
 }
@@ -30,15 +29,11 @@ export function restoreTable({ delays }: Account, table: Table, began: number): 
   const { expiry } = table;
   return {
     ...table,
+    restoredAt: began,
     ...(expiry && { expiry: { ...expiry, since: Math.min(expiry.since, began - delays.update) } }),
     // A count that is long overdue is repeated by the next `DescribeTable`.
     counted: { at: 0, table: { items: 0, bytes: 0 }, indexes: {} },
   };
-}
-
-export function toRestoredSpec(table: Table, began: number): TableSpec {
-  const spec = toTableSpec(table);
-  return spec.expiry ? { ...spec, expiry: { ...spec.expiry, began: began / 1000 } } : spec;
 }
 
 /** Raises the Region's capacity quotas as far as the saved tables need. */

@@ -43,6 +43,35 @@ test("loading consumes no capacity or time, and adds no stream records", async (
   t.deepEqual(events, ["MODIFY"]);
 });
 
+test("a stream position from before a restart is rejected, so no new record is skipped", async (t) => {
+  const StreamSpecification = { StreamEnabled: true, StreamViewType: "KEYS_ONLY" };
+  const { folder, server } = await openOrders(t, { StreamSpecification });
+  const { LatestStreamArn: StreamArn } = await server.describe(TableName);
+  const { StreamDescription } = await server.send("DescribeStream", { StreamArn });
+  const next = await openFolder(folder, { began: Date.UTC(2027, 0, 2) });
+  for (const { ShardId } of (StreamDescription as { Shards: JsonObject[] }).Shards) {
+    const from = { StreamArn, ShardId, ShardIteratorType: "LATEST" };
+    const iterator = await server.send("GetShardIterator", from);
+    await t.throwsAsync(next.send("GetRecords", iterator), { message: /ExpiredIterator/ });
+    await t.throwsAsync(next.send("GetShardIterator", from), { message: /ResourceNotFound/ });
+  }
+});
+
+test("DynamoDB Local's files get a warning and are left as they are", async (t) => {
+  const folder = createFolder(t);
+  writeFileSync(join(folder, "shared-local-instance.db"), "SQLite");
+  t.regex((await openFolder(folder)).warnings.join(), /^shared-local-instance.db was not loaded/);
+  t.is(readFileSync(join(folder, "shared-local-instance.db"), "utf8"), "SQLite");
+});
+
+test("a table with more capacity than the default quota is loaded", async (t) => {
+  const { folder, server } = await openOrders(t);
+  const ProvisionedThroughput = { ReadCapacityUnits: 90_000, WriteCapacityUnits: 5 };
+  const large = { BillingMode: "PROVISIONED", ProvisionedThroughput };
+  await server.send("CreateTable", defineTable("large", large));
+  t.like(await (await openFolder(folder)).describe("large"), { ProvisionedThroughput });
+});
+
 test("reads and restarts write nothing, and a write appends only its item", async (t) => {
   const { folder, path } = await openOrders(t);
   const before = readFileSync(path, "utf8");

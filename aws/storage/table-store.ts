@@ -3,18 +3,19 @@
  * from the replicas' logs, so neither loading nor saving sends a request to the Region.
  */
 
-import { mkdirSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { type OpenRegion, openRegion, type RegionOptions } from "../live/open-region.ts";
 import type { Account } from "../operations/account.ts";
 import type { ApiResponse } from "../operations/call.ts";
+import { toTableSpec } from "../operations/tables/spec.ts";
 import type { Table } from "../operations/tables/table.ts";
 import { type CommittedWrite, observeCommits } from "./commit-observer.ts";
 import { GroupCommit } from "./group-commit.ts";
 import { RecordFile } from "./record-file.ts";
 import { SavedState } from "./saved-state.ts";
 import { importTableFiles } from "./table-files.ts";
-import { fitQuotas, restoreTable, settleTable, toRestoredSpec } from "./table-settings.ts";
+import { fitQuotas, restoreTable, settleTable } from "./table-settings.ts";
 
 export const dataFileName = "tables.quorate";
 
@@ -38,6 +39,7 @@ export async function openTableStore(
   const file = new RecordFile(join(folder, dataFileName));
   try {
     mkdirSync(folder, { recursive: true });
+    if (!existsSync(file.path)) warnOfDynamoDbLocalFiles(folder, warn);
     file.read((record) => state.replay(record));
     const imported = await importTableFiles(folder, state, began, warn);
     return new TableStore(file, state, { imported, warn });
@@ -45,6 +47,13 @@ export async function openTableStore(
     if (!(error instanceof Error && "syscall" in error)) throw error;
     throw new RangeError(`cannot read the tables in ${folder}: ${error.message}`);
   }
+}
+
+/** `-dbPath` is an alias of `--keep`, so the folder may have been used by DynamoDB Local. */
+function warnOfDynamoDbLocalFiles(folder: string, warn: (message: string) => void): void {
+  const names = readdirSync(folder).filter((name) => name.endsWith(".db"));
+  if (names.length === 0) return;
+  warn(`${names.join(", ")} was not loaded: Quorate cannot read DynamoDB Local's database files`);
 }
 
 interface Imports {
@@ -85,7 +94,7 @@ export class TableStore {
     const { state, file } = this;
     const saved = [...state.tables.values()].map(({ settings }) => settings);
     for (const table of saved) account.tables.set(table.name, restoreTable(account, table, began));
-    const savedSpecs = saved.map((table) => toRestoredSpec(table, began));
+    const savedSpecs = saved.map((table) => toTableSpec(table));
     const tables = [...savedSpecs, ...system.tables.filter(({ name }) => !state.tables.has(name))];
     const observer = observeCommits((writes) => this.saveWrites(writes));
     const region = openRegion({

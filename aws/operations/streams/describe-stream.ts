@@ -5,7 +5,7 @@ import type { Handler } from "../context.ts";
 import { toApiTimestamp } from "../tables/describe.ts";
 import { getStreamCreationTime } from "../tables/table-stream.ts";
 import { formatSequenceNumber, formatShardId, getShardStart, listShards } from "./shards.ts";
-import { findStreamTable, getStreamStatus } from "./stream-table.ts";
+import { findStreamTable, getStreamStatus, type TableWithStream } from "./stream-table.ts";
 
 export const describeStream: Handler<"DescribeStream"> = async (request, context) => {
   const { ExclusiveStartShardId: start = "", Limit: limit = 100, ShardFilter: filter } = request;
@@ -16,7 +16,7 @@ export const describeStream: Handler<"DescribeStream"> = async (request, context
   const { table, stream } = source;
   const StreamStatus = getStreamStatus(source, context);
   const shards = (await listShards(source, context))
-    .map(describeShard)
+    .map((shard) => describeShard(shard, source))
     .filter(({ ShardId }) => ShardId > start)
     .filter(({ ParentShardId }) => filter === undefined || ParentShardId === filter.ShardId);
   const page = shards.slice(0, limit);
@@ -36,11 +36,11 @@ export const describeStream: Handler<"DescribeStream"> = async (request, context
 };
 
 /** Converts a shard to its API form. `to` is the last position of a closed shard. */
-function describeShard({ id, parent, to }: ShardInfo) {
+function describeShard({ id, parent, to }: ShardInfo, source: TableWithStream) {
   const first = getShardStart(id) + 1;
   return {
-    ShardId: formatShardId(id),
-    ...(parent === undefined ? {} : { ParentShardId: formatShardId(parent) }),
+    ShardId: formatShardId(id, source),
+    ...(parent === undefined ? {} : { ParentShardId: formatShardId(parent, source) }),
     SequenceNumberRange: {
       StartingSequenceNumber: formatSequenceNumber(id, first),
       ...(to === undefined

@@ -14,8 +14,9 @@ import { formatSequenceNumber, listShards } from "./shards.ts";
 import { findStreamTable, type TableWithStream } from "./stream-table.ts";
 
 export const getRecords: Handler<"GetRecords"> = async (request, context) => {
-  const { stream, iterator } = decodeIterator(request.ShardIterator);
+  const { stream, iterator, restoredAt } = decodeIterator(request.ShardIterator);
   const source = findStreamTable(stream, context);
+  if (restoredAt !== source.table.restoredAt) throw toStreamError({ reason: "expired-iterator" });
   const { Limit: limit = 1000 } = request;
   const response = await context.region.readStream({ kind: "get-records", iterator, limit });
   if (response?.kind === "stream-refused") throw toStreamError(response);
@@ -40,7 +41,7 @@ export const getRecords: Handler<"GetRecords"> = async (request, context) => {
     })),
     ...(next === undefined
       ? {}
-      : { NextShardIterator: encodeIterator({ stream, iterator: next }) }),
+      : { NextShardIterator: encodeIterator({ stream, iterator: next, restoredAt }) }),
   };
 };
 
@@ -88,7 +89,7 @@ function describeChange(
 const imageSize = (image: Document | undefined): number =>
   image === undefined ? 0 : documentSize(image);
 
-function toStreamError({ reason }: StreamReadRejected): ApiError {
+function toStreamError({ reason }: Pick<StreamReadRejected, "reason">): ApiError {
   switch (reason) {
     case "limit-exceeded":
       return limitExceeded(

@@ -15,8 +15,9 @@ import { findStreamTable } from "./stream-table.ts";
 export const getShardIterator: Handler<"GetShardIterator"> = async (request, context) => {
   const { StreamArn: stream, ShardId: name } = request;
   const type = parseIteratorType(request);
-  const shards = await listShards(findStreamTable(stream, context), context);
-  const { id: shard } = shards.find(({ id }) => formatShardId(id) === name) ?? {};
+  const source = findStreamTable(stream, context);
+  const shards = await listShards(source, context);
+  const { id: shard } = shards.find(({ id }) => formatShardId(id, source) === name) ?? {};
   if (shard === undefined) throw notFound(`Requested resource not found: Shard: ${name} not found`);
   if ("sequence" in type) {
     const isOfPartition = formatSequenceNumber(shard, type.sequence) === request.SequenceNumber;
@@ -30,7 +31,8 @@ export const getShardIterator: Handler<"GetShardIterator"> = async (request, con
   }
   if (response.iterator === undefined)
     throw notFound(`Requested resource not found: Shard: ${name}`);
-  return { ShardIterator: encodeIterator({ stream, iterator: response.iterator }) };
+  const { restoredAt } = source.table;
+  return { ShardIterator: encodeIterator({ stream, iterator: response.iterator, restoredAt }) };
 };
 
 function parseIteratorType({

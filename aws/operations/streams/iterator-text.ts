@@ -6,21 +6,24 @@ import { invalid } from "../api-error.ts";
 export interface StreamIterator {
   readonly stream: string;
   readonly iterator: ShardIterator;
+  /** The table's `restoredAt` when the iterator was issued. */
+  readonly restoredAt: number | undefined;
 }
 
 /**
  * Encodes an iterator as "<stream ARN>|1|<base64 JSON>". The JSON holds the shard, the position
- * after which to read, and the time at which the iterator was issued.
+ * after which to read, the time at which the iterator was issued, and `restoredAt`.
  */
-export const encodeIterator = ({ stream, iterator }: StreamIterator): string =>
-  `${stream}|1|${btoa(JSON.stringify([iterator.shard, iterator.after, iterator.issued]))}`;
+export const encodeIterator = ({ stream, iterator, restoredAt }: StreamIterator): string =>
+  `${stream}|1|${btoa(JSON.stringify([iterator.shard, iterator.after, iterator.issued, restoredAt]))}`;
 
 export function decodeIterator(text: string): StreamIterator {
   const [stream = "", , content = ""] = text.split("|");
   try {
-    const [shard, after, issued] = JSON.parse(atob(content)) as unknown[];
+    const [shard, after, issued, restored] = JSON.parse(atob(content)) as unknown[];
     if (typeof shard === "string" && typeof after === "number" && typeof issued === "number") {
-      return { stream, iterator: { shard, after, issued } as ShardIterator };
+      const restoredAt = typeof restored === "number" ? restored : undefined;
+      return { stream, iterator: { shard, after, issued } as ShardIterator, restoredAt };
     }
   } catch {
     // Undecodable text gets the same error as any other invalid iterator.

@@ -35,7 +35,9 @@ export async function listShards(
   });
   return [...shards.values()]
     .map((shard) => (status === "DISABLED" ? close(shard) : shard))
-    .sort((one, other) => inKeyOrder(formatShardId(one.id), formatShardId(other.id)));
+    .sort((one, other) =>
+      inKeyOrder(formatShardId(one.id, source), formatShardId(other.id, source)),
+    );
 }
 
 /** The internal ID ends in ":<position>", and the shard's records start after that log position. */
@@ -45,8 +47,10 @@ export const getShardStart = (id: string): Lsn => Number(id.slice(id.lastIndexOf
  * Returns the API's shard ID: the shard's start position, and an 8-digit hash that distinguishes
  * shards with the same start.
  */
-export const formatShardId = (id: string): string =>
-  `shardId-${String(getShardStart(id)).padStart(20, "0")}-${keyHash(id).slice(0, 8)}`;
+export function formatShardId(id: string, { table: { restoredAt } }: TableWithStream): string {
+  const hash = keyHash(restoredAt === undefined ? id : `${id} ${restoredAt}`);
+  return `shardId-${String(getShardStart(id)).padStart(20, "0")}-${hash.slice(0, 8)}`;
+}
 
 /**
  * Formats a log position as a sequence number that sorts in log order. It ends in a hash of the

@@ -50,6 +50,11 @@ export interface Table {
   readonly stream?: TableStream;
   /** The disabled streams that preceded it. */
   readonly earlierStreams?: readonly TableStream[];
+  /**
+   * The time at which a server loaded the table from disk. Its stream's records were not saved, so
+   * shard IDs and iterators from before that time are no longer valid.
+   */
+  readonly restoredAt?: number;
   /** The TTL setting. `since` is the time at which it was last changed. */
   readonly expiry?: { readonly attribute: string; readonly isOn: boolean; readonly since: number };
   readonly tags: Readonly<Record<string, string>>;

@@ -138,18 +138,18 @@ export function openRegion(
     ...system,
     tables: system.tables.map((spec) => toInternalSpec(spec, began / 1000)),
   });
+  const tables = new RunTimeTables(system.tables, began / 1000, (to, order) =>
+    simulation.tell(to, order),
+  );
   const deployment = fleetSystem.deploy({
     zones: zones.map((name) => ({ name, machines: 1 })),
     clients: names.length,
-    stored: options.stored ?? [],
+    stored: (options.stored ?? []).map(tables.withInternalName),
   });
   const { readCommits, sizeOf } = getSystemChecks(fleetSystem);
   const history = recordHistory(readCommits?.(), undefined, dynamodbDriver, sizeOf);
   const statuses = recordStatuses(fleetSystem, deployment);
   const calls = new PendingCalls();
-  const tables = new RunTimeTables(system.tables, began / 1000, (to, order) =>
-    simulation.tell(to, order),
-  );
   const streams = deployment.placements
     .map(({ address }) => address)
     .filter((address) => address.startsWith("streams-"));

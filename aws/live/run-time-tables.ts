@@ -140,14 +140,14 @@ export class RunTimeTables {
     return indexTable(table, count > 1 ? `${index}~${count}` : index);
   }
 
+  withInternalName = <Target extends { readonly table?: string }>(target: Target): Target => {
+    const name = target.table === undefined ? undefined : this.nameOf(target.table);
+    return name === target.table ? target : { ...target, table: name };
+  };
+
   /** Rewrites a request to use internal table names. */
   inside(request: RegionRequest): RegionRequest {
-    const withInternalName = <Target extends { readonly table?: string }>(
-      target: Target,
-    ): Target => {
-      const name = target.table === undefined ? undefined : this.nameOf(target.table);
-      return name === target.table ? target : { ...target, table: name };
-    };
+    const { withInternalName } = this;
     switch (request.kind) {
       case "transact-write":
         return { ...request, actions: request.actions.map(withInternalName) };

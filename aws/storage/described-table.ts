@@ -62,7 +62,8 @@ async function createTable(definition: JsonObject, began: number): Promise<Table
 function withIdentity(table: Table, description: JsonObject): Table {
   const { TableId: id, CreationDateTime: created } = description;
   const { LatestStreamArn: arn, LatestStreamLabel: label } = description;
-  const switched = asObject(description.BillingModeSummary).LastUpdateToPayPerRequestDateTime;
+  const { LastUpdateToPayPerRequestDateTime: switched = table.billing.switched && created } =
+    asObject(description.BillingModeSummary);
   // Earlier releases gave every table that they loaded the same ID of zeros.
   const hasId = typeof id === "string" && !id.startsWith("00000000-0000-");
   const hasStream = typeof arn === "string" && typeof label === "string";

@@ -27,10 +27,11 @@ test("a folder from the earlier release opens completely, and its files stay unc
       const [description, ...items] = text.trimEnd().split("\n");
       const saved = JSON.parse(description!) as JsonObject;
       const table = await server.describe(String(saved.TableName));
-      const fields = ["TableId", "KeySchema", "BillingModeSummary", "ProvisionedThroughput"];
+      const fields = ["TableId", "KeySchema", "CreationDateTime", "ProvisionedThroughput"];
       for (const field of [...fields, "StreamSpecification", "DeletionProtectionEnabled"]) {
         t.deepEqual(table[field], saved[field], `${field} of ${name}`);
       }
+      if (saved.BillingModeSummary) t.like(table, { BillingModeSummary: saved.BillingModeSummary });
       t.deepEqual(sortItems(await server.scan(String(saved.TableName))), items.sort());
     }
     t.like(await server.describe("orders"), {

@@ -7,8 +7,13 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { isObject, type JsonObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
-import type { Document } from "../../sim/systems/dynamodb/documents/document.ts";
+import {
+  asObject,
+  isObject,
+  type JsonObject,
+  tryParseJson,
+} from "../../scenarios/inputs/parsing.ts";
+import type { AttributeValue, Document } from "../../sim/systems/dynamodb/documents/document.ts";
 import { readValue } from "../../sim/systems/dynamodb/documents/read-value.ts";
 import { convertDescription } from "./described-table.ts";
 import { type Line, readLines } from "./read-lines.ts";
@@ -72,12 +77,11 @@ function parseObject({ text, isUtf8 }: Line, expected: string): JsonObject {
   throw new RangeError(`expected ${expected} as a JSON object on one line`);
 }
 
-/** Attribute names are not validated, because earlier releases accepted any name. */
 const readItem = (json: JsonObject): Document =>
   Object.fromEntries(
     Object.entries(json).map(([name, value]) => {
       try {
-        return [name, readValue(value)];
+        return [name, readAttribute(value)];
       } catch (error) {
         throw new RangeError(
           `expected a value such as {"S": "text"} for the attribute ${name} (${(error as Error).message})`,
@@ -85,3 +89,13 @@ const readItem = (json: JsonObject): Document =>
       }
     }),
   );
+
+/** Unlike `readValue`, accepts any attribute name, as earlier releases did. */
+function readAttribute(json: unknown): AttributeValue {
+  const fields = asObject(json);
+  const { M: map, L: list } = Object.keys(fields).length === 1 ? fields : asObject(undefined);
+  if (Array.isArray(list)) return { L: list.map(readAttribute) };
+  if (!isObject(map) || Array.isArray(map)) return readValue(json);
+  const entries = Object.entries(map).map(([name, value]) => [name, readAttribute(value)]);
+  return { M: Object.fromEntries(entries) };
+}

@@ -4,7 +4,6 @@
  * allowed to continue before the next `advance`.
  */
 
-import { createRequire } from "node:module";
 import { recordHistory } from "../../properties/recorders/history-recorder.ts";
 import { recordStatuses } from "../../properties/recorders/status-recorder.ts";
 import type { StatusInterval } from "../../properties/result.ts";
@@ -24,27 +23,15 @@ import { at, type Duration, ms, seconds, toMs } from "../../sim/kernel/time.ts";
 import { type MachineSpec, place } from "../../sim/kernel/topology.ts";
 import { dynamodbDriver } from "../../sim/systems/dynamodb/driver.ts";
 import { region } from "../../sim/systems/dynamodb/hardware.ts";
-import type { RecordCodec } from "../../sim/systems/dynamodb/streams/packed-records.ts";
 import type { RegionRequest } from "../operations/region-request.ts";
 import type { Region, StreamRequest, StreamResponse } from "../region.ts";
 import { type CallerCommand, caller, restartNote } from "./caller.ts";
 import { type CallCallback, PendingCalls } from "./pending-calls.ts";
+import { packing } from "./record-packing.ts";
 import { RunTimeTables, toInternalSpec } from "./run-time-tables.ts";
 import { getStreamProgress, hasAllShards } from "./stream-progress.ts";
 import type { StreamReply } from "./stream-reads.ts";
 import { computeTableStats, isFilled } from "./table-stats.ts";
-
-/** Unlike node:zlib, pako gives the same bytes on every machine. Few runs need it. */
-const loadPako = (): typeof import("pako") => createRequire(import.meta.url)("pako");
-
-/** Compresses old stream records, which programs rarely read again. */
-const packing: RecordCodec = {
-  // A Latin-1 string has one character per byte, so it takes no more memory than the bytes.
-  pack: (data) =>
-    Buffer.from(loadPako().deflateRaw(JSON.stringify(data), { level: 1 })).toString("latin1"),
-  unpack: (text) =>
-    JSON.parse(loadPako().inflateRaw(Buffer.from(text, "latin1"), { toText: true })),
-};
 
 export interface RegionOptions {
   readonly seed: number;

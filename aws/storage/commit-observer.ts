@@ -99,7 +99,9 @@ export function observeCommits(onCommit: (writes: readonly CommittedWrite[]) => 
       const state = step.by(replica)?.who.state;
       if (state === undefined) return;
       const { table = "", partition = "", born = 0 } = state.setup;
-      const position = positions.get(partition) ?? born;
+      // A replica that joins later does not know where the log began, so the first one decides.
+      if (!positions.has(partition)) positions.set(partition, born);
+      const position = positions.get(partition)!;
       if (state.committed <= position) return;
       positions.set(partition, state.committed);
       if (isIndexTable(table) || isLedger(table)) return;

@@ -192,3 +192,18 @@ test("[long] TTL deletes a loaded item, and the deletion is saved", async (t) =>
   await late.region.close();
   t.deepEqual(await (await openFolder(folder)).scan(TableName), [{ id: { S: "b" } }]);
 });
+
+test("[long] writes are saved while partitions split", async (t) => {
+  const provision = (WriteCapacityUnits: number) => ({
+    BillingMode: "PROVISIONED",
+    ProvisionedThroughput: { ReadCapacityUnits: 100, WriteCapacityUnits },
+  });
+  const { folder } = await openOrders(t, provision(100));
+  const server = await openFolder(folder, { calm: false });
+  await server.send("UpdateTable", { TableName, ...provision(4_000) });
+  for (let index = 0; index < 60; index += 1) {
+    await server.put(TableName, `${index}`);
+    await server.skip("10s");
+  }
+  t.is(await countItems(folder), 62);
+});

@@ -8,6 +8,8 @@ import { toConsistencySettings } from "../live/consistency-options.ts";
 import { planProgramFaults } from "../live/draw-program-faults.ts";
 import { findFirstDifference } from "../story/first-difference.ts";
 import { formatStory } from "../story/format-story.ts";
+import { formatTestReplay } from "../story/replay-command.ts";
+import { escapeControls } from "../story/value-text.ts";
 import { writeFailurePage } from "../story/write-failure-page.ts";
 import { mainProcess } from "./program-processes.ts";
 import { type Program, type ProgramRun, runProgram, startTime } from "./run-program.ts";
@@ -106,18 +108,18 @@ function createFailedSeed(
   const { calls } = run;
   const { error } = run.failure!;
   const message = describeError(error);
-  const faults = repeats ? failure.faults.map((fault) => describeCallFault(fault, calls)) : [];
+  const faults = failure.faults.map((fault) => describeCallFault(fault, calls));
   const cause = faults.length === 0 ? "without any faults" : "with these faults:";
   const warnings = describeReplay(failure);
-  const replay = `QUORATE_SEED=${seed}`;
+  const replay = formatTestReplay(seed);
   const lines = [
     message,
     "",
     ...(repeats ? [`The program fails on seed ${seed}, ${cause}`] : []),
-    ...faults.map((fault) => `  ${fault}`),
+    ...(repeats ? faults.map((fault) => `  ${escapeControls(fault)}`) : []),
     ...warnings,
     ...formatStory(calls),
-    `replay: run the same test with ${replay} in its environment, or with the option seeds: [${seed}]`,
+    `replay: ${replay}`,
   ];
   if (page !== false) {
     const file = writeFailurePage({ seed, message, faults, calls, replay, warnings }, page);

@@ -111,7 +111,13 @@ export async function startTestServer(
     send: (operation, input, partialResults, record) => {
       const watched = staleReads.watch(front, record);
       // DescribeEndpoints must lead back to this server.
-      return call(operation, input, watched, { ...account, region: callerRegion, endpoint }, partialResults);
+      return call(
+        operation,
+        input,
+        watched,
+        { ...account, region: callerRegion, endpoint },
+        partialResults,
+      );
     },
   };
   const requestIds = createStreams(seed)("request-ids");

@@ -1,7 +1,7 @@
 /** Converts a call record to the text that failure messages and pages show. */
 
 import type { CallView } from "../../reports/program/failure-view.ts";
-import { isObject } from "../../scenarios/inputs/parsing.ts";
+import { asObject, asObjectArray, isObject } from "../../scenarios/inputs/parsing.ts";
 import type { CallRecord } from "../calls/call-record.ts";
 import { escapeControls, formatField, formatName, truncate } from "./value-text.ts";
 
@@ -35,7 +35,11 @@ function describeResponse(
     return { outcome: "unknown", status: "still waiting for a response", response: [] };
   if (response.isUnanswered) return { outcome: "unknown", status: "no response", response: [] };
   if (response.status === 200)
-    return { outcome: "ok", status: "OK", response: formatFields(response.body, maxLength) };
+    return {
+      outcome: "ok",
+      status: "OK",
+      response: formatFields(summarizeTable(response.body), maxLength),
+    };
   const { __type: type, ...fields } = response.body as { readonly __type?: string };
   return {
     // A write that fails with a server error may have been applied.
@@ -43,6 +47,18 @@ function describeResponse(
     status: type?.split("#").at(-1) ?? `HTTP ${response.status}`,
     response: formatFields(fields, maxLength),
   };
+}
+
+/** Reduces a table description to its statuses, because the rest repeats the request. */
+function summarizeTable(body: object): object {
+  const { Table, TableDescription } = asObject(body);
+  const { TableStatus, GlobalSecondaryIndexes } = asObject(Table ?? TableDescription);
+  if (TableStatus === undefined) return body;
+  const indexes = asObjectArray(GlobalSecondaryIndexes).map(({ IndexName, IndexStatus }) => ({
+    IndexName,
+    IndexStatus,
+  }));
+  return { TableStatus, GlobalSecondaryIndexes: indexes.length > 0 ? indexes : undefined };
 }
 
 const formatFields = (fields: object, maxLength: number): readonly string[] =>

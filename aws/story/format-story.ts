@@ -6,8 +6,8 @@ import { describeCall } from "./describe-call.ts";
 import { selectCalls } from "./select-calls.ts";
 import { truncate } from "./value-text.ts";
 
-const maxFieldLength = 240;
-const maxLineLength = 600;
+const maxFieldLength = 600;
+const maxLineLength = 1_000;
 
 /** Returns a heading and the calls in order. A long run is reduced to its most relevant calls. */
 export function formatStory(

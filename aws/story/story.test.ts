@@ -10,6 +10,7 @@ import {
 import type { CallRecord } from "../calls/call-record.ts";
 import { findFirstDifference } from "./first-difference.ts";
 import { formatStory } from "./format-story.ts";
+import { formatTestReplay, type TestProcess } from "./replay-command.ts";
 import { formatField } from "./value-text.ts";
 import { type ProgramFailure, writeFailurePage } from "./write-failure-page.ts";
 
@@ -94,6 +95,30 @@ test("the first difference names the call and the field", (t) => {
   t.is(describe([]), "only one run made it.");
 });
 
+test("the replay line is a command for the runner that is in use", (t) => {
+  const file = join(process.cwd(), "my app.test.js");
+  const execArgv = ["--import", "tsx", "--test-timeout", "5", "--experimental-test-coverage"];
+  const format = (more: Partial<TestProcess>) =>
+    formatTestReplay(3, {
+      env: {},
+      argv: ["/bin/node", file],
+      execArgv,
+      isWorker: false,
+      testFile: file,
+      ...more,
+    });
+  t.is(format({}), "QUORATE_SEED=3 node --import tsx 'my app.test.js'");
+  t.is(
+    format({ env: { JEST_WORKER_ID: "1", npm_lifecycle_event: "npx" } }),
+    "QUORATE_SEED=3 npx jest 'my app.test.js'",
+  );
+  t.is(format({ env: { VITEST: "true" } }), "QUORATE_SEED=3 npx vitest run 'my app.test.js'");
+  t.is(
+    format({ env: { npm_lifecycle_event: "unit" }, isWorker: true }),
+    "QUORATE_SEED=3 npm run unit",
+  );
+});
+
 const unsafe = "<script>alert(1)</script>\u001b[2J\u009b\u202e\n";
 const failure: ProgramFailure = {
   seed: 3,
@@ -115,7 +140,7 @@ function createFolder(t: ExecutionContext): string {
 }
 
 test("user text stays text in the story and on the page, and the page links nothing", (t) => {
-  for (const line of formatStory(failure.calls)) t.regex(line, /^[ -~…]{1,700}$/);
+  for (const line of formatStory(failure.calls)) t.regex(line, /^[ -~…]{1,1010}$/);
   const html = readFileSync(writeFailurePage(failure, undefined, createFolder(t)), "utf8");
   t.notRegex(html, /<script|href=/);
   t.false(html.includes("\u001b"));

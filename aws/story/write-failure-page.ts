@@ -27,7 +27,6 @@ export interface ProgramFailure {
 }
 
 const maxCalls = 200;
-const maxFieldLength = 1_000;
 const maxMessageLength = 4_000;
 
 /**
@@ -38,6 +37,7 @@ const maxMessageLength = 4_000;
  */
 export function writeFailurePage(failure: ProgramFailure, path?: string, directory = "."): string {
   const { seed, message, calls, warnings = [], output } = failure;
+  const maxFieldLength = calls.length > 30 ? 1_000 : 6_000;
   const html = renderFailurePage({
     ...failure,
     tool: `${tool} ${version}`,

@@ -7,7 +7,7 @@ import type { CallView, FailureView } from "./failure-view.ts";
 
 const style = `
 pre{margin:0;font:13px/1.5 var(--mono);white-space:pre-wrap;overflow-wrap:anywhere}
-.verdict{flex-wrap:wrap;gap:6px 18px}.verdict pre{flex:1 1 20em;min-width:0;font-size:14px;align-self:center}
+.verdict pre{min-width:0;padding-top:2px;font-size:14px}
 section{margin-top:28px}section>h2+.lede{margin-bottom:10px}.replay{margin-top:12px}.replay code{user-select:all;white-space:pre-wrap}
 .faults{margin:4px 0 0;padding-left:22px;overflow-wrap:anywhere}.announced{margin:12px 0}
 .calls{margin:0;padding:0;list-style:none;font-size:13px;border-top:1px solid var(--hair)}
@@ -15,7 +15,7 @@ section{margin-top:28px}section>h2+.lede{margin-bottom:10px}.replay{margin-top:1
 .calls code{display:block;font-size:12.5px;white-space:pre-wrap;unicode-bidi:isolate}
 .calls .noted{background:var(--unknown-tint);box-shadow:inset 4px 0 var(--unknown)}
 .calls .omitted{display:block;color:var(--soft)}.calls .badge{white-space:normal}
-.calls .remark{margin-top:4px;font-weight:650}
+.calls .remark{margin-top:4px;font-weight:650;font-style:normal}
 .output{padding:12px;background:var(--raised);border:1px solid var(--hair);border-radius:4px}
 @media(max-width:720px){.calls li{grid-template-columns:minmax(0,1fr)}.calls .sender .under{display:inline;margin-left:8px}}`;
 

@@ -2,14 +2,13 @@
 
 import { formatMilliseconds } from "../../../aws/calls/call-fault.ts";
 import type { TestServerOptions } from "../../../aws/http/test-server.ts";
+import { formatShellWords } from "../../../aws/story/replay-command.ts";
 import { type Duration, toMs } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/duration-text.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import type { Io } from "../../io.ts";
 import { chooseSeed, parseSeedRange, type SeedRange } from "../../options/seed.ts";
 import { readTableShapes } from "../../reading/read-table.ts";
-import { shellQuote } from "../../run-store/replay-command.ts";
-import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { Sleeps } from "./sleeps.ts";
 
@@ -101,18 +100,5 @@ export function formatReplayCommand(
     "--",
     ...command,
   ];
-  return words.map(quoteOnOneLine).join(" ");
-}
-
-/** Uses the `$'…'` quoting of bash and zsh for control characters, such as a script's newlines. */
-function quoteOnOneLine(word: string): string {
-  if (printable(word) === word) return shellQuote(word);
-  const escapeByte = (byte: number): string => `\\x${byte.toString(16).padStart(2, "0")}`;
-  const escaped = [...word].map((character) => {
-    if (character === "'" || character === "\\") return `\\${character}`;
-    if (character === "\n") return "\\n";
-    if (printable(character) === character) return character;
-    return [...Buffer.from(character)].map(escapeByte).join("");
-  });
-  return `$'${escaped.join("")}'`;
+  return formatShellWords(words);
 }

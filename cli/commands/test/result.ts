@@ -114,10 +114,10 @@ function describeReplay({ run, replay, repeats }: SeedFailure<CommandRun>): read
   ];
 }
 
-/** Writes the page of a failed or timed-out run. A page that cannot be written is only a warning. */
+/** Writes the page of a failed run. A page that cannot be written is only a warning. */
 export function withPage(io: Io, result: TestResult, path: string | undefined): TestResult {
   const { run, sentence: message, warnings } = result;
-  if (run === undefined || (result.verdict !== "broken" && run.calls.length === 0)) return result;
+  if (run === undefined || result.verdict !== "broken") return result;
   const faults = run.faults.map((fault) => describeCallFault(fault, run.calls));
   try {
     const page = writeFailurePage({ ...run, faults, message, warnings }, path, io.directory);

@@ -41,3 +41,8 @@ for (const [bug, check] of [
     t.true(seeds(200).some(finds));
   });
 }
+
+test("a duplicate of a redirect does not make the router send a write twice", (t) => {
+  const { verdict, sentence } = run(9326);
+  t.is(verdict, "holds", sentence);
+});

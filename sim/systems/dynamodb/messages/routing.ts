@@ -53,6 +53,8 @@ export interface WrongPartition {
   readonly request: RequestId;
   readonly partition: string;
   readonly newer: readonly Route[];
+  /** The number of the router's message that this responds to. */
+  readonly turn?: number;
 }
 
 /** The location of a partition, which metadata servers store and routers cache. */

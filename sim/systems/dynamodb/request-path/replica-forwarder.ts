@@ -57,6 +57,7 @@ export function forward(
   pending.stage = "sent";
   pending.hops += 1;
   state.turn += 1;
+  pending.turn = state.turn;
   if (pending.hops === 2 && hasMetadata(state)) effects.mark("second-hop");
   effects.send(
     getHostAddress(target),
@@ -138,3 +139,17 @@ export function holdForRetry(
   const { routerRetry } = state.setup.config;
   effects.setTimer("retry", routerRetry, routerRetry);
 }
+
+/**
+ * Whether a redirect responds to the latest forward of the request. A duplicate of an earlier one
+ * must be ignored: the latest forward may still take effect, so a retry could apply a write twice.
+ */
+export const isCurrentRedirect = (
+  { stage, target, turn: latest }: RoutedRequest,
+  from: Address,
+  turn = latest,
+): boolean =>
+  stage === "sent" &&
+  turn === latest &&
+  target !== undefined &&
+  getHostAddress(target) === getHostAddress(from);

@@ -4,10 +4,9 @@ import type { Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { NotLeader } from "../messages/group.ts";
-import { getHostAddress } from "../tables.ts";
 import { getLeaderHint, nextMember, setLeaderHint } from "./leader-hints.ts";
 import { onPartitionPage } from "./pagination.ts";
-import { forward, holdForRetry } from "./replica-forwarder.ts";
+import { forward, holdForRetry, isCurrentRedirect } from "./replica-forwarder.ts";
 import { completeRequest } from "./request-completion.ts";
 import { isEventualRead } from "./requests.ts";
 import { findPendingRequest, type RouterEffects, type RouterState } from "./state.ts";
@@ -37,14 +36,14 @@ export function onResponse(
 export function onNotLeader(
   state: RouterState,
   from: Address,
-  { request, leader }: NotLeader,
+  { request, leader, turn }: NotLeader,
   at: LocalTime,
   effects: RouterEffects,
 ): void {
   const pending = findPendingRequest(state, request);
-  if (pending?.target === undefined || pending.stage !== "sent") return;
+  if (pending?.target === undefined || !isCurrentRedirect(pending, from, turn)) return;
   const { route, target } = pending;
-  if (route === undefined || getHostAddress(target) !== getHostAddress(from)) return;
+  if (route === undefined) return;
   const hint = getLeaderHint(state, route);
   if (leader !== undefined && pending.hints < route.members.length) {
     pending.hints += 1;

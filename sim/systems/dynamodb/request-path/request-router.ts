@@ -255,6 +255,7 @@ function createPendingRequest(client: Address, request: AnyRequest, at: LocalTim
     stage: "looking",
     route: undefined,
     target: undefined,
+    turn: 0,
     sent: at,
     step: undefined,
     steps: 0,

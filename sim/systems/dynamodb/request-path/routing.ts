@@ -6,8 +6,7 @@ import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { contains } from "../../../parts/key-range.ts";
 import type { Route, RoutesFound, WrongPartition } from "../messages/routing.ts";
-import { getHostAddress } from "../tables.ts";
-import { forwardToPartition, holdForRetry } from "./replica-forwarder.ts";
+import { forwardToPartition, holdForRetry, isCurrentRedirect } from "./replica-forwarder.ts";
 import { completeRequest } from "./request-completion.ts";
 import { getRequestTable } from "./requests.ts";
 import { cacheRoutes, findRouteForKey } from "./route-cache.ts";
@@ -109,14 +108,13 @@ const isAlreadyCached = (
 export function onWrongPartition(
   state: RouterState,
   from: Address,
-  { request, newer }: WrongPartition,
+  { request, newer, turn }: WrongPartition,
   at: LocalTime,
   effects: RouterEffects,
 ): void {
   cacheRoutes(state, newer);
   const pending = findPendingRequest(state, request);
-  if (pending?.target === undefined || pending.stage !== "sent") return;
-  if (getHostAddress(pending.target) !== getHostAddress(from)) return;
+  if (pending === undefined || !isCurrentRedirect(pending, from, turn)) return;
   const cachedRoute = findCachedRoute(state, pending);
   if (cachedRoute !== undefined && !isSameRoute(cachedRoute, pending.route)) {
     effects.mark("stale-route");

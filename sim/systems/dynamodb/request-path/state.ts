@@ -96,6 +96,8 @@ export interface RoutedRequest {
   route: Route | undefined;
   /** The replica that the request was last sent to. */
   target: Address | undefined;
+  /** The number of the message in which it was last sent. */
+  turn: number;
   /** When the request was last sent to a replica. */
   sent: LocalTime;
   /**

@@ -17,6 +17,8 @@ import { getLocalPlacement } from "./replica-addresses.ts";
 /** A request that has been forwarded to a local replica. */
 export interface AdmittedRequest {
   readonly router: Address;
+  /** The number of the router's message. */
+  readonly turn: number;
   readonly partition: string;
   readonly key: string;
   /** The capacity that was charged when the request was admitted. */

@@ -39,7 +39,12 @@ export function onForward(
   // Ignore a network duplicate, which is detected by the sender's sequence number (`turn`).
   if (!admitOnce(state.seen, from, turn)) return effects.mark("copy-ignored");
   if (!hostsPartition(state, partition)) {
-    return sendWrongPartition(state, from, request.request, partition, request.key, effects);
+    return sendWrongPartition(
+      state,
+      request.request,
+      { router: from, turn, partition, key: request.key },
+      effects,
+    );
   }
   const demand = computePartitionDemand(state, partition, request);
   const throttle = isPaid(demand) ? undefined : admit(state.admission, demand, at);
@@ -48,7 +53,7 @@ export function onForward(
     const response = { kind: "rejected", request: request.request, reason: "throttled" } as const;
     return effects.send(from, { throttle, ...response });
   }
-  state.asked.set(request.request, { router: from, partition, key: request.key, demand });
+  state.asked.set(request.request, { router: from, turn, partition, key: request.key, demand });
   state.turn += 1;
   const lease = getNodeLease(state, partition);
   const { turn: number } = state;
@@ -70,11 +75,12 @@ export function onReplicaResponse(
   const admitted = state.asked.get(response.request);
   if (admitted === undefined) return;
   state.asked.delete(response.request);
-  const { router, partition, key } = admitted;
+  const { router, turn } = admitted;
   settleCharge(state, admitted, response, at);
   if (response.kind === "out-of-range") {
-    return sendWrongPartition(state, router, response.request, partition, key, effects);
+    return sendWrongPartition(state, response.request, admitted, effects);
   }
+  if (response.kind === "not-leader") return effects.send(router, { ...response, turn });
   effects.send(router, response, computePageBytes(response));
 }
 
@@ -112,15 +118,13 @@ function settleCharge(
 
 function sendWrongPartition(
   state: NodeState,
-  router: Address,
   request: RequestId,
-  partition: string,
-  key: string,
+  { router, turn, partition, key }: Omit<AdmittedRequest, "demand">,
   effects: NodeEffects,
 ): void {
   effects.mark("wrong-partition");
   const newer = findNewerRoutes(state, partition, key);
-  effects.send(router, { kind: "wrong-partition", request, partition, newer });
+  effects.send(router, { kind: "wrong-partition", request, partition, newer, turn });
 }
 
 /** Returns the size of a page on the network. */

@@ -10,20 +10,20 @@ for (const sdk of ["sdk315", "sdk450", "sdk716"]) {
   const db = new (require(sdk).DynamoDB)({});
 
   test(`${sdk}: a seed repeats its IDs and transaction tokens`, async () => {
-    const bodies = [];
+    const requests = [];
     const record = (next) => (args) => {
-      bodies.push(args.request.body);
+      requests.push([args.request.body, args.request.headers["amz-sdk-invocation-id"]].join());
       return next(args);
     };
-    db.middlewareStack.add(record, { step: "build" });
+    db.middlewareStack.add(record, { step: "deserialize" });
     const program = async () => {
       const Item = { id: { S: `${nanoid()} ${uuid.v4()} ${uuid.v4({})}` } };
       await db.transactWriteItems({ TransactItems: [{ Put: { TableName: "things", Item } }] });
     };
     await everySeedPasses(program, { tables, seeds: [7, 8, 7], faults: "none", page: false });
-    assert.match(bodies.at(-1), /ClientRequestToken/);
-    assert.equal(bodies.at(-1), bodies.at(-3));
-    assert.notEqual(bodies.at(-1), bodies.at(-2));
+    assert.match(requests.at(-1), /TransactItems.*,[\da-f-]{36}$/);
+    assert.equal(requests.at(-1), requests.at(-3));
+    assert.notEqual(requests.at(-1), requests.at(-2));
   });
 
   test(`${sdk}: a retried ADD is found`, async () => {

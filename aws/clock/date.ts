@@ -24,6 +24,8 @@ export function createVirtualDate(RealDate: DateConstructor): DateConstructor {
   return Object.defineProperties(SimulatedDate, {
     ...Object.getOwnPropertyDescriptors(RealDate),
     now: { value: now, configurable: true, writable: true },
+    // Mappers such as Dynamoose recognize an attribute type by its source text.
+    toString: { value: () => RealDate.toString(), configurable: true, writable: true },
   }) as unknown as DateConstructor;
 }
 

@@ -131,6 +131,7 @@ test.serial("functions that a module kept use the virtual clock and the seed", a
         ids.push(randomUUID());
         t.is(now(), Date.UTC(2026, 0, 1));
         t.is(Date, DateAtLoad);
+        t.is(String(Date), "function Date() { [native code] }");
       },
       { seed },
     );

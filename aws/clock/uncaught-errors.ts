@@ -9,15 +9,16 @@ import { currentProcessContext } from "./process-context.ts";
 
 const handlers = new WeakMap<object, (error: unknown) => void>();
 const caughtPromises = new WeakSet<object>();
-let isInstalled = false;
+let patchedEmit: unknown;
 
 /** Passes the run's uncaught errors to `handle` until the returned function is called. */
 export function catchUncaughtErrors(run: object, handle: (error: unknown) => void): () => void {
-  if (!isInstalled) {
-    isInstalled = true;
+  // Libraries such as signal-exit, which Jest uses, put back an earlier `process.emit`.
+  if (process.emit !== patchedEmit) {
     process.emit = new Proxy(process.emit, {
       apply: (emit, self, args) => consumeEvent(args) || Reflect.apply(emit, self, args),
     });
+    patchedEmit = process.emit;
   }
   handlers.set(run, handle);
   return () => void handlers.delete(run);

@@ -52,12 +52,15 @@ function packageOfSources() {
     path.startsWith("./dist/stubs/")
       ? path.replace("./dist/", "./source/dist-test/")
       : path.replace("./dist/", "./source/").replace(/\.js$/, ".ts");
-  const entries = Object.entries(exports as Record<string, string | { "module-sync": string }>);
+  const entries = Object.entries(exports as Record<string, string | { import: string }>);
   return {
     name,
     type,
     exports: Object.fromEntries(
-      entries.map(([key, to]) => [key, toSource(typeof to === "string" ? to : to["module-sync"])]),
+      entries.map(([key, to]) => [
+        key,
+        toSource(typeof to === "string" ? to : to.import.replace("/entries/", "/api/")),
+      ]),
     ),
   };
 }

@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { compileFunction } from "node:vm";
+import { compileFunction, runInNewContext } from "node:vm";
 import { brotliCompress, gzip } from "node:zlib";
 import { DynamoDB } from "@aws-sdk/client-dynamodb";
 import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
@@ -13,6 +13,8 @@ import test from "ava";
 import { everySeedPasses, FailedSeed } from "../../api/aws.ts";
 import { clockOffset } from "../../sim/faults/clock-offset.ts";
 import { ms } from "../../sim/kernel/time.ts";
+import { setTestRealm } from "./realm.ts";
+import { register } from "./register.ts";
 import { type Program, type ProgramOptions, runProgram } from "./run-program.ts";
 
 const TableName = "orders";
@@ -211,3 +213,14 @@ for (const [name, program] of Object.entries(uncaught)) {
     });
   });
 }
+
+test.serial("a sandbox such as Jest's gets the virtual clock and randomness", async (t) => {
+  const sandbox = runInNewContext("globalThis", { process, console });
+  setTestRealm(sandbox);
+  register();
+  const read = sandbox.eval("const { now } = Date; () => [now(), Math.random()].join()");
+  const seen: string[] = [];
+  for (const _ of [1, 2]) await run(async () => seen.push(read()));
+  t.is(seen[0], seen[1]);
+  t.true(seen[0]!.startsWith(`${Date.UTC(2026, 0, 1)},`));
+});

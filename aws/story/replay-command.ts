@@ -2,6 +2,7 @@
 
 import { isAbsolute, relative } from "node:path";
 import { isMainThread } from "node:worker_threads";
+import { getTestRealm } from "../clock/realm.ts";
 import { escapeControls } from "./value-text.ts";
 
 export interface TestProcess {
@@ -16,7 +17,7 @@ export interface TestProcess {
 
 function inspectProcess(): TestProcess {
   const { env, argv, execArgv } = process;
-  const { expect, __vitest_worker__: vitest } = globalThis as {
+  const { expect, __vitest_worker__: vitest } = getTestRealm() as {
     readonly expect?: { getState?(): { readonly testPath?: string } };
     readonly __vitest_worker__?: { readonly filepath?: string };
   };

@@ -208,7 +208,7 @@ test("a boto3 project finds a retried ADD, replays it, and passes once it is fix
   t.like(found.calls[2], { operation: "UpdateItem", attempt: 2 });
   const replayed = await find(...found.replay.split(" ").slice(3));
   t.deepEqual([replayed.calls, replayed.faults], [found.calls, found.faults]);
-  const fixed = await cli.type("test", "--seeds", `1..${found.seed}`, ...pytest, "fixed");
+  const fixed = await cli.type("test", "--seeds", `1..${found.seed + 4}`, ...pytest, "fixed");
   t.regex(fixed.out, /^verdict: holds — \d+ seeds? passed with \d+ calls and \d+ faults?/);
   t.is(fixed.code, 0);
 });

@@ -2,8 +2,12 @@ import { appendFileSync, readFileSync, rmSync, statSync, writeFileSync } from "n
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import type { JsonObject } from "../../scenarios/inputs/parsing.ts";
+import { seconds } from "../../sim/kernel/time.ts";
+import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
+import { paceRegion } from "../clock/paced-region.ts";
+import { createAccount } from "../operations/account.ts";
 import { createFolder, defineTable, openFolder } from "./store.test-helper.ts";
-import { dataFileName } from "./table-store.ts";
+import { dataFileName, openTableStore } from "./table-store.ts";
 
 const TableName = "orders";
 
@@ -194,16 +198,18 @@ test("[long] TTL deletes a loaded item, and the deletion is saved", async (t) =>
 });
 
 test("[long] writes are saved while partitions split", async (t) => {
-  const provision = (WriteCapacityUnits: number) => ({
-    BillingMode: "PROVISIONED",
-    ProvisionedThroughput: { ReadCapacityUnits: 100, WriteCapacityUnits },
-  });
-  const { folder } = await openOrders(t, provision(100));
-  const server = await openFolder(folder, { calm: false });
-  await server.send("UpdateTable", { TableName, ...provision(4_000) });
-  for (let index = 0; index < 60; index += 1) {
-    await server.put(TableName, `${index}`);
-    await server.skip("10s");
+  const { folder } = await openOrders(t);
+  const store = await openTableStore(folder, 0);
+  const account = createAccount();
+  const quickSplits = { splitSize: 10_000, splitAtLeast: seconds(1), splitAtMost: seconds(2) };
+  const system = { tables: [], ...quickSplits };
+  const region = store.restore(account, { seed: 1, began: 0, processes: ["client"], system });
+  const paced = paceRegion(region, region.processes.get("client")!, account);
+  for (let index = 0; index < 100; index += 1) {
+    const Item = { id: { S: `${index}` }, text: { S: "x".repeat(1_000) } };
+    t.like(await store.afterSave(paced.call("PutItem", { TableName, Item })), { status: 200 });
+    await paced.skip(2_000);
   }
-  t.is(await countItems(folder), 62);
+  t.true(region.simulation.world.playing(replica).some(({ state }) => state.children?.length));
+  t.is(await countItems(folder), 102);
 });

@@ -1,8 +1,8 @@
-/** Prints the failed tests of a Vitest report and the number that passed. Fails below the minimum. */
+/** Prints the failed tests of Vitest reports and the number that passed. Fails below the minimum. */
 import { readFileSync } from "node:fs";
 
-const [file, least, name, seconds] = process.argv.slice(2);
-const { testResults } = JSON.parse(readFileSync(file, "utf8"));
+const [least, name, seconds, ...files] = process.argv.slice(2);
+const testResults = files.flatMap((file) => JSON.parse(readFileSync(file, "utf8")).testResults);
 const tests = testResults.flatMap(({ assertionResults }) => assertionResults);
 const others = tests.filter(({ status }) => status !== "passed");
 for (const { status, fullName } of others) console.log(`  ${status}: ${fullName}`);

@@ -178,7 +178,7 @@ test("no continuation value loses or repeats an item [long]", async (t) => {
         all,
       );
     },
-    { tables: [table], seeds: 15, faults: "strict", page: false },
+    { tables: [table], seeds: 15, faults: "strict", page: false, quiet: true },
   );
   t.log(Object.fromEntries(counts));
   // Both batches, a query and a scan of the table and each index, PartiQL and the stream.

@@ -37,6 +37,7 @@ const run = (use: (db: DynamoDB, streams: DynamoDBStreams) => Promise<void>, cal
     seeds: 1,
     faults: "none",
     page: false,
+    quiet: true,
     calm,
   });
 

@@ -69,11 +69,11 @@ export class ThrottledError extends ApiError {
   }
 
   /** Returns the error's body with its reason and the ARN of the throttled table or index. */
-  describe({ tables, region, id }: Account): object {
+  describe({ region, id }: Account): object {
     const { exception, reason, resource: internalName } = this.throttle;
     // Inside the Region, a reused name has a suffix such as "~2", and a partition can follow.
     const [table = "", index] = internalName.replaceAll(/~\d+/g, "").split("/");
-    const arn = tables.get(table)?.arn ?? `arn:aws:dynamodb:${region}:${id}:table/${table}`;
+    const arn = `arn:aws:dynamodb:${region}:${id}:table/${table}`;
     const resource = reason.startsWith("Index") ? `${arn}/index/${index}` : arn;
     const field = exception === "ThrottlingException" ? "throttlingReasons" : "ThrottlingReasons";
     return { ...this.body, [field]: [{ reason, resource }] };

@@ -40,18 +40,24 @@ const maxStepMs = 60_000;
 /** How many times the simulation may advance before the process reads its sockets again. */
 const stepsPerLoopTurn = 32;
 
+interface PacingOptions {
+  readonly asDue?: boolean;
+  /** The value of `realNow` at the Region's current time. */
+  readonly startedAt?: number;
+}
+
 export function paceRegion(
   region: OpenRegion,
   process: RegionProcess,
   account: Account,
-  { asDue = false }: { readonly asDue?: boolean } = {},
+  { asDue = false, startedAt = realNow() }: PacingOptions = {},
 ): PacedRegion {
   const front = region.front(process);
   const simulatedMs = (): number => toMs(region.simulation.now);
   let pendingCalls = 0;
   let isAdvancing = false;
   let isStopped = false;
-  let lastRealTime = realNow();
+  let lastRealTime = startedAt;
   /** The simulated time minus the real time, not counting the simulated latency of calls. */
   let offset = simulatedMs() - lastRealTime;
 

@@ -13,6 +13,7 @@ import { type Duration, minutes, toMs, us } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { paceRegion } from "../clock/paced-region.ts";
+import { realNow } from "../clock/real.ts";
 import { type ConsistencyOptions, toConsistencySettings } from "../live/consistency-options.ts";
 import { openRegion, type RegionOptions, zones } from "../live/open-region.ts";
 import { createInitialTables } from "../live/tables.ts";
@@ -63,6 +64,7 @@ const faultInterval = minutes(2);
 export async function openServedRegion(options: ServedOptions): Promise<ServedRegion> {
   const { seed, began, tables, faults: initialFaults, intensity, asDue, lag, calm } = options;
   const { script = [], folder } = options;
+  const startedAt = realNow();
   const store =
     folder === undefined ? undefined : await openTableStore(folder, began, options.warn);
   const { account, specs } = await createInitialTables(tables, began, { calm, seed });
@@ -86,7 +88,7 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
   };
   for (const { faults = [] } of script) validateTargets(faults);
   injectFaults(initialFaults);
-  const paced = paceRegion(region, region.processes.get(caller)!, account, { asDue });
+  const paced = paceRegion(region, region.processes.get(caller)!, account, { asDue, startedAt });
 
   if (intensity !== undefined) {
     const regionMachines = machines.filter(({ name }) => name !== caller);

@@ -33,6 +33,7 @@ export interface CallFaultOptions {
 /** With at most two faults in a process, the third attempt of a call succeeds. */
 const maxFaultsPerProcess = 2;
 const maxTargets = 3;
+const headStartMs = 50;
 const lagsMs = [100, 1_000, 2_000, 2_000];
 
 export const drawCallFaults = (
@@ -61,10 +62,18 @@ export function planCallFaults(
   const isConcurrent =
     processes.length > 1 ||
     targets.some(({ sentAt }, index) => sentAt < (targets[index - 1]?.completedAt ?? 0));
-  const peers = groupPeerProcesses(targets);
+  const rivals = findRivals(targets);
+  const successes = processGroups
+    .map((group) => group[0]!)
+    .filter(({ response }) => response?.status === 200);
   return (seed) => {
     if (groups.length === 0) return [];
     const random = createStreams(seed)("call-faults");
+    if (processes.length > 1 && successes.length > 0 && random.below(4) === 0) {
+      const target = pick(random, successes);
+      const ms = drawPauseLength(random, waits, true);
+      return stallWinner(target, ms, rivals.get(target.process) ?? []);
+    }
     const hasLag = random.below(3) === 0 && !calm && !hasFixedLag;
     const lag: LagFault[] = hasLag ? [{ kind: "lag", ms: pick(random, lagsMs) }] : [];
     const faults: CallFault[] = [];
@@ -77,35 +86,61 @@ export function planCallFaults(
     };
     // A fault gives a lagging replica time to catch up, so some seeds have none.
     const count = random.below(hasLag ? 3 : 20) === 0 ? 0 : 1 + random.below(maxTargets);
+    let hasStall = false;
     for (let drawn = 0; drawn < count; drawn += 1) {
       const group = pick(random, groups);
       // The first call of its kind is special: it wins the lock or creates the item.
-      const target = random.below(3) === 0 ? group[0]! : pick(random, group);
+      const target = random.below(2) === 0 ? group[0]! : pick(random, group);
       const ms = drawPauseLength(random, waits, isConcurrent);
       const effect = drawEffect(random, target, ms, { ...options, isConcurrent });
+      const isStall = effect.kind === "pause-process" || effect.kind.startsWith("delay-");
+      // A second stall would hold up the rival that has to act during the first one.
+      if (isStall && hasStall) continue;
+      hasStall ||= isStall;
       add(effect, target.process, target.call);
-      // On this seed, a peer may win the race that the target's process won without faults.
-      const others = peers.get(target.process)!.filter((name) => name !== target.process);
-      if (others.length > 0 && random.below(2) === 0)
-        add(effect, pick(random, others), target.call);
     }
     return [...lag, ...faults];
   };
 }
 
-/** Maps each process to all processes that start with a similar call, such as a pool of workers. */
-function groupPeerProcesses(calls: readonly CallRecord[]): ReadonlyMap<string, readonly string[]> {
-  const byRequest = new Map<string, string[]>();
-  const peers = new Map<string, string[]>();
-  for (const call of calls) {
-    if (peers.has(call.process)) continue;
-    const key = toRequestKey(call);
-    const group = byRequest.get(key) ?? [];
-    group.push(call.process);
-    byRequest.set(key, group);
-    peers.set(call.process, group);
-  }
-  return peers;
+/**
+ * Pauses a process in the middle of its work and leaves the others undisturbed, which is how a lease
+ * expires under its holder. The rivals start late, so that the process wins the same race as in the
+ * fault-free run.
+ */
+function stallWinner(
+  target: CallRecord,
+  ms: number,
+  rivals: readonly string[],
+): readonly CallFault[] {
+  const { process, call } = target;
+  // Before its first call, the process holds nothing.
+  const at = writesItems(target) && call > 1 ? "before-request" : "before-response";
+  return [
+    { kind: "pause-process", at, ms, process, call },
+    ...rivals.map((rival) => ({
+      kind: "delay-request" as const,
+      ms: headStartMs,
+      process: rival,
+      call: 1,
+    })),
+  ];
+}
+
+/** Maps each process whose first call succeeded to the processes in which the same call failed. */
+function findRivals(calls: readonly CallRecord[]): ReadonlyMap<string, readonly string[]> {
+  const firstCalls = calls.filter(({ call }) => call === 1);
+  const losers = firstCalls.filter(({ response }) => response?.status === 400);
+  return new Map(
+    firstCalls
+      .filter(({ response }) => response?.status === 200)
+      .map((winner) => [
+        winner.process,
+        losers
+          .filter((loser) => toRequestKey(loser) === toRequestKey(winner))
+          .map(({ process }) => process),
+      ]),
+  );
 }
 
 /** The source line is left out, so that editing a file does not change the faults of a seed. */

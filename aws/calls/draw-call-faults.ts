@@ -36,12 +36,6 @@ const maxTargets = 3;
 const headStartMs = 50;
 const lagsMs = [100, 1_000, 2_000, 2_000];
 
-export const drawCallFaults = (
-  seed: number,
-  faultFreeCalls: readonly CallRecord[],
-  options: CallFaultOptions,
-): readonly (CallFault | LagFault)[] => planCallFaults(faultFreeCalls, options)(seed);
-
 /** Analyzes the calls once, and returns a function that draws the faults of a seed. */
 export function planCallFaults(
   faultFreeCalls: readonly CallRecord[],

@@ -5,8 +5,6 @@
  */
 
 import { recordHistory } from "../../properties/recorders/history-recorder.ts";
-import { recordStatuses } from "../../properties/recorders/status-recorder.ts";
-import type { StatusInterval } from "../../properties/result.ts";
 import { getSystemChecks } from "../../properties/system-checks.ts";
 import { type FleetOptions, fleet } from "../../scenarios/systems/dynamodb.ts";
 import type { History } from "../../sim/client/history.ts";
@@ -47,7 +45,7 @@ export interface RegionOptions {
   readonly calm?: boolean;
   /** Defaults to the latencies of a real Region. */
   readonly network?: SimulationOptions["network"];
-  /** Whether to record the history and the status of replicas. */
+  /** Whether to record the history. */
   readonly record?: boolean;
   /** The items that the tables contain at the start. */
   readonly stored?: readonly Stored[];
@@ -86,8 +84,6 @@ export interface OpenRegion {
   readonly answers: Readonly<Record<Response["kind"], number>>;
   /** Empty unless `record` is set. */
   history(): History;
-  /** The status of each replica so far. Empty unless `record` is set. */
-  statuses(): readonly StatusInterval[];
   readonly machines: readonly MachineSpec[];
   /** A machine has the name of its process, with a prefix if the Region uses that name itself. */
   machineOf(process: string): string;
@@ -135,7 +131,6 @@ export function openRegion(
   });
   const { readCommits, sizeOf } = getSystemChecks(fleetSystem);
   const history = recordHistory(readCommits?.(), undefined, dynamodbDriver, sizeOf);
-  const statuses = recordStatuses(fleetSystem, deployment);
   const calls = new PendingCalls();
   const streams = deployment.placements
     .map(({ address }) => address)
@@ -170,7 +165,7 @@ export function openRegion(
     faults: faults.map(createFault),
     mode: "fast",
     observers: [
-      ...(record ? [history.observer, statuses.observer] : []),
+      ...(record ? [history.observer] : []),
       calls.observer,
       tables.observer,
       ...(options.observers ?? []),
@@ -281,7 +276,6 @@ export function openRegion(
     },
     answers: calls.answers,
     history: history.history,
-    statuses: () => statuses.statuses(simulation.now),
     machines,
     machineOf,
     simulation,

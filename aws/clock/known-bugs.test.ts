@@ -10,7 +10,7 @@ for (const [name, createProgram] of Object.entries(knownBugs)) {
     async (t) => {
       for (const program of [createProgram(false), afterAMinute(createProgram(false))])
         await t.throwsAsync(everySeedPasses(program, options), {
-          message: /^the bug\n\nThe program fails/,
+          message: /^the bug\n.*\nThe program fails/s,
         });
       const { seeds, faults } = await everySeedPasses(createProgram(true), options);
       t.is(seeds, 100);

@@ -172,6 +172,7 @@ function validateSchema(table: JsonObject): void {
     })),
   );
   const keys = [table, ...globals, ...locals].flatMap(({ KeySchema }) => asObjectArray(KeySchema));
+  const keyNames = new Set(keys.map(({ AttributeName }) => AttributeName));
   const parsed = readRequest(requests.CreateTable, {
     TableName: table.TableName,
     KeySchema: table.KeySchema,
@@ -179,7 +180,7 @@ function validateSchema(table: JsonObject): void {
     // A capacity simulation does not need the types of the keys.
     AttributeDefinitions:
       omitEmpty(table.AttributeDefinitions) ??
-      keys.map(({ AttributeName }) => ({ AttributeName, AttributeType: "S" })),
+      [...keyNames].map((AttributeName) => ({ AttributeName, AttributeType: "S" })),
     GlobalSecondaryIndexes: omitEmpty(globals),
     LocalSecondaryIndexes: omitEmpty(locals),
     StreamSpecification: table.StreamSpecification && {

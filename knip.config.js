@@ -34,5 +34,7 @@ export default {
             .join(""),
   },
   ignoreExportsUsedInFile: true,
+  // The benchmark runs it as a program.
+  ignoreDependencies: ["dynalite"],
   ignoreBinaries: ["initdb", "mongod", "mysqld", "postgres", "redis-server"],
 };

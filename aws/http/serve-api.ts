@@ -45,6 +45,8 @@ export function serveApi(backend: ApiBackend, port: number, address: string): Pr
         });
     });
   });
+  // Closing an idle connection can race with the client's next request, which would look like a fault.
+  server.keepAliveTimeout = 0;
   return new Promise((resolve, reject) => {
     server.once("error", reject);
     server.listen(port, address, () => {

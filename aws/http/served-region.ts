@@ -14,12 +14,13 @@ import { counted } from "../../sim/parts/counted.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { paceRegion } from "../clock/paced-region.ts";
 import { realNow } from "../clock/real.ts";
-import { type ConsistencyOptions, toConsistencySettings } from "../live/consistency-options.ts";
+import { type ConsistencyOptions, toServerSettings } from "../live/consistency-options.ts";
 import { openRegion, type RegionOptions, zones } from "../live/open-region.ts";
 import { createInitialTables } from "../live/tables.ts";
 import { openTableStore } from "../storage/table-store.ts";
 import type { ServerScriptStep } from "./script.ts";
 import type { ApiBackend } from "./serve-api.ts";
+import { TransactionQueue } from "./transaction-queue.ts";
 
 export interface ServedOptions extends ConsistencyOptions {
   readonly seed: number;
@@ -73,7 +74,7 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
     seed,
     began,
     processes: [caller],
-    system: { tables: specs, ...toConsistencySettings(consistency) },
+    system: { tables: specs, ...toServerSettings(consistency) },
     calm: consistency.calm,
     ...(calm && !asDue && { network: localNetwork }),
   };
@@ -125,12 +126,16 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
     requests: region.answers,
   });
 
+  const queue = calm ? new TransactionQueue() : undefined;
+
   return {
     call(operation, input, details) {
-      const response = paced.call(operation, input, {
-        region: details?.region ?? account.region,
-        endpoint: details?.host,
-      });
+      const send = () =>
+        paced.call(operation, input, {
+          region: details?.region ?? account.region,
+          endpoint: details?.host,
+        });
+      const response = queue?.run(operation, send) ?? send();
       return store?.afterSave(response) ?? response;
     },
     pick: paced.front.pick,

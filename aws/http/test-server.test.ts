@@ -152,3 +152,12 @@ test("a new table works at once, and polling finds a write in a lagging GSI and 
     t.is(records, 1);
   });
 });
+
+test("a client can read the simulated clock, which TTL uses", async (t) => {
+  const options = { seed: 1, tables: [], faults: [], lag: undefined, calm: true };
+  const server = await startTestServer({ ...options, sleeps: new Map() });
+  t.teardown(() => server.close());
+  await fetch(`${server.url}/_quorate/clock`, { method: "POST", body: "2s" });
+  const { now } = (await (await fetch(`${server.url}/_quorate`)).json()) as { now: string };
+  t.regex(now, /^2026-01-01T00:00:02/);
+});

@@ -10,7 +10,7 @@ import { findLag, type ProgramFault } from "../calls/call-fault.ts";
 import { CallInterceptor, type CallingProcess } from "../calls/call-interceptor.ts";
 import type { SeedRun } from "../calls/seed-search.ts";
 import { nextLoopTurn, realNow } from "../clock/real.ts";
-import { toConsistencySettings } from "../live/consistency-options.ts";
+import { toServerSettings } from "../live/consistency-options.ts";
 import { openRegion } from "../live/open-region.ts";
 import { createInitialTables } from "../live/tables.ts";
 import { call } from "../operations/call.ts";
@@ -68,7 +68,7 @@ export async function startTestServer(
   const lag = options.lag ?? findLag(faults);
   // Table changes are always immediate, because suites written for DynamoDB Local do not wait.
   const { account, specs } = await createInitialTables(options.tables, began, { calm: true, seed });
-  const system = { tables: specs, ...toConsistencySettings({ lag, calm }) };
+  const system = { tables: specs, ...toServerSettings({ lag, calm }) };
   const region = openRegion({ seed, began, processes: [processName], system, calm });
   const front = region.front(region.processes.get(processName)!);
   const elapsed = (): number => toMs(region.simulation.now);
@@ -139,9 +139,10 @@ export async function startTestServer(
       }),
     pick: (count) => requestIds.below(count),
     async control(method, path, body) {
-      if (method !== "POST" || path !== "/clock") return undefined;
-      const length = toMs(parseClockSkip(body));
-      await enqueue(() => front.wait(length));
+      if (method === "POST" && path === "/clock") {
+        const length = toMs(parseClockSkip(body));
+        await enqueue(() => front.wait(length));
+      } else if (method !== "GET" || (path !== "" && path !== "/")) return undefined;
       return { now: new Date(front.now()).toISOString() };
     },
     onError: (error) => {

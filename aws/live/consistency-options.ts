@@ -3,7 +3,7 @@
  * suites that cannot tolerate stale reads.
  */
 
-import { type Duration, us } from "../../sim/kernel/time.ts";
+import { type Duration, seconds, us } from "../../sim/kernel/time.ts";
 import type { FleetOptions } from "../../sim/systems/dynamodb/fleet.ts";
 
 export interface ConsistencyOptions {
@@ -14,6 +14,15 @@ export interface ConsistencyOptions {
    * immediately and disables throttling.
    */
   readonly calm?: boolean | undefined;
+}
+
+/**
+ * Under `calm`, the HTTP servers also delete expired items promptly. Their clients cannot wait two
+ * days, and simulating that time takes more than a minute.
+ */
+export function toServerSettings(options: ConsistencyOptions): Omit<FleetOptions, "tables"> {
+  const promptTtl = { expiryDelayMost: us(1), expiryInterval: seconds(1) };
+  return { ...toConsistencySettings(options), ...(options.calm && promptTtl) };
 }
 
 export function toConsistencySettings({

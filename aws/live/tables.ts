@@ -1,7 +1,11 @@
 /** The account state and table specifications for the tables that exist when a Region opens. */
 
 import { asObject, type JsonObject } from "../../scenarios/inputs/parsing.ts";
-import { isFalse } from "../../scenarios/inputs/tables/table-resource.ts";
+import {
+  isFalse,
+  isUnresolved,
+  toPlaceholderText,
+} from "../../scenarios/inputs/tables/table-resource.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import type { TableSpec } from "../../sim/systems/dynamodb/tables.ts";
 import { type Account, createAccount, noDelays } from "../operations/account.ts";
@@ -68,7 +72,7 @@ export async function createInitialTables(
 }
 
 function* listSetupCalls(table: JsonObject): Generator<readonly [string, JsonObject]> {
-  yield ["CreateTable", toCreateTableRequest(table)];
+  yield ["CreateTable", toCreateTableRequest(JSON.parse(JSON.stringify(table, fillUnresolved)))];
   const { TimeToLiveSpecification: ttl } = table;
   const { Enabled = true, AttributeName } = asObject(ttl);
   if (ttl !== undefined && !isFalse(Enabled)) {
@@ -79,6 +83,28 @@ function* listSetupCalls(table: JsonObject): Generator<readonly [string, JsonObj
     yield ["UpdateContinuousBackups", { PointInTimeRecoverySpecification }];
   }
 }
+
+const assumedValues: JsonObject = {
+  AttributeType: "S",
+  ProjectionType: "ALL",
+  StreamEnabled: true,
+  StreamViewType: "NEW_AND_OLD_IMAGES",
+};
+
+/**
+ * Replaces a template parameter that has no value as the notes of the table's file announce: its
+ * name stands for an attribute, and an optional setting is omitted.
+ */
+function fillUnresolved(field: string, value: unknown): unknown {
+  const toName = (name: unknown): unknown =>
+    isUnresolved(name) ? toPlaceholderText(name).replaceAll(/\$\{([^}]*)\}/g, "$1") : name;
+  if (field === "AttributeName") return toName(value);
+  if (field === "NonKeyAttributes" && value) return [value].flat().map(toName);
+  if (!isUnresolved(value)) return value;
+  return omittedFields.test(field) ? undefined : (assumedValues[field] ?? value);
+}
+
+const omittedFields = /^(BillingMode|TableClass|StreamSpecification|OnDemandThroughput)$/;
 
 /** Converts a `DescribeTable` response or a template resource to a `CreateTable` request. */
 function toCreateTableRequest({ BillingModeSummary, ...definition }: JsonObject): JsonObject {

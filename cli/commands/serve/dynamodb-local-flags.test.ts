@@ -6,6 +6,7 @@ const translate = (line: string): string => translateDynamoDbLocalFlags(line.spl
 test("DynamoDB Local's flags are translated and imply --calm", (t) => {
   t.is(translate("-port 8001 -sharedDb -dbPath ./data"), "--calm --port 8001 --keep ./data");
   t.is(translate("-inMemory -disableTelemetry"), "--calm");
+  t.is(translate("-inMemory --faults none"), "--calm --faults none");
 });
 
 test("a request for lag, faults or slow table changes is not overridden", (t) => {
@@ -17,6 +18,8 @@ test("a request for lag, faults or slow table changes is not overridden", (t) =>
 
 test("contradictory, misspelled and unsupported flags are rejected", (t) => {
   t.throws(() => translate("-inMemory -dbPath ."), { message: /cannot be used with -dbPath/ });
+  t.throws(() => translate("-dbPath a --keep b"), { message: /use only one/ });
+  t.throws(() => translate("--calm -delayTransientStatuses"), { message: /with --calm/ });
   t.throws(() => translate("-sharedDB"), { message: /did you mean.*-sharedDb/i });
   t.throws(() => translate("-cors *"), { message: /-cors is not supported/ });
 });

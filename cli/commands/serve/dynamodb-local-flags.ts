@@ -28,7 +28,16 @@ export function translateDynamoDbLocalFlags(args: readonly string[]): readonly s
   if (hasFlag("-inMemory") && hasFlag("-dbPath", "--keep")) {
     throw new UsageError("-inMemory cannot be used with -dbPath or --keep: choose one of them");
   }
-  const wantsRealism = hasFlag("--lag", "--faults", "-delayTransientStatuses");
+  if (hasFlag("-dbPath") && hasFlag("--keep")) {
+    throw new UsageError("-dbPath is the same as --keep: use only one of them");
+  }
+  if (hasFlag("-delayTransientStatuses") && hasFlag("--calm")) {
+    throw new UsageError(
+      "-delayTransientStatuses cannot be used with --calm, which makes table changes immediate",
+    );
+  }
+  const hasFaults = hasFlag("--faults") && !/(^| )--faults[ =]none( |$)/.test(args.join(" "));
+  const wantsRealism = hasFaults || hasFlag("--lag", "-delayTransientStatuses");
   return [
     ...(wantsRealism ? [] : ["--calm"]),
     ...args.flatMap((word) => (localFlags.includes(word) ? equivalents[word]! : word)),

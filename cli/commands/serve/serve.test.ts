@@ -179,6 +179,8 @@ test("invalid flags are rejected", async (t) => {
     (await type("serve", "--port", "http")).err,
     /invalid --port "http": expected a number from 0/,
   );
+  t.regex((await type("serve", "--keep", "")).err, /invalid --keep "": expected the path/);
+  t.regex((await type("serve", "--faults", "none", "--lag", "long")).err, /invalid --lag/);
   t.regex((await type("serve", "--lag", "long")).err, /invalid --lag "long": expected a duration/);
 });
 

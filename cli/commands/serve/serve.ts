@@ -53,7 +53,7 @@ export const serveCommand: CommandFactory = (io, done) =>
     .option("--seed <n>", "the random seed; default $QUORATE_SEED, else random")
     .option(
       "--faults <what>",
-      "inject faults: random, random:3 (three times as many) or a schedule file",
+      "inject faults: random, random:3 (three times as many), a schedule file or none",
     )
     .option("--lag <length>", "the replication lag of replicas and indexes, such as 2s")
     .addOption(
@@ -75,7 +75,7 @@ export const serveCommand: CommandFactory = (io, done) =>
       "after",
       [
         "\nAny Region and credentials are accepted. Use GET and POST under /_quorate to inspect and control\nthe clock and faults.",
-        "\nThe flags of DynamoDB Local (-port, -inMemory, -dbPath, -sharedDb) are accepted, and imply --calm\nunless --lag or --faults is given.",
+        "\nThe flags of DynamoDB Local (-port, -inMemory, -dbPath, -sharedDb) are accepted, and imply --calm\nunless --lag, --faults or -delayTransientStatuses is given.",
         "\nExamples:",
         "  $ npx quorate serve --lag 2s --faults random",
         "  $ aws dynamodb list-tables --endpoint-url http://localhost:8000",
@@ -90,8 +90,9 @@ async function serve(io: Io, flags: Flags): Promise<void> {
   const { address, calm = false, asDue = false } = flags;
   const { seed } = chooseSeed(io, flags.seed);
   const port = parsePort(flags.port);
+  if (flags.keep === "") throw new UsageError('invalid --keep "": expected the path of a folder');
   // `weather` is the intensity of random faults.
-  const { weather, schedule } = readFaultFlags(io, flags);
+  const { weather, schedule } = readFaultFlags(io, flags.faults === "none" ? {} : flags);
   const options: ServedOptions = {
     seed,
     began: io.now().getTime(),

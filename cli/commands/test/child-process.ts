@@ -23,6 +23,11 @@ const maxOutputLength = 50_000;
 /** The time between SIGTERM and SIGKILL, and the longest wait for the output after the exit. */
 const graceMs = 500;
 
+function suggestShellSyntax(program: string): string {
+  if (/\s/.test(program)) return `; for a shell command, use sh -c '${program}'`;
+  return /^\w+=/.test(program) ? `; to set a variable, use env ${program} COMMAND` : "";
+}
+
 /** @throws UsageError if the command cannot be started */
 export function runChild(
   [program = "", ...args]: readonly string[],
@@ -67,8 +72,7 @@ export function runChild(
     if (interrupt.aborted) onInterrupt();
     child.on("error", (error: NodeJS.ErrnoException) => {
       const reason = error.code === "ENOENT" ? "command not found" : describeSystemError(error);
-      const hint = /\s/.test(program) ? `; for a shell command, use sh -c '${program}'` : "";
-      reject(new UsageError(`cannot run "${program}": ${reason}${hint}`));
+      reject(new UsageError(`cannot run "${program}": ${reason}${suggestShellSyntax(program)}`));
     });
     child.on("exit", () => {
       cleanUp();

@@ -76,6 +76,7 @@ test("a client that ignores the endpoint is stopped at the proxy", async (t) => 
 for (const [words, message] of [
   ["", /test requires a command/],
   ["-- no-such-program", /cannot run "no-such-program": command not found/],
+  ["-- STAGE=test true", /to set a variable, use env STAGE=test COMMAND/],
   ["--faults strikt -- true", /expected random, strict or none.*strict/],
   ["--seeds 5 -- true", /invalid --seeds/],
   ["--timeout 5 -- true", /invalid --timeout/],

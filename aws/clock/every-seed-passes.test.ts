@@ -7,6 +7,7 @@ import test from "ava";
 import { everySeedPasses, FailedSeed } from "./every-seed-passes.ts";
 import { connect, knownBugs, things } from "./known-bugs.test-helper.ts";
 import type { Program } from "./run-program.ts";
+import type { SeedsOptions } from "./seeds-options.ts";
 
 const orders = {
   TableName: "orders",
@@ -143,4 +144,41 @@ test.serial("hard faults include timed faults in the Region [long]", async (t) =
       .catch(() => {});
   const { faults } = await everySeedPasses(program, { ...quietly, seeds: 20, faults: "hard" });
   t.true(faults.crash! > 0);
+});
+
+async function listWarnings(program: Program, faults: SeedsOptions["faults"] = "none") {
+  const { write } = process.stderr;
+  let output = "";
+  process.stderr.write = (text) => {
+    output += text;
+    return true;
+  };
+  try {
+    await everySeedPasses(program, { tables: [things], seeds: 1, faults });
+  } finally {
+    process.stderr.write = write;
+  }
+  return output.match(/warning: .*/g)?.join("\n") ?? "";
+}
+const putThing: Program = (world) => connect(world).put({ TableName: "things", Item: { id: "a" } });
+
+test.serial("a passing test warns about work that the program did not await", async (t) => {
+  t.is(await listWarnings((world) => world.process("worker", putThing)), "");
+  t.regex(
+    await listWarnings(async (world) => void world.process("worker", putThing)),
+    /^warning: the program returned before the process "worker" finished.*$/,
+  );
+  t.regex(
+    await listWarnings(async (world) => void [putThing(world), putThing(world)]),
+    /^warning: the program returned before the PutItem call.* and 1 other call finished.*$/,
+  );
+});
+
+test.serial("a passing test warns about listed faults that were never injected", async (t) => {
+  const warnings = await listWarnings(putThing, [
+    { kind: "lose-response", process: "program", call: 1 },
+    { kind: "unprocessed", process: "program", call: 2, items: [0] },
+    { kind: "throttle", process: "program", call: 9 },
+  ]);
+  t.deepEqual(warnings.match(/fault \d(?=.*was not injected)/g), ["fault 2", "fault 3"]);
 });

@@ -11,6 +11,7 @@ import { formatStory } from "../story/format-story.ts";
 import { formatTestReplay } from "../story/replay-command.ts";
 import { escapeControls } from "../story/value-text.ts";
 import { writeFailurePage } from "../story/write-failure-page.ts";
+import { describeUnfinishedWork, describeUnusedFaults } from "./coverage-warnings.ts";
 import { mainProcess } from "./program-processes.ts";
 import { type Program, type ProgramRun, runProgram, startTime } from "./run-program.ts";
 import { readSeedsOptions, type SeedsOptions } from "./seeds-options.ts";
@@ -53,10 +54,12 @@ export async function everySeedPasses(
   if (typeof program !== "function")
     throw new TypeError("expected an async function as the first argument of everySeedPasses");
   const { tables, seeds, faults, lag, calm, atMost, page, quiet } = readSeedsOptions(options);
+  const warnings: string[] = [];
+  const appliedFaults = new Set<ProgramFault>();
   const { summary, failure } = await searchSeeds<ProgramRun>({
     seeds,
-    runOnce: (seed, seedFaults, faultFreeRun) =>
-      runProgram(program, {
+    async runOnce(seed, seedFaults, faultFreeRun) {
+      const run = await runProgram(program, {
         seed,
         tables,
         settings: toConsistencySettings({ lag: findLag(seedFaults) ?? lag, calm }),
@@ -65,8 +68,12 @@ export async function everySeedPasses(
         calm,
         keepCalls: true,
         atMost,
-      }),
+      });
+      for (const fault of run.appliedFaults) appliedFaults.add(fault);
+      return run;
+    },
     planFaults(faultFreeRun) {
+      warnings.push(...describeUnfinishedWork(faultFreeRun));
       if (faults === "none") return () => [];
       if (typeof faults !== "string") {
         validateProcessNames(faults, [mainProcess, ...faultFreeRun.processes]);
@@ -78,7 +85,9 @@ export async function everySeedPasses(
     },
   });
   if (failure !== undefined) throw createFailedSeed(failure, page);
-  if (!quiet) process.stderr.write(`quorate: ${describeSummary(summary)}\n`);
+  if (typeof faults !== "string") warnings.push(...describeUnusedFaults(faults, appliedFaults));
+  const lines = [describeSummary(summary), ...warnings.map((each) => `warning: ${each}`)];
+  if (!quiet) process.stderr.write(lines.map((line) => `quorate: ${line}\n`).join(""));
   return summary as TestResult;
 }
 

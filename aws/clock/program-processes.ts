@@ -19,6 +19,7 @@ const monotonicOrigin = Date.UTC(2026, 0, 1);
 export const mainProcess = "program";
 
 interface RunningProcess {
+  readonly name: string;
   /** The process of the Region on whose machine this one runs. */
   readonly host: string;
   start(): void;
@@ -51,6 +52,11 @@ export class ProgramProcesses {
     return crashedHosts.size > 0 && [...running].some(({ host }) => crashedHosts.has(host));
   }
 
+  /** The names of the processes whose code has not returned. */
+  listUnfinished(): readonly string[] {
+    return [...new Set([...this.running].map(({ name }) => name))];
+  }
+
   onMachineChange(host: string, change: "ended" | "is back"): void {
     if (change === "ended") this.crashedHosts.add(host);
     else this.crashedHosts.delete(host);
@@ -74,6 +80,7 @@ export class ProgramProcesses {
     return new Promise((resolve, reject) => {
       let current: object | undefined;
       const process: RunningProcess = {
+        name,
         host,
         stop() {
           current = undefined;
@@ -108,7 +115,10 @@ export class ProgramProcesses {
         this.run(name, (context) => {
           const caller = this.createCaller(name, region.processes.has(name) ? name : mainProcess);
           return this.interceptor.call(
-            { ...caller, send: () => execute(context) },
+            {
+              ...caller,
+              send: (_operation, _input, _partial, { notes }) => execute(context, notes),
+            },
             "Invoke",
             input,
           );

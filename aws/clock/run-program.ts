@@ -80,6 +80,8 @@ export interface ProgramRun extends SeedRun {
   readonly length: number;
   /** The process names in start order. */
   readonly processes: readonly string[];
+  /** The processes that were still running when the run ended. */
+  readonly unfinished: readonly string[];
   /** The name of the machine that each of these processes gets. */
   readonly machines: readonly string[];
   /** The lengths of the program's timers in milliseconds. */
@@ -165,6 +167,7 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
     history: region.history(),
     length: toMs(region.simulation.now),
     processes: names,
+    unfinished: processes.listUnfinished(),
     machines: names.map(region.machineOf),
     timers: [...processes.timers],
   };

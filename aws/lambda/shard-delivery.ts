@@ -88,11 +88,34 @@ function countProcessed(
   const failures =
     readsReport && isObject(result.value) ? (result.value.batchItemFailures ?? []) : [];
   if (!Array.isArray(failures)) return 0;
-  const positions = failures.map((failure: { readonly itemIdentifier?: unknown } | null) =>
+  return Math.max(0, Math.min(batch.length, ...findPositions(batch, failures)));
+}
+
+/** Explains a `batchItemFailures` report that Lambda does not use as the handler intended. */
+export function describeUnusedReport(
+  batch: readonly StreamEventRecord[],
+  result: InvocationResult,
+  readsReport: boolean,
+): string[] {
+  if (result.kind !== "returned" || !isObject(result.value)) return [];
+  const failures = result.value.batchItemFailures ?? [];
+  if (Array.isArray(failures) && failures.length === 0) return [];
+  if (!readsReport)
+    return ["batchItemFailures was ignored, because reportBatchItemFailures is off"];
+  return Array.isArray(failures) && !findPositions(batch, failures).includes(-1)
+    ? []
+    : [
+        "the whole batch failed, because each itemIdentifier must be the SequenceNumber of one of its records",
+      ];
+}
+
+const findPositions = (
+  batch: readonly StreamEventRecord[],
+  failures: readonly ({ readonly itemIdentifier?: unknown } | null)[],
+): number[] =>
+  failures.map((failure) =>
     batch.findIndex(({ dynamodb }) => dynamodb.SequenceNumber === failure?.itemIdentifier),
   );
-  return Math.max(0, Math.min(batch.length, ...positions));
-}
 
 function createBlockedError(
   name: string,

@@ -53,6 +53,10 @@ export interface LambdaContext {
   readonly logStreamName: string;
   callbackWaitsForEmptyEventLoop: boolean;
   getRemainingTimeInMillis(): number;
+  /** `done`, `succeed` and `fail` are the deprecated alternatives to the callback. */
+  done(error?: unknown, result?: unknown): void;
+  succeed(result?: unknown): void;
+  fail(error?: unknown): void;
 }
 
 /** Lambda's maximum timeout. */
@@ -62,6 +66,7 @@ export function createLambdaContext(
   functionName: string,
   { id, region }: { readonly id: string; readonly region: string },
   { now, pick }: { now(): number; pick(count: number): number },
+  done: LambdaContext["done"],
 ): LambdaContext {
   const deadline = now() + timeoutMs;
   const hex = (count: number): string =>
@@ -76,5 +81,8 @@ export function createLambdaContext(
     logStreamName: "[$LATEST]",
     callbackWaitsForEmptyEventLoop: true,
     getRemainingTimeInMillis: () => Math.max(0, Math.floor(deadline - now())),
+    done,
+    succeed: (result) => done(null, result),
+    fail: (error) => done(error || "handled"),
   };
 }

@@ -183,3 +183,50 @@ for (const sleepMs of [0, 60_000]) {
     },
   );
 }
+
+test.serial("a handler that never calls back ends after its timers and calls", async (t) => {
+  await check(async ({ streamHandler }, db) => {
+    const stream = streamHandler("sales", (_event, _context, _callback) => {
+      const put = (id: string) => db.put({ TableName: "receipts", Item: { id } });
+      clearTimeout(setTimeout(() => {}, 7_200_000));
+      void put("first").then(() => setTimeout(() => put("second"), 10_000));
+    });
+    await db.put({ TableName: "sales", Item: { id: "a" } });
+    await stream.drained();
+    t.is((await db.scan({ TableName: "receipts", ConsistentRead: true })).Count, 2);
+  }, once);
+});
+
+test.serial("context.fail and context.succeed end an invocation", async (t) => {
+  await check(async ({ streamHandler }, db) => {
+    let count = 0;
+    const stream = streamHandler("sales", (_event, context) => {
+      count += 1;
+      setTimeout(() => (count === 1 ? context.fail("failed") : context.succeed()), 50);
+    });
+    await db.put({ TableName: "sales", Item: { id: "a" } });
+    await stream.drained();
+    t.is(count, 2);
+  }, once);
+});
+
+test.serial("a failure message explains an ignored or invalid batchItemFailures", async (t) => {
+  const listNotes = async (reportBatchItemFailures: boolean, isValid: boolean) => {
+    const respond = reportOnce(({ Records: [record] }) =>
+      isValid ? record!.dynamodb.SequenceNumber : record!.eventID,
+    );
+    const run = check(async ({ streamHandler }, db) => {
+      let count = 0;
+      const stream = streamHandler("sales", (event) => respond(event, ++count), {
+        reportBatchItemFailures,
+      });
+      await db.put({ TableName: "sales", Item: { id: "a" } });
+      await stream.drained();
+      throw new Error("failed");
+    }, once);
+    return (await t.throwsAsync(run)).message.match(/!! .*/g)?.join() ?? "";
+  };
+  t.regex(await listNotes(false, true), /^!! batchItemFailures was ignored/);
+  t.regex(await listNotes(true, false), /^!! the whole batch failed.*SequenceNumber/);
+  t.is(await listNotes(true, true), "");
+});

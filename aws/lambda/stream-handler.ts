@@ -1,12 +1,18 @@
 /** Connects a Lambda handler to a table's stream, as an event source mapping does. */
 
 import { suggestNearest } from "../../sim/parts/nearest.ts";
-import type { ProcessContext } from "../clock/process-context.ts";
+import { type ProcessContext, runInProcessContext } from "../clock/process-context.ts";
 import type { ApiResponse } from "../operations/call.ts";
 import type { Context } from "../operations/context.ts";
 import { findTableAt } from "../operations/tables/status.ts";
+import { watchEventLoop } from "./event-loop.ts";
 import { readHandlerOptions, type StreamHandlerOptions } from "./handler-options.ts";
-import { type DeliveryTarget, deliverNextBatch, type InvocationResult } from "./shard-delivery.ts";
+import {
+  type DeliveryTarget,
+  deliverNextBatch,
+  describeUnusedReport,
+  type InvocationResult,
+} from "./shard-delivery.ts";
 import {
   createLambdaContext,
   type LambdaContext,
@@ -38,7 +44,7 @@ export interface LambdaHost extends Context {
   invoke(
     name: string,
     input: object,
-    execute: (process: ProcessContext) => Promise<ApiResponse>,
+    execute: (process: ProcessContext, notes: string[]) => Promise<ApiResponse>,
   ): Promise<ApiResponse>;
 }
 
@@ -62,7 +68,7 @@ export function subscribeToStream(
   const target: DeliveryTarget = {
     options,
     discarded: [],
-    invoke: (records) => invokeHandler(host, options.name, handler as StreamHandler, records),
+    invoke: (records) => invokeHandler(host, options, handler as StreamHandler, records),
     wait: region.wait,
   };
   const busy = new Set<ShardQueue>();
@@ -130,7 +136,7 @@ function findStreamArn({ account, region }: Context, name: string): string {
 
 async function invokeHandler(
   host: LambdaHost,
-  name: string,
+  { name, reportBatchItemFailures }: Required<StreamHandlerOptions>,
   handler: StreamHandler,
   records: readonly StreamEventRecord[],
 ): Promise<InvocationResult> {
@@ -139,9 +145,11 @@ async function invokeHandler(
     Records: records.map(({ eventName, dynamodb }) => ({ eventName, Key: dynamodb.Keys })),
   };
   const results = new Map<ApiResponse, InvocationResult>();
-  const response = await host.invoke(name, summary, async (process) => {
-    const context = createLambdaContext(name, host.account, process);
-    const result = await runHandler(handler, JSON.parse(event) as StreamEvent, context);
+  const response = await host.invoke(name, summary, async (process, notes) => {
+    const result = await runHandler(handler, JSON.parse(event) as StreamEvent, process, (done) =>
+      createLambdaContext(name, host.account, process, done),
+    );
+    notes.push(...describeUnusedReport(records, result, reportBatchItemFailures));
     const reported = toResponse(result);
     results.set(reported, result);
     return reported;
@@ -153,15 +161,20 @@ async function invokeHandler(
 async function runHandler(
   handler: StreamHandler,
   event: StreamEvent,
-  context: LambdaContext,
+  process: ProcessContext,
+  createContext: (done: LambdaContext["done"]) => LambdaContext,
 ): Promise<Exclude<InvocationResult, { kind: "unknown" }>> {
   try {
     const value = await new Promise((resolve, reject) => {
-      const returned = handler(event, context, (error, result) =>
-        error ? reject(error) : resolve(result),
+      const done: LambdaContext["done"] = (error, result) =>
+        error ? reject(error) : resolve(result);
+      const loop = watchEventLoop(process);
+      const returned = runInProcessContext(loop.context, () =>
+        handler(event, createContext(done), done),
       );
       const isPromise = typeof (returned as Partial<Promise<unknown>> | null)?.then === "function";
-      if (isPromise || handler.length < 3) resolve(returned);
+      if (isPromise || (handler.length < 3 && returned !== undefined)) resolve(returned);
+      else loop.onEmpty(() => resolve(undefined));
     });
     return { kind: "returned", value: JSON.parse(JSON.stringify(value) ?? "null") };
   } catch (error) {

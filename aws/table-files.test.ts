@@ -10,7 +10,10 @@ const sessions = {
 };
 
 test("the tables option takes template files and CreateTable inputs with a TTL", async (t) => {
-  const tables = loadTables(["docs/example/tables.yaml#Sessions", { ...sessions, TableName: "extra" }]);
+  const tables = loadTables([
+    "docs/example/tables.yaml#Sessions",
+    { ...sessions, TableName: "extra" },
+  ]);
   const { account, specs } = await createInitialTables(tables, 0);
   t.like(specs[0], { name: "sessions", expiry: { attribute: "until" } });
   t.like(specs.at(-1), { name: "extra", expiry: { attribute: "expires" } });

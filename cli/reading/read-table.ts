@@ -25,6 +25,7 @@ export function readTable(io: Io, tableFlag: string): DescribedTable {
 export function readTableShapes(io: Io, tableFlag: string): readonly JsonObject[] {
   return parseFile(io, tableFlag, parseTables).map(({ request, described }) => {
     for (const note of described.notes ?? []) {
+      if (note.includes("in the bill")) continue; // A server computes no bill.
       // A note ends with the flags of `run` and `plan` that override it, which do not apply here.
       const text = note.replace(/ \(--[^()]*\)\.$/, ".");
       io.err.write(`quorate: note: table ${printable(`${request.TableName}: ${text}`)}\n`);

@@ -33,3 +33,14 @@ test("calm calls hardly move the clock ahead of real time", async (t) => {
   // With a Region's latencies, 1,000 writes take more than two simulated seconds.
   t.true((await readClock()) - (performance.now() - started) < 500);
 });
+
+test("closing the Region ends a long skip", async (t) => {
+  const { region, readClock } = await openCalmRegion();
+  void region.control("POST", "/clock", "2h");
+  await new Promise(setImmediate);
+  await region.close();
+  const closedAt = await readClock();
+  for (let turn = 0; turn < 5; turn += 1) await new Promise(setImmediate);
+  t.is(await readClock(), closedAt);
+  t.true(closedAt < 3_600_000);
+});

@@ -42,11 +42,12 @@ export interface ServedOptions extends ConsistencyOptions {
 export interface ServedRegion extends Omit<ApiBackend, "onError"> {
   /** Advances the simulation to match real time. */
   keepUp(): void;
-  /** Stops the clock, even in the middle of a long skip. */
-  stop(): void;
   /** Resolves if the tables cannot be saved. The server must then stop. */
   readonly saveFailure: Promise<void>;
-  /** Finishes saving. Throws a RangeError if a save failed. */
+  /**
+   * Stops the clock, even in the middle of a long skip, and finishes saving. Throws a RangeError if
+   * a save failed.
+   */
   close(): Promise<void>;
   /** Summarizes the handled requests in one sentence. */
   summary(): string;
@@ -140,7 +141,6 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
     },
     pick: paced.front.pick,
     keepUp: paced.keepUp,
-    stop: paced.stop,
     async control(method, path, body) {
       if (method === "GET" && (path === "" || path === "/")) return describeState();
       if (method !== "POST") return undefined;
@@ -154,7 +154,10 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
       return describeState();
     },
     saveFailure: store?.failure ?? new Promise(() => {}),
-    close: async () => store?.close(),
+    async close() {
+      paced.stop();
+      await store?.close();
+    },
     summary() {
       const { done, rejected, failed } = region.answers;
       const all = counted(done + rejected + failed, "request");

@@ -26,7 +26,7 @@ export interface PacedRegion {
    * have to.
    */
   keepUp(): void;
-  /** Stops the clock. Pending calls never get a response. */
+  /** Abandons the skips that are in progress. Pending calls still finish. */
   stop(): void;
   /** The interface through which the API layer sends requests to the Region. */
   readonly front: Region<RegionRequest>;
@@ -56,6 +56,8 @@ export function paceRegion(
   const simulatedMs = (): number => toMs(region.simulation.now);
   let pendingCalls = 0;
   let isAdvancing = false;
+  /** How many of the pending calls are skips. */
+  let pendingSkips = 0;
   let isStopped = false;
   let lastRealTime = startedAt;
   /** The simulated time minus the real time, not counting the simulated latency of calls. */
@@ -76,7 +78,7 @@ export function paceRegion(
     // The first turn of the event loop lets requests that arrived together run concurrently.
     for (let step = 0; ; step += 1) {
       await (step % stepsPerLoopTurn === 0 ? nextLoopTurn() : nextTick());
-      if (pendingCalls === 0 || isStopped) break;
+      if (pendingCalls === (isStopped ? pendingSkips : 0)) break;
       if (asDue) {
         keepUp();
         await new Promise((resolve) => realSetTimeout(resolve, 1));
@@ -106,7 +108,9 @@ export function paceRegion(
     call: (operation, input, caller) =>
       trackCall(() => call(operation, input, front, { ...account, ...caller })),
     async skip(milliseconds) {
+      pendingSkips += 1;
       await trackCall(() => front.wait(milliseconds));
+      pendingSkips -= 1;
       if (!asDue) offset += milliseconds;
     },
     stop() {

@@ -45,7 +45,7 @@ export interface ServedRegion extends Omit<ApiBackend, "onError"> {
   /** Resolves if the tables cannot be saved. The server must then stop. */
   readonly saveFailure: Promise<void>;
   /**
-   * Stops the clock, even in the middle of a long skip, and finishes saving. Throws a RangeError if
+   * Abandons any skip of the clock that is in progress, and finishes saving. Throws a RangeError if
    * a save failed.
    */
   close(): Promise<void>;

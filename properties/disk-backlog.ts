@@ -33,6 +33,7 @@ export function recordDiskBacklog(role: AnyRole): Recorder {
       onFault({ name }, phase) {
         if (name === "slow-disk") slowDisks += phase === "begin" ? 1 : -1;
       },
+      watches: [role],
       onStep(step, world) {
         const move = slowDisks === 0 && waiting.size === 0 ? undefined : step.by(role);
         if (move === undefined) return;

@@ -86,7 +86,8 @@ export interface SystemChecks {
   sizeOf?(item: Value): number;
   /**
    * The local time at which a leader stops serving unless its lease is renewed, or undefined if it
-   * is not serving. If omitted, every leader is assumed to be serving.
+   * is not serving. If omitted, every leader is assumed to be serving. The result may depend only on
+   * roles on the leader's machine.
    */
   servesUntil?(leader: RoleView<unknown, unknown>, world: World): LocalTime | undefined;
   /**

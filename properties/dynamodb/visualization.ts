@@ -43,9 +43,16 @@ const statuses: Readonly<Record<ReplicaState["role"], Omit<RoleStatus, "text" | 
 export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
   if (role !== replica) return undefined;
   const { role: text, promised } = state as ReplicaState;
+  const known = lastStatuses.get(state as ReplicaState);
+  if (known?.text === text && known.epoch?.number === promised) return known;
   const epoch = { name: "ballot", number: promised, text: formatBallot(promised) };
-  return { text, ...statuses[text], epoch };
+  const created = { text, ...statuses[text], epoch };
+  lastStatuses.set(state as ReplicaState, created);
+  return created;
 }
+
+/** A status is read after every step of a replica, but it rarely changes. */
+const lastStatuses = new WeakMap<ReplicaState, RoleStatus>();
 
 /** The value that a read from this replica alone would return. */
 export function copyAt(world: World, at: Address, item: ItemKey): string | undefined {

@@ -5,7 +5,7 @@ import type { Deployment, System } from "../../sim/kernel/system.ts";
 import type { StatusInterval } from "../result.ts";
 import { getSystemChecks, type RoleStatus } from "../system-checks.ts";
 
-type Status = Omit<StatusInterval, "role" | "from" | "until">;
+export type Status = Omit<StatusInterval, "role" | "from" | "until">;
 
 /**
  * If replication groups have more members than this in total, the timeline omits them, because they
@@ -13,10 +13,14 @@ type Status = Omit<StatusInterval, "role" | "from" | "until">;
  */
 const maxMembers = 18;
 
+/**
+ * The reader returns `previous` itself if the status is still the same, so that most steps allocate
+ * nothing.
+ */
 export function createStatusReader(
   system: System,
   { placements }: Deployment,
-): (role: AnyRole, state: unknown, clock: number) => Status | undefined {
+): (role: AnyRole, state: unknown, clock: number, previous?: Status) => Status | undefined {
   const { status, member } = getSystemChecks(system);
   const { posture } = system;
   if (posture !== undefined) {
@@ -32,12 +36,24 @@ export function createStatusReader(
     };
   }
   const members = placements.filter(({ role }) => role === member?.role).length;
-  return (role, state) => {
+  return (role, state, _clock, previous) => {
     if (role === member?.role && members > maxMembers) return undefined;
     const reported = status?.(role, state);
-    return reported && toTimelineStatus(reported);
+    if (reported === undefined) return undefined;
+    return previous !== undefined && isSame(previous, reported)
+      ? previous
+      : toTimelineStatus(reported);
   };
 }
+
+const isSame = (status: Status, { text, state, pattern, meaning, does, epoch }: RoleStatus) =>
+  status.as === text &&
+  status.ballot === (epoch?.number ?? 0) &&
+  status.look === (pattern ?? state) &&
+  status.meaning === meaning &&
+  status.does === does &&
+  status.epoch === epoch?.name &&
+  status.label === (epoch?.text ?? "");
 
 /**
  * In a timeline status, `as` is the name, `look` is the drawing style, and `does` is a phrase that

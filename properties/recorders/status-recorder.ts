@@ -6,9 +6,10 @@
 import type { Observer, RoleView, Step, World } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { Deployment, System } from "../../sim/kernel/system.ts";
+import type { LocalTime } from "../../sim/kernel/time.ts";
 import type { StatusInterval } from "../result.ts";
 import { getSystemChecks } from "../system-checks.ts";
-import { createStatusReader } from "./role-status.ts";
+import { createStatusReader, type Status } from "./role-status.ts";
 
 export interface StatusRecorder {
   readonly observer: Observer;
@@ -27,8 +28,7 @@ const frequentMarks = new Set(["write-acknowledged", "request-refused", "records
 const maxMarksPerName = 500;
 
 export function recordStatuses(system: System, deployment: Deployment): StatusRecorder {
-  const readStatus = createStatusReader(system, deployment);
-  const roles = [...new Set(deployment.placements.map(({ role }) => role))];
+  const readStatus = followStatuses(system, deployment);
   // Copy only the addresses, so that the placements' initial disk contents are not retained.
   const hosts = deployment.placements.map((each) => ({ role: each.address, on: each.machine }));
   const finished: StatusInterval[] = [];
@@ -54,10 +54,11 @@ export function recordStatuses(system: System, deployment: Deployment): StatusRe
     marks,
     observer: {
       onStep: (step, world) => {
-        const seen = readStepStatus(step, roles, readStatus);
-        leases.look(world);
-        if (seen !== undefined) leases.note({ ...seen, from: world.now }, step.who, world);
+        const status = readStatus(step);
+        leases.update(step, world);
+        if (status !== undefined) leases.record(status, step.who, world);
       },
+      onFault: leases.onFault,
       onMark(from, name, now) {
         const before = markCounts.get(name) ?? 0;
         if (frequentMarks.has(name) || before >= maxMarksPerName) return;
@@ -85,9 +86,17 @@ const leaseOver = {
   meaning: "leader whose lease has expired: cannot serve requests",
 } as const;
 
+interface Leader {
+  readonly status: Status;
+  readonly who: RoleView<unknown, unknown>;
+  /** When its lease ends, on its own clock. */
+  until: number;
+}
+
 /**
- * A lease can expire while its leader takes no step, so leaders' clocks are checked after every
- * step of any role.
+ * A lease can expire, or be renewed by another role on the leader's machine, while the leader takes
+ * no step. The leases are therefore examined when the earliest one is due, after a fault that may
+ * have changed a clock, and after any step on the machine of a leader whose lease is over.
  */
 function watchLeases(
   system: System,
@@ -95,51 +104,82 @@ function watchLeases(
   setStatus: (now: CurrentStatus) => void,
 ) {
   const { servesUntil } = getSystemChecks(system);
-  const leaders = new Map<
-    string,
-    { readonly now: CurrentStatus; readonly who: RoleView<unknown, unknown>; until: number }
-  >();
-  let seen = 0;
+  const leaders = new Map<string, Leader>();
+  const machinesWithoutLease = new Set<string>();
+  let nextExpiry = Number.POSITIVE_INFINITY;
+  let lastStepTime = 0;
+  const show = (role: string, status: Status, from: number, isOver = false): void => {
+    const before = current.get(role);
+    const as = isOver ? leaseOver.as : status.as;
+    if (before?.as === as && before.ballot === status.ballot) return;
+    setStatus({ role, ...status, from, ...(isOver && leaseOver) });
+  };
+  const schedule = ({ who, until }: Leader, now: number): void => {
+    if (until <= who.clock) machinesWithoutLease.add(who.machine);
+    // A lease that no run can outlast needs no check.
+    else if (until < Number.MAX_SAFE_INTEGER)
+      nextExpiry = Math.min(nextExpiry, who.whenClockReads?.(until as LocalTime) ?? now);
+  };
+  const examine = (role: string, leader: Leader, world: World): void => {
+    const before = current.get(role);
+    const { who } = leader;
+    if (before?.look !== "serving" && before?.as !== leaseOver.as) return;
+    if (before.look !== "serving" || who.clock >= leader.until) {
+      leader.until = servesUntil?.(who, world) ?? Number.NEGATIVE_INFINITY;
+      const timeSinceExpiry = who.clock - leader.until;
+      const from = Math.max(lastStepTime, world.now - timeSinceExpiry);
+      if (timeSinceExpiry < 0) show(role, leader.status, world.now);
+      else if (before.as !== leaseOver.as) setStatus({ ...before, ...leaseOver, from });
+    }
+    schedule(leader, world.now);
+  };
   return {
     /** Records a role's status after one of its steps. */
-    note(now: CurrentStatus, who: RoleView<unknown, unknown>, world: World): void {
-      if (now.look !== "serving" || servesUntil === undefined) {
-        leaders.delete(now.role);
-        return setStatus(now);
+    record(status: Status, who: Leader["who"], world: World): void {
+      if (status.look !== "serving" || servesUntil === undefined) {
+        leaders.delete(who.address);
+        return show(who.address, status, world.now);
       }
-      const until = servesUntil(who, world) ?? Number.NEGATIVE_INFINITY;
-      leaders.set(now.role, { now, who, until });
-      setStatus(until > who.clock ? now : { ...now, ...leaseOver });
+      const leader = { status, who, until: servesUntil(who, world) ?? Number.NEGATIVE_INFINITY };
+      leaders.set(who.address, leader);
+      show(who.address, status, world.now, leader.until <= who.clock);
+      schedule(leader, world.now);
     },
-    // Updates the status of every leader whose lease has expired or been renewed.
-    look(world: World): void {
-      for (const [role, leader] of leaders) {
-        const before = current.get(role);
-        const { who } = leader;
-        if (before?.look !== "serving" && before?.as !== leaseOver.as) continue;
-        if (before.look === "serving" && who.clock < leader.until) continue;
-        leader.until = servesUntil?.(who, world) ?? Number.NEGATIVE_INFINITY;
-        const timeSinceExpiry = who.clock - leader.until;
-        if (timeSinceExpiry < 0) setStatus({ ...leader.now, from: world.now });
-        else
-          setStatus({ ...before, ...leaseOver, from: Math.max(seen, world.now - timeSinceExpiry) });
+    /** Updates the status of every leader whose lease has expired or been renewed. */
+    update(step: Step, world: World): void {
+      const { now } = world;
+      const mayBeRenewed =
+        machinesWithoutLease.size > 0 && machinesWithoutLease.has(step.who.machine);
+      if (now >= nextExpiry || mayBeRenewed) {
+        nextExpiry = Number.POSITIVE_INFINITY;
+        machinesWithoutLease.clear();
+        for (const [role, leader] of leaders) examine(role, leader, world);
       }
-      seen = world.now;
+      lastStepTime = now;
+    },
+    onFault(): void {
+      nextExpiry = Number.NEGATIVE_INFINITY;
     },
   };
 }
 
-function readStepStatus(
-  step: Step,
-  roles: readonly AnyRole[],
-  readStatus: ReturnType<typeof createStatusReader>,
-): Omit<CurrentStatus, "from"> | undefined {
-  for (const role of roles) {
-    const move = step.by(role);
-    if (move === undefined) continue;
-    const { address, state, clock } = move.who;
-    const status = readStatus(role, state, clock);
-    return status === undefined ? undefined : { role: address, ...status };
-  }
-  return undefined;
+/** Creates a function that returns the status of a step's role, or undefined if it has none. */
+function followStatuses(system: System, deployment: Deployment) {
+  const readStatus = createStatusReader(system, deployment);
+  const roles = [...new Set(deployment.placements.map(({ role }) => role))];
+  const known = new WeakMap<
+    Step["who"],
+    { readonly role: AnyRole | undefined; status: Status | undefined }
+  >();
+  return (step: Step): Status | undefined => {
+    const { who } = step;
+    let last = known.get(who);
+    if (last === undefined) {
+      last = { role: roles.find((role) => step.by(role) !== undefined), status: undefined };
+      known.set(who, last);
+    }
+    if (last.role !== undefined)
+      last.status = readStatus(last.role, who.state, who.clock, last.status);
+    return last.status;
+  };
 }

@@ -127,10 +127,11 @@ export class EventDispatcher {
 
   private finish(instance: RoleInstance, buffer: EffectBuffer): void {
     this.interpreter.interpret(instance, buffer);
-    const { observers, current } = this.run;
-    if (observers.steps.length > 0) {
-      this.step.set(current, instance, this.event, buffer);
-      observers.step(this.step, this.world);
+    const { stepObservers } = instance;
+    if (stepObservers.length > 0) {
+      const { step, world } = this;
+      step.set(this.run.current, instance, this.event, buffer);
+      for (const observer of stepObservers) observer.onStep(step, world);
     }
     // A role that stops itself is removed only after observers have seen its last state.
     if (this.hosts.leaving !== undefined) this.hosts.letLeave();

@@ -4,7 +4,7 @@
  */
 
 import type { Fault } from "./fault.ts";
-import type { Address, AnyMessage, Effect, Event, Role } from "./role.ts";
+import type { Address, AnyMessage, AnyRole, Effect, Event, Role } from "./role.ts";
 import type { LocalTime, SimTime } from "./time.ts";
 
 /**
@@ -20,6 +20,11 @@ export interface RoleView<State, DiskRecord> {
   readonly disk: readonly DiskRecord[];
   /** The current reading of the machine's clock. */
   readonly clock: LocalTime;
+  /**
+   * Returns the earliest time from now on at which `clock` reaches `reading`, unless a fault changes
+   * the clock first.
+   */
+  whenClockReads?(reading: LocalTime): SimTime;
   /** A role on a paused machine counts as up, because its clock is running and it will resume. */
   readonly up: boolean;
   /** The number of times this role has started; 1 after the first start. */
@@ -100,6 +105,8 @@ export type MachineChange = "crash" | "restart" | "pause" | "resume" | "wipe";
 
 /** Callbacks that are invoked during a run. Their arguments are valid only during the call. */
 export interface Observer {
+  /** The roles whose steps `onStep` needs. The kernel skips all others. Defaults to all. */
+  readonly watches?: readonly AnyRole[];
   /** Called after a role starts or handles an event. */
   onStep?(step: Step, world: World): void;
   /** Called when a role reports a fact with `effects.note`. */

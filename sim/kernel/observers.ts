@@ -1,16 +1,17 @@
 import type { Fault } from "./fault.ts";
-import type { MachineChange, MessageRecord, Observer, Step, World } from "./observer.ts";
-import type { Address, AnyMessage } from "./role.ts";
+import type { MachineChange, MessageRecord, Observer } from "./observer.ts";
+import type { Address, AnyMessage, AnyRole } from "./role.ts";
 import type { SimTime } from "./time.ts";
 
-type ObserversWith<Method extends keyof Observer> = (Observer & Required<Pick<Observer, Method>>)[];
+export type ObserversWith<Method extends keyof Observer> = (Observer & Required<Pick<Observer, Method>>)[];
 
 /**
  * The observers of a run, grouped by the callbacks they implement, so that dispatch skips the
  * others.
  */
 export class Observers {
-  readonly steps: ObserversWith<"onStep">;
+  private readonly steps: ObserversWith<"onStep">;
+  private readonly stepsByRole = new Map<AnyRole, ObserversWith<"onStep">>();
   readonly notes: ObserversWith<"onNote">;
   readonly marks: ObserversWith<"onMark">;
   readonly messages: ObserversWith<"onMessage">;
@@ -30,8 +31,14 @@ export class Observers {
     this.machines = selectWithMethod("onMachine");
   }
 
-  step(step: Step, world: World): void {
-    for (const observer of this.steps) observer.onStep(step, world);
+  /** Returns the observers that receive the steps of this role. */
+  watching(role: AnyRole): ObserversWith<"onStep"> {
+    let watching = this.stepsByRole.get(role);
+    if (watching === undefined) {
+      watching = this.steps.filter(({ watches }) => watches?.includes(role) ?? true);
+      this.stepsByRole.set(role, watching);
+    }
+    return watching;
   }
 
   note(from: Address, fact: AnyMessage, now: SimTime): void {

@@ -2,7 +2,7 @@ import type { RoleView } from "./observer.ts";
 import type { Address } from "./role.ts";
 import type { RoleInstance } from "./role-instance.ts";
 import type { Run } from "./run.ts";
-import type { LocalTime } from "./time.ts";
+import type { LocalTime, SimTime } from "./time.ts";
 
 /** A read-only view of a role instance, for observers. */
 export class RoleInstanceView implements RoleView<unknown, unknown> {
@@ -30,6 +30,12 @@ export class RoleInstanceView implements RoleView<unknown, unknown> {
 
   get clock(): LocalTime {
     return this.#instance.machine.clock.read(this.#run.now);
+  }
+
+  whenClockReads(reading: LocalTime): SimTime {
+    const { now } = this.#run;
+    const { clock } = this.#instance.machine;
+    return clock.whenCounted(clock.count(now) + (reading - clock.read(now)), now);
   }
 
   get up(): boolean {

@@ -3,6 +3,7 @@ import { DiskLog } from "./hardware/disk-log.ts";
 import type { Link } from "./hardware/link.ts";
 import type { Machine } from "./hardware/machine.ts";
 import type { RoleView } from "./observer.ts";
+import type { ObserversWith } from "./observers.ts";
 import type { RandomStream } from "./random/random.ts";
 import type { Address, AnyRole, Survived } from "./role.ts";
 import { RoleInstanceView } from "./role-instance-view.ts";
@@ -45,6 +46,7 @@ export class RoleInstance {
   readonly timers = new Map<string, number>();
   /** Outgoing links, by destination address. */
   readonly links: Map<Address, Link>;
+  readonly stepObservers: ObserversWith<"onStep">;
   private readonly run: Run;
   /** The cached view for observers. */
   private shown: RoleView<unknown, unknown> | undefined;
@@ -80,6 +82,7 @@ export class RoleInstance {
     this.links = earlier?.links ?? new Map();
     this.drawnDelays = earlier?.drawnDelays;
     this.drawnPicks = earlier?.drawnPicks;
+    this.stepObservers = run.observers.watching(spec.role);
     this.run = run;
   }
 

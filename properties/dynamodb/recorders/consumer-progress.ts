@@ -70,8 +70,12 @@ export function watchConsumers(): VisualRecorder {
   };
   return {
     observer: {
+      watches: [replica, streamConsumer],
       onStep(step, world) {
-        recordChanges(step, world);
+        const setup = step.by(replica)?.who.state.setup;
+        // Only a table with `helpers` can gain a stream during the run.
+        if (setup?.derived !== undefined || setup?.helpers !== undefined)
+          recordChanges(step, world);
         const actor = step.by(streamConsumer)?.who;
         // Skip DynamoDB's internal replicators for global tables, which have `replication` set.
         if (actor === undefined || actor.state.setup.replication !== undefined) return;

@@ -35,6 +35,7 @@ export function recordGroupMetrics(): GroupMetricsRecorder {
   ];
   return {
     observer: {
+      watches: [replica],
       onStep(step, { now }) {
         const move = step.by(replica);
         if (move === undefined) return;

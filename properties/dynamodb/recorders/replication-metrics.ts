@@ -66,6 +66,7 @@ export function recordReplication(loadEnds: SimTime): ReplicationRecorder {
   return {
     curves: () => [tracked.reads.curve() ?? []].flat(),
     observer: {
+      watches: [replica],
       onStep(step, { now }) {
         const state = step.by(replica)?.who.state;
         // `table.replica` is set if the table is one Region's replica of a global table.

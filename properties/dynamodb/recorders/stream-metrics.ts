@@ -60,6 +60,7 @@ export function recordStreams(): StreamRecorder {
   };
   return {
     observer: {
+      watches: [replica, streamConsumer],
       onStep(step, { now }) {
         if (isFunctionCall(step)) counts.called += 1;
         const move = step.by(replica);
@@ -91,8 +92,10 @@ export function recordStreams(): StreamRecorder {
  * for global tables, which have `replication` set, do not count.
  */
 function isFunctionCall(step: Step): boolean {
-  const { event, who } = step.by(streamConsumer) ?? {};
-  if (event?.kind !== "timer" || who?.state.setup.replication !== undefined) return false;
+  const move = step.by(streamConsumer);
+  if (move === undefined) return false;
+  const { event, who } = move;
+  if (event?.kind !== "timer" || who.state.setup.replication !== undefined) return false;
   return event.timer.startsWith("work ") || event.timer.startsWith("lane-");
 }
 

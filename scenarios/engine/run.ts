@@ -39,8 +39,8 @@ export interface RunOptions {
   readonly coverage?: true;
   /** Records billable usage. */
   readonly usage?: true;
-  /** Also hash the private state of the roles, as a recorded run does, to detect nondeterminism. */
-  readonly hashStates?: true;
+  /** Also hashes the private state of the roles, to detect nondeterminism. Defaults to `record`. */
+  readonly hashStates?: boolean;
 }
 
 export interface Progress {
@@ -74,7 +74,7 @@ export function runScenario(scenario: Scenario, options: RunOptions): RunOutput 
       record: options.record,
       coverage: options.coverage === true,
       usage: options.usage === true,
-      hashStates: options.record || options.hashStates === true,
+      hashStates: options.hashStates ?? options.record,
       maxEvents: options.maxEvents,
       scratch: options.scratch,
       onlyOnce: true,

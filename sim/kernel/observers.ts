@@ -3,7 +3,8 @@ import type { MachineChange, MessageRecord, Observer } from "./observer.ts";
 import type { Address, AnyMessage, AnyRole } from "./role.ts";
 import type { SimTime } from "./time.ts";
 
-export type ObserversWith<Method extends keyof Observer> = (Observer & Required<Pick<Observer, Method>>)[];
+export type ObserversWith<Method extends keyof Observer> = (Observer &
+  Required<Pick<Observer, Method>>)[];
 
 /**
  * The observers of a run, grouped by the callbacks they implement, so that dispatch skips the

@@ -35,7 +35,9 @@ export function runSeed(
 ): SeedRunResult {
   const { scenario, flags } = request;
   const { options: baseOptions, replay } = createRunOptions(request, seed, record);
-  const options = { ...baseOptions, ...(scratch === undefined ? {} : { scratch }) };
+  // Only the determinism check reads the hash of the roles' states, which is slow for large tables.
+  const hashStates = flags.checkDeterminism === true;
+  const options = { ...baseOptions, hashStates, ...(scratch === undefined ? {} : { scratch }) };
   try {
     const output = runScenario(scenario, {
       ...options,

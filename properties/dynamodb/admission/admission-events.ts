@@ -60,10 +60,12 @@ export function getAdmissionTracker(world: World): AdmissionTracker {
 
 /** Caches the result, so that repeated calls for the same step return the same events. */
 function memoizePerStep(track: AdmissionTracker): AdmissionTracker {
-  let last: { readonly number: number; readonly passed: NodeAdmissions | undefined } | undefined;
+  let lastNumber: number | undefined;
+  let admissions: NodeAdmissions | undefined;
   return (step) => {
-    if (last?.number !== step.number) last = { number: step.number, passed: track(step) };
-    return last.passed;
+    if (lastNumber !== step.number) admissions = track(step);
+    lastNumber = step.number;
+    return admissions;
   };
 }
 
@@ -78,8 +80,11 @@ function createAdmissionTracker(): AdmissionTracker {
       running.set(who.address, new Map());
       return { node: who, config, passages: [{ kind: "started" }] };
     }
-    const inFlight = running.get(who.address) ?? new Map<number, AdmissionRequest>();
-    running.set(who.address, inFlight);
+    let inFlight = running.get(who.address);
+    if (inFlight === undefined) {
+      inFlight = new Map();
+      running.set(who.address, inFlight);
+    }
     const incoming = event.kind === "message" ? getForwardedRequest(event.message) : undefined;
     const passages: AdmissionEvent[] = [];
     for (const effect of effects) {

@@ -30,6 +30,9 @@ export interface AdmissionDecision {
   readonly tokens: number;
 }
 
+/** The read and write buckets of one node, by partition. */
+type NodeBuckets = Readonly<Record<"read" | "write", Map<string, ReferenceBucket>>>;
+
 /**
  * Calls `check` for each request that a node admits or throttles, and updates the reference
  * buckets. It uses each node's local clock, because that is the clock by which the node enforces
@@ -40,14 +43,15 @@ export function watchPartitions(
   check: (decision: AdmissionDecision, config: Config) => string | undefined,
 ): (step: Step) => string | undefined {
   const track = getAdmissionTracker(world);
-  const buckets = new Map<string, Map<string, ReferenceBucket>>();
+  const buckets = new Map<string, NodeBuckets>();
   return (step) => {
     const admissions = track(step);
     if (admissions === undefined || admissions.config.admission === "none") return undefined;
+    if (admissions.passages.length === 0) return undefined;
     const { address } = admissions.node;
     let nodeBuckets = buckets.get(address);
     if (nodeBuckets === undefined) {
-      nodeBuckets = new Map();
+      nodeBuckets = { read: new Map(), write: new Map() };
       buckets.set(address, nodeBuckets);
     }
     for (const event of admissions.passages) {
@@ -61,12 +65,13 @@ export function watchPartitions(
 function applyEvent(
   event: AdmissionEvent,
   { node, config }: NodeAdmissions,
-  nodeBuckets: Map<string, ReferenceBucket>,
+  nodeBuckets: NodeBuckets,
   check: (decision: AdmissionDecision, config: Config) => string | undefined,
 ): string | undefined {
   // A restarted node does not remember what it served before, so its buckets are reset.
   if (event.kind === "started") {
-    nodeBuckets.clear();
+    nodeBuckets.read.clear();
+    nodeBuckets.write.clear();
     return undefined;
   }
   const bucket = getBucket(nodeBuckets, event.of, node.clock, config);
@@ -84,18 +89,18 @@ function applyEvent(
 }
 
 function getBucket(
-  nodeBuckets: Map<string, ReferenceBucket>,
+  nodeBuckets: NodeBuckets,
   { partition, demand }: AdmissionRequest,
   at: number,
   { partitionReadLimit, partitionWriteLimit }: Config,
 ): ReferenceBucket {
   const direction = getCapacityDirection(demand);
-  const name = `${direction} ${partition}`;
-  let bucket = nodeBuckets.get(name);
+  const buckets = direction === "read" ? nodeBuckets.read : nodeBuckets.write;
+  let bucket = buckets.get(partition);
   if (bucket === undefined) {
     const rate = direction === "read" ? partitionReadLimit : partitionWriteLimit;
     bucket = createReferenceBucket({ rate, capacity: rate, level: rate }, at);
-    nodeBuckets.set(name, bucket);
+    buckets.set(partition, bucket);
   }
   return bucket;
 }

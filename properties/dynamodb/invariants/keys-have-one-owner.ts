@@ -3,20 +3,23 @@ import { areDisjoint, describeRange, type KeyRange } from "../../../sim/parts/ke
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import type { Invariant, RoleView, World } from "../../property.ts";
+import { RangeIndex } from "../groups/range-index.ts";
 
 type View = RoleView<ReplicaState, unknown>;
 
 /** The key range that a leader was last seen serving. */
 interface ServedRange {
   readonly range: KeyRange;
-  readonly table: string | undefined;
+  readonly address: View["address"];
+  /** The served ranges of the same table. */
+  readonly index: RangeIndex<ServedRange>;
   leaseEnd: LocalTime;
 }
 
 /**
  * Compares the ranges of leaders that hold a lease: in a split, the parent must give up keys before
  * the child serves them. A leader's range can grow only in its own step, so only such steps are
- * compared with the other leaders.
+ * compared with the leaders whose last seen ranges overlap it.
  */
 export const keysHaveOneOwner: Invariant = {
   kind: "invariant",
@@ -28,6 +31,7 @@ export const keysHaveOneOwner: Invariant = {
 
   watch(world) {
     const serving = new Map<View["address"], ServedRange>();
+    const indexes = new Map<string | undefined, RangeIndex<ServedRange>>();
     let checked = 0;
     return {
       get checked() {
@@ -38,7 +42,9 @@ export const keysHaveOneOwner: Invariant = {
         if (view === undefined) return undefined;
         const known = serving.get(view.address);
         if (!isServing(view)) {
-          if (known !== undefined) serving.delete(view.address);
+          if (known === undefined) return undefined;
+          serving.delete(view.address);
+          known.index.delete(known);
           return undefined;
         }
         const { state } = view;
@@ -48,12 +54,19 @@ export const keysHaveOneOwner: Invariant = {
         }
         checked += 1;
         const { table } = state.setup;
-        serving.set(view.address, {
-          range: getServedRange(state),
-          table,
-          leaseEnd: state.leaseEnd,
-        });
-        return findOverlap(world, view, serving);
+        const index = indexes.get(table) ?? new RangeIndex();
+        indexes.set(table, index);
+        known?.index.delete(known);
+        const { address } = view;
+        const served = { range: getServedRange(state), address, index, leaseEnd: state.leaseEnd };
+        serving.set(address, served);
+        if (findOverlap(world, view, index.add(served)) === undefined) return undefined;
+        // Of several overlapping leaders, report the one that has served longest.
+        return findOverlap(
+          world,
+          view,
+          [...serving.values()].filter((each) => each.index === index),
+        );
       },
     };
   },
@@ -77,11 +90,11 @@ function isWithin(state: Readonly<ReplicaState>, range: KeyRange): boolean {
 function findOverlap(
   world: World,
   view: View,
-  serving: ReadonlyMap<View["address"], ServedRange>,
+  candidates: readonly ServedRange[],
 ): string | undefined {
   const ownRange = getServedRange(view.state);
-  for (const [address, { table }] of serving) {
-    if (address === view.address || table !== view.state.setup.table) continue;
+  for (const { address } of candidates) {
+    if (address === view.address) continue;
     const other = world.at(address, replica);
     if (other === undefined || !isServing(other)) continue;
     // `lease-exclusion` checks two leaders of the same group.

@@ -17,7 +17,7 @@ export const leaderHasAllCommitted: Invariant = {
   watches: [replica],
 
   watch: watchEachGroup(() => {
-    const wasServing = new Map<string, boolean>();
+    const wasServing = new Set<string>();
     let highestCommitted = 0;
     let checked = 0;
     return {
@@ -29,9 +29,10 @@ export const leaderHasAllCommitted: Invariant = {
         if (move === undefined) return undefined;
         const { address, state } = move.who;
         const isServing = isServingLeader(move.who);
-        const hasStartedServing = isServing && wasServing.get(address) !== true;
-        wasServing.set(address, isServing);
+        const hasStartedServing = isServing && !wasServing.has(address);
+        if (!isServing) wasServing.delete(address);
         if (hasStartedServing) {
+          wasServing.add(address);
           checked += 1;
           if (state.committed < highestCommitted) {
             return `${address} started serving at commit position ${state.committed}, but an earlier leader had committed position ${highestCommitted}`;

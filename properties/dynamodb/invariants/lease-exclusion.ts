@@ -31,6 +31,7 @@ export const leaseExclusion: Invariant = {
         if (move === undefined || !isServingLeader(move.who)) return undefined;
         checked += 1;
         leaders.add(move.who.address);
+        if (leaders.size === 1) return undefined;
         for (const member of leaders) {
           if (member === move.who.address) continue;
           const other = world.at(member, replica);
@@ -44,8 +45,8 @@ export const leaseExclusion: Invariant = {
 };
 
 /** Whether the replica is the leader and its lease is still valid on its own clock. */
-export const isServingLeader = ({ state, clock }: RoleView<ReplicaState, unknown>): boolean =>
-  state.role === "leader" && clock < state.leaseEnd;
+export const isServingLeader = (view: RoleView<ReplicaState, unknown>): boolean =>
+  view.state.role === "leader" && view.clock < view.state.leaseEnd;
 
 const describeLease = ({ address, state, clock }: RoleView<ReplicaState, unknown>): string =>
   `${address} (ballot ${formatBallot(state.promised)}, lease valid for another ${(state.leaseEnd - clock) / 1000} ms on its clock)`;

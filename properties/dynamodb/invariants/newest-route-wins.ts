@@ -31,7 +31,7 @@ export const newestRouteWins: Invariant = {
       },
       after(step) {
         const holder = getRouteHolder(step);
-        if (holder === undefined || holder.told.length === 0) return undefined;
+        if (holder === undefined) return undefined;
         const { address, starts, map, told } = holder;
         const newest = getVersionsSinceStart(received, address, starts);
         for (const route of told) {
@@ -85,11 +85,13 @@ function forgetEvicted(step: Step, newest: Map<string, number>): void {
 function getRouteHolder(step: Step): RouteHolder | undefined {
   const move = step.by(metadataServer) ?? step.by(requestRouter);
   if (move?.event?.kind !== "message") return undefined;
+  const told = extractRoutes(move.event.message);
+  if (told === undefined || told.length === 0) return undefined;
   const { address, starts, state } = move.who;
-  return { address, starts, map: state.routes, told: extractRoutes(move.event.message) };
+  return { address, starts, map: state.routes, told };
 }
 
-function extractRoutes(message: DynamoMessage): readonly Route[] {
+function extractRoutes(message: DynamoMessage): readonly Route[] | undefined {
   switch (message.kind) {
     case "route-changed":
     case "pass-route":
@@ -100,7 +102,7 @@ function extractRoutes(message: DynamoMessage): readonly Route[] {
     case "wrong-partition":
       return message.newer;
     default:
-      return [];
+      return undefined;
   }
 }
 

@@ -50,7 +50,7 @@ export const tokensWithinCapacity: Invariant = {
         return checked;
       },
       after(step) {
-        const { passages = [] } = track(step) ?? {};
+        const passages = track(step)?.passages ?? noAdmissions;
         // Load the setup on the first admission event (`passages`), when all initial roles have
         // started. Load it earlier if an admission server receives a message, because a capacity
         // change can precede the first request.
@@ -77,6 +77,8 @@ export const tokensWithinCapacity: Invariant = {
     };
   },
 };
+
+const noAdmissions: readonly AdmissionEvent[] = [];
 
 /** Merges the tables of all Regions, because each server knows only those of its own Region. */
 function mergeRegionSetups(world: World): GlobalAdmissionSetup | undefined {
@@ -119,7 +121,7 @@ function addRestartSlack(
     for (const usage of tables.values()) usage.slack += usage.interval;
   }
   const router = step.by(requestRouter);
-  if (router === undefined) return;
+  if (router === undefined || tables.size === 0) return;
   const restarted = router.event === undefined && router.who.starts > 1;
   const hasSelfVended = router.effects.some(
     (effect) => effect.kind === "mark" && effect.name === "tokens-self-vended",
@@ -165,12 +167,14 @@ function handleCapacityChange(
   tables: Map<string, TableUsage>,
   world: World,
 ): void {
-  const { who, event } = step.by(globalAdmissionControl) ?? {};
+  const move = step.by(globalAdmissionControl);
+  if (move === undefined) return;
+  const { who, event } = move;
   if (event?.kind !== "message" || event.message.kind !== "rates-changed") return;
   const { table, rates } = event.message;
   const spec = setup.tables.get(table);
   const servers = listServers(table, world);
-  if (spec === undefined || who?.address !== findTokenServer(table, servers)) return;
+  if (spec === undefined || who.address !== findTokenServer(table, servers)) return;
   for (const direction of ["read", "write"] as const) {
     const usage = getUsage(spec, direction, setup, tables, world);
     // An on-demand table may grow up to the per-table quota.

@@ -30,8 +30,11 @@ export function gaugeArrivalOrder(): Gauge {
   let outOfOrder = 0;
   return {
     after(move, groupName) {
-      const group = groups.get(groupName) ?? createGroupArrivals();
-      groups.set(groupName, group);
+      let group = groups.get(groupName);
+      if (group === undefined) {
+        group = createGroupArrivals();
+        groups.set(groupName, group);
+      }
       recordArrival(group, move);
       for (const record of readNewlyCommitted(cursors, move.who.state)) {
         const arrival = group.arrived.get(record.request);

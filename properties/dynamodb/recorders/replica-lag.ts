@@ -32,8 +32,11 @@ export function createReplicaLagGauge(): Gauge & { readonly lags: CountedValues 
     after({ who: { address, state } }, groupName, now) {
       // Log replicas store only the log and no items, so they are not counted.
       if (state.setup.kind === "log") return;
-      const group = groups.get(groupName) ?? createGroupProgress();
-      groups.set(groupName, group);
+      let group = groups.get(groupName);
+      if (group === undefined) {
+        group = createGroupProgress();
+        groups.set(groupName, group);
+      }
       if (group.applied.get(address) === state.committed) return;
       group.applied.set(address, state.committed);
       while (group.next + group.waiting.length <= state.committed) group.waiting.push(now);

@@ -15,7 +15,7 @@ interface Leader {
   /** A live view of the replica, including its current clock. */
   readonly who: RoleView<ReplicaState, unknown>;
   readonly ballot: number;
-  readonly leaseEnd: LocalTime;
+  leaseEnd: LocalTime;
   /** Its machine's clock when the group was last observed. */
   clock: LocalTime;
 }
@@ -44,8 +44,11 @@ export function createServingOverlapGauge(): Gauge {
   return {
     after({ who }, groupName, now) {
       const { address, state } = who;
-      const group = groups.get(groupName) ?? { leaders: new Map(), seen: now };
-      groups.set(groupName, group);
+      let group = groups.get(groupName);
+      if (group === undefined) {
+        group = { leaders: new Map(), seen: now };
+        groups.set(groupName, group);
+      }
       accumulateOverlap(group, now);
       if (state.role !== "leader") {
         group.leaders.delete(address);
@@ -53,7 +56,13 @@ export function createServingOverlapGauge(): Gauge {
       }
       const { promised: ballot } = state;
       const leaseEnd = getServingDeadline(state) ?? (0 as LocalTime);
-      if (group.leaders.get(address)?.ballot !== ballot) leaderships += 1;
+      const known = group.leaders.get(address);
+      if (known?.ballot !== ballot) leaderships += 1;
+      else if (known.who === who) {
+        // `clock` matters only while there are two leaders, and is then already up to date.
+        known.leaseEnd = leaseEnd;
+        return;
+      }
       group.leaders.set(address, { who, ballot, leaseEnd, clock: who.clock });
       for (const leader of group.leaders.values()) leader.clock = leader.who.clock;
     },

@@ -2,11 +2,15 @@
 
 import type { LocalTime, SimTime } from "../../../sim/kernel/time.ts";
 import { getItemCollectionKey, parseItemKey } from "../../../sim/parts/primary-key.ts";
-import { getAvailableTokens } from "../../../sim/systems/dynamodb/admission/burst-bucket.ts";
+import {
+  type BurstBucket,
+  getAvailableTokens,
+  isCertainlyFull,
+} from "../../../sim/systems/dynamodb/admission/burst-bucket.ts";
 import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
 import { globalAdmissionControl } from "../../../sim/systems/dynamodb/admission/global-admission-control.ts";
 import type { TableTokens } from "../../../sim/systems/dynamodb/admission/table-tokens.ts";
-import { available } from "../../../sim/systems/dynamodb/admission/token-bucket.ts";
+import { available, million } from "../../../sim/systems/dynamodb/admission/token-bucket.ts";
 import { findTokenServer } from "../../../sim/systems/dynamodb/admission/token-server.ts";
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import type { World } from "../../property.ts";
@@ -21,8 +25,6 @@ const maxPartitions = 4;
 const maxTables = 2;
 
 const sides: readonly Direction[] = ["write", "read"];
-/** Partition buckets count in millionths of a capacity unit. */
-const million = 1_000_000;
 
 /** One token bucket, drawn as one row of the chart. */
 interface Row {
@@ -34,9 +36,14 @@ interface Row {
   perSecond: number;
   /** The bucket's capacity in capacity units. */
   full: number;
-  /** The samples, in flat arrays because a large table has many rows and few are drawn. */
-  readonly instants: number[];
-  readonly units: number[];
+  /**
+   * The level is `units` from sample number `first` to `last`. Earlier such runs are in `runs`, three
+   * numbers each, because a large table has many rows and most of them rarely change.
+   */
+  first: number;
+  last: number;
+  units: number;
+  readonly runs: number[];
   minUnits: number;
 }
 
@@ -55,6 +62,9 @@ export function watchTokens(loadEnds: SimTime): VisualRecorder {
   const sampleInterval = Math.max(Math.ceil(loadEnds / sampleCount), 1_000);
   const tables: Buckets = { of: "table", rows: new Map(), requests: new Map() };
   const partitions: Buckets = { of: "partition", rows: new Map(), requests: new Map() };
+  const nodes = new Map<string, SampledPartition[]>();
+  /** The time of each sample. */
+  const instants: number[] = [];
   let nextSampleTime = 0;
   return {
     observer: {
@@ -72,8 +82,9 @@ export function watchTokens(loadEnds: SimTime): VisualRecorder {
         }
         if (now < nextSampleTime) return;
         nextSampleTime = (Math.floor(now / sampleInterval) + 1) * sampleInterval;
-        sampleTables(tables, world);
-        samplePartitions(partitions, world);
+        sampleTables(tables, instants.length, world);
+        samplePartitions(partitions, nodes, instants.length, world);
+        instants.push(now);
       },
     },
     drawn() {
@@ -81,8 +92,8 @@ export function watchTokens(loadEnds: SimTime): VisualRecorder {
       const buckets = [
         ...listUsedRows(tables)
           .slice(0, maxTables)
-          .map((row) => toLevels(row, tables)),
-        ...emptiestFirst.slice(0, maxPartitions).map((row) => toLevels(row, partitions)),
+          .map((row) => toLevels(row, tables, instants)),
+        ...emptiestFirst.slice(0, maxPartitions).map((row) => toLevels(row, partitions, instants)),
       ];
       if (buckets.length === 0) return {};
       return { tokens: { buckets, hidden: Math.max(0, emptiestFirst.length - maxPartitions) } };
@@ -104,31 +115,37 @@ const createRow = (name: string, of: Row["of"], side: Direction): Row => ({
   side,
   perSecond: 0,
   full: 0,
-  instants: [],
-  units: [],
+  first: 0,
+  last: -1,
+  units: Number.NaN,
+  runs: [],
   minUnits: Number.POSITIVE_INFINITY,
 });
 
 /** The replicas of a partition share one row, which shows the lowest of their levels. */
-function addSample(row: Row, now: number, level: number, perSecond: number, full: number): void {
-  const { instants, units } = row;
-  const clamped = Math.max(0, level);
+function addSample(row: Row, sample: number, level: number, perSecond: number, full: number): void {
+  const units = Math.max(0, level);
   row.perSecond = perSecond;
-  row.full = Math.max(row.full, full);
-  row.minUnits = Math.min(row.minUnits, clamped);
-  const last = instants.length - 1;
-  if (last >= 0 && instants[last] === now) units[last] = Math.min(units[last]!, clamped);
-  else {
-    instants.push(now);
-    units.push(clamped);
+  if (full > row.full) row.full = full;
+  if (row.last === sample) {
+    if (units >= row.units) return;
+    row.last -= 1;
+  } else if (row.last === sample - 1 && units === row.units) {
+    row.last = sample;
+    return;
   }
+  if (row.first <= row.last) row.runs.push(row.first, row.last, row.units);
+  row.first = sample;
+  row.last = sample;
+  row.units = units;
+  row.minUnits = Math.min(row.minUnits, units);
 }
 
 /**
  * Samples each table's buckets on the admission control server that is responsible for the table.
  * Tokens held by routers count toward the table until they are spent.
  */
-function sampleTables(tables: Buckets, world: World): void {
+function sampleTables(tables: Buckets, sample: number, world: World): void {
   const servers = world.playing(globalAdmissionControl);
   for (const { address, state, clock } of servers) {
     for (const [name, account] of state.tables) {
@@ -139,7 +156,7 @@ function sampleTables(tables: Buckets, world: World): void {
       for (const side of sides) {
         const { tokens } = account[side];
         const level = available(tokens.bucket, clock) + sumRouterTokens(tokens);
-        addSample(getRows(tables, name)[side], world.now, level, tokens.rate, tokens.capacity);
+        addSample(getRows(tables, name)[side], sample, level, tokens.rate, tokens.capacity);
       }
     }
   }
@@ -151,28 +168,43 @@ function sumRouterTokens({ holders }: TableTokens): number {
   return sum;
 }
 
-function samplePartitions(partitions: Buckets, world: World): void {
-  const { now } = world;
-  for (const { state, clock } of world.playing(storageNode)) {
+/** A partition's buckets on one node, and their rows. */
+interface SampledPartition {
+  readonly buckets: object;
+  readonly rows: Readonly<Record<Direction, Row>>;
+}
+
+/** `nodes` lists each node's partitions as of the last sample, which saves looking up their rows. */
+function samplePartitions(
+  partitions: Buckets,
+  nodes: Map<string, SampledPartition[]>,
+  sample: number,
+  world: World,
+): void {
+  for (const { address, state, clock } of world.playing(storageNode)) {
     if (state.admission.config.admission === "none") continue;
+    const sampled = nodes.get(address) ?? [];
+    nodes.set(address, sampled);
+    let position = 0;
     state.admission.partitions.forEach((buckets, name) => {
-      const rows = getRows(partitions, name);
-      samplePartitionBucket(rows.write, buckets.write, now, clock);
-      samplePartitionBucket(rows.read, buckets.read, now, clock);
+      if (sampled[position]?.buckets !== buckets)
+        sampled[position] = { buckets, rows: getRows(partitions, name) };
+      const { rows } = sampled[position++]!;
+      samplePartitionBucket(rows.write, buckets.write, sample, clock);
+      samplePartitionBucket(rows.read, buckets.read, sample, clock);
     });
   }
 }
 
-function samplePartitionBucket(
-  row: Row,
-  bucket: Parameters<typeof getAvailableTokens>[0],
-  now: SimTime,
-  clock: LocalTime,
-): void {
+function samplePartitionBucket(row: Row, bucket: BurstBucket, sample: number, clock: LocalTime) {
   const { allocated, burst } = bucket;
-  const tokens = getAvailableTokens(bucket, clock);
+  let level = allocated.capacity / million + burst.capacity / million;
+  if (!isCertainlyFull(bucket, clock)) {
+    const tokens = getAvailableTokens(bucket, clock);
+    level = tokens.allocated + tokens.burst;
+  }
   const full = (allocated.capacity + burst.capacity) / million;
-  addSample(row, now, tokens.allocated + tokens.burst, allocated.rate / million, full);
+  addSample(row, sample, level, allocated.rate / million, full);
 }
 
 function countRequest({ requests }: Buckets, name: string, side: Direction, key: string): void {
@@ -191,9 +223,14 @@ const listUsedRows = ({ rows, requests }: Buckets): Row[] =>
     .flatMap(({ write, read }) => [write, read])
     .filter(({ name, side }) => (requests.get(name)?.[side].size ?? 0) > 0);
 
-function toLevels(row: Row, { requests }: Buckets): BucketLevels {
-  const { name, of, side, perSecond, full, instants, units } = row;
-  const levels = instants.map((instant, index): [number, number] => [instant, units[index]!]);
+function toLevels(row: Row, { requests }: Buckets, instants: readonly number[]): BucketLevels {
+  const { name, of, side, perSecond, full } = row;
+  const runs = [...row.runs, row.first, row.last, row.units];
+  const levels: [instant: number, units: number][] = [];
+  for (let at = 0; at < runs.length; at += 3) {
+    for (let sample = runs[at]!; sample <= runs[at + 1]!; sample += 1)
+      levels.push([instants[sample]!, runs[at + 2]!]);
+  }
   return { name, of, side, perSecond, full, levels, ...findBusiestKey(requests.get(name)![side]) };
 }
 

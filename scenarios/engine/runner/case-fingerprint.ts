@@ -17,7 +17,7 @@ export interface FingerprintParts {
 export interface CaseFingerprint {
   readonly combined: string;
   readonly parts: FingerprintParts;
-  /** See `RunFingerprints.states`. Present if the run was recorded or `hashStates` was set. */
+  /** See `RunFingerprints.states`. Present if `hashStates` was set, as it is by default in a recorded run. */
   readonly states?: string;
 }
 

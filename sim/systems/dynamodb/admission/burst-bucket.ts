@@ -12,9 +12,11 @@ import {
   available,
   changeRate,
   charge,
+  computeOverflow,
   emptyBucket,
   fullBucket,
   hasTokens,
+  million,
   refill,
   refundTokens,
   type TokenBucket,
@@ -133,13 +135,21 @@ export function getAvailableTokens(
   partition: BurstBucket,
   at: LocalTime,
 ): { readonly allocated: number; readonly burst: number } {
-  const copy = {
-    ...partition,
-    allocated: { ...partition.allocated },
-    burst: { ...partition.burst },
+  const { allocated, burst } = partition;
+  const overflow = computeOverflow(allocated, at);
+  return {
+    allocated: available(allocated, at),
+    burst: Math.min(burst.capacity, burst.level + overflow) / million,
   };
-  refillBuckets(copy, at);
-  return { allocated: available(copy.allocated, at), burst: available(copy.burst, at) };
+}
+
+/**
+ * True if both buckets are certainly full at `at`. It is much cheaper than `getAvailableTokens`, and
+ * may be false for a moment after they fill.
+ */
+export function isCertainlyFull({ allocated, burst }: BurstBucket, at: LocalTime): boolean {
+  const room = allocated.capacity - allocated.level + (burst.capacity - burst.level);
+  return allocated.rate * (at - allocated.at) > (room + 2) * million;
 }
 
 function refillBuckets(partition: BurstBucket, at: LocalTime): void {

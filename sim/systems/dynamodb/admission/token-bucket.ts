@@ -27,7 +27,8 @@ export interface TokenBucket {
   at: LocalTime;
 }
 
-const million = 1_000_000;
+/** The number of micro-units in a unit, and of µs in a second. */
+export const million = 1_000_000;
 
 /**
  * Creates a full bucket. `rate` is in units per second and `capacity` is in units. Both must be
@@ -104,6 +105,12 @@ export function refill(bucket: TokenBucket, at: LocalTime): number {
   bucket.rest = fineInflow(bucket, elapsed) % million;
   bucket.at = at;
   return addMicroUnits(bucket, inflow);
+}
+
+/** Returns the micro-units that a refill at `at` would overflow. It does not modify the bucket. */
+export function computeOverflow(bucket: TokenBucket, at: LocalTime): number {
+  const inflow = at === bucket.at ? 0 : wholeInflow(bucket, Math.max(0, at - bucket.at));
+  return Math.max(0, bucket.level + inflow - bucket.capacity);
 }
 
 function addMicroUnits(bucket: TokenBucket, microUnits: number): number {

@@ -2,7 +2,6 @@
 
 import type { Stored } from "../../../kernel/system.ts";
 import { createBallot } from "../../../parts/ballot.ts";
-import { contains } from "../../../parts/key-range.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import { streamSince } from "../derived.ts";
@@ -29,16 +28,18 @@ export function selectPreloadedItems(
   tables: readonly TableSpec[],
 ): readonly Stored[] {
   const byName = new Map(tables.map((table) => [table.name, table]));
-  const seenIds = new Set<string>();
+  const seenKeys = new Map<string, Set<string>>();
   return stored.flatMap((item) => {
     const table = byName.get(item.table ?? "");
     if (table === undefined) return [];
     const { name, replica } = table;
     // `replica` is set for one Region's copy of a global table, and `replica.of` is the global
     // table's name.
-    const id = `${replica?.of ?? name} ${itemKey(item.key, item.sort)}`;
-    if (seenIds.has(id)) return [];
-    seenIds.add(id);
+    const seen = seenKeys.get(replica?.of ?? name) ?? new Set();
+    seenKeys.set(replica?.of ?? name, seen);
+    const key = itemKey(item.key, item.sort);
+    if (seen.has(key)) return [];
+    seen.add(key);
     if (replica === undefined) return [item];
     return replica.regions.map((region) => ({
       ...item,
@@ -54,8 +55,14 @@ export function groupItemsByPartition(
   tables: ReadonlyMap<string, TableSpec>,
 ): ReadonlyMap<string, StoredItems> {
   const byPartition = new Map<string, (readonly [string, Item])[]>();
+  const routesByTable = new Map<string, Route[]>();
+  for (const route of routes) {
+    const ofTable = routesByTable.get(route.table) ?? [];
+    ofTable.push(route);
+    routesByTable.set(route.table, ofTable);
+  }
   const add = (table: string, key: string, item: Item): void => {
-    const route = routes.find((each) => each.table === table && contains(each.range, key));
+    const route = findRoute(routesByTable.get(table) ?? [], key);
     if (route === undefined) return;
     const items = byPartition.get(route.id) ?? [];
     items.push([key, item]);
@@ -81,6 +88,17 @@ export function groupItemsByPartition(
     }
   }
   return byPartition;
+}
+
+/** `routes` are one table's partitions, in key order. */
+function findRoute(routes: readonly Route[], key: string): Route | undefined {
+  let [low, high] = [0, routes.length - 1];
+  while (low < high) {
+    const middle = (low + high + 1) >>> 1;
+    if (routes[middle]!.range.from <= key) low = middle;
+    else high = middle - 1;
+  }
+  return routes[low];
 }
 
 /**

@@ -2,6 +2,7 @@ import type { Benchmark } from "./benchmark.ts";
 import { checkMode } from "./check-mode.ts";
 import { checkStored } from "./check-stored.ts";
 import { checkWindow } from "./check-window.ts";
+import { commands, longRun } from "./commands.ts";
 import { asRun, bare, invariants } from "./event-rates.ts";
 import { expressions } from "./expressions.ts";
 import { backlog, following } from "./following.ts";
@@ -14,17 +15,16 @@ import { ring } from "./ring.ts";
 import { scale, terabyte } from "./scale.ts";
 import { sdk } from "./sdk.ts";
 import { serve } from "./serve.ts";
-import { startUp } from "./start-up.ts";
 import { sweep } from "./sweep.ts";
 import { systems } from "./systems.ts";
 import { traceCost } from "./trace-cost.ts";
 
 /** All benchmarks, in the order in which they run and are displayed. */
 export const benchmarks: readonly Benchmark[] = [
-  holdModel,
-  startUp,
+  commands,
   plan,
   serve,
+  holdModel,
   bare,
   invariants,
   asRun,
@@ -43,5 +43,6 @@ export const benchmarks: readonly Benchmark[] = [
   memory,
   backlog,
   longLog,
+  longRun,
   terabyte,
 ];

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Benchmark, type BenchmarkResult, scaled } from "./benchmark.ts";
 import { median } from "./measure.ts";
-import { measureProcess, program } from "./process-usage.ts";
+import { measureEmptyProcess, measureProcess, program } from "./process-usage.ts";
 
 const table = {
   TableName: "orders",
@@ -62,7 +62,7 @@ export const plan: Benchmark = {
 
 function measureCommands(folder: string, repetitions: number): readonly BenchmarkResult[] {
   const rounds = Array.from({ length: repetitions }, () => ({
-    bare: median([1, 2, 3].map(() => measureProcess(["--eval", "0"]).cpuMs)),
+    bare: measureEmptyProcess(),
     usages: commands.map(({ line }) => measureProcess([program, ...line.split(" ")], folder)),
   }));
   return commands.map(({ name, atMost }, index): BenchmarkResult => {

@@ -3,6 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { extname } from "node:path";
 import { fileURLToPath } from "node:url";
+import { median } from "./measure.ts";
 
 /** Locates the compiled CLI, whether the benchmarks run from source or compiled. */
 const root = extname(import.meta.url) === ".ts" ? "../" : "../../";
@@ -31,3 +32,7 @@ export function measureProcess(args: readonly string[], cwd?: string): ProcessUs
   if (status !== 0 || cpuMs === undefined) throw new Error(`the child process failed: ${stderr}`);
   return { cpuMs: Number(cpuMs), megabytes: Number(kilobytes) / 1_024 };
 }
+
+/** The CPU time of `node -e 0` in milliseconds, as the median of five. */
+export const measureEmptyProcess = (): number =>
+  median(Array.from({ length: 5 }, () => measureProcess(["--eval", "0"]).cpuMs));

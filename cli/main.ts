@@ -3,7 +3,6 @@
 
 import { randomInt } from "node:crypto";
 import { existsSync } from "node:fs";
-import { bundledCommands } from "./bundled-commands.ts";
 import { createScreen } from "./terminal/screen.ts";
 
 const args = process.argv.slice(2);
@@ -20,13 +19,11 @@ process.exitCode = await main(args, {
   askedToEnd: waitForShutdownSignal,
 });
 
-/** There are no bundles when the CLI runs from its sources. */
-function loadProgram(command = ""): Promise<typeof import("./program.ts")> {
-  if (bundledCommands.includes(command)) {
-    const bundle = new URL(`../bundles/${command}/program.js`, import.meta.url);
-    if (existsSync(bundle)) return import(bundle.href);
-  }
-  return import("./program.ts");
+/** Prefers a bundle (scripts/write-bundles.js). There is none when the CLI runs from its sources. */
+function loadProgram(command: string | undefined): Promise<typeof import("./program.ts")> {
+  const name = command === "serve" ? "serve" : "main";
+  const bundle = new URL(`../bundles/${name}/cli.program.js`, import.meta.url);
+  return existsSync(bundle) ? import(bundle.href) : import("./program.ts");
 }
 
 function waitForShutdownSignal(): Promise<void> {

@@ -1,13 +1,10 @@
 /**
- * Usage: node scripts/write-stubs.js
- *
  * Writes dist/stubs/, which is the target of the one wildcard in the package's `exports`. It has a
  * module for each released import path (api/manifest.yaml) and for each built-in scenario.
  */
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
-import { fileURLToPath } from "node:url";
 import { parse } from "yaml";
 import { root } from "./paths.js";
 
@@ -52,8 +49,31 @@ export function formatStub(stub, toSpecifier, withTypes) {
   return lines.join("") || "export {};\n";
 }
 
-/** @param {URL} compiled the folder that holds the compiled sources */
-export function writeStubs(compiled) {
+/** @typedef {(source: string, name: string) => [source: string, name: string]} Relocate */
+
+/**
+ * @param {Stub} stub
+ * @param {Relocate} relocate
+ * @returns {Stub} the stub's values at their new locations, without its types
+ */
+function relocateStub(stub, relocate) {
+  /** @type {Stub} */
+  const moved = {};
+  for (const [source, clause] of Object.entries(stub)) {
+    for (const entry of clause.split(", ").filter((each) => !each.startsWith("type "))) {
+      const [name = "", exported = name] = entry.split(" as ");
+      const [target, alias] = relocate(source, name);
+      moved[target] = [moved[target] ?? [], `${alias} as ${exported}`].flat().join(", ");
+    }
+  }
+  return moved;
+}
+
+/**
+ * @param {URL} compiled the folder that holds the compiled sources
+ * @param {Relocate} relocate finds a value that is not loaded from its compiled source
+ */
+export function writeStubs(compiled, relocate = (source, name) => [source, name]) {
   rmSync(new URL("stubs/", compiled), { recursive: true, force: true });
   for (const [path, stub] of new Map([...listScenarioStubs(), ...readManifest()])) {
     const file = `stubs/${path}`;
@@ -61,9 +81,10 @@ export function writeStubs(compiled) {
     const toSpecifier = (source) =>
       posix.relative(posix.dirname(file), source.replace(/ts$/, "js"));
     mkdirSync(new URL(posix.dirname(file), compiled), { recursive: true });
-    writeFileSync(new URL(`${file}.js`, compiled), formatStub(stub, toSpecifier, false));
+    writeFileSync(
+      new URL(`${file}.js`, compiled),
+      formatStub(relocateStub(stub, relocate), toSpecifier, false),
+    );
     writeFileSync(new URL(`${file}.d.ts`, compiled), formatStub(stub, toSpecifier, true));
   }
 }
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) writeStubs(new URL("dist/", root));

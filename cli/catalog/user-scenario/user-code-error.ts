@@ -74,7 +74,7 @@ const isUserCode = (location: SourceLocation | undefined): location is SourceLoc
   !quorateFolders.some((folder) => location.file.startsWith(folder)) &&
   existsSync(location.file);
 
-const quorateFolders = ["cli", "properties", "reports", "scenarios", "sim"].map((name) =>
+const quorateFolders = ["bundles", "cli", "properties", "reports", "scenarios", "sim"].map((name) =>
   fileURLToPath(new URL(`../../../${name}/`, import.meta.url)),
 );
 

@@ -2,6 +2,7 @@
 
 import { extname } from "node:path";
 import type { Io } from "../../io.ts";
+import { toLoadableUrl } from "../../module-url.ts";
 import type { SharedOptions, SweepUnit } from "./plan.ts";
 import { type RunOrder, runUnit, type WorkerTask } from "./run-unit.ts";
 import type { SeedLine } from "./seed-line.ts";
@@ -43,7 +44,7 @@ export async function openPool(threads: number): Promise<Pool> {
   const { Piscina } = await import("piscina");
   const file = extname(import.meta.url) === ".ts" ? "worker-from-sources.js" : "worker.js";
   const pool = new Piscina<WorkerTask, SeedLine>({
-    filename: new URL(file, import.meta.url).href,
+    filename: toLoadableUrl(new URL(file, import.meta.url)),
     minThreads: threads,
     maxThreads: threads,
     resourceLimits: { maxYoungGenerationSizeMb: youngMegabytes },

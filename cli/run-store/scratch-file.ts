@@ -13,8 +13,14 @@ export interface ScratchFile extends Scratch {
   close(): void;
 }
 
-/** The number of operations to keep in memory, about 12 MB. Many more would fragment the heap. */
-const held = 1 << 15;
+/**
+ * The number of operations to keep in memory, about 250 MB. Reading them back from the file is
+ * several times slower, so only a run that would not fit otherwise should do that.
+ */
+const held = 1 << 20;
+
+/** A run that has written this many bytes of scratch data is long enough to need a smaller heap. */
+const longRunBytes = 1 << 24;
 
 /**
  * The file is unlinked as soon as it is created, so that nothing remains however the program exits.
@@ -38,6 +44,7 @@ export function scratchFile(): ScratchFile {
         );
       }
       end += bytes.length;
+      if (start < longRunBytes && end >= longRunBytes) limitHeapGrowth();
       return start;
     },
     read(from, into) {
@@ -53,17 +60,14 @@ export function scratchFile(): ScratchFile {
 }
 
 /**
- * Makes V8 collect garbage earlier. By default, V8 lets the heap grow to a multiple of the live
- * data, which also fragments it. With the default, a run that is long enough to need a scratch file
- * would use twice the memory and be only slightly faster. The flag applies to the whole process, so
- * a worker thread, such as a test's, must not set it.
+ * By default, V8 lets the heap grow to four times the live data before it collects garbage. The flag
+ * applies to the whole process, so a worker thread, such as a test's, must not set it.
  */
-function optimizeForMemory(): void {
-  if (isMainThread) setFlagsFromString("--optimize-for-size");
+function limitHeapGrowth(): void {
+  if (isMainThread) setFlagsFromString("--heap-growing-percent=40");
 }
 
 function openUnlinkedFile(): number {
-  optimizeForMemory();
   const path = join(tmpdir(), `quorate-${randomBytes(8).toString("hex")}`);
   const file = openSync(path, "wx+", 0o600);
   unlinkSync(path);

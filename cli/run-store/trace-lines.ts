@@ -1,5 +1,6 @@
 /** Formats `trace.jsonl`, which has one trace record per line, in time order. */
 
+import { memoizeText } from "../../properties/export/memoize-text.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 
 /** The trace of one case, with the time windows whose records take priority. */
@@ -20,7 +21,10 @@ export const maxTraceRecords = 100_000;
  * @param limit the maximum number of records per case
  */
 export function* traceLines(cases: readonly CaseTrace[], limit: number): Generator<string> {
-  const plans = cases.map((each) => ({ ...each, ...selectRecords(each, limit) }));
+  const plans = cases.map((each) => {
+    const ranges = selectRecords(each, limit);
+    return { ...each, ranges, shown: countRecords(ranges) };
+  });
   const records = sum(plans.map(({ trace }) => trace.length));
   const shown = sum(plans.map((plan) => plan.shown));
   yield line({
@@ -33,43 +37,71 @@ export function* traceLines(cases: readonly CaseTrace[], limit: number): Generat
       shown: plan.shown,
     })),
   });
-  for (const plan of plans) yield* formatRecords(plan);
+  for (const plan of plans) for (const range of plan.ranges) yield* formatRecords(plan, range);
 }
 
-interface TraceSelection extends CaseTrace {
-  readonly shown: number;
-  /** The number of records to keep outside the windows, counting from the start. */
-  readonly early: number;
-  /** The number of records to keep inside the windows. */
-  readonly close: number;
+/** The trace records with indexes from `start` up to but excluding `end`. */
+interface RecordRange {
+  readonly start: number;
+  readonly end: number;
 }
 
-function selectRecords(
-  { trace, windows }: CaseTrace,
-  limit: number,
-): Omit<TraceSelection, keyof CaseTrace> {
-  // The first field of a trace row is its time.
-  let recordsInWindows = 0;
-  for (let index = 0; index < trace.length; index += 1) {
-    if (isWithin(windows, trace.row(index)[0])) recordsInWindows += 1;
+/** Selects the records by their indexes, so that the others are never read. */
+function selectRecords({ trace, windows }: CaseTrace, limit: number): readonly RecordRange[] {
+  const inWindows: RecordRange[] = [];
+  let covered = 0;
+  for (const { from, until } of windows.toSorted((one, other) => one.from - other.from)) {
+    const start = Math.max(covered, trace.indexAt(from));
+    let end = Math.max(start, trace.indexAt(until));
+    // The first field of a trace row is its time.
+    while (end < trace.length && trace.row(end)[0] <= until) end += 1;
+    inWindows.push({ start, end });
+    covered = end;
   }
-  const close = Math.min(recordsInWindows, limit);
-  const early = Math.min(trace.length - recordsInWindows, limit - close);
-  return { shown: close + early, early, close };
+  let leftInside = Math.min(countRecords(inWindows), limit);
+  let leftOutside = limit - leftInside;
+  const selected: RecordRange[] = [];
+  let previousEnd = 0;
+  for (const { start, end } of [...inWindows, { start: trace.length, end: trace.length }]) {
+    const before = Math.min(start - previousEnd, leftOutside);
+    const inside = Math.min(end - start, leftInside);
+    selected.push(
+      { start: previousEnd, end: previousEnd + before },
+      { start, end: start + inside },
+    );
+    leftOutside -= before;
+    leftInside -= inside;
+    previousEnd = end;
+  }
+  return selected.filter(({ start, end }) => end > start);
 }
 
-function* formatRecords({ name, trace, windows, early, close }: TraceSelection): Generator<string> {
-  const remaining = { early, close };
-  for (const { event, time, kind, role, peer, label, cause } of trace.records()) {
-    const category = isWithin(windows, time) ? "close" : "early";
-    if (remaining[category] === 0) continue;
-    remaining[category] -= 1;
-    yield line({ case: name, event, time, kind, role, from: peer, label, cause });
+const countRecords = (ranges: readonly RecordRange[]): number =>
+  sum(ranges.map(({ start, end }) => end - start));
+
+/** Concatenates each line from cached fields, which is several times faster than `JSON.stringify`. */
+function* formatRecords(
+  { name, trace }: CaseTrace,
+  { start, end }: RecordRange,
+): Generator<string> {
+  const head = `{"case":${JSON.stringify(name)}`;
+  const [formatKind, formatRole, formatPeer, formatLabel] = [
+    createFieldFormatter("kind"),
+    createFieldFormatter("role"),
+    createFieldFormatter("from"),
+    createFieldFormatter("label"),
+  ];
+  let left = end - start;
+  for (const { event, time, kind, role, peer, label, cause } of trace.records(start)) {
+    const names = `${formatKind(kind)}${role === undefined ? "" : formatRole(role)}${peer === undefined ? "" : formatPeer(peer)}${formatLabel(label)}`;
+    yield `${head}${event === undefined ? "" : `,"event":${event}`},"time":${time}${names}${cause === undefined ? "" : `,"cause":${cause}`}}\n`;
+    left -= 1;
+    if (left === 0) return;
   }
 }
 
-const isWithin = (windows: CaseTrace["windows"], time: number): boolean =>
-  windows.some(({ from, until }) => time >= from && time <= until);
+const createFieldFormatter = (name: string): ((text: string) => string) =>
+  memoizeText((text) => `,"${name}":${JSON.stringify(text)}`);
 
 const line = (document: unknown): string => `${JSON.stringify(document)}\n`;
 

@@ -3,7 +3,7 @@ import type { RequestId } from "../../sim/client/operation.ts";
 import { splitHistoryByItem } from "../histories/by-item.ts";
 import { mergeTokenAttempts, splitTransactions } from "../histories/single-item-operations.ts";
 import type { ExportedOperation, ExportFormat } from "./export-format.ts";
-import { historyEntries } from "./history-lines.ts";
+import { historyEvents } from "./history-events.ts";
 
 /** A history converted to another format, with the items that were omitted. */
 export interface ExportedHistory {
@@ -137,7 +137,8 @@ function* formatLines(
   // (`answersAll`), they are written at the end.
   const deferredLines: string[] = [];
   let index = 0;
-  for (const { type, request, key, time, process } of historyEntries("", operations, end)) {
+  for (const { type, time, process, operation: started } of historyEvents(operations, end)) {
+    const { request, key } = started;
     const { f, asked, answered } = converted.get(request)!;
     if (type !== "invoke") converted.delete(request);
     const value = type === "ok" ? answered : asked;

@@ -2,7 +2,10 @@ import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import { historyEntries, historyLines } from "./history-lines.ts";
+import { historyLines } from "./history-lines.ts";
+
+const readEntries = (operations: readonly Operation[]) =>
+  [...historyLines("dynamodb", operations, 100)].map((line) => JSON.parse(line));
 
 const operation = (
   request: number,
@@ -32,7 +35,7 @@ const operation = (
 });
 
 const short = (operations: readonly Operation[]): readonly string[] =>
-  [...historyEntries("dynamodb", operations, 100)].map(
+  readEntries(operations).map(
     ({ index, time, type, process, request }) => `${index} ${time} ${type} ${process} r${request}`,
   );
 
@@ -82,7 +85,7 @@ test("a line records the request and the response", (t) => {
 
 test("a failure records its error and the request's value", (t) => {
   const write = operation(1, 0, 9, { outcome: "fail", error: "no-leader", result: undefined });
-  const [, answered] = [...historyEntries("dynamodb", [write], 100)];
+  const [, answered] = readEntries([write]);
   t.like(answered, { type: "fail", value: "v1", error: "no-leader" });
 });
 

@@ -3,13 +3,15 @@
  * partitions.
  */
 
-import type { MessageRecord, Step } from "../../sim/kernel/observer.ts";
+import type { MessageRecord, Step, World } from "../../sim/kernel/observer.ts";
 import type { AnyMessage } from "../../sim/kernel/role.ts";
 import type { DrawnMessage, Window } from "../result.ts";
 import type { GroupMember } from "../system-checks.ts";
 
 export interface MessagePartitionTracker {
   onStep(step: Step): void;
+  /** Learns the partitions of all running replicas, if their earlier steps were not observed. */
+  addReplicas(world: World): void;
   onMessage(record: Pick<MessageRecord, "from" | "to" | "message">): void;
   /**
    * Annotates the recorded messages, given in recording order, with their partitions. Messages of
@@ -37,6 +39,12 @@ export function trackMessagePartitions(member: GroupMember | undefined): Message
       const { who } = step;
       if (member === undefined || replicas.has(who.address)) return;
       if (step.by(member.role) !== undefined) replicas.set(who.address, member.group(who.state));
+    },
+    addReplicas(world) {
+      if (member === undefined) return;
+      for (const { address, state } of world.playing(member.role)) {
+        replicas.set(address, member.group(state));
+      }
     },
     onMessage({ from, to, message }) {
       const request = getRequestId(message);

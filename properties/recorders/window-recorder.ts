@@ -3,7 +3,7 @@
  * role's actions.
  */
 
-import type { MachineChange, Observer, Step } from "../../sim/kernel/observer.ts";
+import type { MachineChange, Observer, Step, World } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { Deployment } from "../../sim/kernel/system.ts";
 import type { DrawnMark, DrawnMessage, Window } from "../result.ts";
@@ -34,7 +34,7 @@ export interface WindowRecorder {
  * `maxRecordedMessages`.
  */
 const maxDrawnMessages = 220;
-const maxRecordedMessages = 5_000;
+export const maxRecordedMessages = 5_000;
 
 /** Which roles are drawn, and how. */
 export interface DiagramOptions {
@@ -47,17 +47,34 @@ export interface DiagramOptions {
 }
 
 export function recordWindow(interval: Interval, drawing: DiagramOptions): WindowRecorder {
+  const { observer, draw } = recordSpan(interval, drawing);
+  return { observer, window: () => draw(interval) };
+}
+
+type Span = Pick<Interval, "from" | "until">;
+
+interface SpanRecorder {
+  readonly observer: Observer;
+  /** Must be called first if the observer misses the steps before the span. */
+  addReplicas(world: World): void;
+  /** Draws an interval that lies within the span. */
+  draw(interval: Interval): Window;
+}
+
+const isInSpan = (time: number, { from, until }: Span): boolean => time >= from && time <= until;
+
+/** The caller may move the end of the span while it is being recorded. */
+export function recordSpan(span: Span, drawing: DiagramOptions): SpanRecorder {
   const { placements } = drawing;
-  const { from, until, why } = interval;
   const formatMessage = createMessageFormatter(placements, drawing.messageGroup);
   const roles = [...new Set(placements.map(({ role }) => role))];
   const messages: DrawnMessage[] = [];
   const partitionTracker = trackMessagePartitions(drawing.member);
-  const marks: DrawnMark[] = [];
+  const allMarks: DrawnMark[] = [];
   let hidden = 0;
-  const inside = (time: number): boolean => time >= from && time <= until;
+  const inside = (time: number): boolean => isInSpan(time, span);
   const mark = (kind: DrawnMark["kind"], role: string, text: string, at: number): void => {
-    if (inside(at)) marks.push({ at, role, kind, text });
+    if (inside(at)) allMarks.push({ at, role, kind, text });
   };
   return {
     observer: {
@@ -79,13 +96,20 @@ export function recordWindow(interval: Interval, drawing: DiagramOptions): Windo
         if (inside(world.now)) recordStep(mark, step, roles, world.now);
       },
     },
-    window() {
+    addReplicas: partitionTracker.addReplicas,
+    draw(interval) {
+      const { from, until, why } = interval;
+      const marks = allMarks.filter(({ at }) => isInSpan(at, interval));
       // `sorted` labels each message with its partition, and `among` picks the one to focus on.
-      const annotated = partitionTracker.sorted(messages, interval.request);
+      const annotated = partitionTracker
+        .sorted(messages, interval.request)
+        .filter(
+          ({ sentAt, arrivedAt }) => isInSpan(sentAt, interval) || isInSpan(arrivedAt, interval),
+        );
       const all = listDrawnRoles(annotated, marks, drawing.shown);
       const partitions = partitionTracker.among(annotated, interval, all);
       const selected = selectNearest(annotated, interval.moment, partitions?.about);
-      const omitted = hidden + messages.length - selected.length;
+      const omitted = hidden + annotated.length - selected.length;
       const roles = listDrawnRoles(selected, marks, drawing.shown);
       const window = { from, until, why, roles, messages: selected, marks, hidden: omitted };
       return partitions === undefined ? window : { ...window, partitions };

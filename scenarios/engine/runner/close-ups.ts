@@ -1,17 +1,22 @@
 /**
  * Chooses close-ups, the short intervals that a report draws message by message: a check failure,
- * notable events that the system declares as highlights, and an ordinary request. They are recorded
- * in a second run, so runs without a report have no overhead. All times are in microseconds.
+ * notable events that the system declares as highlights, and an ordinary request. The start of
+ * the run is repeated to record them, unless the first run could. All times are in microseconds.
  */
 
 import {
+  type DiagramOptions,
   type Interval,
+  maxRecordedMessages,
+  recordSpan,
   recordWindow,
   type WindowRecorder,
 } from "../../../properties/recorders/window-recorder.ts";
-import type { PropertyResult, StatusInterval } from "../../../properties/result.ts";
+import type { PropertyResult, StatusInterval, Window } from "../../../properties/result.ts";
 import { getSystemChecks } from "../../../properties/system-checks.ts";
+import type { Invoked } from "../../../sim/client/facts.ts";
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
+import type { Observer } from "../../../sim/kernel/observer.ts";
 import type { Assembled } from "./assemble.ts";
 
 /** A named event that a role reported. */
@@ -33,22 +38,85 @@ export function planCloseUps(
   properties: readonly PropertyResult[],
   { marks, statuses }: RoleActivity,
   load: readonly Operation[],
+  midpoint?: MidpointRecorder,
 ): readonly CloseUp[] {
-  const { system, placements } = assembled;
-  const { messageGroup, member } = getSystemChecks(system);
   const shown = new Set(statuses.map(({ role }) => role));
-  const drawing = {
-    placements,
-    shown,
-    ...(messageGroup && { messageGroup }),
-    ...(member && { member }),
-  };
-  return chooseIntervals(assembled, properties, marks, load).map((interval) => ({
-    recorder: recordWindow(interval, drawing),
-    // Run slightly longer, so that messages sent in the interval arrive.
-    until: interval.until + 5_000,
-  }));
+  return chooseIntervals(assembled, properties, marks, load).map((interval) => {
+    const window = midpoint?.draw(interval, shown);
+    if (window !== undefined) return { recorder: { observer: {}, window: () => window }, until: 0 };
+    const recorder = recordWindow(interval, toDiagramOptions(assembled, shown));
+    return { recorder, until: interval.until + arrivalTime };
+  });
 }
+
+/** Recording continues this long after an interval, so that messages sent in it arrive. */
+const arrivalTime = 5_000;
+
+/** The close-up of a typical request shows this much time before and after it is sent. */
+const aroundRequest = { before: 100, after: 11_900 };
+
+function toDiagramOptions(
+  { system, placements }: Assembled,
+  shown: ReadonlySet<string>,
+): DiagramOptions {
+  const { messageGroup, member } = getSystemChecks(system);
+  return { placements, shown, ...(messageGroup && { messageGroup }), ...(member && { member }) };
+}
+
+interface MidpointRecorder {
+  readonly observer: Observer;
+  /** Returns undefined if the interval was not recorded completely. */
+  draw(interval: Interval, shown: ReadonlySet<string>): Window | undefined;
+}
+
+/**
+ * Records the first run from the middle of the workload until shortly after the next write, which is
+ * usually the typical request. Returns undefined for a run with faults, which is repeated beyond that
+ * point in any case.
+ */
+export function recordMidpoint(assembled: Assembled): MidpointRecorder | undefined {
+  if (assembled.faults.length > 0) return undefined;
+  const midpoint = findOrdinaryTime(assembled);
+  const span = { from: midpoint - aroundRequest.before, until: Number.POSITIVE_INFINITY };
+  const shownRoles = new Set<string>();
+  const { observer, addReplicas, draw } = recordSpan(span, toDiagramOptions(assembled, shownRoles));
+  let [messages, hasStarted] = [0, false];
+  const isActive = (now: number): boolean => now >= span.from && now <= span.until + arrivalTime;
+  return {
+    observer: {
+      onMark: observer.onMark!,
+      onStep(step, world) {
+        if (!isActive(world.now)) return;
+        if (!hasStarted) addReplicas(world);
+        hasStarted = true;
+        observer.onStep!(step, world);
+      },
+      onMessage(record) {
+        if (!isActive(record.now)) return;
+        messages += 1;
+        if (messages <= maxRecordedMessages) observer.onMessage!(record);
+        else span.until = record.now - arrivalTime - 1;
+      },
+      onNote(_from, fact, now) {
+        if (now < midpoint || now > span.until || fact.kind !== "invoked") return;
+        const { request, retryOf } = fact as Invoked;
+        if (retryOf !== undefined || !singleWrites.has(request.kind)) return;
+        span.until = Math.min(span.until, now + aroundRequest.after);
+      },
+    },
+    draw(interval, shown) {
+      if (interval.from < span.from || interval.until > span.until) return undefined;
+      for (const role of shown) shownRoles.add(role);
+      return draw(interval);
+    },
+  };
+}
+
+const singleWrites = new Set(["put", "update", "delete", "change-document"]);
+
+/** The middle of the part of the workload that has no faults. */
+const findOrdinaryTime = ({ faults, phases }: Assembled): number =>
+  Math.floor(Math.min(faults[0]?.from ?? phases.loadEnds, phases.loadEnds) / 2);
 
 export interface CloseUp {
   readonly recorder: WindowRecorder;
@@ -57,11 +125,12 @@ export interface CloseUp {
 }
 
 function chooseIntervals(
-  { system, schedule, faults, phases }: Assembled,
+  assembled: Assembled,
   properties: readonly PropertyResult[],
   marks: readonly ReachedMark[],
   load: readonly Operation[],
 ): Interval[] {
+  const { system, schedule, faults, phases } = assembled;
   const chosen: Interval[] = [];
   const broken = properties.filter(({ verdict, at }) => verdict === "broken" && at !== undefined);
   const failure = broken.find(({ expected }) => expected === "holds") ?? broken[0];
@@ -80,13 +149,18 @@ function chooseIntervals(
     const interval = intervalAround(reached.at, 3_000, 9_000, `${reached.role} ${words}`);
     chosen.push({ ...interval, role: reached.role });
   }
-  const ordinary = Math.floor(Math.min(firstFault, phases.loadEnds) / 2);
+  const ordinary = findOrdinaryTime(assembled);
   const sample = findSampleRequest(ordinary, load);
   chosen.push(
     sample === undefined
       ? intervalAround(ordinary, 0, 12_000, "normal operation")
       : {
-          ...intervalAround(sample.invoked, 100, 11_900, `a typical request, r${sample.request}`),
+          ...intervalAround(
+            sample.invoked,
+            aroundRequest.before,
+            aroundRequest.after,
+            `a typical request, r${sample.request}`,
+          ),
           request: sample.request,
         },
   );

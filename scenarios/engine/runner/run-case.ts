@@ -19,7 +19,7 @@ import { type Assembled, releaseInitialState } from "./assemble.ts";
 import { type CaseFingerprint, recordFingerprint } from "./case-fingerprint.ts";
 import { type CaseVerdict, evaluateCase, runFinalChecks } from "./case-verdict.ts";
 import { describeClientSettings } from "./client-settings.ts";
-import { planCloseUps } from "./close-ups.ts";
+import { planCloseUps, recordMidpoint } from "./close-ups.ts";
 import { toFaultBands } from "./fault-bands.ts";
 import { planAnimation } from "./film/animation-plan.ts";
 import { withConsumers } from "./film/stream-consumers.ts";
@@ -86,6 +86,7 @@ export function runCase(
     : undefined;
   const meter = options.usage ? checks.meter?.(at(phases.loadEnds)) : undefined;
   const chartRecorders = (options.record && checks.drawn?.(at(phases.loadEnds))) || [];
+  const midpoint = options.record ? recordMidpoint(assembled) : undefined;
   const hashes = recordFingerprint();
   const lastMarked = new Map<string, number>();
   const simulation = createSimulation({
@@ -104,6 +105,7 @@ export function runCase(
       ...(coverage === undefined ? [] : [coverage.observer]),
       ...(meter === undefined ? [] : [meter.observer]),
       ...chartRecorders.map(({ observer }) => observer),
+      ...(midpoint === undefined ? [] : [midpoint.observer]),
     ],
     ...(options.maxEvents === undefined ? {} : { maxEvents: options.maxEvents }),
   });
@@ -182,12 +184,13 @@ export function runCase(
   );
   const statusHistory = statuses.statuses(simulation.now);
   // Choose the intervals that the report shows in detail and the one that it animates, and then
-  // rerun the case to record them.
+  // rerun the case as far as necessary to record them.
   const windows = planCloseUps(
     assembled,
     caseVerdict.properties,
     { ...statuses, statuses: statusHistory },
     load,
+    midpoint,
   );
   const film = planAnimation(
     { trace: simulation.trace!, statuses: statusHistory, load, system },

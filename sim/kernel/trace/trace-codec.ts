@@ -47,25 +47,28 @@ export function decodeTrace(bytes: Uint8Array): Trace {
 }
 
 function writeRecords(trace: Trace, writer: ByteWriter): void {
-  const shapes = new Map<number, number>();
+  // Nested maps keep the keys small integers, which a Map finds much faster than large ones.
+  const shapesByRole: Map<number, Map<number, number>>[] = [];
+  let shapeCount = 0;
   let previousTime = 0;
   let events = 0;
-  for (let index = 0; index < trace.length; index++) {
-    const [time, kind, role, peer, label, cause] = trace.row(index);
+  trace.forEachRow((time, kind, role, peer, label, cause) => {
     writer.number(time - previousTime);
     previousTime = time;
-    // Three 16-bit fields and a 4-bit kind fit exactly in a double's 53 bits.
-    const shape = ((label * 0x1_0000 + peer) * 0x1_0000 + role) * 0x10 + kind;
+    const byPeer = (shapesByRole[role === noIndex ? 0 : role + 1] ??= new Map());
+    let shapes = byPeer.get(peer);
+    if (shapes === undefined) byPeer.set(peer, (shapes = new Map()));
+    const shape = label * 0x10 + kind;
     const shapeIndex = shapes.get(shape);
-    writer.number(shapeIndex ?? shapes.size);
+    writer.number(shapeIndex ?? shapeCount);
     if (shapeIndex === undefined) {
-      shapes.set(shape, shapes.size);
+      shapes.set(shape, shapeCount++);
       for (const part of [kind, role, peer, label]) writer.number(part);
     }
     // A cause is an earlier event, so the difference is at least 1, and 0 can mean no cause.
     writer.number(cause === noCause ? 0 : events - cause);
     if (kind < traceCodes.dropped) events++;
-  }
+  });
 }
 
 function readRecords(trace: Trace, count: number, reader: ByteReader): void {
@@ -123,7 +126,7 @@ function extractBody(bytes: Uint8Array): Uint8Array {
 
 function checksum(bytes: Uint8Array): Uint8Array {
   const digest = new Fingerprint();
-  for (const byte of bytes) digest.add(byte);
+  for (let at = 0; at < bytes.length; at++) digest.add(bytes[at]!);
   return Uint8Array.from(digest.hex().match(/../g)!, (pair) => Number.parseInt(pair, 16));
 }
 

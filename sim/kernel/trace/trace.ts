@@ -169,6 +169,17 @@ export class Trace {
     ];
   }
 
+  /** Visits the raw fields of every record in order, without allocating a row for each. */
+  forEachRow(visit: (...row: ReturnType<Trace["row"]>) => void): void {
+    for (let number = 0; number < this.chunks.length; number++) {
+      const { time, kind, role, peer, label, cause } = this.chunks[number] ?? this.fetch(number);
+      const count = Math.min(chunkLength, this.length - number * chunkLength);
+      for (let at = 0; at < count; at++) {
+        visit(time[at]!, kind[at]!, role[at]!, peer[at]!, label[at]!, cause[at]!);
+      }
+    }
+  }
+
   /** Starts a new chunk. `scratch.held` is the number of records to keep in memory. */
   private begin(time: number): void {
     const { chunks, scratch } = this;

@@ -113,10 +113,14 @@ function findRejection(load: readonly Operation[]): StorySelection | undefined {
   };
 }
 
-/** Finds a write in the middle of the run and the next read of the same item. */
+/** The run is repeated up to the animated requests, so a long run animates early ones. */
+const maxSkippedRequests = 2_000;
+
+/** Finds a write after the start of the run and the next read of the same item. */
 function findWriteAndRead(load: readonly Operation[]): StorySelection | undefined {
   const done = load.filter(({ outcome, attempt }) => outcome === "ok" && attempt === 0);
-  const later = done.slice(Math.floor(done.length / 2));
+  const skipped = Math.min(Math.floor(done.length / 2), maxSkippedRequests);
+  const later = done.filter((_, index) => index >= skipped);
   const write = later.find(isWrite) ?? later[0];
   if (write === undefined) return undefined;
   const read = later.find(

@@ -2,7 +2,6 @@
 
 import type { Operation } from "../sim/client/history.ts";
 import { computeQuantiles, type Quantiles } from "./quantile.ts";
-import { getOperationLatency } from "./summary.ts";
 
 /** A time interval in µs, from `from` up to but excluding `until`. */
 export interface Span {
@@ -63,18 +62,22 @@ export function groupIntoBins<Item extends TimedOutcome>(
 }
 
 function summarizeBin(operations: readonly TimedOutcome[], from: number, width: number): Bin {
-  const ok = operations.filter(({ outcome }) => outcome === "ok");
-  // The outcome "info" means that the result is unknown.
-  const unknown = operations.filter(({ outcome }) => outcome === "info").length;
+  let [ok, unknown] = [0, 0];
+  const latencies: number[] = [];
+  for (const { outcome, invoked, completed } of operations) {
+    // The outcome "info" means that the result is unknown.
+    if (outcome === "info") unknown += 1;
+    if (outcome !== "ok") continue;
+    ok += 1;
+    if (completed !== undefined) latencies.push(completed - invoked);
+  }
   return {
     from,
     until: from + width,
     attempted: operations.length,
-    ok: ok.length,
+    ok,
     unknown,
-    failed: operations.length - ok.length - unknown,
-    latency: computeQuantiles(
-      ok.map(getOperationLatency).filter((latency) => latency !== undefined),
-    ),
+    failed: operations.length - ok - unknown,
+    latency: computeQuantiles(latencies),
   };
 }

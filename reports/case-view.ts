@@ -8,10 +8,9 @@ import { listBallots } from "./drawing/status-strip.ts";
 import { chooseHighlight, type Highlight, listViolations, type Violation } from "./highlight.ts";
 import { type OperationsWindow, selectOperationsWindow } from "./operations-window.ts";
 import {
-  classifyRequest,
   filterWorkloadOperations,
+  groupByClass,
   type RequestClass,
-  requestClasses,
   type Summary,
   summarizeOperations,
 } from "./summary.ts";
@@ -76,10 +75,16 @@ export function createCaseView(
   const workload = filterWorkloadOperations(operations);
   const summary = summarizeOperations(operations, Math.min(loadEnds, result.virtualTime));
   const highlight = chooseHighlight(recording, summary.outage);
+  const classes = groupByClass(workload).map(([className, members]) => ({
+    className,
+    operations: members,
+    calls: groupAttemptsByRequest(members),
+  }));
   const whole = createTimeView(
     "whole",
     { from: 0, until: Math.max(result.virtualTime, 1) },
     workload,
+    classes,
   );
   return {
     number,
@@ -93,7 +98,7 @@ export function createCaseView(
     views:
       highlight === undefined || detail < minDetailForCloseUps
         ? [whole]
-        : [whole, createTimeView("close", highlight, workload)],
+        : [whole, createTimeView("close", highlight, workload, classes)],
     detail,
   };
 }
@@ -104,10 +109,17 @@ export function createCaseView(
  */
 const binLimits = { most: 150, least: 20, attempts: 30 };
 
+interface ClassRequests {
+  readonly className: RequestClass;
+  readonly operations: readonly Operation[];
+  readonly calls: readonly CallerRequest[];
+}
+
 function createTimeView(
   name: TimeView["name"],
   span: Span,
   workload: readonly Operation[],
+  classes: readonly ClassRequests[],
 ): TimeView {
   const attemptCount = workload.filter(
     ({ invoked }) => invoked >= span.from && invoked < span.until,
@@ -117,27 +129,18 @@ function createTimeView(
     span,
     Math.min(binLimits.most, Math.max(binLimits.least, affordableBins)),
   );
-  const classes = new Map(requestClasses.map((each): [RequestClass, Operation[]] => [each, []]));
-  for (const operation of workload) classes.get(classifyRequest(operation))?.push(operation);
   return {
     name,
     span,
     binWidth: width,
     all: groupIntoBins(workload, span, width),
-    byClass: [...classes]
-      .filter(([, operations]) => operations.length > 0)
-      .map(([className, operations]) => ({
-        className,
-        operations,
-        calls: groupAttemptsByRequest(operations),
-      }))
-      .map(({ className, operations, calls }) => ({
-        name: className,
-        operations,
-        calls,
-        waits: groupIntoBins(calls, span, width),
-        bins: groupIntoBins(operations, span, width),
-        ended: groupIntoBins(operations, span, width, getEndTime),
-      })),
+    byClass: classes.map(({ className, operations, calls }) => ({
+      name: className,
+      operations,
+      calls,
+      waits: groupIntoBins(calls, span, width),
+      bins: groupIntoBins(operations, span, width),
+      ended: groupIntoBins(operations, span, width, getEndTime),
+    })),
   };
 }

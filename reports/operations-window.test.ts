@@ -1,4 +1,5 @@
 import test from "ava";
+import { storedList } from "../sim/parts/stored-list.ts";
 import { selectOperationsWindow } from "./operations-window.ts";
 import { createShortHistory } from "./sample/short-history.ts";
 import { sampleDrift, sampleOutage } from "./sample-recording.ts";
@@ -104,4 +105,16 @@ test("operations without effect or information are omitted around a violation", 
     added.map(({ argument, completed }) => [argument, completed]),
     [["v13", undefined]],
   );
+});
+
+test("a history on disk gives the same windows as one in memory", (t) => {
+  const many = Array.from({ length: 500 }, (_, index) => ({ invoked: 9_000_000 + index * 10 }));
+  for (const recording of [stale, { ...outage, operations: createShortHistory(many) }]) {
+    const { operations } = recording;
+    const stored = storedList({ length: operations.length, at: (at) => ({ ...operations[at]! }) });
+    t.deepEqual(
+      selectOperationsWindow({ ...recording, operations: stored }, highlight),
+      selectOperationsWindow(recording, highlight),
+    );
+  }
 });

@@ -68,9 +68,9 @@ function selectViolationWindow(
   { operations, result }: CaseRecording,
   violatedCheck: PropertyResult,
 ): OperationsWindow | undefined {
-  const byRequest = new Map(
-    operations.map((operation) => [operation.request as number, operation]),
-  );
+  // Operations are compared by identity, which a history on disk keeps only in a copy.
+  const all = [...operations];
+  const byRequest = new Map(all.map((operation) => [operation.request as number, operation]));
   const circled = violatedCheck.operations
     .flatMap((request) => byRequest.get(request) ?? [])
     .slice(0, maxCircled);
@@ -81,7 +81,7 @@ function selectViolationWindow(
   );
   const keys = new Set(circled.map(({ key }) => key));
   const circledSet = new Set(circled);
-  const inside = operations.filter(
+  const inside = all.filter(
     (operation) => overlapsSpan(operation, span) || contains(span, points.get(operation.request)),
   );
   const relevant = inside.filter(
@@ -149,7 +149,8 @@ function selectHighlightWindow(
   highlight: Highlight,
   limit: number,
 ): OperationsWindow | undefined {
-  const inside = operations.filter((operation) => overlapsSpan(operation, highlight));
+  // Sampling compares operations by identity, which a history on disk keeps only in a copy.
+  const inside = [...operations.filter((operation) => overlapsSpan(operation, highlight))];
   if (inside.length === 0) return undefined;
   const clients = listClients(inside);
   let chosen = new Set(clients);

@@ -18,9 +18,12 @@ import { getVerdictGlyph } from "./panels/verdict-badge.ts";
 
 /**
  * Renders the report of a run: the verdict first, then the events, checks and configuration of each
- * case.
+ * case. With `reportOnly`, the page does not link to the history and trace files.
  */
-export function renderReport(recording: RunRecording): string {
+export function renderReport(
+  recording: RunRecording,
+  options?: { readonly reportOnly?: boolean },
+): string {
   const { result } = recording;
   const cases = recording.cases.map((one, index) =>
     createCaseView(one, index + 1, result.figures, recording.cases.length),
@@ -29,7 +32,7 @@ export function renderReport(recording: RunRecording): string {
   const outcome = result.capacity?.isYes === false ? "broken" : result.verdict;
   const title = `${getVerdictGlyph(outcome)} ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
   const content = markup`${renderBanner(result, cases)}${film && renderAnimationSection(film)}${recording.leastRun && renderFailureExplanation(recording.leastRun)}${cases.length > 1 && renderCaseComparison(cases)}
-${cases.map((view) => renderCaseSection(view, cases.length))}${result.bill && renderBillSection(result.bill)}${renderDefaults(result.cases)}${renderRunFacts(result)}${renderRawResults(result)}${footer}`;
+${cases.map((view) => renderCaseSection(view, cases.length))}${result.bill && renderBillSection(result.bill)}${renderDefaults(result.cases)}${renderRunFacts(result, options?.reportOnly === true)}${renderRawResults(result)}${footer}`;
   return renderChartPage(title, content).markup;
 }
 

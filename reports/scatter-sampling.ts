@@ -3,7 +3,6 @@
 import type { CallerRequest } from "../sim/client/request-latency.ts";
 import type { Span, TimedOutcome } from "./bins.ts";
 import { sampleEvenly } from "./downsampling.ts";
-import { getOperationLatency } from "./summary.ts";
 
 /** A request or attempt as a point: its start time and its latency, in µs. */
 export interface Dot {
@@ -33,28 +32,23 @@ const columns = 476;
  * `limit` per outcome.
  */
 export function selectDots(operations: readonly TimedOutcome[], span: Span, limit: number): Dots {
-  const inside = operations.filter(({ invoked }) => invoked >= span.from && invoked < span.until);
-  const dotsWithOutcome = (outcome: TimedOutcome["outcome"]): Dot[] =>
-    inside.flatMap((operation) => {
-      const latency = getOperationLatency(operation);
-      const isIncluded = operation.outcome === outcome && latency !== undefined;
-      return isIncluded ? [{ at: operation.invoked, latency: Math.max(latency, 1) }] : [];
-    });
-  const all = {
-    ok: dotsWithOutcome("ok"),
-    unknown: dotsWithOutcome("info"),
-    failed: dotsWithOutcome("fail"),
-  };
+  const dots: Record<TimedOutcome["outcome"], Dot[]> = { ok: [], info: [], fail: [] };
+  const unanswered: number[] = [];
+  for (const { invoked, completed, outcome } of operations) {
+    if (invoked < span.from || invoked >= span.until) continue;
+    if (completed === undefined) unanswered.push(invoked);
+    else dots[outcome].push({ at: invoked, latency: Math.max(completed - invoked, 1) });
+  }
+  const all = { ok: dots.ok, unknown: dots.info, failed: dots.fail };
   const ok = sampleKeepingOutliers(all.ok, span, limit);
   const unknown = sampleEvenly(all.unknown, limit * 4);
   const failed = sampleEvenly(all.failed, limit * 4);
-  const unanswered = inside.filter((operation) => getOperationLatency(operation) === undefined);
   const silent = sampleEvenly(unanswered, limit);
   return {
     ok,
     unknown,
     failed,
-    silent: silent.map(({ invoked }) => invoked),
+    silent,
     hidden: {
       ok: all.ok.length - ok.length,
       others:
@@ -72,7 +66,9 @@ export function selectAttemptDots(
   span: Span,
   limit: number,
 ): readonly Dot[] {
-  const attempts = calls.flatMap((call) => call.attempts ?? []);
+  const attempts = calls
+    .filter((call) => call.attempts !== undefined)
+    .flatMap((call) => call.attempts!);
   const { ok, unknown, failed } = selectDots(attempts, span, limit);
   return sampleEvenly([...ok, ...unknown, ...failed], limit);
 }

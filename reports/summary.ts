@@ -80,17 +80,19 @@ export const getOperationLatency = ({
 }: Pick<Operation, "invoked" | "completed">): number | undefined =>
   completed === undefined ? undefined : completed - invoked;
 
+/** Returns the classes that have operations, in the order of `requestClasses`. */
+export function groupByClass(
+  operations: readonly Operation[],
+): readonly (readonly [RequestClass, readonly Operation[]])[] {
+  const classes = new Map(requestClasses.map((each): [RequestClass, Operation[]] => [each, []]));
+  for (const operation of operations) classes.get(classifyRequest(operation))!.push(operation);
+  return [...classes].filter(([, members]) => members.length > 0);
+}
+
 export function summarizeOperations(operations: readonly Operation[], loadEnds: number): Summary {
   const workload = filterWorkloadOperations(operations);
   return {
-    classes: requestClasses
-      .map((name) =>
-        summarizeClass(
-          name,
-          workload.filter((operation) => classifyRequest(operation) === name),
-        ),
-      )
-      .filter(({ attempted }) => attempted > 0),
+    classes: groupByClass(workload).map(([name, members]) => summarizeClass(name, members)),
     retries: workload.filter(({ retryOf }) => retryOf !== undefined).length,
     finalReads: operations.length - workload.length,
     outage: findWriteOutage(workload, loadEnds),
@@ -143,9 +145,9 @@ function findWriteOutage(
     0 as SimTime,
     loadEnds as SimTime,
   );
-  const writeLatencies = workload.flatMap(({ kind, outcome, invoked, completed }) =>
-    isWrite({ kind }) && outcome === "ok" && completed !== undefined ? [completed - invoked] : [],
-  );
+  const writeLatencies = workload
+    .filter((each) => isWrite(each) && each.outcome === "ok" && each.completed !== undefined)
+    .map(({ invoked, completed }) => completed! - invoked);
   const medianLatency = computeQuantiles(writeLatencies)?.p50 ?? 0;
   return length > Math.max(minOutage, medianLatency * 2) ? { from, until } : undefined;
 }

@@ -1,3 +1,4 @@
+import { estimateRunSize, type RunSize } from "../../scenarios/engine/run-size.ts";
 import { describeClientSettings } from "../../scenarios/engine/runner/client-settings.ts";
 import { prepare } from "../../scenarios/engine/runner/prepare.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
@@ -47,12 +48,8 @@ export function parseChanges(texts: readonly string[] = []): Changes {
 export function checkChanges(scenario: Scenario, changes: Changes, workload?: Workload): SimTime {
   try {
     rejectUnknownSettings(scenario, changes);
-    const cases = prepare(scenario, {
-      changes,
-      seed: scenario.seeds.first,
-      ...(workload === undefined ? {} : { workload }),
-    });
-    return Math.max(...cases.map(({ assembled }) => assembled.phases.loadEnds)) as SimTime;
+    const cases = previewCases(scenario, changes, workload);
+    return Math.max(...cases.map(({ loadEnds }) => loadEnds)) as SimTime;
   } catch (error) {
     // A RangeError already describes the invalid setting, workload or fault.
     throw error instanceof RangeError ? new UsageError(error.message) : error;
@@ -95,13 +92,44 @@ export function listEffectiveSettings(
   scenario: Scenario,
   changes: Changes,
 ): readonly CaseSettings[] {
-  return prepare(scenario, { changes, seed: scenario.seeds.first }).map(({ name, assembled }) => ({
+  return previewCases(scenario, changes).map(({ name, settings }) => ({ name, settings }));
+}
+
+interface CasePreview extends CaseSettings {
+  readonly loadEnds: number;
+  readonly size: RunSize;
+}
+
+interface CachedPreview {
+  readonly changes: string;
+  readonly workload: Workload | undefined;
+  readonly cases: readonly CasePreview[];
+}
+
+/** A command needs the same preview several times, and assembling a large table is slow. */
+const lastPreviews = new WeakMap<Scenario, CachedPreview>();
+
+/** Describes the cases of a scenario without running them. */
+export function previewCases(
+  scenario: Scenario,
+  changes: Changes,
+  workload?: Workload,
+): readonly CasePreview[] {
+  const text = JSON.stringify(changes);
+  const last = lastPreviews.get(scenario);
+  if (last?.changes === text && last.workload === workload) return last.cases;
+  const options = { changes, seed: scenario.seeds.first, ...(workload && { workload }) };
+  const cases = prepare(scenario, options).map(({ name, assembled }) => ({
     name,
     settings: [
       ...assembled.system.settings,
       ...describeClientSettings(assembled.system, assembled.clientSettings),
     ],
+    loadEnds: assembled.phases.loadEnds,
+    size: estimateRunSize(assembled),
   }));
+  lastPreviews.set(scenario, { changes: text, workload, cases });
+  return cases;
 }
 
 const listNames = ({ name, native = [] }: DisplayedSetting): readonly string[] => [name, ...native];

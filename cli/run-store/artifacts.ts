@@ -25,6 +25,30 @@ export function createRunArtifacts(
   run: RunFile,
   traceAll: boolean,
 ): readonly RunArtifact[] {
+  return [
+    { name: "report.html", contents: [renderReport(recording)] },
+    { name: "results.json", contents: [formatResults(recording)] },
+    ...createEventArtifacts(recording, traces, traceAll),
+    { name: "config.json", contents: [formatRunFile(run)] },
+  ];
+}
+
+/** Returns the files that `--report-only` writes. */
+export const createReportOnlyArtifacts = (
+  recording: RunRecording,
+  run: RunFile,
+): readonly RunArtifact[] => [
+  { name: "report.html", contents: [renderReport(recording, { reportOnly: true })] },
+  { name: "results.json", contents: [formatResults(recording)] },
+  { name: "config.json", contents: [formatRunFile(run)] },
+];
+
+/** Returns the history and trace files, which a replay can also produce. */
+export function createEventArtifacts(
+  recording: RunRecording,
+  traces: readonly Trace[],
+  traceAll: boolean,
+): readonly RunArtifact[] {
   const cases = recording.cases.map(({ result, operations, windows }, index) => {
     const { name, virtualTime } = result;
     return { name, operations, windows, virtualTime, trace: traces[index]! };
@@ -36,15 +60,12 @@ export function createRunArtifacts(
   const records = cases.reduce((sum, { trace }) => sum + trace.length, 0);
   const recordLimit = traceAll ? Number.POSITIVE_INFINITY : maxTraceRecords;
   return [
-    { name: "report.html", contents: [renderReport(recording)] },
-    { name: "results.json", contents: [formatResults(recording)] },
     { name: "history.jsonl", contents: histories(historyLines) },
     { name: "history.txt", contents: histories(historyTable) },
     { name: "trace.jsonl", contents: traceLines(cases, recordLimit) },
     ...(records > maxEncodedRecords
       ? []
       : [{ name: "trace.bin", contents: encodeTraceFile(cases) }]),
-    { name: "config.json", contents: [formatRunFile(run)] },
   ];
 }
 

@@ -108,7 +108,9 @@ export function displayPath(io: Io, path: string): string {
 }
 
 function replaceFiles(tempFolder: string, folder: string): void {
-  rmSync(join(folder, completionMarker), { force: true });
+  // The new run may not have all of these files, and the earlier run's would be taken for its own.
+  const outdated = isRunFolder(folder) ? eventFileNames : [];
+  for (const name of [completionMarker, ...outdated]) rmSync(join(folder, name), { force: true });
   const files = readdirSync(tempFolder).filter((name) => name !== completionMarker);
   for (const name of [...files, completionMarker])
     renameSync(join(tempFolder, name), join(folder, name));
@@ -118,30 +120,35 @@ function replaceFiles(tempFolder: string, folder: string): void {
 /** Throws a UsageError if the run would overwrite a file that no earlier run wrote. */
 function rejectForeignFiles(io: Io, folder: string): void {
   const conflictingName = readdirSync(folder).find((name) => fileNames.has(name));
-  if (conflictingName === undefined || isRun(join(folder, completionMarker))) return;
+  if (conflictingName === undefined || isRunFolder(folder)) return;
   // A process that was killed while moving a run into place leaves config.json in its temporary
   // folder.
-  if (findLeftovers(folder).some((tempFolder) => isRun(join(tempFolder, completionMarker)))) return;
+  if (findLeftovers(folder).some(isRunFolder)) return;
   throw new UsageError(
     `${displayPath(io, folder)} contains a ${conflictingName} that was not written by a run: expected an empty or new folder`,
   );
 }
 
+const eventFileNames = ["history.jsonl", "history.txt", "trace.jsonl", "trace.bin"];
+
 const fileNames: ReadonlySet<string> = new Set([
   "report.html",
   "results.json",
-  "history.jsonl",
-  "history.txt",
-  "trace.jsonl",
-  "trace.bin",
+  ...eventFileNames,
   completionMarker,
 ]);
 
-function isRun(file: string): boolean {
+const isRunFolder = (folder: string): boolean => readMarker(folder)?.tool === "quorate";
+
+/** True if the folder has a run, as opposed to a comparison, that `replay` can repeat. */
+export const isReplayable = (folder: string): boolean =>
+  isRunFolder(folder) && readMarker(folder)?.comparison === undefined;
+
+function readMarker(folder: string): { tool?: unknown; comparison?: unknown } | undefined {
   try {
-    return (JSON.parse(readFileSync(file, "utf8")) as { tool?: unknown }).tool === "quorate";
+    return JSON.parse(readFileSync(join(folder, completionMarker), "utf8"));
   } catch {
-    return false;
+    return undefined;
   }
 }
 

@@ -17,7 +17,7 @@ import {
  * For each client, the time up to which its observations are in the causal past. Negative infinity
  * means that none are.
  */
-type VectorClock = Float64Array;
+type VectorClock = readonly number[];
 
 interface ClockReading {
   readonly at: number;
@@ -50,7 +50,7 @@ export function createCausalPast(
 ): CausalPast | undefined {
   if (!canTrackCausality(operations)) return undefined;
   const clients = countClients(operations);
-  const emptyClock: VectorClock = new Float64Array(clients).fill(Number.NEGATIVE_INFINITY);
+  const emptyClock: VectorClock = Array.from({ length: clients }, () => Number.NEGATIVE_INFINITY);
   const learned = new Map<string, Map<number, ObservedVersion[]>>();
   const clocks = new Map<number, ClockReading[]>();
   const clockAt = (client: number, instant: number): VectorClock => {
@@ -60,8 +60,8 @@ export function createCausalPast(
   return {
     learn(operation, item, version) {
       const { client, completed = operation.invoked } = operation;
-      const known = learned.get(item) ?? new Map<number, ObservedVersion[]>();
-      learned.set(item, known);
+      let known = learned.get(item);
+      if (known === undefined) learned.set(item, (known = new Map()));
       recordObservedVersion(known, client, version, operation);
       const writer = writers.get(`${item} ${version}`);
       // Skip unknown writers, the client's own writes and TTL deletes. DynamoDB makes a TTL delete
@@ -92,6 +92,7 @@ function mergeClocks(
   writerClock: VectorClock,
   { client, invoked }: Operation,
 ): VectorClock {
+  // A plain array is much cheaper to allocate than a typed array.
   const merged = readerClock.map((until, other) => Math.max(until, writerClock[other]!));
   merged[client] = invoked;
   return merged;

@@ -24,12 +24,11 @@ export function recordObservedVersion<Key>(
   by: Operation,
   since = Number.NEGATIVE_INFINITY,
 ): void {
-  let versions = observations.get(key);
-  if (versions === undefined) observations.set(key, (versions = []));
-  const newest = versions[versions.length - 1];
-  if (newest === undefined || version > newest.version) {
-    versions.push({ version, by, at: by.completed ?? by.invoked });
-  }
+  const versions = observations.get(key);
+  const at = by.completed ?? by.invoked;
+  // Most lists keep one entry, and pushing to an empty array would reserve space for 17.
+  if (versions === undefined) return void observations.set(key, [{ version, by, at }]);
+  if (version > versions[versions.length - 1]!.version) versions.push({ version, by, at });
   while (versions.length > 1 && versions[1]!.at < since) versions.shift();
 }
 

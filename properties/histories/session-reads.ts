@@ -53,14 +53,15 @@ export interface SessionReads {
   readonly isCausalKnown: boolean;
 }
 
-/** The versions that each client has observed so far, by client and item. */
+/** The versions that one client has written, and has read with each type of read, by item. */
+type Session = Readonly<Record<ReadType | "write", Map<string, ObservedVersion[]>>>;
+
+/** The versions that each client has observed so far. */
 interface SessionState extends Omit<SessionReads, "isCausalKnown" | "unplaced"> {
   readonly seen: Record<ReadType, number>;
   readonly followed: Record<ReadType | "write", number>;
   readonly found: SessionViolation[];
-  readonly written: Map<string, ObservedVersion[]>;
-  /** The versions that each client has read, keyed by type of read, client and item. */
-  readonly read: Map<string, ObservedVersion[]>;
+  readonly sessions: Map<number, Session>;
   /**
    * What each client has learned, directly or through other clients. Undefined if causality is not
    * tracked.
@@ -126,14 +127,14 @@ function replaySessions(
 ): SessionReads {
   const state: SessionState = {
     ...createEmptyResult(),
-    written: new Map(),
-    read: new Map(),
+    sessions: new Map(),
     past,
     since: Number.NEGATIVE_INFINITY,
   };
   const earliest = computeEarliestInvocations(answered);
-  for (const [place, operation] of answered.entries()) {
-    state.since = earliest[place]!;
+  let place = 0;
+  for (const operation of answered) {
+    state.since = earliest[place++]!;
     const type = getReadType(operation);
     if (type !== undefined) {
       for (const { item, version } of listReturnedItems(operation)) {
@@ -165,46 +166,54 @@ const lacksPosition = (operation: Operation): boolean =>
 
 type ItemObservation = Pick<SessionViolation, "operation" | "item" | "version">;
 
+function getSession({ sessions }: SessionState, client: number): Session {
+  let session = sessions.get(client);
+  if (session === undefined) {
+    session = { write: new Map(), strong: new Map(), eventual: new Map(), index: new Map() };
+    sessions.set(client, session);
+  }
+  return session;
+}
+
 function onRead(state: SessionState, type: ReadType, observation: ItemObservation): void {
-  const { written, read, past } = state;
+  const { past } = state;
   const { operation, item, version } = observation;
   const { client, invoked } = operation;
-  const place = `${client} ${item}`;
-  const readKey = `${type} ${place}`;
+  const session = getSession(state, client);
   state.seen[type] += 1;
   compare(
     state,
     "read-your-writes",
     type,
     observation,
-    findVersionBefore(written.get(place), invoked),
+    findVersionBefore(session.write.get(item), invoked),
   );
   compare(
     state,
     "monotonic-reads",
     type,
     observation,
-    findVersionBefore(read.get(readKey), invoked),
+    findVersionBefore(session[type].get(item), invoked),
   );
   compare(state, "causal", type, observation, past?.newest(operation, item));
-  recordObservedVersion(read, readKey, version, operation, state.since);
+  recordObservedVersion(session[type], item, version, operation, state.since);
   past?.learn(operation, item, version);
 }
 
 function onWrite(state: SessionState, write: ItemObservation): void {
-  const { written, read, past, followed } = state;
+  const { past, followed } = state;
   const { operation, item, version } = write;
   const { client, invoked } = operation;
-  const place = `${client} ${item}`;
-  const before = findVersionBefore(written.get(place), invoked);
+  const session = getSession(state, client);
+  const before = findVersionBefore(session.write.get(item), invoked);
   if (before !== undefined) followed.write += 1;
   compare(state, "monotonic-writes", undefined, write, before);
   for (const type of readTypes) {
-    const seen = findVersionBefore(read.get(`${type} ${place}`), invoked);
+    const seen = findVersionBefore(session[type].get(item), invoked);
     if (seen !== undefined) followed[type] += 1;
     compare(state, "writes-follow-reads", type, write, seen);
   }
-  recordObservedVersion(written, place, version, operation, state.since);
+  recordObservedVersion(session.write, item, version, operation, state.since);
   past?.learn(operation, item, version);
 }
 

@@ -73,10 +73,14 @@ function findTraceFlags(cases: RunResult["cases"]): string | undefined {
   return undefined;
 }
 
-const files = ["history.jsonl", "history.txt", "trace.jsonl", "results.json", "config.json"];
+const eventFiles = ["history.jsonl", "history.txt", "trace.jsonl"];
 
 /** Renders the details that identify this run. */
-export function renderRunFacts(result: RunResult): Markup {
+export function renderRunFacts(result: RunResult, isReportOnly: boolean): Markup {
+  const files = [...(isReportOnly ? [] : eventFiles), "results.json", "config.json"];
+  const nextStep = isReportOnly
+    ? markup`<code>npx quorate replay FOLDER --write-files</code> adds the history and the trace.`
+    : markup`<code>npx quorate export</code> converts them for Elle, Porcupine, Jepsen and ShiViz.`;
   const rows: readonly (readonly [string, MarkupPart])[] = [
     ["seed", String(result.seed)],
     ["configuration", result.configHash],
@@ -87,7 +91,7 @@ export function renderRunFacts(result: RunResult): Markup {
   ];
   return markup`<section id="run"><h2>This run</h2>
 <dl class="facts">${rows.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
-<p class="small soft source">Files in the same folder as this page: ${files.map((name, index) => markup`${index > 0 && ", "}<a href="${name}">${name}</a>`)}. <code>npx quorate export</code> converts them for Elle, Porcupine, Jepsen and ShiViz.</p>
+<p class="small soft source">Files in the same folder as this page: ${files.map((name, index) => markup`${index > 0 && ", "}<a href="${name}">${name}</a>`)}. ${nextStep}</p>
 ${result.source !== "" && markup`<p class="small soft source">Source: ${result.source}.</p>`}</section>
 `;
 }

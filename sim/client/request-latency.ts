@@ -64,6 +64,7 @@ export interface CallerRequest extends Pick<Operation, "invoked" | "completed" |
  * `computeCallerLatencies`.
  */
 export function groupAttemptsByRequest(attempts: readonly Operation[]): readonly CallerRequest[] {
+  if (attempts.every(({ retryOf }) => retryOf === undefined)) return [...attempts];
   const calls = new Map<RequestId, CallerRequest>();
   const firstAttempts = new Map<RequestId, Operation>();
   for (const attempt of attempts) {

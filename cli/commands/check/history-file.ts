@@ -1,11 +1,12 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { isDbcop } from "../../../properties/stored/dbcop-binary.ts";
 import { FormatError } from "../../../properties/stored/format-error.ts";
 import { isLineDelimitedQuorateHistory } from "../../../properties/stored/quorate-history.ts";
 import type { Io } from "../../io.ts";
 import { readInDetectedMode } from "../../reading/text-file.ts";
-import { displayPath } from "../../run-store/store.ts";
+import { shellQuote } from "../../run-store/replay-command.ts";
+import { displayPath, isReplayable } from "../../run-store/store.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";
 
 /** A file that contains a history. */
@@ -58,6 +59,12 @@ function read<Content extends string | Uint8Array | Iterable<string>>(
   read: (path: string) => Content,
 ): HistoryFile<Content> {
   const name = displayPath(io, path);
+  if (basename(path) === historyNames[0] && !existsSync(path) && isReplayable(dirname(path))) {
+    const folder = shellQuote(displayPath(io, dirname(path)));
+    throw new UsageError(
+      `${name} does not exist, as after a run with --report-only: write it with \`npx quorate replay ${folder} --write-files\``,
+    );
+  }
   const toUsageError = (error: unknown): UsageError =>
     new UsageError(
       `cannot read ${name}: ${describeSystemError(error)}; expected a history file or the folder of a run`,

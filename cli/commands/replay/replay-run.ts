@@ -9,6 +9,7 @@ import { chooseWorkload, type WorkloadInput } from "../../options/workload-input
 import { OwnCrash } from "../../own-crash.ts";
 import { replayCommand } from "../../run-store/replay-command.ts";
 import type { ParsedRunFile, RunFile } from "../../run-store/run-file.ts";
+import { scratchFile } from "../../run-store/scratch-file.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { UsageError } from "../../usage-error.ts";
 import { formatVersion, readVersion } from "../../version.ts";
@@ -82,6 +83,7 @@ export function runAgain(
   try {
     const output = runScenario(scenario, {
       ...options,
+      scratch: scratchFile(),
       onProgress: ({ caseName, virtualTime, until }) =>
         progress.show(() => `${caseName}: ${((100 * virtualTime) / until).toFixed(0)} %`),
     });

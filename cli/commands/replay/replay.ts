@@ -5,19 +5,22 @@ import { type CommandFactory, createCommand, formatExamples } from "../../comman
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { readText } from "../../reading/text-file.ts";
+import { createEventArtifacts } from "../../run-store/artifacts.ts";
 import { type ParsedRunFile, parseRunFile } from "../../run-store/run-file.ts";
-import { displayPath } from "../../run-store/store.ts";
+import { checkFolder, displayPath, withFolderWriteError } from "../../run-store/store.ts";
+import { replaceFile } from "../../run-store/write-file.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";
 import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.ts";
 import { replayScenario } from "../shrink/replay-scenario.ts";
 import { formatShrunkScenario } from "../shrink/shrink-failure.ts";
-import { compareWithRecording, type ReplayOutcome, runAgain } from "./replay-run.ts";
+import { compareWithRecording, type ReplayOutcome, type Rerun, runAgain } from "./replay-run.ts";
 
 interface Flags {
   readonly json?: true;
   readonly quiet?: true;
+  readonly writeFiles?: true;
   readonly color: boolean;
 }
 
@@ -27,6 +30,10 @@ export const replayCommand: CommandFactory = (io, done) =>
     .argument("<file>", "a run's folder or config.json, or a shrunk scenario file")
     .option("--json", "print only one JSON document on standard output")
     .option("--quiet", "print only the outcome")
+    .option(
+      "--write-files",
+      "add missing history and trace files to the folder, if the run is identical",
+    )
     .option("--no-color", "disable colors, like the NO_COLOR environment variable")
     .addHelpText(
       "after",
@@ -49,13 +56,25 @@ export const replayCommand: CommandFactory = (io, done) =>
         read: parseRunFile(input.text, displayPath(io, input.file)),
       };
       const scenario = await findScenario(io, read.run.scenario);
+      if (flags.writeFiles) checkFolder(io, dirname(file));
       const rerun = runAgain(io, scenario, read.run, dirname(file), !flags.quiet);
       const outcome = compareWithRecording(file, read, rerun);
+      if (flags.writeFiles && outcome.identical) writeMissingFiles(io, dirname(file), rerun);
+      else if (flags.writeFiles) io.err.write("no files were written, because the run differs\n");
       io.out.write(
         flags.json ? `${printableJson(outcome, 2)}\n` : renderOutcome(io, flags, read, outcome),
       );
       done(outcome.identical ? exitCode.holds : exitCode.broken);
     });
+
+function writeMissingFiles(io: Io, folder: string, { output }: Rerun): void {
+  for (const { name, contents } of createEventArtifacts(output.recording, output.traces, false)) {
+    const path = join(folder, name);
+    if (existsSync(path)) continue;
+    withFolderWriteError(io, folder, () => replaceFile(path, contents));
+    io.err.write(`wrote ${printable(displayPath(io, path))}\n`);
+  }
+}
 
 interface InputFile {
   /** The absolute path of the config.json or the shrunk scenario. */
@@ -81,6 +100,11 @@ function readInputFile(io: Io, path: string): InputFile {
  * the events were identical.
  */
 async function replayShrunk(io: Io, { file, text }: InputFile, flags: Flags): Promise<ExitCode> {
+  if (flags.writeFiles) {
+    throw new UsageError(
+      "--write-files does not apply to a shrunk scenario: expected a run's folder",
+    );
+  }
   const shrunk = parseScenarioFile(text, displayPath(io, file));
   const outcome = replayScenario(await findScenario(io, shrunk.scenario), shrunk);
   const { reproduced, sentence } = outcome;

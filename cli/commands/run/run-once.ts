@@ -20,6 +20,7 @@ import { billRun, describeUnscannedBytes, toPlanOptions } from "./run-bill.ts";
 import type { RunRequest } from "./run-request.ts";
 import { runSeed, type SeedRunResult } from "./run-seed.ts";
 import { shrinkForReport } from "./shrink-for-report.ts";
+import { warnAboutSize } from "./size-warning.ts";
 import { storeRun } from "./store-run.ts";
 import { renderVerdictBlock, verdictLine } from "./verdict-block.ts";
 import { renderWorkloadSummary } from "./workload-summary.ts";
@@ -38,6 +39,8 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
     if (request.seedFrom === "drawn") io.out.write(`seed ${request.asked.seed}\n`);
     io.out.write(renderLogSummary(request.input, getOutputWidth(io.out)));
   }
+  const warning = warnAboutSize(request);
+  if (warning !== undefined) io.err.write(warning);
 
   const started = io.now().getTime();
   const { output, replay } = runWithProgress(io, request);

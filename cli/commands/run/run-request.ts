@@ -43,6 +43,7 @@ export interface RunFlags extends FaultFlags, LoadFlags, SdkFlag, SystemFlag, Ta
   readonly for?: string;
   readonly mainOnly?: true;
   readonly report: boolean;
+  readonly reportOnly?: true;
   readonly shrink?: boolean;
   readonly traceAll?: true;
   readonly verbose?: true;

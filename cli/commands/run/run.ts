@@ -119,6 +119,12 @@ export const runCommand: CommandFactory = (io, done) =>
         "traceAll",
       ]),
     )
+    .addOption(
+      new Option(
+        "--report-only",
+        "write only the report, results and config, without the history and trace",
+      ).conflicts(["report", "seeds", "traceAll"]),
+    )
     .option("--no-shrink", "do not shrink a failure to the smallest failing run for the report")
     .option("--trace-all", "write every event to trace.jsonl, with no size limit")
     .option("--verbose", "show every setting, check and metric, not only the most important")

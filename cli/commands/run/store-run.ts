@@ -1,6 +1,6 @@
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
 import type { Io } from "../../io.ts";
-import { createRunArtifacts } from "../../run-store/artifacts.ts";
+import { createReportOnlyArtifacts, createRunArtifacts } from "../../run-store/artifacts.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
 import { linkLatest, writeFolder } from "../../run-store/store.ts";
 import { readVersion } from "../../version.ts";
@@ -30,7 +30,10 @@ export function storeRun(io: Io, folder: string, request: RunRequest, output: Ru
       parts: output.fingerprints[index]!.parts,
     })),
   };
-  writeFolder(io, folder, createRunArtifacts(recording, traces, run, flags.traceAll === true));
+  const artifacts = flags.reportOnly
+    ? createReportOnlyArtifacts(recording, run)
+    : createRunArtifacts(recording, traces, run, flags.traceAll === true);
+  writeFolder(io, folder, artifacts);
   if (flags.out !== undefined) return;
   linkLatest(folder);
   updateStoreIndex(io);

@@ -17,6 +17,9 @@ type StorySelection = Pick<Storyline, "about" | "title"> & {
   readonly operations: readonly Operation[];
 };
 
+/** A read this many requests after a write is not animated, because the run would be repeated up to it. */
+const maxRequestsBetween = 20_000;
+
 export function planRoutineStoryline(run: ObservedRun): Storyline | undefined {
   const chosen = findStaleRead(run.load) ?? findRejection(run.load) ?? findWriteAndRead(run.load);
   if (chosen === undefined) return undefined;
@@ -50,7 +53,8 @@ function findStaleRead(load: readonly Operation[]): StorySelection | undefined {
       continue;
     if (read.version === undefined || read.version >= write.version!) continue;
     const freshRead = load.find(
-      (each) =>
+      (each, index) =>
+        index < next + maxRequestsBetween &&
         each.kind === "get" &&
         each.invoked > read.invoked &&
         (each.version ?? 0) >= write.version! &&
@@ -124,7 +128,8 @@ function findWriteAndRead(load: readonly Operation[]): StorySelection | undefine
   const write = later.find(isWrite) ?? later[0];
   if (write === undefined) return undefined;
   const read = later.find(
-    (each) =>
+    (each, index) =>
+      index < maxRequestsBetween &&
       each.kind === "get" &&
       each.invoked > write.completed! &&
       targetsItem(getOperationItem(write))(each),

@@ -1,0 +1,64 @@
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test from "ava";
+import scenario from "../../../scenarios/catalog/general/my-table.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+import { memoryIo } from "../../memory-io.test-helper.ts";
+import { type RunFlags, readRequest } from "./run-request.ts";
+import { warnAboutSize } from "./size-warning.ts";
+
+const run = ["run", "all-well", "--seed", "7", "--for", "300ms", "--out", "run", "--quiet"];
+const eventFiles = ["history.jsonl", "history.txt", "trace.bin", "trace.jsonl"];
+
+test("--report-only omits the history and trace, and a replay restores the same bytes", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const read = (name: string): string => readFileSync(join(directory, "run", name), "latin1");
+  await type(...run);
+  const before = eventFiles.map(read);
+  t.is((await type(...run, "--report-only")).err, "");
+  const files = readdirSync(join(directory, "run")).sort();
+  t.deepEqual(files, ["config.json", "report.html", "results.json"]);
+  for (const name of eventFiles) t.false(read("report.html").includes(`href="${name}"`));
+  for (const words of [
+    ["check", "run"],
+    ["export", "run", "--to", "shiviz"],
+  ]) {
+    const { code, err } = await type(...words);
+    t.is(code, 254);
+    t.regex(err, /npx quorate replay run --write-files/);
+  }
+  t.is((await type("stored", ".")).code, 0);
+  t.is((await type("replay", "run", "--write-files")).code, 0);
+  t.deepEqual(eventFiles.map(read), before);
+});
+
+test("a replay that differs writes no files", async (t) => {
+  const { type, directory } = createTestCli(t);
+  await type(...run, "--report-only");
+  const config = join(directory, "run", "config.json");
+  writeFileSync(config, readFileSync(config, "utf8").replace('"seed": 7', '"seed": 8'));
+  t.is((await type("replay", "run", "--write-files")).code, 1);
+  t.is(readdirSync(join(directory, "run")).length, 3);
+});
+
+test("--report-only conflicts with --no-report", async (t) => {
+  const { code } = await createTestCli(t).type("run", "all-well", "--report-only", "--no-report");
+  t.is(code, 254);
+});
+
+test("only a run that is slow or large gets a warning", (t) => {
+  const io = memoryIo({ directory: ".", scenarios: new URL(import.meta.url) });
+  const warn = (length: string, flags?: Partial<RunFlags>) => {
+    const load = { seed: "1", rate: "5000/s", keys: "10", length, report: true, color: false };
+    return warnAboutSize(readRequest(io, scenario, { ...load, ...flags } as RunFlags));
+  };
+  t.is(warn("15s"), undefined);
+  t.regex(
+    warn("1h")!,
+    /18,000,000 requests may take \d+ minutes and write .* GB.*plan.*--report-only/,
+  );
+  t.notRegex(warn("1h", { reportOnly: true })!, /GB|--report-only/);
+  t.is(warn("1h", { maxEvents: "1000" }), undefined);
+  t.is(warn("100s"), undefined);
+  t.regex(warn("100s", { traceAll: true })!, /GB/);
+});

@@ -1,0 +1,43 @@
+import { bytesText, countOf } from "../../../properties/number-text.ts";
+import { previewCases } from "../../options/settings.ts";
+import { maxTraceRecords } from "../../run-store/trace-lines.ts";
+import type { RunRequest } from "./run-request.ts";
+
+/** A fixed rate for a typical machine, so that the same command always prints the same warning. */
+const eventsPerSecond = 130_000;
+
+/** The sizes in `history.jsonl` and `history.txt` together, and in `trace.jsonl`. */
+const bytesPerRequest = 600;
+const bytesPerTraceLine = 135;
+
+const limits = { seconds: 60, bytes: 1e9 };
+
+/** Returns a warning if the run will probably take over a minute or write over 1 GB. */
+export function warnAboutSize({ scenario, asked, input, flags }: RunRequest): string | undefined {
+  let [requests, seconds, bytes] = [0, 0, 0];
+  for (const { size } of previewCases(scenario, asked.changes, input?.workload)) {
+    const events = Math.min(size.events, asked.maxEvents ?? size.events);
+    const sent = events === 0 ? 0 : size.requests * (events / size.events);
+    const traceLines = flags.traceAll ? events : Math.min(events, maxTraceRecords);
+    requests += sent;
+    seconds += events / eventsPerSecond;
+    bytes += sent * bytesPerRequest + traceLines * bytesPerTraceLine;
+  }
+  const writesAllFiles = flags.report && !flags.reportOnly;
+  const isLarge = writesAllFiles && bytes > limits.bytes;
+  if (seconds <= limits.seconds && !isLarge) return undefined;
+  const output = writesAllFiles ? ` and write about ${bytesText(roundRoughly(bytes))}` : "";
+  return [
+    `warning: this run of about ${countOf(roundRoughly(requests), "request")} may take ${formatWait(seconds)}${output}.`,
+    " `quorate plan` estimates a table's throttling and cost in seconds.",
+    writesAllFiles ? " --report-only skips the history and trace files." : "",
+    "\n",
+  ].join("");
+}
+
+const roundRoughly = (value: number): number => Math.round(Number(value.toPrecision(2)));
+
+function formatWait(seconds: number): string {
+  const minutes = Math.ceil(seconds / 60);
+  return minutes < 120 ? countOf(minutes, "minute") : countOf(roundRoughly(minutes / 60), "hour");
+}

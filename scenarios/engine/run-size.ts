@@ -1,0 +1,50 @@
+/** Estimates the size of a run before it starts. It ignores retries and faults. */
+
+import { type ClosedArrivals, drawThinkTime, rateAt } from "../../sim/client/workload/arrivals.ts";
+import type { LocalTime } from "../../sim/kernel/time.ts";
+import type { Assembled } from "./runner/assemble.ts";
+import type { ClientGroup } from "./runner/client-placement.ts";
+
+export interface RunSize {
+  readonly requests: number;
+  readonly events: number;
+}
+
+const eventsPerRequest = 14;
+
+/** The rate of heartbeats and timers of a server, per simulated second. */
+const backgroundEvents = 15;
+
+/** The assumed latency of a request in a closed loop, in µs. */
+const typicalLatency = 3_000;
+
+export function estimateRunSize({ clientGroups, deployment, phases }: Assembled): RunSize {
+  const requests = clientGroups.reduce((sum, group) => sum + estimateRequests(group), 0);
+  const servers = deployment.placements.filter(({ lazy }) => !lazy).length;
+  const background = (servers * backgroundEvents * phases.loadEnds) / 1e6;
+  return { requests, events: requests * eventsPerRequest + background };
+}
+
+function estimateRequests({ workload: { arrivals }, from, until, clients }: ClientGroup): number {
+  if (arrivals.kind === "recorded") return arrivals.log.times.length;
+  if (arrivals.kind === "closed") {
+    const workers = clients.length * arrivals.perClient;
+    return (workers * (until - from)) / (typicalLatency + estimateThinkTime(arrivals));
+  }
+  let requests = 0;
+  for (let time: number = from; time < until; ) {
+    const rate = rateAt(arrivals, time as LocalTime);
+    requests += (rate.perSecond * (Math.min(rate.until, until) - time)) / 1e6;
+    time = rate.until;
+  }
+  return requests;
+}
+
+/** Averages samples at evenly spread points of the distribution. */
+function estimateThinkTime(arrivals: ClosedArrivals): number {
+  const samples = 16;
+  let [sum, point] = [0, 0];
+  const nextPoint = (): number => (point = (point + 0x9e37_79b9) >>> 0);
+  for (let sample = 0; sample < samples; sample += 1) sum += drawThinkTime(arrivals, nextPoint);
+  return sum / samples;
+}

@@ -1,6 +1,6 @@
 /** Splits transactions into single-item operations, for checks that examine one item at a time. */
 
-import type { Operation, PartOperation } from "../../sim/client/history.ts";
+import type { Operation } from "../../sim/client/history.ts";
 
 /**
  * Replaces each transaction with one operation per item, and leaves other requests unchanged.
@@ -13,9 +13,7 @@ import type { Operation, PartOperation } from "../../sim/client/history.ts";
 export function splitTransactions(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ parts }) => parts !== undefined)) return operations;
   return mergeTokenAttempts(operations).flatMap((operation) =>
-    operation.parts === undefined
-      ? [operation]
-      : operation.parts.flatMap((part) => toSingleOperation(operation, part)),
+    operation.parts === undefined ? operation : splitTransaction(operation),
   );
 }
 
@@ -65,15 +63,28 @@ function mergeAttempts(before: Operation, attempt: Operation): Operation {
 const markInProgressUnknown = (operation: Operation): Operation =>
   operation.error === "in-progress" ? { ...operation, outcome: "info" } : operation;
 
-function toSingleOperation(operation: Operation, part: PartOperation): Operation[] {
-  const { kind, key, item, argument, condition, result, version, position } = part;
-  const { parts: _others, ...transaction } = operation;
-  if (kind === "condition-check") return [];
-  const base = { ...transaction, key, item, argument, condition, result, version };
-  const single = position === undefined ? base : { ...base, position };
-  if (kind === "get") return [{ ...single, kind, consistency: "strong" }];
-  // Version 0 means that the response does not contain the update's result, because another
-  // coordinator finished the transaction.
-  const isResultKnown = operation.outcome !== "ok" || version !== 0 || kind !== "update";
-  return [isResultKnown ? { ...single, kind } : { ...single, kind, outcome: "info" }];
+function splitTransaction({ parts, ...transaction }: Operation): readonly Operation[] {
+  // Each part then only overwrites fields of a copy, which is much faster than adding fields to it.
+  const template = Object.assign(transaction, { item: undefined });
+  const singles: Operation[] = [];
+  for (const { kind, key, item, argument, condition, result, version, position } of parts!) {
+    if (kind === "condition-check") continue;
+    const single: { -readonly [Field in keyof Operation]: Operation[Field] } = {
+      ...(template as Omit<Operation, "item">),
+      kind,
+      key,
+      item,
+      argument,
+      condition,
+      result,
+      version,
+    };
+    if (position !== undefined) single.position = position;
+    if (kind === "get") single.consistency = "strong";
+    // Version 0 means that the response does not contain the update's result, because another
+    // coordinator finished the transaction.
+    if (kind === "update" && version === 0 && single.outcome === "ok") single.outcome = "info";
+    singles.push(single);
+  }
+  return singles;
 }

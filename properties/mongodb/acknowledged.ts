@@ -51,7 +51,8 @@ export function readAcknowledged(): (step: Step) => readonly Acknowledged[] {
       acknowledged ??= [];
       // A read transaction returns versions from several oplog entries.
       const results = pendingRequest.isWrite ? [message] : (message.parts ?? [message]);
-      for (const { version } of results) acknowledged.push({ ...pendingRequest, at: version ?? 0 });
+      const { concern, isWrite } = pendingRequest;
+      for (const { version } of results) acknowledged.push({ concern, isWrite, at: version ?? 0 });
     }
     return acknowledged ?? none;
   };

@@ -27,6 +27,8 @@ interface MonitoredInvariant {
 interface RoleWatcher {
   readonly monitored: MonitoredInvariant;
   readonly watcher: Watcher;
+  /** The watcher's method. Watchers differ in shape, so looking it up for every step is slow. */
+  readonly after: Watcher["after"];
 }
 
 export function monitorInvariants(invariants: readonly Invariant[]): InvariantMonitor {
@@ -58,8 +60,9 @@ export function monitorInvariants(invariants: readonly Invariant[]): InvariantMo
           watchers = all.flatMap((monitored) => listWatchers(monitored, step));
           watchersByRole.set(step.who, watchers);
         }
-        for (const { monitored, watcher } of watchers) {
-          const reason = watcher.after(step);
+        for (let index = 0; index < watchers.length; index += 1) {
+          const { monitored, watcher, after } = watchers[index]!;
+          const reason = after.call(watcher, step);
           if (reason !== undefined) fail(monitored, reason, world.now);
         }
       },
@@ -89,7 +92,8 @@ function listWatchers(monitored: MonitoredInvariant, first: Step): readonly Role
   const plays = (role: AnyRole): boolean => first.by(role) !== undefined;
   if (watches !== undefined && !watches.some(plays)) return [];
   if (invariant.concerns?.(first) === false) return [];
-  return [{ monitored, watcher: watcher!.of?.(first) ?? watcher! }];
+  const roleWatcher = watcher!.of?.(first) ?? watcher!;
+  return [{ monitored, watcher: roleWatcher, after: roleWatcher.after }];
 }
 
 function toFinding({ watcher, wrong }: MonitoredInvariant): Finding {

@@ -50,11 +50,9 @@ const asPrimaryHistory = (operations: readonly Operation[]): readonly Operation[
   operations.map(({ token: _, ...each }) => {
     if (each.consistency === "eventual") return each;
     const isDirty = each.consistency === "read-uncommitted" && each.parts !== undefined;
-    return {
-      ...each,
-      promised: "linearizable",
-      ...(isDirty && { parts: each.parts!.filter(({ kind }) => kind !== "get") }),
-    };
+    if (isDirty) each.parts = each.parts!.filter(({ kind }) => kind !== "get");
+    each.promised = "linearizable";
+    return each;
   });
 
 /**

@@ -192,9 +192,9 @@ function toPartOperation(
   const bytes = kind === "put" ? { bytes: step.bytes } : {};
   const part = { kind, item, key, condition: undefined, result, version: 0, ...bytes };
   if (kind === "get" || (read === undefined && !step.inserts)) {
-    return { ...part, argument: undefined };
+    return Object.assign(part, { argument: undefined });
   }
-  if (read !== undefined) return { ...part, argument: Number(read) + step.adds };
+  if (read !== undefined) return Object.assign(part, { argument: Number(read) + step.adds });
   return { ...part, argument: step.adds, condition: { kind: "absent" } as const };
 }
 

@@ -25,9 +25,11 @@ export function validateFaultTargets(schedule: readonly FaultSpec[], known: Targ
       const where = `Fault ${index + 1} (${kind}): "${name}"`;
       // A spec has exactly the fields of its shape.
       const value = (spec as unknown as Readonly<Record<string, unknown>>)[name];
-      const groups = Array.isArray(value) ? (known.groups ?? []) : [];
+      const allowed = Array.isArray(value)
+        ? known
+        : { machines: known.machines, zones: known.zones };
       for (const target of flattenStrings(value))
-        requireKnownTarget(target, field.names, { ...known, groups }, where);
+        requireKnownTarget(target, field.names, allowed, where);
     }
   }
 }

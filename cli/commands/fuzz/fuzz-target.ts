@@ -2,9 +2,9 @@ import {
   type CustomTarget,
   customGenerator,
 } from "../../../scenarios/engine/fuzz/custom-target.ts";
-import { fuzzGenerators } from "../../../scenarios/engine/fuzz/databases.ts";
-import { fuzzScenario } from "../../../scenarios/engine/fuzz/fuzz-scenario.ts";
+import { type FuzzGenerator, fuzzScenario } from "../../../scenarios/engine/fuzz/fuzz-scenario.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { type DatabaseName, databaseNames } from "../../../scenarios/systems/databases.ts";
 import { findNearestName } from "../../../sim/parts/nearest.ts";
 import {
   getDefaultExport,
@@ -15,6 +15,21 @@ import {
 import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
 import { UsageError } from "../../usage-error.ts";
 
+/** Loaded on demand, so that fuzzing one database does not import the other four. */
+const generatorLoaders: Readonly<Record<DatabaseName, () => Promise<FuzzGenerator>>> = {
+  dynamodb: async () =>
+    (await import("../../../scenarios/systems/dynamodb/fuzz.ts")).drawDynamodbRun,
+  dynamo: async () => (await import("../../../scenarios/systems/dynamo/fuzz.ts")).drawDynamoRun,
+  cassandra: async () =>
+    (await import("../../../scenarios/systems/cassandra/fuzz.ts")).drawCassandraRun,
+  mongodb: async () => (await import("../../../scenarios/systems/mongodb/fuzz.ts")).drawMongodbRun,
+  relational: async () =>
+    (await import("../../../scenarios/systems/relational/fuzz.ts")).drawRelationalRun,
+};
+
+/** A sweep looks up its scenario for every run, and creating one draws a whole run. */
+const databaseScenarios = new Map<string, Scenario>();
+
 /**
  * The generated scenario for a database or a protocol file.
  *
@@ -24,6 +39,8 @@ export async function findFuzzScenario(
   directory: string | undefined,
   target: string,
 ): Promise<Scenario> {
+  const cached = databaseScenarios.get(target);
+  if (cached !== undefined) return cached;
   if (isDataFile(target)) {
     throw new UsageError(
       `fuzz generates its own scenarios, so it does not accept ${target}: use \`quorate sweep ${target} --faults random\``,
@@ -35,13 +52,16 @@ export async function findFuzzScenario(
       fuzzScenario(target, customGenerator(custom)),
     );
   }
-  const generator = fuzzGenerators.get(target);
-  if (generator !== undefined) return fuzzScenario(target, generator);
-  const names = [...fuzzGenerators.keys()];
-  const near = findNearestName(target, names);
+  const database = databaseNames.find((name) => name === target);
+  if (database !== undefined) {
+    const scenario = fuzzScenario(database, await generatorLoaders[database]());
+    databaseScenarios.set(database, scenario);
+    return scenario;
+  }
+  const near = findNearestName(target, databaseNames);
   const hint =
     near === undefined
-      ? `expected ${names.join(", ")} or a protocol file (.mjs, .js or .ts)`
+      ? `expected ${databaseNames.join(", ")} or a protocol file (.mjs, .js or .ts)`
       : `did you mean ${near}?`;
   throw new UsageError(`unknown system "${target}": ${hint}`);
 }

@@ -17,7 +17,8 @@ import { displayPath } from "../../run-store/store.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, type Paint } from "../../terminal/terminal.ts";
 import { UsageError } from "../../usage-error.ts";
-import { formatUnitReplay, runUnit } from "../sweep/run-unit.ts";
+import { formatUnitReplay } from "../sweep/failure-groups.ts";
+import { runUnit } from "../sweep/run-unit.ts";
 import type { Failure, SeedLine } from "../sweep/seed-line.ts";
 import { readSharedOptions, type SharedFlags } from "../sweep/sweep-request.ts";
 import {

@@ -4,10 +4,9 @@
  */
 
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
-import { formatSearchCommand } from "../../run-store/replay-command.ts";
-import type { SweepPlan, SweepUnit } from "./plan.ts";
+import { formatSearchCommand, replayCommand } from "../../run-store/replay-command.ts";
+import type { SharedOptions, SweepPlan, SweepUnit } from "./plan.ts";
 import { sortByScenarioAndSeed } from "./results-file.ts";
-import { formatUnitReplay } from "./run-unit.ts";
 import type { Failure, SeedLine } from "./seed-line.ts";
 
 export interface FailureGroup {
@@ -127,3 +126,7 @@ const byImportance = (one: FailureGroup, other: FailureGroup): number =>
   Number(one.follows !== undefined) - Number(other.follows !== undefined) ||
   one.shortest.at - other.shortest.at ||
   other.runs - one.runs;
+
+/** Returns the command that reproduces this run. */
+export const formatUnitReplay = ({ scenario, seed }: SweepUnit, options: SharedOptions): string =>
+  replayCommand({ scenario, seed, mode: "fast", ...options });

@@ -4,8 +4,6 @@ import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { describeUserCodeError } from "../../catalog/user-scenario/user-code-error.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
-import { replayCommand } from "../../run-store/replay-command.ts";
-import { createRunOptions } from "../run/run-request.ts";
 import type { SharedOptions, SweepUnit } from "./plan.ts";
 import { createCrashLine, createSeedLine, type SeedLine } from "./seed-line.ts";
 
@@ -36,13 +34,19 @@ export interface WorkerTask extends RunOrder {
 export async function runUnit(task: WorkerTask): Promise<SeedLine> {
   const { scenarios, directory, manner, coverage, faults, scenario: name, seed } = task;
   const unit = { scenario: name, seed };
-  const parameters = toRunParameters(unit, manner);
   const baseScenario = await findScenario({ scenarios: new URL(scenarios), directory }, name);
-  const configured = applyScenarioOptions(baseScenario, parameters);
+  const configured = applyScenarioOptions(baseScenario, manner);
   const scenario = faults === undefined ? configured : withExtraFaults(configured, faults);
-  const { options } = createRunOptions({ asked: parameters, input: undefined }, seed, false);
+  const { changes, maxEvents } = manner;
   try {
-    const run = runScenario(scenario, { ...options, ...(coverage ? { coverage } : {}) });
+    const run = runScenario(scenario, {
+      seed,
+      changes,
+      mode: "fast",
+      record: false,
+      ...(maxEvents === undefined ? {} : { maxEvents }),
+      ...(coverage ? { coverage } : {}),
+    });
     const line = createSeedLine(run.recording.result, coverage ? run.reached : undefined);
     return faults === undefined ? line : { ...line, faults };
   } catch (error) {
@@ -51,14 +55,3 @@ export async function runUnit(task: WorkerTask): Promise<SeedLine> {
     return { ...createCrashLine(unit, userError), inUserCode: true };
   }
 }
-
-/** Returns the command that reproduces this run. */
-export const formatUnitReplay = (unit: SweepUnit, options: SharedOptions): string =>
-  replayCommand(toRunParameters(unit, options));
-
-const toRunParameters = ({ scenario, seed }: SweepUnit, options: SharedOptions) => ({
-  scenario,
-  seed,
-  mode: "fast" as const,
-  ...options,
-});

@@ -10,9 +10,13 @@ export function toPropertyResult(
   because: string | undefined,
 ): PropertyResult {
   const { verdict, checked, reason, at, operations = [], order = [] } = finding;
-  const description = { name, kind, statement, source, expected: expectedVerdict, because };
   return {
-    ...description,
+    name,
+    kind,
+    statement,
+    source,
+    expected: expectedVerdict,
+    because,
     verdict,
     checked,
     reason,

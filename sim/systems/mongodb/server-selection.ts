@@ -98,7 +98,7 @@ export function noteHello(
   at: LocalTime,
 ): boolean {
   const previous = state.servers.get(from);
-  state.servers.set(from, { ...description, toldAt: at, isHeard: true });
+  state.servers.set(from, Object.assign(description, { toldAt: at, isHeard: true }));
   updateTopology(state);
   return previous !== undefined && previous.processId !== description.processId;
 }

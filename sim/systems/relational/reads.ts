@@ -60,7 +60,7 @@ function collectItems(rows: Rows, snapshot = Number.POSITIVE_INFINITY): Map<stri
     // `of` is the row's full key. It is set only if the row has more than a partition key.
     const { value, bytes, position, of } = row;
     const item = { value, bytes, version: position };
-    items.set(key, of === undefined ? item : { ...item, of });
+    items.set(key, of === undefined ? item : { value, bytes, version: position, of });
   }
   return items;
 }

@@ -144,7 +144,7 @@ export function reportStandbyStatus(state: ServerState, effects: ServerEffects):
   // `needs` tells the primary which row versions to keep. If no scan is running, report the applied
   // position, because a new scan would read there and can start before the primary learns of it.
   const needs = setup.config.standbyFeedback ? (getOldestScanLsn(state) ?? applied) : undefined;
-  effects.send(address, needs === undefined ? received : { ...received, needs });
+  effects.send(address, needs === undefined ? received : Object.assign(received, { needs }));
   // A standby that lost its data is whole again once it has flushed the primary's entire log.
   if (state.isWhole || flushed < end) return;
   state.isWhole = true;

@@ -15,9 +15,16 @@ export interface PaxosParameters {
   readonly level: WriteLevel;
 }
 
-export function createPaxosCall(asked: PaxosParameters, at: LocalTime): PaxosCall {
+export function createPaxosCall(
+  { client, request, key, serial, level }: PaxosParameters,
+  at: LocalTime,
+): PaxosCall {
   return {
-    ...asked,
+    client,
+    request,
+    key,
+    serial,
+    level,
     since: at,
     call: 0,
     ballot: noBallot,

@@ -60,6 +60,25 @@ export const serializeLedgerEntry = (entry: LedgerEntry): string => JSON.stringi
 export const parseLedgerEntry = (text: Value): LedgerEntry =>
   JSON.parse(String(text)) as LedgerEntry;
 
+type LedgerStatus = Pick<LedgerEntry, "stage" | "stamp"> & {
+  readonly completed: LocalTime | undefined;
+};
+
+const statusCache = new Map<Value, LedgerStatus>();
+const maxCachedStatuses = 1_024;
+const maxCachedLength = 4_096;
+
+/** Caches its results, because recovery managers scan the same entries again and again. */
+export function parseLedgerStatus(text: Value): LedgerStatus {
+  const cached = statusCache.get(text);
+  if (cached !== undefined) return cached;
+  const { stage, stamp, completed } = parseLedgerEntry(text);
+  const status = { stage, stamp, completed };
+  if (statusCache.size === maxCachedStatuses) statusCache.clear();
+  if (String(text).length <= maxCachedLength) statusCache.set(text, status);
+  return status;
+}
+
 /**
  * True if two requests have the same actions. A token must not be reused for a different request.
  */

@@ -18,7 +18,7 @@ import { createInternalRequestId } from "../internal-request-ids.ts";
 import type { StalledTransactionReport, TransactionId } from "../messages/transactions.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { isResponse } from "../request-path/requests.ts";
-import { getLedgerTableName, parseLedgerEntry } from "./ledger.ts";
+import { getLedgerTableName, parseLedgerStatus } from "./ledger.ts";
 import { getTimestampTime } from "./timestamps.ts";
 
 export interface ManagerSetup {
@@ -149,7 +149,7 @@ function inspectEntries(
 ): void {
   const { stalledAfter, tokenLife } = state.setup.config;
   for (const { key, value } of items) {
-    const { stage, stamp, completed } = parseLedgerEntry(value);
+    const { stage, stamp, completed } = parseLedgerStatus(value);
     if (completed !== undefined && at >= after(completed, tokenLife)) {
       purge(state, key, value, effects);
     }

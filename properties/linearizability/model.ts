@@ -1,3 +1,5 @@
+import type { Part } from "./part.ts";
+
 /** Returned by `step` when a call's observed result is impossible in the given state. */
 export const illegal: unique symbol = Symbol("illegal");
 
@@ -23,6 +25,17 @@ export interface Model<State, Call> {
    * Equal only for calls that have the same effect in every state. Used only for unfinished calls.
    */
   signature(call: Call): string;
+  /**
+   * Uses the results in a whole part to restate its calls in a form that is easier to search. Once
+   * unfinished reads are omitted, the same orders must be legal in both forms.
+   */
+  reduce?(part: Part<Call>, initial: State): Reduction;
+}
+
+/** A replacement for each call of a part, and the model of the replacements. */
+export interface Reduction {
+  readonly model: Model<unknown, unknown>;
+  readonly calls: readonly unknown[];
 }
 
 /** The properties of a call that do not depend on the current state. */

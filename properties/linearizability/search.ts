@@ -12,7 +12,7 @@
 
 import { BitWindow } from "./bit-window.ts";
 import { buildCandidates, type Candidates, noTwin } from "./candidates.ts";
-import type { Model } from "./model.ts";
+import type { Model, Reduction } from "./model.ts";
 import type { Part } from "./part.ts";
 import { PruningIndex, type SearchMode } from "./pruning-index.ts";
 import { RecordSet } from "./record-set.ts";
@@ -37,8 +37,8 @@ export class Search<Call> {
   steps = 0;
   progress: Progress = "searching";
 
-  private readonly candidates: Candidates<Call>;
-  private readonly states: StateTable<unknown, Call>;
+  private readonly candidates: Candidates<unknown>;
+  private readonly states: StateTable<unknown, unknown>;
   private readonly pruning: PruningIndex;
   private readonly timeline: Timeline;
   private readonly visited = new RecordSet();
@@ -71,8 +71,13 @@ export class Search<Call> {
   private last = none;
 
   constructor(part: Part<Call>, model: Model<unknown, Call>, mode: SearchMode) {
-    this.states = new StateTable(model);
-    this.candidates = buildCandidates(part, model, this.states);
+    const reduced: Reduction = model.reduce?.(part, model.initial) ?? { model, calls: part.calls };
+    this.states = new StateTable(reduced.model);
+    this.candidates = buildCandidates(
+      { ...part, calls: reduced.calls },
+      reduced.model,
+      this.states,
+    );
     this.pruning = new PruningIndex(this.candidates, this.states.size, mode);
     const { owed, calls, invoked, returned } = this.candidates;
     this.timeline = new Timeline(invoked.subarray(0, owed), returned.subarray(0, owed));

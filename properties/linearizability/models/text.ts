@@ -1,10 +1,8 @@
 import { anyFootprint, illegal, type Model } from "../model.ts";
+import type { TextCall } from "./text-call.ts";
+import { reduceTextCalls } from "./text-reduction.ts";
 
-/** `value` is the string that was put or appended, or that a get returned. */
-export interface TextCall {
-  readonly kind: "get" | "put" | "append";
-  readonly value: string;
-}
+export type { TextCall };
 
 /** A string that starts empty and supports get, put and append. */
 export const text: Model<string, TextCall> = {
@@ -31,4 +29,5 @@ export const text: Model<string, TextCall> = {
     };
   },
   signature: ({ kind, value }) => JSON.stringify([kind, value]),
+  reduce: reduceTextCalls,
 };

@@ -69,6 +69,14 @@ const windowCount = 100;
 
 type World = SharedWorld & { readonly window: number };
 
+/** Independent runs of columns, which may be performed in any order and on any thread. */
+export interface ColumnPlan<Result> {
+  readonly count: number;
+  run(index: number): ComparedSystem;
+  /** Combines the results of all runs, given in index order. */
+  finish(columns: readonly ComparedSystem[]): Result;
+}
+
 /**
  * Runs the scenario on each contender.
  *
@@ -79,6 +87,16 @@ export function compare(
   contenders: readonly Contender[],
   options: CompareOptions,
 ): Comparison {
+  const { run, finish } = planComparison(input, contenders, options);
+  return finish(contenders.map((_, index) => run(index)));
+}
+
+/** Prepares the shared requests and faults for `compare`, with one run per contender. */
+export function planComparison(
+  input: Scenario,
+  contenders: readonly Contender[],
+  options: CompareOptions,
+): ColumnPlan<Comparison> {
   const { seed, keepsFaults = false, onProgress } = options;
   const source = withoutColumnLevels(input);
   const columns = contenders.map((each) => inColumn(each, () => setUpColumn(source, each)));
@@ -97,7 +115,7 @@ export function compare(
     window: Math.ceil(loadEnds / windowCount),
   };
   const notes = [...(extension ? [extension.note] : []), ...describeIgnoredCases(source)];
-  return {
+  const header: Omit<Comparison, "systems"> = {
     tool,
     version,
     scenario: scenario.name,
@@ -110,12 +128,17 @@ export function compare(
     window: world.window,
     ...(notes.length === 0 ? {} : { notes }),
     ...(extension && { extendedBy: extension.extendedBy }),
-    systems: contenders.map((contender, index) => {
+  };
+  return {
+    count: contenders.length,
+    run(index) {
+      const contender = contenders[index]!;
       const { name } = contender;
       const run = (column: Column) =>
         runColumn(name, world, column, seed, (done) => onProgress?.(name, done));
       return inColumn(contender, () => runWithControl(columns[index]!, run));
-    }),
+    },
+    finish: (results) => ({ ...header, systems: results }),
   };
 }
 

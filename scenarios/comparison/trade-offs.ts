@@ -2,7 +2,12 @@
  * Measures PACELC: what each database gives up during a network partition and in normal operation.
  */
 
-import type { TradeOff, TradeOffs } from "../../properties/comparison-result.ts";
+import type {
+  ComparedSystem,
+  Comparison,
+  TradeOff,
+  TradeOffs,
+} from "../../properties/comparison-result.ts";
 import { type Cut, cut } from "../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import type { Scenario } from "../engine/scenario.ts";
@@ -11,7 +16,13 @@ import { listedSystems } from "../systems/databases.ts";
 import { singleCopy } from "../systems/single-copy.ts";
 import { findLeaderZone, mapBaseCase, withoutColumnLevels } from "./base-case.ts";
 import { setUpColumn } from "./column.ts";
-import { type CompareOptions, type Contender, compare, listTimedSystems } from "./compare.ts";
+import {
+  type ColumnPlan,
+  type CompareOptions,
+  type Contender,
+  listTimedSystems,
+  planComparison,
+} from "./compare.ts";
 import { computeFaultDuration } from "./fault-duration.ts";
 import { buildSharedWorld, type SharedWorld } from "./shared-world.ts";
 
@@ -32,20 +43,55 @@ export function measureTradeOffs(
   contenders: readonly Contender[],
   options: CompareOptions,
 ): TradeOffs {
+  const { count, run, finish } = planTradeOffs(scenario, contenders, options);
+  return finish(Array.from({ length: count }, (_, index) => run(index)));
+}
+
+/** Prepares the runs of `measureTradeOffs`: two per contender, and one of a single server. */
+export function planTradeOffs(
+  scenario: Scenario,
+  contenders: readonly Contender[],
+  options: CompareOptions,
+): ColumnPlan<TradeOffs> {
   const faultFree = withoutFaults(withoutColumnLevels(scenario));
-  const normalOperation = compare(faultFree, contenders, options);
+  const normal = planComparison(faultFree, contenders, options);
   const columns = contenders.map((contender) => setUpColumn(faultFree, contender));
   const duration = computeFaultDuration(listTimedSystems(columns, options));
   const partition = isolateOneZone(scenario, Math.max(minPartitionDuration, duration) as Duration);
-  const duringPartition = compare(stretchScenario(faultFree, options.seed, partition), contenders, {
-    ...options,
-    keepsFaults: true,
-  });
-  const [server] = compare(
-    faultFree,
-    [{ name: "one server", system: singleCopy() }],
-    options,
-  ).systems;
+  const partitioned = planComparison(
+    stretchScenario(faultFree, options.seed, partition),
+    contenders,
+    {
+      ...options,
+      keepsFaults: true,
+    },
+  );
+  const server = planComparison(faultFree, [{ name: "one server", system: singleCopy() }], options);
+  const { length } = contenders;
+  return {
+    count: 2 * length + 1,
+    run(index) {
+      if (index < length) return normal.run(index);
+      return index < 2 * length ? partitioned.run(index - length) : server.run(0);
+    },
+    finish: (results) =>
+      combineRuns(
+        scenario,
+        contenders,
+        normal.finish(results.slice(0, length)),
+        partitioned.finish(results.slice(length, -1)),
+        results.at(-1)!,
+      ),
+  };
+}
+
+function combineRuns(
+  scenario: Scenario,
+  contenders: readonly Contender[],
+  normalOperation: Comparison,
+  duringPartition: Comparison,
+  server: ComparedSystem,
+): TradeOffs {
   const { tool, version, seed, requests, deadline } = normalOperation;
   return {
     tool,
@@ -56,7 +102,7 @@ export function measureTradeOffs(
     requestsInCut: duringPartition.requests.count,
     deadline,
     cut: duringPartition.faults[0]!,
-    baseline: server!.figures,
+    baseline: server.figures,
     systems: contenders.map(({ name, system }, index): TradeOff => {
       const listed = listedSystems.find((each) => each.name === system.name);
       return {

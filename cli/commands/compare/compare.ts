@@ -52,6 +52,10 @@ export const compareCommand: CommandFactory = (io, done) =>
           "show each consistency level's trade-offs during a network partition and in normal operation",
         ).conflicts(["seeds", "out"]),
       )
+      .option(
+        "--jobs <n>",
+        "the number of parallel runs; default: one per core, unless the command is short",
+      )
       .option("--json", "print only one JSON document on standard output")
       .option(
         "--out <dir>",

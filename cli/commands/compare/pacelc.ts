@@ -6,11 +6,10 @@ import {
   formatSystemMetric,
 } from "../../../reports/comparison/metric-labels.ts";
 import { summarizeTradeOff } from "../../../reports/comparison/trade-offs.ts";
-import { measureTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
+import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import {
   type Cell,
   createPaint,
@@ -21,7 +20,7 @@ import {
 } from "../../terminal/terminal.ts";
 import { systemToJson, toValues } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
-import { formatCompareProgress, runComparison } from "./run-comparison.ts";
+import { runColumns } from "./run-comparison.ts";
 import { renderColumnNotes, splitSystemName } from "./table.ts";
 
 /**
@@ -30,18 +29,10 @@ import { renderColumnNotes, splitSystemName } from "./table.ts";
  * results with the network partition (`cut`), `otherwise` holds the results without it, and
  * `classified` is its published PACELC classification.
  */
-export function comparePacelc(io: Io, request: CompareRequest): ExitCode {
-  const { scenario, contenders, seed, flags, options } = request;
+export async function comparePacelc(io: Io, request: CompareRequest): Promise<ExitCode> {
+  const { seed, flags } = request;
   const replay = formatCompareReplay(request, "--seed", String(seed));
-  const progress = createProgress(io, true);
-  const results = runComparison(scenario, replay, () =>
-    measureTradeOffs(scenario, contenders, {
-      ...options,
-      seed,
-      onProgress: (name, done) => progress.show(() => `${name}: ${formatCompareProgress(done)}`),
-    }),
-  );
-  progress.done();
+  const results = await runColumns(io, request, planTradeOffs);
   io.out.write(
     flags.json
       ? `${printableJson(tradeOffsToJson(results, replay), 2)}\n`

@@ -14,6 +14,7 @@ import { findScenario } from "../../catalog/catalog.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import type { Io } from "../../io.ts";
 import { readFaultFlags, rejectLateFaults } from "../../options/fault-flags.ts";
+import { type Parallelism, parseParallelism } from "../../options/jobs.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { type ChosenSeed, chooseSeed, parseSeedRange, type SeedRange } from "../../options/seed.ts";
 import { parseChanges } from "../../options/settings.ts";
@@ -33,10 +34,24 @@ export interface CompareFlags extends LoadFlags {
   readonly seed?: string;
   readonly seeds?: string;
   readonly pacelc?: true;
+  readonly jobs?: string;
   readonly out?: string;
   readonly report: boolean;
   readonly json?: true;
   readonly color: boolean;
+}
+
+/**
+ * The parsed flags of a comparison, as plain data. Worker threads receive it, so that they neither
+ * read an input file again nor draw another seed.
+ */
+export interface CompareInput {
+  readonly name: string;
+  readonly flags: CompareFlags;
+  readonly load: ReturnType<typeof readWorkloadFlags>;
+  readonly faults: ReturnType<typeof readFaultFlags>;
+  readonly seeds: SeedRange | undefined;
+  readonly chosen: ChosenSeed;
 }
 
 /** A validated request for a comparison. */
@@ -49,6 +64,8 @@ export interface CompareRequest extends ChosenSeed {
   readonly flags: CompareFlags;
   /** The words of the replay command, without the seed. */
   readonly words: readonly string[];
+  readonly input: CompareInput;
+  readonly parallelism: Parallelism;
 }
 
 /**
@@ -65,6 +82,17 @@ export async function readComparison(
   if (flags.out === "") throw new UsageError("--out is empty: expected the path of a folder");
   const load = readWorkloadFlags(flags);
   const faults = readFaultFlags(io, flags);
+  const chosen =
+    seeds === undefined
+      ? chooseSeed(io, flags.seed)
+      : { seed: seeds.first, seedFrom: "given" as const };
+  return loadComparison(io, { name, flags, load, faults, seeds, chosen });
+}
+
+/** Loads the scenario and systems, and applies the parsed flags to them. */
+export async function loadComparison(io: Io, input: CompareInput): Promise<CompareRequest> {
+  const { name, flags, load, faults, seeds, chosen } = input;
+  const parallelism = parseParallelism(flags.jobs);
   const changes = parseChanges(flags.set);
   const scenario = applyOptions(await findScenario(io, name), { ...load, ...faults });
   const reason = explainNotComparable(scenario);
@@ -95,11 +123,7 @@ export async function readComparison(
   if (flags.faults !== undefined) words.push("--faults", flags.faults);
   words.push(...(flags.set ?? []).flatMap((change) => ["--set", change]));
   words.push(...formatWorkloadArgs(load.load));
-  const chosen =
-    seeds === undefined
-      ? chooseSeed(io, flags.seed)
-      : { seed: seeds.first, seedFrom: "given" as const };
-  return { scenario, contenders, options, seeds, flags, words, ...chosen };
+  return { scenario, contenders, options, seeds, flags, words, input, parallelism, ...chosen };
 }
 
 /**

@@ -6,31 +6,34 @@ import { createSeedCollector } from "../../../scenarios/comparison/seed-statisti
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import type { SeedRange } from "../../options/seed.ts";
+import { runTasks } from "../../parallel/run-tasks.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { createPaint, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
 import { seedComparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
-import { compareWithSeed, computeCompareExitCode } from "./single-seed.ts";
+import { compareWithSeed } from "./run-comparison.ts";
+import { computeCompareExitCode } from "./single-seed.ts";
 import { renderColumnNotes, renderDifferencesTable, renderSeedsTable } from "./table.ts";
 
 /**
  * Runs the comparison with every seed in a range, and prints the means with confidence intervals.
  */
-export function compareSeeds(
+export async function compareSeeds(
   io: Io,
   request: CompareRequest,
   { first, last }: SeedRange,
-): ExitCode {
+): Promise<ExitCode> {
   const { flags, scenario } = request;
   const collector = createSeedCollector();
   const progress = createProgress(io, true);
   let overallExitCode: ExitCode = exitCode.holds;
-  for (let seed = first; seed <= last; seed += 1) {
-    const replay = formatCompareReplay(request, "--seed", String(seed));
-    const comparison = compareWithSeed(request, seed, replay, (text) =>
-      progress.show(() => `seed ${seed} of ${first} to ${last}, ${text()}`),
+  const run = (index: number) =>
+    compareWithSeed(request, first + index, (text) =>
+      progress.show(() => `seed ${first + index} of ${first} to ${last}, ${text()}`),
     );
+  const tasks = { kind: "seeds", input: request.input, count: last - first + 1, run } as const;
+  for await (const comparison of runTasks(io, request.parallelism, tasks)) {
     collector.add(comparison);
     if (computeCompareExitCode(comparison.systems) !== exitCode.holds)
       overallExitCode = exitCode.broken;

@@ -9,28 +9,25 @@ import {
 import { describeInapplicableFaults } from "../../../reports/comparison/inapplicable-faults.ts";
 import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
-import { compare } from "../../../scenarios/comparison/compare.ts";
+import { planComparison } from "../../../scenarios/comparison/compare.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { chooseFolder, displayPath, linkLatest, writeFolder } from "../../run-store/store.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import { createPaint, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
 import { readVersion } from "../../version.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import { comparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
-import { formatCompareProgress, runComparison } from "./run-comparison.ts";
+import { runColumns } from "./run-comparison.ts";
 import { renderColumnNotes, renderComparisonTable } from "./table.ts";
 
 /** Runs the comparison with one seed, prints the results and writes the report. */
-export function compareOnce(io: Io, request: CompareRequest): ExitCode {
+export async function compareOnce(io: Io, request: CompareRequest): Promise<ExitCode> {
   const { scenario, seed, flags } = request;
   const folder = flags.report ? chooseFolder(io, `compare-${scenario.name}`, flags.out) : undefined;
   const replay = formatCompareReplay(request, "--seed", String(seed));
-  const progress = createProgress(io, true);
-  const comparison = compareWithSeed(request, seed, replay, progress.show);
-  progress.done();
+  const comparison = await runColumns(io, request, planComparison);
   if (folder !== undefined) storeComparison(io, folder, comparison, request, replay);
   const reportPath = folder === undefined ? undefined : displayPath(io, `${folder}/report.html`);
   io.out.write(
@@ -48,20 +45,6 @@ export function compareOnce(io: Io, request: CompareRequest): ExitCode {
 export const computeCompareExitCode = (
   systems: readonly Pick<ComparedSystem, "broken">[],
 ): ExitCode => (systems.some(({ broken }) => broken.length > 0) ? exitCode.broken : exitCode.holds);
-
-export const compareWithSeed = (
-  { scenario, contenders, options }: CompareRequest,
-  seed: number,
-  replay: string,
-  show: (text: () => string) => void,
-): Comparison =>
-  runComparison(scenario, replay, () =>
-    compare(scenario, contenders, {
-      ...options,
-      seed,
-      onProgress: (name, done) => show(() => `${name}: ${formatCompareProgress(done)}`),
-    }),
-  );
 
 function storeComparison(
   io: Io,

@@ -11,18 +11,19 @@ import { worstVerdict } from "../../../scenarios/engine/runner/case-verdict.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import type { Io } from "../../io.ts";
 import type { SelectedClaim } from "../../options/claim-ids.ts";
+import type { Parallelism } from "../../options/jobs.ts";
 import type { SeedRange } from "../../options/seed.ts";
+import { runTasks } from "../../parallel/run-tasks.ts";
 import { chooseFolder, displayPath } from "../../run-store/store.ts";
-import { createProgress, type Progress } from "../../terminal/progress.ts";
+import { createProgress } from "../../terminal/progress.ts";
 import {
   type ClaimEvidence,
   type ClaimMetric,
   type ControlRun,
   collectClaimEvidence,
 } from "./claim-results.ts";
-import { type RunFlags, type RunRequest, readRequest } from "./run-request.ts";
-import { runSeed } from "./run-seed.ts";
-import { storeRun } from "./store-run.ts";
+import { type ClaimRunPlan, countSeeds, listClaimTasks } from "./claim-tasks.ts";
+import { type RunFlags, readRequest } from "./run-request.ts";
 
 /**
  * The result of one scenario for one claim. If no scenario demonstrates the claim, the fields that
@@ -60,13 +61,6 @@ export interface ClaimsEvaluation {
   readonly leftOut: readonly string[];
 }
 
-/** The plan for one scenario: its run request, seeds and output folder. */
-export interface ClaimRunPlan {
-  readonly request: RunRequest;
-  readonly seeds: SeedRange;
-  readonly folder: string | undefined;
-}
-
 interface CompletedPlan extends ClaimRunPlan {
   readonly evidence: ClaimEvidence;
 }
@@ -88,18 +82,24 @@ export function planClaims(
     .map((scenario) => createPlan(io, scenario, flags));
 }
 
-/** Runs the plans in order, and continues after a claim fails. */
-export function evaluateClaims(
+/** Runs the plans, and continues after a claim fails. */
+export async function evaluateClaims(
   io: Io,
   selected: readonly SelectedClaim[],
   plans: readonly ClaimRunPlan[],
-): ClaimsEvaluation {
+  parallelism: Parallelism,
+): Promise<ClaimsEvaluation> {
   const progress = createProgress(io, !plans[0]?.request.flags.quiet);
   try {
-    const completedPlans = plans.map((plan, index) => {
-      const label = `${plan.request.scenario.name} (${index + 1} of ${plans.length})`;
-      return { ...plan, evidence: run(io, plan, progress, label) };
-    });
+    const completedPlans: CompletedPlan[] = [];
+    let results: RunResult[] = [];
+    for await (const result of runTasks(io, parallelism, listClaimTasks(io, plans, progress))) {
+      const plan = plans[completedPlans.length]!;
+      if (results.push(result) < countSeeds(plan)) continue;
+      const evidence = collectClaimEvidence(plan.request.scenario, results);
+      completedPlans.push({ ...plan, evidence });
+      results = [];
+    }
     return collectResults(io, selected, completedPlans);
   } finally {
     progress.done();
@@ -126,20 +126,6 @@ function createPlan(io: Io, scenario: Scenario, flags: RunFlags): ClaimRunPlan {
         ? undefined
         : chooseFolder(io, scenario.name, join(flags.out, scenario.name)),
   };
-}
-
-function run(io: Io, { request, seeds, folder }: ClaimRunPlan, progress: Progress, label: string) {
-  const results: RunResult[] = [];
-  for (let seed = seeds.first; seed <= seeds.last; seed += 1) {
-    const { output } = runSeed(request, {
-      seed,
-      record: folder !== undefined,
-      onProgress: (text) => progress.show(() => `${label}, seed ${seed}, ${text()}`),
-    });
-    if (folder !== undefined) storeRun(io, folder, request, output);
-    results.push(output.recording.result);
-  }
-  return collectClaimEvidence(request.scenario, results);
 }
 
 function collectResults(

@@ -2,6 +2,7 @@ import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { readClaimIds, type SelectedClaim } from "../../options/claim-ids.ts";
+import { parseParallelism } from "../../options/jobs.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth, type Paint, renderFields } from "../../terminal/terminal.ts";
 import { formatVersion, readVersion } from "../../version.ts";
@@ -16,13 +17,18 @@ import { renderClaimsTable } from "./claims-table.ts";
 import type { RunFlags } from "./run-request.ts";
 
 /** `quorate run --claims`: evaluates claims by running the scenarios that demonstrate them. */
-export function runClaims(io: Io, scenarios: readonly Scenario[], flags: RunFlags): ExitCode {
+export async function runClaims(
+  io: Io,
+  scenarios: readonly Scenario[],
+  flags: RunFlags,
+): Promise<ExitCode> {
   const selected = readClaimIds(flags.claims ?? []);
+  const parallelism = parseParallelism(flags.jobs);
   const paint = createPaint(io.out, io, flags.color);
   const printsDetails = !flags.json && !flags.quiet;
   const plans = planClaims(io, selected, scenarios, flags);
   if (printsDetails) io.out.write(renderHeader(io, selected, flags, paint));
-  const evaluation = evaluateClaims(io, selected, plans);
+  const evaluation = await evaluateClaims(io, selected, plans, parallelism);
   if (printsDetails) {
     if (evaluation.claims.length > 0) {
       io.out.write(renderClaimsTable(evaluation.claims, paint, getOutputWidth(io.out)));

@@ -22,6 +22,7 @@ import { readPrices } from "./price-file.ts";
 /** The flags of `quorate run`, as parsed by Commander. */
 export interface RunFlags extends FaultFlags, LoadFlags, SdkFlag, SystemFlag, TargetFlags {
   readonly claims?: readonly string[];
+  readonly jobs?: string;
   readonly seed?: string;
   readonly seeds?: string;
   readonly set?: readonly string[];

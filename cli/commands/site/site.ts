@@ -1,9 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { renderComparison } from "../../../reports/comparison/page.ts";
-import { renderReport } from "../../../reports/page.ts";
 import {
-  getComparisonFileName,
   renderArticlePages,
   renderBugsPage,
   renderClaimsPage,
@@ -11,35 +8,32 @@ import {
   type Site,
   type SiteArticle,
   type SiteBug,
-  type SitePage,
 } from "../../../reports/site/site-page.ts";
 import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
 import { topics } from "../../../scenarios/catalog/topics.ts";
-import { runScenario } from "../../../scenarios/engine/run.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { findScenario } from "../../catalog/catalog.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
+import { type Parallelism, parseParallelism } from "../../options/jobs.ts";
 import { parseSeed } from "../../options/seed.ts";
-import { OwnCrash } from "../../own-crash.ts";
-import { scratchFile } from "../../run-store/scratch-file.ts";
+import { runTasks } from "../../parallel/run-tasks.ts";
 import { displayPath } from "../../run-store/store.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { UsageError } from "../../usage-error.ts";
 import { selectBugs } from "../bugs/bug-catalogs.ts";
-import { formatCompareReplay, readComparison } from "../compare/request.ts";
-import { compareWithSeed } from "../compare/single-seed.ts";
 import { listClaims } from "../list/list-claims.ts";
+import { createPageRunner, type PageTasks, type WrittenPage } from "./page-tasks.ts";
 import { playgroundPage } from "./playground-page.ts";
 
 interface Flags {
   readonly out: string;
   readonly seed: string;
   readonly compare?: true;
+  readonly jobs?: string;
 }
 
 /** `quorate site`: writes pages that can be served by any static host or opened from disk. */
@@ -56,6 +50,10 @@ export const siteCommand: CommandFactory = (io, done) =>
     )
     .option("--seed <n>", "the seed for all scenarios", "1")
     .option("--compare", "also compare databases in the scenarios that support it; takes longer")
+    .option(
+      "--jobs <n>",
+      "the number of parallel runs; default: one per core, unless the command is short",
+    )
     .addHelpText(
       "after",
       formatExamples({
@@ -63,22 +61,35 @@ export const siteCommand: CommandFactory = (io, done) =>
         get: ["open site/index.html"],
       }),
     )
-    .action(async (names: readonly string[], { out, seed: text, compare }: Flags) => {
+    .action(async (names: readonly string[], { out, seed: text, compare, jobs }: Flags) => {
       const seed = parseSeed(text, "--seed");
+      const parallelism = parseParallelism(jobs);
       const all = await readScenarioIndex(io);
       const chosen =
         names.length === 0
           ? all
-          : names.map((name) => ({ ...findListedScenario(all, resolveScenarioAlias(name)), name }));
+          : [...new Set(names)].map((name) => ({
+              ...findListedScenario(all, resolveScenarioAlias(name)),
+              name,
+            }));
       const folder = resolve(io.directory, out);
       mkdirSync(folder, { recursive: true });
       const compared = chosen.filter(({ comparable }) => compare === true && comparable);
-      const pages = await writeReports(io, folder, chosen, seed);
-      for (const { name } of compared) await writeComparison(io, folder, name, seed);
+      const pages = [
+        ...chosen.map(({ name }) => ({ name, isComparison: false })),
+        ...compared.map(({ name }) => ({ name, isComparison: true })),
+      ];
+      const written = await writePages(io, { folder, seed, pages }, parallelism);
       const worker = readWorkerBundle();
       const isCompared = (name: string): boolean => compared.some((each) => each.name === name);
       const site: Site = {
-        pages: pages.map((page) => ({ ...page, isCompared: isCompared(page.name) })),
+        pages: chosen.map(({ name, topic }, index) => ({
+          name,
+          topic: topic === null ? "Others" : topics[topic],
+          ...written[index]!.outcome!,
+          seed,
+          isCompared: isCompared(name),
+        })),
         claims: listClaims(all),
         hasPlayground: worker !== undefined,
       };
@@ -101,45 +112,21 @@ function findListedScenario(all: readonly ListedScenario[], name: string): Liste
   throw new UsageError(`unknown scenario "${name}"${didYouMean(name, names)}`);
 }
 
-async function writeReports(
+async function writePages(
   io: Io,
-  folder: string,
-  chosen: readonly ListedScenario[],
-  seed: number,
-): Promise<readonly Omit<SitePage, "isCompared">[]> {
+  input: PageTasks,
+  parallelism: Parallelism,
+): Promise<readonly WrittenPage[]> {
   const progress = createProgress(io, true);
-  const pages: Omit<SitePage, "isCompared">[] = [];
+  const run = createPageRunner(io, input, progress.show);
+  const tasks = { kind: "site", input, count: input.pages.length, run } as const;
+  const written: WrittenPage[] = [];
   try {
-    for (const { name, topic } of chosen) {
-      progress.show(() => `${pages.length + 1} of ${chosen.length}: ${name}`);
-      const scenario = await findScenario(io, name);
-      const options = { seed, changes: {}, mode: "fast", record: true } as const;
-      const { recording } = runScenario(scenario, { ...options, scratch: scratchFile() });
-      replaceFile(join(folder, `${name}.html`), [renderReport(recording)]);
-      const { question, verdict, sentence } = recording.result;
-      const topicTitle = topic === null ? "Others" : topics[topic];
-      pages.push({ name, topic: topicTitle, question, verdict, sentence, seed });
-    }
-  } catch (error) {
-    const { name } = chosen[pages.length]!;
-    throw new OwnCrash(error, `npx quorate run ${name} --seed ${seed}`);
+    for await (const page of runTasks(io, parallelism, tasks)) written.push(page);
   } finally {
     progress.done();
   }
-  return pages;
-}
-
-async function writeComparison(io: Io, folder: string, name: string, seed: number): Promise<void> {
-  const flags = { seed: String(seed), report: false, color: false };
-  const request = await readComparison(io, name, flags);
-  const replay = formatCompareReplay(request, "--seed", String(seed));
-  const progress = createProgress(io, true);
-  try {
-    const found = compareWithSeed(request, seed, replay, progress.show);
-    replaceFile(join(folder, getComparisonFileName(name)), [renderComparison(found, replay)]);
-  } finally {
-    progress.done();
-  }
+  return written;
 }
 
 async function loadSiteBugs(): Promise<readonly SiteBug[]> {

@@ -1,8 +1,9 @@
-/** A pool of worker threads that perform the runs of a sweep. */
+/** A pool of worker threads that perform the runs of a sweep or the tasks of another command. */
 
 import { extname } from "node:path";
 import type { Io } from "../../io.ts";
 import { toLoadableUrl } from "../../module-url.ts";
+import type { TaskAssignment } from "../../parallel/task-list.ts";
 import type { SharedOptions, SweepUnit } from "./plan.ts";
 import { type RunOrder, runUnit, type WorkerTask } from "./run-unit.ts";
 import type { SeedLine } from "./seed-line.ts";
@@ -11,6 +12,13 @@ export interface Pool {
   /** Performs one run and returns its result. */
   judge(task: WorkerTask): Promise<SeedLine>;
   close(): Promise<void>;
+}
+
+export interface ThreadPool extends Pool {
+  /** Occupies one thread until the assignment has no tasks left. */
+  assign(assignment: TaskAssignment): Promise<unknown>;
+  /** Stops all threads at once, including those that are still loading. */
+  destroy(): Promise<void>;
 }
 
 /** Callbacks from the workers to the sweep. */
@@ -40,16 +48,21 @@ export interface SweepWorkers {
 const youngMegabytes = 96;
 
 /** Starts worker threads, which keep the main thread free. */
-export async function openPool(threads: number): Promise<Pool> {
+export async function openPool(threads: number): Promise<ThreadPool> {
   const { Piscina } = await import("piscina");
   const file = extname(import.meta.url) === ".ts" ? "worker-from-sources.js" : "worker.js";
-  const pool = new Piscina<WorkerTask, SeedLine>({
+  const pool = new Piscina<WorkerTask | TaskAssignment, SeedLine>({
     filename: toLoadableUrl(new URL(file, import.meta.url)),
     minThreads: threads,
     maxThreads: threads,
     resourceLimits: { maxYoungGenerationSizeMb: youngMegabytes },
   });
-  return { judge: (task) => pool.run(task), close: () => pool.close({ force: true }) };
+  return {
+    judge: (task) => pool.run(task),
+    assign: (assignment) => pool.run(assignment, { transferList: [assignment.port] }),
+    close: () => pool.close({ force: true }),
+    destroy: () => pool.destroy(),
+  };
 }
 
 /** Creates workers in this process. With one job, runs execute on the main thread. */

@@ -1,9 +1,9 @@
-import { availableParallelism } from "node:os";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { formatDuration, parseDuration } from "../../../sim/parts/duration-text.ts";
 import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
 import { type FaultFlags, readFaultFlags, rejectLateFaults } from "../../options/fault-flags.ts";
+import { parseJobs } from "../../options/jobs.ts";
 import { applyScenarioOptions, parseLength } from "../../options/scenario-options.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { parseSeedRange } from "../../options/seed.ts";
@@ -172,17 +172,6 @@ export function readSharedOptions(io: Io, flags: SharedFlags): SharedOptions {
     ...(mainOnly ? { mainOnly } : {}),
     ...(maxEvents === undefined ? {} : { maxEvents: parseLimit(maxEvents) }),
   };
-}
-
-/** Each job uses about 100 MB of memory. */
-const maxJobs = 1_024;
-
-/** Defaults to one job per core. */
-export function parseJobs(text: string | undefined): number {
-  if (text === undefined) return availableParallelism();
-  const jobs = /^\d{1,4}$/.test(text) ? Number(text) : 0;
-  if (jobs >= 1 && jobs <= maxJobs) return jobs;
-  throw new UsageError(`invalid --jobs "${text}": expected an integer from 1 to ${maxJobs}`);
 }
 
 /** Parses a wall-clock duration into milliseconds. */

@@ -1,5 +1,10 @@
-/** The entry point of a sweep's worker threads. */
+/** The entry point of the pool's worker threads. */
 
-import { runUnit } from "./run-unit.ts";
+import type { TaskAssignment } from "../../parallel/task-list.ts";
+import { runUnit, type WorkerTask } from "./run-unit.ts";
 
-export default runUnit;
+export default async function perform(task: WorkerTask | TaskAssignment): Promise<unknown> {
+  if (!("port" in task)) return runUnit(task);
+  const { performAssignment } = await import("../../parallel/task-worker.ts");
+  return performAssignment(task);
+}

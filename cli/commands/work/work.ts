@@ -1,12 +1,13 @@
 import { countOf } from "../../../properties/number-text.ts";
 import { type CommandFactory, createCommand } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
+import { parseJobs } from "../../options/jobs.ts";
 import { printable } from "../../terminal/printable.ts";
 import { formatVersion, readVersion } from "../../version.ts";
 import { formatRedisAddress, parseRedisUrl } from "../sweep/redis/address.ts";
 import { connectToRedis } from "../sweep/redis/connect.ts";
 import { runRedisWorker } from "../sweep/redis/work.ts";
-import { parseJobs, parseRealTime } from "../sweep/sweep-request.ts";
+import { parseRealTime } from "../sweep/sweep-request.ts";
 
 interface Flags {
   readonly redis: string;

@@ -1,0 +1,73 @@
+/** The tasks of `run --claims`: one for each seed of each scenario. */
+
+import type { RunResult } from "../../../properties/result.ts";
+import { findScenario } from "../../catalog/catalog.ts";
+import type { Io } from "../../io.ts";
+import { applyScenarioOptions } from "../../options/scenario-options.ts";
+import type { SeedRange } from "../../options/seed.ts";
+import type { TaskList, TaskRunner } from "../../parallel/task-list.ts";
+import type { Progress } from "../../terminal/progress.ts";
+import type { RunRequest } from "./run-request.ts";
+import { runSeed } from "./run-seed.ts";
+import { storeRun } from "./store-run.ts";
+
+/** The plan for one scenario: its run request, seeds and output folder. */
+export interface ClaimRunPlan<Request = RunRequest> {
+  readonly request: Request;
+  readonly seeds: SeedRange;
+  readonly folder: string | undefined;
+}
+
+/** A scenario contains functions, so a worker thread loads its own copy. */
+type PortablePlan = ClaimRunPlan<Omit<RunRequest, "scenario">>;
+
+export const countSeeds = ({ seeds }: PortablePlan): number => seeds.last - seeds.first + 1;
+
+export function listClaimTasks(
+  io: Io,
+  plans: readonly ClaimRunPlan[],
+  progress: Progress,
+): TaskList<RunResult> {
+  return {
+    kind: "claims",
+    input: plans.map(({ request: { scenario: _, ...request }, ...plan }) => ({ ...plan, request })),
+    count: plans.reduce((sum, plan) => sum + countSeeds(plan), 0),
+    run(index) {
+      const { position, seed } = locateTask(plans, index);
+      const plan = plans[position]!;
+      const label = `${plan.request.scenario.name} (${position + 1} of ${plans.length})`;
+      return runPlan(io, plan, seed, (text) =>
+        progress.show(() => `${label}, seed ${seed}, ${text()}`),
+      );
+    },
+  };
+}
+
+export const loadClaimRunner =
+  (io: Io, plans: readonly PortablePlan[]): TaskRunner<RunResult> =>
+  async (index) => {
+    const { position, seed } = locateTask(plans, index);
+    const plan = plans[position]!;
+    const { asked } = plan.request;
+    const scenario = applyScenarioOptions(await findScenario(io, asked.scenario), asked);
+    return runPlan(io, { ...plan, request: { ...plan.request, scenario } }, seed, () => {});
+  };
+
+function locateTask(plans: readonly PortablePlan[], index: number) {
+  let [position, offset] = [0, index];
+  for (; offset >= countSeeds(plans[position]!); position += 1) {
+    offset -= countSeeds(plans[position]!);
+  }
+  return { position, seed: plans[position]!.seeds.first + offset };
+}
+
+function runPlan(
+  io: Io,
+  { request, folder }: ClaimRunPlan,
+  seed: number,
+  onProgress: Progress["show"],
+): RunResult {
+  const { output } = runSeed(request, { seed, record: folder !== undefined, onProgress });
+  if (folder !== undefined) storeRun(io, folder, request, output);
+  return output.recording.result;
+}

@@ -1,0 +1,148 @@
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import { MessageChannel, receiveMessageOnPort } from "node:worker_threads";
+import test, { type ExecutionContext } from "ava";
+import { loadAllScenarios } from "../catalog/catalog.ts";
+import { readComparison } from "../commands/compare/request.ts";
+import { compareWithSeed } from "../commands/compare/run-comparison.ts";
+import { planClaims } from "../commands/run/claim-evaluation.ts";
+import { listClaimTasks } from "../commands/run/claim-tasks.ts";
+import { createTestCli } from "../commands.test-helper.ts";
+import type { Io } from "../io.ts";
+import { memoryIo } from "../memory-io.test-helper.ts";
+import { readClaimIds } from "../options/claim-ids.ts";
+import { createProgress } from "../terminal/progress.ts";
+import { runTasks } from "./run-tasks.ts";
+import type { TaskList } from "./task-list.ts";
+import { performAssignment } from "./task-worker.ts";
+
+const fixtures = new URL("../fixtures/", import.meta.url);
+const catalog = new URL("../../scenarios/catalog/", import.meta.url);
+
+const createSiteInput = (folder: string, names: readonly string[]) => ({
+  folder,
+  seed: 1,
+  pages: names.map((name) => ({ name, isComparison: false })),
+});
+
+test("short tasks start no thread by default", async (t) => {
+  let now = 0;
+  const io = memoryIo({ directory: ".", now: () => new Date(now) });
+  const run = (index: number): number => {
+    now += 100;
+    return index;
+  };
+  // A function cannot be sent to a worker thread, so starting one would fail.
+  const tasks = { kind: "site", input: run, count: 20, run } as const;
+  const results: number[] = [];
+  for await (const each of runTasks(io, { jobs: 8, isAutomatic: true }, tasks)) results.push(each);
+  t.deepEqual(results, [...Array(20).keys()]);
+});
+
+/** Performs all tasks as a worker thread does, with a copy of the input, and returns the reports. */
+async function performAsWorker(io: Io, { kind, input, count }: Omit<TaskList<unknown>, "run">) {
+  const { port1, port2: port } = new MessageChannel();
+  await performAssignment({
+    ...{ kind, input: structuredClone(input), count, port, next: new BigInt64Array(1) },
+    ...{ scenarios: io.scenarios.href, directory: io.directory },
+  });
+  return Array.from({ length: count }, () => receiveMessageOnPort(port1)?.message);
+}
+
+const toReports = (results: readonly unknown[]) =>
+  results.map((result, index) => ({ index, result }));
+
+test("a worker reports a failed task without a result, and continues", async (t) => {
+  const io = memoryIo({ directory: createTestCli(t).directory });
+  const input = createSiteInput(io.directory, ["missing", "absent"]);
+  const reports = await performAsWorker(io, { kind: "site", input, count: 2 });
+  t.deepEqual(reports, [{ index: 0 }, { index: 1 }]);
+});
+
+test("a worker evaluates claims as the main thread does", async (t) => {
+  const io = memoryIo({ directory: ".", scenarios: fixtures });
+  const flags = { seeds: "2..3", maxEvents: "500", report: true, color: false };
+  const plans = planClaims(io, readClaimIds(["W2,F3"]), await loadAllScenarios(io), flags);
+  const tasks = listClaimTasks(io, plans, createProgress(io, false));
+  const results = Array.from({ length: tasks.count }, (_, index) => tasks.run(index));
+  t.true(results.length >= 4);
+  t.deepEqual(await performAsWorker(io, tasks), toReports(results));
+});
+
+test("a worker compares systems as the main thread does [long]", async (t) => {
+  const io = memoryIo({ directory: "." });
+  const flags = { systems: "dynamo,cassandra:ONE", length: "1s", faults: "random" };
+  const request = await readComparison(io, "leader-crash", {
+    ...flags,
+    report: false,
+    color: false,
+  });
+  const { input } = request;
+  const own = compareWithSeed(request, 7, () => {});
+  const columns = await performAsWorker(io, { kind: "columns", input, count: 2 });
+  t.deepEqual(columns, toReports(own.systems));
+  t.deepEqual(await performAsWorker(io, { kind: "seeds", input, count: 1 }), toReports([own]));
+});
+
+test("long tasks move to a worker, and the main thread repeats one that failed [long]", async (t) => {
+  const { directory } = createTestCli(t);
+  let now = 0;
+  const io = memoryIo({ directory, scenarios: fixtures, now: () => new Date(now) });
+  const input = createSiteInput(directory, ["main", "main", "missing", "all-well"]);
+  const run = async (index: number): Promise<object> => {
+    now += 10_000;
+    if (index === 2) throw new RangeError("task 2 failed");
+    const isWaiting = () => index === 1 && !readdirSync(directory).includes("all-well.html");
+    for (let tries = 0; tries < 1_200 && isWaiting(); tries += 1) await setTimeout(50);
+    return { index };
+  };
+  const results: object[] = [];
+  const tasks = { kind: "site", input, count: 4, run } as const;
+  await t.throwsAsync(
+    async () => {
+      for await (const each of runTasks(io, { jobs: 2, isAutomatic: true }, tasks))
+        results.push(each);
+    },
+    { instanceOf: RangeError },
+  );
+  t.deepEqual(results, [{ index: 0 }, { index: 1 }]);
+  t.deepEqual(readdirSync(directory), ["all-well.html"]);
+});
+
+test("an invalid or unusable --jobs is rejected", async (t) => {
+  const { type } = createTestCli(t);
+  for (const [command, message] of [
+    ["compare all-well --jobs 0", /invalid --jobs "0"/],
+    ["site all-well --out pages --jobs many", /invalid --jobs "many"/],
+    ["run all-well --jobs 2", /--jobs requires --claims/],
+  ] as const) {
+    const { code, err } = await type(...command.split(" "));
+    t.is(code, 254);
+    t.regex(err, message);
+  }
+});
+
+/** Returns a command's exit code, output and files. */
+async function runCommand(t: ExecutionContext, command: string) {
+  const scenarios = command.startsWith("compare") ? catalog : fixtures;
+  const { type, directory } = createTestCli(t).with({ scenarios });
+  const { code, out, err } = await type(...command.split(" "));
+  const files = readdirSync(directory, { recursive: true, encoding: "utf8" })
+    .filter((name) => statSync(join(directory, name)).isFile())
+    .map((name) => [name, readFileSync(join(directory, name), "utf8")]);
+  return { code, out, err, files: Object.fromEntries(files) };
+}
+
+for (const command of [
+  "compare leader-crash --systems dynamodb,dynamo,cassandra --length 2s --out out",
+  "compare leader-crash --systems dynamo --length 2s --seeds 3..6 --json",
+  "site all-well goes-wrong two-cases --out out",
+  "run --claims W2,F3 --seed 1 --json --out out",
+]) {
+  test.serial(`${command} gives the same output with one job and with two [long]`, async (t) => {
+    const one = await runCommand(t, `${command} --jobs 1`);
+    t.is(one.code, 0, one.err);
+    t.deepEqual(await runCommand(t, `${command} --jobs 2`), one);
+  });
+}

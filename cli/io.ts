@@ -21,6 +21,8 @@ export interface Io {
    * signal terminates the process immediately.
    */
   askedToEnd(): Promise<void>;
+  /** Called after a command has been loaded and before it runs. */
+  onCommandLoaded?(name: string): void;
 }
 
 /** An output stream: standard output or standard error. */

@@ -4,6 +4,7 @@
 import { randomInt } from "node:crypto";
 import { existsSync } from "node:fs";
 import { createScreen } from "./terminal/screen.ts";
+import { tuneCompiler } from "./v8-flags.ts";
 
 const args = process.argv.slice(2);
 const { main } = await loadProgram(args[0]);
@@ -17,6 +18,7 @@ process.exitCode = await main(args, {
   now: () => new Date(),
   drawSeed: () => randomInt(2 ** 32),
   askedToEnd: waitForShutdownSignal,
+  onCommandLoaded: tuneCompiler,
 });
 
 /** Prefers a bundle (scripts/write-bundles.js). There is none when the CLI runs from its sources. */

@@ -8,7 +8,6 @@ import { withAdvancedSearchFlags, withSearchFlags } from "../sweep/search-flags.
 import { sweepExitCode } from "../sweep/summary.ts";
 import { parseRealTime, readSweep, type SweepFlags } from "../sweep/sweep-request.ts";
 import { findFuzzScenario } from "./fuzz-target.ts";
-import { tuneCompilerForFuzzing } from "./v8-flags.ts";
 
 interface FuzzFlags extends SweepFlags {
   readonly time?: string;
@@ -53,7 +52,6 @@ export const fuzzCommand: CommandFactory = (io, done) => {
       }),
     )
     .action(async (system: string, flags: FuzzFlags) => {
-      tuneCompilerForFuzzing();
       const scenario = await findFuzzScenario(io.directory, system);
       const request = readSweep(io, [scenario], toSweepFlags(system, flags));
       const summary = await runSweep(io, {

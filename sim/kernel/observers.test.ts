@@ -46,3 +46,11 @@ test("observers are notified of steps, coverage marks, notes, messages, faults a
     "made-up end 5000",
   ]);
 });
+
+test("an observer with `watches` receives only the steps of those roles", (t) => {
+  const [watched, other] = [createTestRole({}), createTestRole({})];
+  const seen: string[] = [];
+  const observer: Observer = { watches: [watched], onStep: ({ who }) => seen.push(who.address) };
+  simulate({ a: other, b: watched }, { observers: [observer] }).runUntil(at(ms(1)));
+  t.deepEqual(seen, ["b"]);
+});

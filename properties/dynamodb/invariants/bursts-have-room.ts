@@ -133,10 +133,23 @@ function computeAllocation(
 ): number {
   const limit = direction === "read" ? config.partitionReadLimit : config.partitionWriteLimit;
   if (table === undefined) return limit;
-  let partitions = 0;
-  for (const route of routes.values()) if (route.table === table.name) partitions += 1;
+  const partitions = countPartitions(routes).get(table.name) ?? 0;
   const total = changed?.[direction] ?? computeInstantCapacity(table.capacity, direction, config);
   return Math.min(limit, total / partitions);
+}
+
+type Routes = NodeState["setup"]["routes"];
+
+const partitionCounts = new WeakMap<Routes, ReadonlyMap<string, number>>();
+
+/** Counts each table's initial partitions, once for all nodes. */
+function countPartitions(routes: Routes): ReadonlyMap<string, number> {
+  const known = partitionCounts.get(routes);
+  if (known !== undefined) return known;
+  const counts = new Map<string, number>();
+  for (const { table } of routes.values()) counts.set(table, (counts.get(table) ?? 0) + 1);
+  partitionCounts.set(routes, counts);
+  return counts;
 }
 
 const getNodeCapacity = (

@@ -1,16 +1,22 @@
 import test from "ava";
 import myTable from "../../scenarios/catalog/general/my-table.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
-import { RoleInstanceView } from "../../sim/kernel/role-instance-view.ts";
-import { seconds } from "../../sim/kernel/time.ts";
 import { poisson } from "../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../sim/client/workload/keys.ts";
 import { openLoop } from "../../sim/client/workload/workload.ts";
+import { EventDispatcher } from "../../sim/kernel/event-dispatcher.ts";
+import { RoleInstanceView } from "../../sim/kernel/role-instance-view.ts";
+import { seconds } from "../../sim/kernel/time.ts";
 
-/** Returns how often the observers and checks of a recorded run read a role's state, per event. */
+/**
+ * Counts how often the observers of a recorded run read a role's state during each event, and
+ * returns the tenth highest count. The first frame of an animation must read every replica once.
+ */
 function countStateReads(tableBytes: number): number {
   const { prototype } = RoleInstanceView;
   const original = Object.getOwnPropertyDescriptor(prototype, "state")!;
+  const { handle } = EventDispatcher.prototype;
+  const counts: number[] = [];
   let reads = 0;
   Object.defineProperty(prototype, "state", {
     get() {
@@ -18,6 +24,11 @@ function countStateReads(tableBytes: number): number {
       return original.get!.call(this);
     },
   });
+  EventDispatcher.prototype.handle = function (instance, event) {
+    reads = 0;
+    handle.call(this, instance, event);
+    counts.push(reads);
+  };
   try {
     const scenario = { ...myTable.about!({ bytes: tableBytes }), duration: seconds(1) };
     const workload = openLoop({
@@ -28,10 +39,11 @@ function countStateReads(tableBytes: number): number {
       table: "my-table",
     });
     const options = { seed: 1, changes: {}, mode: "fast", record: true, workload } as const;
-    const { events } = runScenario(scenario, options).recording.cases[0]!.result;
-    return reads / events;
+    runScenario(scenario, options);
+    return counts.sort((left, right) => right - left)[9]!;
   } finally {
     Object.defineProperty(prototype, "state", original);
+    EventDispatcher.prototype.handle = handle;
   }
 }
 
@@ -39,5 +51,5 @@ test("observers do no more work per event on a table with 100 times the partitio
   const [small, large] = [countStateReads(50e9), countStateReads(5e12)];
   t.log({ small, large });
   t.true(small > 1);
-  t.true(large < 1.25 * small, `${large} reads per event, compared with ${small}`);
+  t.true(large < 1.25 * small, `${large} reads for one event, compared with ${small}`);
 });

@@ -6,7 +6,12 @@
 
 import type { Done } from "../../sim/client/operation.ts";
 import { node } from "../../sim/systems/dynamo/node.ts";
-import { formatVersionId, parseContext, type Version } from "../../sim/systems/dynamo/versions.ts";
+import {
+  formatVersionId,
+  parseContext,
+  parseFastestNode,
+  type Version,
+} from "../../sim/systems/dynamo/versions.ts";
 import type { Step } from "../property.ts";
 
 export interface WrittenVersion {
@@ -47,12 +52,11 @@ export function readAcknowledged(): (step: Step) => readonly WrittenVersion[] {
 /**
  * Returns the name of the version that a write response acknowledges. The request ID cannot
  * identify the version, because a request may arrive twice. Returns undefined for a read response,
- * which is recognized by `fastest` (the node that responded first).
+ * which is recognized because it names the node that responded first.
  */
 function findAcknowledgedName({ context }: Done, coordinator: string): string | undefined {
-  const { clock, fastest } = parseContext(context);
-  if (fastest !== undefined) return undefined;
-  const coordinatorEntries = clock.filter(
+  if (context === undefined || parseFastestNode(context) !== "") return undefined;
+  const coordinatorEntries = parseContext(context).clock.filter(
     ({ node: name }) => name === coordinator || name.startsWith(`${coordinator}/`),
   );
   if (coordinatorEntries.length === 0) return undefined;

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { listSourceFiles } from "../../catalog/user-scenario/source-files.ts";
+import { toLoadableUrl } from "../../module-url.ts";
 
 /**
  * Hashes all code that determines a run's result: the simulator, properties, scenarios and the CLI
@@ -12,16 +13,25 @@ import { listSourceFiles } from "../../catalog/user-scenario/source-files.ts";
  * @param userFiles the user's own scenario files
  */
 export function hashProgram(scenarios: URL, userFiles: readonly string[] = []): string {
-  const root = fileURLToPath(new URL("../../../", import.meta.url));
   const hash = createHash("sha256");
-  const folders = ["sim", "properties", "scenarios", "cli"].map((name) => join(root, name));
-  for (const folder of [...folders, fileURLToPath(scenarios)]) {
+  for (const folder of [...listProgramFolders(), fileURLToPath(scenarios)]) {
     for (const name of listProgramFiles(folder))
       hash.update(`${name}\n`).update(readFileSync(join(folder, name)));
   }
   for (const file of userFiles.flatMap(listSourceFiles))
     hash.update(`${file}\n`).update(readFileSync(file));
   return hash.digest("hex").slice(0, 16);
+}
+
+/** A bundle is one folder that has the whole program in far fewer files. */
+function listProgramFolders(): readonly string[] {
+  const worker = new URL("worker.js", import.meta.url);
+  const loaded = toLoadableUrl(worker);
+  const folders =
+    loaded === worker.href
+      ? ["sim", "properties", "scenarios", "cli"].map((name) => new URL(`../../../${name}`, worker))
+      : [new URL(".", loaded)];
+  return folders.map((folder) => fileURLToPath(folder));
 }
 
 /**

@@ -54,15 +54,16 @@ export function gossip(state: NodeState, at: LocalTime, effects: CassandraEffect
 
 function listHeartbeats(state: NodeState): readonly Heartbeat[] {
   const { self, started, heartbeats: count, peers } = state;
-  const others = [...peers].map(([node, peer]) => ({
-    node,
-    started: peer.started,
-    count: peer.count,
+  const heartbeats: Heartbeat[] = [
+    { node: self, started, count, status: getRingStatus(state, self) },
+  ];
+  peers.forEach((peer, node) => {
     // Relay the status that came with the peer's heartbeat. An older status paired with a new
     // heartbeat would undo a ring change on other nodes.
-    status: peer.status ?? getRingStatus(state, node),
-  }));
-  return [{ node: self, started, count, status: getRingStatus(state, self) }, ...others];
+    const status = peer.status ?? getRingStatus(state, node);
+    heartbeats.push({ node, started: peer.started, count: peer.count, status });
+  });
+  return heartbeats;
 }
 
 /** Applies newer heartbeats and responds with the ones that the sender lacks. */
@@ -73,9 +74,10 @@ export function onGossip(
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const received = new Map(heartbeats.map((each) => [each.node, each]));
   for (const each of heartbeats) applyHeartbeat(state, each, from, at, effects);
   if (kind === "gossip-back") return;
+  const received = new Map<Address, Heartbeat>();
+  for (const each of heartbeats) received.set(each.node, each);
   const newer = listHeartbeats(state).filter((heartbeat) => {
     const known = received.get(heartbeat.node);
     return known === undefined || isNewer(heartbeat, known);

@@ -1,4 +1,4 @@
-import { historyLines } from "../../properties/export/history-lines.ts";
+import { encodeHistory } from "../../properties/export/history-lines.ts";
 import type { RunRecording } from "../../properties/result.ts";
 import { renderReport } from "../../reports/page.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
@@ -53,14 +53,14 @@ export function createEventArtifacts(
     const { name, virtualTime } = result;
     return { name, operations, windows, virtualTime, trace: traces[index]! };
   });
-  function* histories(format: typeof historyLines | typeof historyTable): Generator<string> {
+  function* histories(format: typeof historyTable): Generator<Uint8Array> {
     for (const { name, operations, virtualTime } of cases)
       yield* format(name, operations, virtualTime);
   }
   const records = cases.reduce((sum, { trace }) => sum + trace.length, 0);
   const recordLimit = traceAll ? Number.POSITIVE_INFINITY : maxTraceRecords;
   return [
-    { name: "history.jsonl", contents: histories(historyLines) },
+    { name: "history.jsonl", contents: histories(encodeHistory) },
     { name: "history.txt", contents: histories(historyTable) },
     { name: "trace.jsonl", contents: traceLines(cases, recordLimit) },
     ...(records > maxEncodedRecords

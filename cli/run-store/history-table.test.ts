@@ -1,4 +1,5 @@
 import test from "ava";
+import { decodeLines } from "../../properties/export/text-writer.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
@@ -26,7 +27,7 @@ test("a history is formatted as a readable table", (t) => {
     error: "no-leader",
   };
   t.deepEqual(
-    [...historyTable("dynamodb", [refused], 1_000_000)],
+    [...decodeLines(historyTable("dynamodb", [refused], 1_000_000))],
     [
       "# dynamodb: time in s, client, type, operation, key, value, request\n",
       '    0.657123  client-b-1  invoke  put     k[31m  "r21"  r21\n',

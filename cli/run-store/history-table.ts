@@ -1,5 +1,5 @@
 import { getEventValue, historyEvents } from "../../properties/export/history-events.ts";
-import { memoizeText } from "../../properties/export/memoize-text.ts";
+import { TextWriter } from "../../properties/export/text-writer.ts";
 import { countOf } from "../../properties/number-text.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { printable } from "../terminal/printable.ts";
@@ -9,38 +9,56 @@ export function* historyTable(
   caseName: string,
   operations: readonly Operation[],
   end: number,
-): Generator<string> {
-  yield `# ${printable(caseName)}: time in s, client, type, operation, key, value, request\n`;
+): Generator<Uint8Array> {
+  const writer = new TextWriter();
+  writer.text(
+    `# ${printable(caseName)}: time in s, client, type, operation, key, value, request\n`,
+  );
   let width = 0;
   for (const { process } of operations) width = Math.max(width, process.length);
-  const formatClient = memoizeText((name) => name.padEnd(width + 2));
-  const formatWord = memoizeText((word) => `${word.padEnd(6)}  `);
-  const formatName = memoizeText(printable);
   for (const event of historyEvents(operations, end)) {
-    const { time, type, operation } = event;
-    const { process, kind, key, request } = operation;
-    const page = type === "invoke" ? undefined : operation.page;
-    const value = page === undefined ? formatValue(getEventValue(event)) : formatPage(page);
-    const notes = type === "invoke" ? toColumn(operation.consistency) : formatFailure(operation);
-    yield `${formatSeconds(time)}  ${formatClient(process)}${formatWord(type)}${formatWord(kind)}${formatName(key)}  ${value}  r${request}${notes}\n`;
+    const { type, operation } = event;
+    const value = getEventValue(event);
+    writeSeconds(writer, event.time);
+    writeColumn(writer, operation.process, width);
+    writeColumn(writer, type, 6);
+    writeColumn(writer, operation.kind, 6);
+    writeColumn(writer, /[^ -~]/.test(operation.key) ? printable(operation.key) : operation.key);
+    if (type !== "invoke" && operation.page) writeColumn(writer, formatPage(operation.page));
+    else if (value === null) writeColumn(writer, "nil");
+    else writer.field("  ", value);
+    writer.field("  r", operation.request);
+    if (type === "invoke") writeColumn(writer, operation.consistency);
+    else writeFailure(writer, operation);
+    writer.text("\n");
+    if (writer.isFull) yield writer.take();
   }
+  yield writer.take();
 }
 
-/** Formats a time in microseconds. It avoids `toFixed`, which is slow. */
-function formatSeconds(time: number): string {
-  if (!Number.isInteger(time) || time < 0) return (time / 1_000_000).toFixed(6).padStart(12);
-  const fraction = time % 1_000_000;
-  return `${`${(time - fraction) / 1_000_000}`.padStart(5)}.${`${fraction}`.padStart(6, "0")}`;
+/** Writes whole microseconds as seconds in 12 columns. It avoids `toFixed`, which is slow. */
+function writeSeconds(writer: TextWriter, time: number): void {
+  const fraction = Math.round(time) % 1_000_000;
+  const seconds = (Math.round(time) - fraction) / 1_000_000;
+  for (let limit = 10_000; limit > 1 && seconds < limit; limit /= 10) writer.text(" ");
+  writer.json(seconds);
+  writer.text(".");
+  for (let limit = 100_000; limit > 1 && fraction < limit; limit /= 10) writer.text("0");
+  writer.json(fraction);
 }
 
-const formatValue = (value: string | number | null): string =>
-  value === null ? "nil" : Number.isFinite(value) ? `${value}` : JSON.stringify(value);
+function writeFailure(writer: TextWriter, { outcome, error, throttle }: Operation): void {
+  if (outcome !== "ok") writeColumn(writer, error);
+  if (throttle === undefined) return;
+  writeColumn(writer, throttle.reason);
+  writeColumn(writer, printable(throttle.resource));
+}
 
-const formatFailure = ({ outcome, error, throttle }: Operation): string =>
-  (outcome === "ok" ? "" : toColumn(error)) +
-  (throttle === undefined ? "" : `  ${throttle.reason}  ${printable(throttle.resource)}`);
-
-const toColumn = (text: string | undefined): string => (text === undefined ? "" : `  ${text}`);
+function writeColumn(writer: TextWriter, text: string | undefined, width = 0): void {
+  if (text === undefined) return;
+  writer.text("  ");
+  writer.text(text, width);
+}
 
 /** Formats the number of items in a page, with "+" if more pages follow. */
 const formatPage = ({ items, last }: NonNullable<Operation["page"]>): string =>

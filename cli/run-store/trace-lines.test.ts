@@ -1,4 +1,5 @@
 import test from "ava";
+import { decodeLines } from "../../properties/export/text-writer.ts";
 import { noCause, noIndex, Trace, traceCodes } from "../../sim/kernel/trace/trace.ts";
 import { type CaseTrace, traceLines } from "./trace-lines.ts";
 
@@ -12,7 +13,9 @@ function createTimerTrace(count: number, windows: CaseTrace["windows"] = []): Ca
 }
 
 const parsed = (cases: readonly CaseTrace[], most: number): Record<string, unknown>[] =>
-  [...traceLines(cases, most)].map((line) => JSON.parse(line) as Record<string, unknown>);
+  [...decodeLines(traceLines(cases, most))].map(
+    (line) => JSON.parse(line) as Record<string, unknown>,
+  );
 
 test("every record is one line, after a header line with the counts", (t) => {
   const [first, ...rest] = parsed([createTimerTrace(2)], 10);

@@ -1,6 +1,6 @@
 /** Formats `trace.jsonl`, which has one trace record per line, in time order. */
 
-import { memoizeText } from "../../properties/export/memoize-text.ts";
+import { TextWriter } from "../../properties/export/text-writer.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 
 /** The trace of one case, with the time windows whose records take priority. */
@@ -20,7 +20,7 @@ export const maxTraceRecords = 100_000;
  *
  * @param limit the maximum number of records per case
  */
-export function* traceLines(cases: readonly CaseTrace[], limit: number): Generator<string> {
+export function* traceLines(cases: readonly CaseTrace[], limit: number): Generator<Uint8Array> {
   const plans = cases.map((each) => {
     const ranges = selectRecords(each, limit);
     return { ...each, ranges, shown: countRecords(ranges) };
@@ -37,7 +37,7 @@ export function* traceLines(cases: readonly CaseTrace[], limit: number): Generat
       shown: plan.shown,
     })),
   });
-  for (const plan of plans) for (const range of plan.ranges) yield* formatRecords(plan, range);
+  for (const plan of plans) for (const range of plan.ranges) yield* encodeRecords(plan, range);
 }
 
 /** The trace records with indexes from `start` up to but excluding `end`. */
@@ -79,30 +79,26 @@ function selectRecords({ trace, windows }: CaseTrace, limit: number): readonly R
 const countRecords = (ranges: readonly RecordRange[]): number =>
   sum(ranges.map(({ start, end }) => end - start));
 
-/** Concatenates each line from cached fields, which is several times faster than `JSON.stringify`. */
-function* formatRecords(
-  { name, trace }: CaseTrace,
-  { start, end }: RecordRange,
-): Generator<string> {
-  const head = `{"case":${JSON.stringify(name)}`;
-  const [formatKind, formatRole, formatPeer, formatLabel] = [
-    createFieldFormatter("kind"),
-    createFieldFormatter("role"),
-    createFieldFormatter("from"),
-    createFieldFormatter("label"),
-  ];
-  let left = end - start;
-  for (const { event, time, kind, role, peer, label, cause } of trace.records(start)) {
-    const names = `${formatKind(kind)}${role === undefined ? "" : formatRole(role)}${peer === undefined ? "" : formatPeer(peer)}${formatLabel(label)}`;
-    yield `${head}${event === undefined ? "" : `,"event":${event}`},"time":${time}${names}${cause === undefined ? "" : `,"cause":${cause}`}}\n`;
+function* encodeRecords({ name, trace }: CaseTrace, range: RecordRange): Generator<Uint8Array> {
+  const writer = new TextWriter();
+  let left = range.end - range.start;
+  for (const record of trace.records(range.start)) {
+    writer.field('{"case":', name);
+    writer.field(',"event":', record.event);
+    writer.field(',"time":', record.time);
+    writer.field(',"kind":', record.kind);
+    writer.field(',"role":', record.role);
+    writer.field(',"from":', record.peer);
+    writer.field(',"label":', record.label);
+    writer.field(',"cause":', record.cause);
+    writer.text("}\n");
     left -= 1;
-    if (left === 0) return;
+    if (left === 0) break;
+    if (writer.isFull) yield writer.take();
   }
+  yield writer.take();
 }
 
-const createFieldFormatter = (name: string): ((text: string) => string) =>
-  memoizeText((text) => `,"${name}":${JSON.stringify(text)}`);
-
-const line = (document: unknown): string => `${JSON.stringify(document)}\n`;
+const line = (document: unknown): Uint8Array => Buffer.from(`${JSON.stringify(document)}\n`);
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, each) => total + each, 0);

@@ -1,64 +1,72 @@
 /**
  * Formats `history.jsonl` in Jepsen's style: an `invoke` entry for every attempt and an `ok`, `fail`
- * or `info` entry for its outcome, in time order. The lines are concatenated from their fields,
- * because `JSON.stringify` is several times slower on objects with many absent fields.
+ * or `info` entry for its outcome, in time order.
  */
 
 import type { Operation } from "../../sim/client/history.ts";
 import { getEventValue, historyEvents } from "./history-events.ts";
-import { memoizeText } from "./memoize-text.ts";
+import { decodeLines, TextWriter } from "./text-writer.ts";
 
 /**
- * Yields one JSON document per line. `f` is Jepsen's name for the kind of operation.
+ * Yields the file in chunks, with one JSON document per line.
  *
  * @param operations in invocation order
  * @param end the time in microseconds at which operations without a response are recorded as `info`
  */
-export function* historyLines(
+export function* encodeHistory(
   caseName: string,
   operations: Iterable<Operation>,
   end: number,
-): Generator<string> {
-  const start = `{"case":${JSON.stringify(caseName)},"index":`;
-  const formatClient = memoizeText((name) => `,"client":${JSON.stringify(name)},"f":"`);
-  const formatKey = memoizeText((key) => `","key":${JSON.stringify(key)},"value":`);
-  const formatLevel = memoizeText((level) => field("consistency", level));
+): Generator<Uint8Array> {
+  const writer = new TextWriter();
   let index = 0;
   for (const event of historyEvents(operations, end)) {
-    const { time, type, process, operation } = event;
-    const { kind, key, request, consistency } = operation;
-    const details =
-      type === "invoke"
-        ? (consistency === undefined ? "" : formatLevel(consistency)) + formatRequest(operation)
-        : formatResponse(operation);
-    yield `${start}${index++},"time":${time},"type":"${type}","process":${process}${formatClient(operation.process)}${kind}${formatKey(key)}${toJson(getEventValue(event))},"request":${request}${details}}\n`;
+    const { operation } = event;
+    writer.field('{"case":', caseName);
+    writer.field(',"index":', index++);
+    writer.field(',"time":', event.time);
+    writer.field(',"type":', event.type);
+    writer.field(',"process":', event.process);
+    writer.field(',"client":', operation.process);
+    // `f` is Jepsen's name for the kind of operation.
+    writer.field(',"f":', operation.kind);
+    writer.field(',"key":', operation.key);
+    writer.field(',"value":', getEventValue(event));
+    writer.field(',"request":', operation.request);
+    if (event.type === "invoke") writeRequest(writer, operation);
+    else writeResponse(writer, operation);
+    writer.text("}\n");
+    if (writer.isFull) yield writer.take();
   }
+  yield writer.take();
 }
 
-const formatRequest = (operation: Operation): string =>
-  field("promised", operation.promised) +
-  field("condition", operation.condition) +
-  field("attempt", operation.attempt) +
-  field("retryOf", operation.retryOf) +
-  field("phase", operation.phase) +
-  field("tenant", operation.tenant) +
-  field("item", operation.item) +
-  field("range", operation.range) +
-  field("parts", operation.parts) +
-  field("token", operation.token);
+/** Yields the file line by line. */
+export const historyLines = (...args: Parameters<typeof encodeHistory>): Generator<string> =>
+  decodeLines(encodeHistory(...args));
 
-const formatResponse = (operation: Operation): string =>
-  field("siblings", operation.siblings) +
-  (operation.outcome === "ok"
-    ? field("version", operation.version) + field("units", operation.units)
-    : field("error", operation.error)) +
-  field("page", operation.page) +
-  field("throttle", operation.throttle) +
-  field("parts", operation.parts) +
-  field("reasons", operation.reasons);
+function writeRequest(writer: TextWriter, operation: Operation): void {
+  writer.field(',"consistency":', operation.consistency);
+  writer.field(',"promised":', operation.promised);
+  writer.field(',"condition":', operation.condition);
+  writer.field(',"attempt":', operation.attempt);
+  writer.field(',"retryOf":', operation.retryOf);
+  writer.field(',"phase":', operation.phase);
+  writer.field(',"tenant":', operation.tenant);
+  writer.field(',"item":', operation.item);
+  writer.field(',"range":', operation.range);
+  writer.field(',"parts":', operation.parts);
+  writer.field(',"token":', operation.token);
+}
 
-const field = (name: string, value: unknown): string =>
-  value === undefined ? "" : `,"${name}":${toJson(value)}`;
-
-const toJson = (value: unknown): string =>
-  value === null || Number.isFinite(value) ? `${value}` : JSON.stringify(value);
+function writeResponse(writer: TextWriter, operation: Operation): void {
+  writer.field(',"siblings":', operation.siblings);
+  if (operation.outcome === "ok") {
+    writer.field(',"version":', operation.version);
+    writer.field(',"units":', operation.units);
+  } else writer.field(',"error":', operation.error);
+  writer.field(',"page":', operation.page);
+  writer.field(',"throttle":', operation.throttle);
+  writer.field(',"parts":', operation.parts);
+  writer.field(',"reasons":', operation.reasons);
+}

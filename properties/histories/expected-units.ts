@@ -32,9 +32,10 @@ export function* iterateExpectedUnits({
 }: History): Generator<[operation: Operation, units: readonly number[]], void> {
   // Merge the attempts that share an idempotency token, because a replayed transaction does not
   // write again. Then split each transaction into its writes.
-  const itemOperations = mergeTokenAttempts(operations).flatMap((each) =>
-    each.parts === undefined ? each : listTransactionWrites(each),
-  );
+  const merged = mergeTokenAttempts(operations);
+  const itemOperations = merged.some(({ parts }) => parts !== undefined)
+    ? merged.flatMap((each) => (each.parts === undefined ? each : listTransactionWrites(each)))
+    : merged;
   const items = new Map(
     [...groupWritesByItem(itemOperations)].map(
       ([key, writes]) => [key, indexWrites(writes)] as const,

@@ -62,6 +62,8 @@ interface SessionState extends Omit<SessionReads, "isCausalKnown" | "unplaced"> 
   readonly followed: Record<ReadType | "write", number>;
   readonly found: SessionViolation[];
   readonly sessions: Map<number, Session>;
+  /** The newest version that any client has observed, by item. */
+  readonly newest: Map<string, number>;
   /**
    * What each client has learned, directly or through other clients. Undefined if causality is not
    * tracked.
@@ -128,6 +130,7 @@ function replaySessions(
   const state: SessionState = {
     ...createEmptyResult(),
     sessions: new Map(),
+    newest: new Map(),
     past,
     since: Number.NEGATIVE_INFINITY,
   };
@@ -175,27 +178,38 @@ function getSession({ sessions }: SessionState, client: number): Session {
   return session;
 }
 
+/** Returns the newest version of the item, including this one. */
+function updateNewest({ newest }: SessionState, item: string, version: number): number {
+  const known = newest.get(item);
+  if (known !== undefined && known >= version) return known;
+  newest.set(item, version);
+  return version;
+}
+
 function onRead(state: SessionState, type: ReadType, observation: ItemObservation): void {
   const { past } = state;
   const { operation, item, version } = observation;
   const { client, invoked } = operation;
   const session = getSession(state, client);
   state.seen[type] += 1;
-  compare(
-    state,
-    "read-your-writes",
-    type,
-    observation,
-    findVersionBefore(session.write.get(item), invoked),
-  );
-  compare(
-    state,
-    "monotonic-reads",
-    type,
-    observation,
-    findVersionBefore(session[type].get(item), invoked),
-  );
-  compare(state, "causal", type, observation, past?.newest(operation, item));
+  // Only a version older than one that some client has seen can violate a guarantee.
+  if (version < updateNewest(state, item, version)) {
+    compare(
+      state,
+      "read-your-writes",
+      type,
+      observation,
+      findVersionBefore(session.write.get(item), invoked),
+    );
+    compare(
+      state,
+      "monotonic-reads",
+      type,
+      observation,
+      findVersionBefore(session[type].get(item), invoked),
+    );
+    compare(state, "causal", type, observation, past?.newest(operation, item));
+  }
   recordObservedVersion(session[type], item, version, operation, state.since);
   past?.learn(operation, item, version);
 }
@@ -205,6 +219,7 @@ function onWrite(state: SessionState, write: ItemObservation): void {
   const { operation, item, version } = write;
   const { client, invoked } = operation;
   const session = getSession(state, client);
+  updateNewest(state, item, version);
   const before = findVersionBefore(session.write.get(item), invoked);
   if (before !== undefined) followed.write += 1;
   compare(state, "monotonic-writes", undefined, write, before);

@@ -42,7 +42,8 @@ export function createStalenessTally(reads: StalenessCurve["reads"]): StalenessT
   const behind: number[] = [];
   return {
     noteWrite(after, isVisible) {
-      const index = edges.findLastIndex((edge) => edge <= after);
+      let index = edges.length - 1;
+      while (index > 0 && edges[index]! > after) index -= 1;
       totals[index]! += 1;
       if (isVisible) visible[index]! += 1;
       return edges[index + 1] ?? Number.POSITIVE_INFINITY;

@@ -24,12 +24,11 @@ export function findSimpleCore<Call>(
   contradicts: Contradicts,
 ): readonly number[] | undefined {
   const producers = findProducers(part, model, stuck);
-  const before = listFinishedCalls(part).filter(
-    (index) => part.returned[index]! < part.invoked[stuck]!,
-  );
+  const finished = listFinishedCalls(part);
+  const before = finished.filter((index) => part.returned[index]! < part.invoked[stuck]!);
   for (const suspect of [stuck, ...before.slice(-maxSuspects).reverse()]) {
     const selected = new Set([...producers, suspect, stuck]);
-    const calls = listFinishedCalls(part).filter((index) => selected.has(index));
+    const calls = finished.filter((index) => selected.has(index));
     if (contradicts(calls)) return minimize(calls, contradicts);
   }
   return undefined;

@@ -38,6 +38,9 @@ export interface Reduction {
   readonly calls: readonly unknown[];
 }
 
+export const reducePart = <Call>(part: Part<Call>, model: Model<unknown, Call>): Reduction =>
+  model.reduce?.(part, model.initial) ?? { model, calls: part.calls };
+
 /** The properties of a call that do not depend on the current state. */
 export interface Footprint<State> {
   /** Whether the call never changes the state, like a read or a rejected write. */

@@ -12,7 +12,7 @@
 
 import { BitWindow } from "./bit-window.ts";
 import { buildCandidates, type Candidates, noTwin } from "./candidates.ts";
-import type { Model, Reduction } from "./model.ts";
+import { type Model, reducePart } from "./model.ts";
 import type { Part } from "./part.ts";
 import { PruningIndex, type SearchMode } from "./pruning-index.ts";
 import { RecordSet } from "./record-set.ts";
@@ -71,13 +71,9 @@ export class Search<Call> {
   private last = none;
 
   constructor(part: Part<Call>, model: Model<unknown, Call>, mode: SearchMode) {
-    const reduced: Reduction = model.reduce?.(part, model.initial) ?? { model, calls: part.calls };
-    this.states = new StateTable(reduced.model);
-    this.candidates = buildCandidates(
-      { ...part, calls: reduced.calls },
-      reduced.model,
-      this.states,
-    );
+    const { model: reduced, calls: reducedCalls } = reducePart(part, model);
+    this.states = new StateTable(reduced);
+    this.candidates = buildCandidates({ ...part, calls: reducedCalls }, reduced, this.states);
     this.pruning = new PruningIndex(this.candidates, this.states.size, mode);
     const { owed, calls, invoked, returned } = this.candidates;
     this.timeline = new Timeline(invoked.subarray(0, owed), returned.subarray(0, owed));

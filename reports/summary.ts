@@ -73,13 +73,6 @@ export function classifyRequest(operation: Operation): RequestClass {
 export const filterWorkloadOperations = (operations: readonly Operation[]): readonly Operation[] =>
   operations.filter(({ phase }) => phase === "load");
 
-/** Returns the time from invocation to response in µs, or undefined if there was no response. */
-export const getOperationLatency = ({
-  invoked,
-  completed,
-}: Pick<Operation, "invoked" | "completed">): number | undefined =>
-  completed === undefined ? undefined : completed - invoked;
-
 /** Returns the classes that have operations, in the order of `requestClasses`. */
 export function groupByClass(
   operations: readonly Operation[],

@@ -2,6 +2,7 @@
 
 import { type ClosedArrivals, drawThinkTime, rateAt } from "../../sim/client/workload/arrivals.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
+import { parseDuration } from "../../sim/parts/duration-text.ts";
 import type { Assembled } from "./runner/assemble.ts";
 import type { ClientGroup } from "./runner/client-placement.ts";
 
@@ -12,16 +13,20 @@ export interface RunSize {
 
 const eventsPerRequest = 14;
 
-/** The rate of heartbeats and timers of a server, per simulated second. */
-const backgroundEvents = 15;
+/** The messages and timers of an idle server in each heartbeat interval. */
+const eventsPerHeartbeat = 3.75;
+/** The interval that is assumed for a system without a `heartbeat` setting, in µs. */
+const typicalHeartbeat = 250_000;
 
 /** The assumed latency of a request in a closed loop, in µs. */
 const typicalLatency = 3_000;
 
-export function estimateRunSize({ clientGroups, deployment, phases }: Assembled): RunSize {
+export function estimateRunSize({ clientGroups, deployment, phases, system }: Assembled): RunSize {
   const requests = clientGroups.reduce((sum, group) => sum + estimateRequests(group), 0);
   const servers = deployment.placements.filter(({ lazy }) => !lazy).length;
-  const background = (servers * backgroundEvents * phases.loadEnds) / 1e6;
+  const setting = system.settings.find(({ name }) => name === "heartbeat");
+  const heartbeat = parseDuration(setting?.value ?? "") || typicalHeartbeat;
+  const background = (servers * eventsPerHeartbeat * phases.loadEnds) / heartbeat;
   return { requests, events: requests * eventsPerRequest + background };
 }
 

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import scenario from "../../../scenarios/catalog/general/my-table.ts";
+import healing from "../../../scenarios/catalog/operations/healing-time-by-size.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
 import { type RunFlags, readRequest } from "./run-request.ts";
@@ -61,4 +62,10 @@ test("only a run that is slow or large gets a warning", (t) => {
   t.is(warn("1h", { maxEvents: "1000" }), undefined);
   t.is(warn("100s"), undefined);
   t.regex(warn("100s", { traceAll: true })!, /GB/);
+});
+
+test("half a day with infrequent heartbeats gets no warning", (t) => {
+  const io = memoryIo({ directory: ".", scenarios: new URL(import.meta.url) });
+  const flags = { seed: "1", report: true, color: false } as RunFlags;
+  t.is(warnAboutSize(readRequest(io, healing, flags)), undefined);
 });

@@ -11,10 +11,15 @@ import { toLoadableUrl } from "../../module-url.ts";
  *
  * @param scenarios the folder that contains the scenarios
  * @param userFiles the user's own scenario files
+ * @param locate returns the URL from which a module is loaded
  */
-export function hashProgram(scenarios: URL, userFiles: readonly string[] = []): string {
+export function hashProgram(
+  scenarios: URL,
+  userFiles: readonly string[] = [],
+  locate = toLoadableUrl,
+): string {
   const hash = createHash("sha256");
-  for (const folder of [...listProgramFolders(), fileURLToPath(scenarios)]) {
+  for (const folder of [...listProgramFolders(locate), fileURLToPath(scenarios)]) {
     for (const name of listProgramFiles(folder))
       hash.update(`${name}\n`).update(readFileSync(join(folder, name)));
   }
@@ -24,9 +29,9 @@ export function hashProgram(scenarios: URL, userFiles: readonly string[] = []): 
 }
 
 /** A bundle is one folder that has the whole program in far fewer files. */
-function listProgramFolders(): readonly string[] {
+function listProgramFolders(locate: (url: URL) => string): readonly string[] {
   const worker = new URL("worker.js", import.meta.url);
-  const loaded = toLoadableUrl(worker);
+  const loaded = locate(worker);
   const folders =
     loaded === worker.href
       ? ["sim", "properties", "scenarios", "cli"].map((name) => new URL(`../../../${name}`, worker))

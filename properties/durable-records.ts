@@ -10,5 +10,7 @@ export function listDurableRecords<State, Message, Record>({
   who,
 }: Move<State, Message, Record>): readonly Record[] {
   if (event === undefined) return who.disk;
-  return event.kind === "persisted" ? [event.record] : [];
+  return event.kind === "persisted" ? [event.record] : none;
 }
+
+const none: readonly never[] = [];

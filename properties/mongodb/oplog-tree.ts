@@ -15,6 +15,8 @@ import { getOpTimePosition, getOpTimeTerm, getReplicaSetName, toOpTime } from ".
 interface Branch {
   /** The entry before the first entry of this term. */
   readonly parent: number;
+  /** The position of the first entry of this term. */
+  readonly first: number;
   readonly entries: Entry[];
 }
 
@@ -60,12 +62,13 @@ export class OplogTree {
     if (leading === undefined || getOpTimeTerm(last) !== term) return;
     let branch = this.branches.get(term);
     if (branch === undefined) {
-      const parent = { term: terms.at(-2)?.term ?? 0, lsn: terms.at(-1)!.first - 1 };
-      branch = { parent: toOpTime(parent as Entry), entries: [] };
+      const { first } = terms.at(-1)!;
+      const parent = { term: terms.at(-2)?.term ?? 0, lsn: first - 1 };
+      branch = { parent: toOpTime(parent as Entry), first, entries: [] };
       this.branches.set(term, branch);
     }
     for (;;) {
-      const entry = recordAt(log, getOpTimePosition(branch.parent) + branch.entries.length + 1);
+      const entry = recordAt(log, branch.first + branch.entries.length);
       if (entry === undefined) return;
       branch.entries.push(entry);
       for (const change of entry.changes) {
@@ -78,7 +81,7 @@ export class OplogTree {
 
   entryAt(time: number): Entry | undefined {
     const branch = this.branches.get(getOpTimeTerm(time));
-    return branch?.entries[getOpTimePosition(time) - getOpTimePosition(branch.parent) - 1];
+    return branch?.entries[getOpTimePosition(time) - branch.first];
   }
 
   /** The entry before this one, or 0. */
@@ -100,7 +103,13 @@ export class OplogTree {
 
   /** The last write to a document in an oplog that ends at `last`. */
   read(key: string, last: number): DocumentVersion | undefined {
-    return this.versions.get(key)?.findLast(({ at }) => this.contains(last, at));
+    const versions = this.versions.get(key);
+    if (versions === undefined) return undefined;
+    for (let index = versions.length - 1; index >= 0; index -= 1) {
+      const version = versions[index]!;
+      if (version.at <= last && this.contains(last, version.at)) return version;
+    }
+    return undefined;
   }
 
   listWrites(key: string, last: number): readonly DocumentVersion[] {
@@ -112,17 +121,30 @@ export class OplogTree {
   }
 }
 
+type TreeUpdater = (member: RoleView<MemberState, unknown>) => OplogTree;
+
 /** The invariants of one run share their trees. */
-const treesByRun = new WeakMap<World, Map<string, OplogTree>>();
+const updatersByRun = new WeakMap<World, TreeUpdater>();
 
 /** Returns a function to call after each step of a member. It returns the updated tree of the member's set. */
-export function trackOplogs(world: World): (member: RoleView<MemberState, unknown>) => OplogTree {
-  const trees = treesByRun.get(world) ?? new Map<string, OplogTree>();
-  treesByRun.set(world, trees);
+export function trackOplogs(world: World): TreeUpdater {
+  const updater = updatersByRun.get(world) ?? createTreeUpdater(world);
+  updatersByRun.set(world, updater);
+  return updater;
+}
+
+function createTreeUpdater(world: World): TreeUpdater {
+  const trees = new Map<string, OplogTree>();
+  // Every invariant asks for the same tree in turn.
+  let lastSetup: MemberState["setup"] | undefined;
+  let tree: OplogTree | undefined;
   return (member) => {
     const { state } = member;
-    let tree = trees.get(getReplicaSetName(state));
-    if (tree === undefined) trees.set(getReplicaSetName(state), (tree = new OplogTree()));
+    if (tree === undefined || state.setup !== lastSetup) {
+      lastSetup = state.setup;
+      tree = trees.get(getReplicaSetName(state));
+      if (tree === undefined) trees.set(getReplicaSetName(state), (tree = new OplogTree()));
+    }
     tree.record(state, world.now);
     if (!state.setup.config.majorityJournaled) tree.recordCrashes(member);
     return tree;

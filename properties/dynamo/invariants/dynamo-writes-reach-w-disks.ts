@@ -55,10 +55,14 @@ function listNewlyDurable(step: Step): readonly string[] {
   const move = step.by(node);
   if (move === undefined) return [];
   const { event } = move;
-  const stored = listDurableRecords(move).flatMap((record) =>
-    record.kind === "keep" ? record.versions.map(formatVersionId) : [],
-  );
-  if (event?.kind !== "message" || event.message.kind !== "store") return stored;
+  if (event?.kind !== "message" || event.message.kind !== "store") {
+    const stored: string[] = [];
+    for (const record of listDurableRecords(move)) {
+      if (record.kind !== "keep") continue;
+      for (const version of record.versions) stored.push(formatVersionId(version));
+    }
+    return stored;
+  }
   const { state } = move.who;
   const held = listHeld(state, event.message.key);
   return event.message.versions

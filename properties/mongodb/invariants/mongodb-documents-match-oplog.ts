@@ -45,7 +45,8 @@ export const mongodbDocumentsMatchOplog: Invariant = {
       const keys = isIncremental ? listChangedKeys(tree, before, applied) : tree.keys();
       return findViolation(keys, (key) => {
         count();
-        const [actual, expected] = [documents.get(key)?.at(-1), tree.read(key, applied)?.change];
+        const actual = documents.get(key)?.at(-1);
+        const expected = tree.read(key, applied)?.change;
         if (isSameContent(actual, expected)) return undefined;
         return `${address} has ${formatContent(actual)} for ${key}, but its oplog up to ${formatOpTime(applied)} gives ${formatContent(expected)}`;
       });

@@ -34,8 +34,8 @@ export const mongodbPrimaryReachesAMajority: Invariant = {
         const { address, state } = who;
         const { now } = world;
         const { members, config } = state.setup;
-        const contacts = lastContact.get(address) ?? new Map<Address, number>();
-        lastContact.set(address, contacts);
+        let contacts = lastContact.get(address);
+        if (contacts === undefined) lastContact.set(address, (contacts = new Map()));
         if (event?.kind === "message") {
           const { from, message } = event;
           contacts.set(message.kind === "position" ? message.member : from, now);
@@ -43,14 +43,16 @@ export const mongodbPrimaryReachesAMajority: Invariant = {
         if (state.leading === undefined) return void overdue.delete(address);
         checked += 1;
         const since = now - 1.5 * config.electionTimeout;
-        const reachable = members.filter(
-          (each) => each.address === address || (contacts.get(each.address) ?? 0) >= since,
-        );
-        if (2 * reachable.length > members.length || since < 0) return void overdue.delete(address);
+        let reachable = 0;
+        for (const each of members) {
+          if (each.address === address || (contacts.get(each.address) ?? 0) >= since)
+            reachable += 1;
+        }
+        if (2 * reachable > members.length || since < 0) return void overdue.delete(address);
         const from = overdue.get(address) ?? now;
         overdue.set(address, from);
         if (now - from < config.electionTimeout / 2) return undefined;
-        return `${address} is still the primary although it can reach only ${reachable.length} of ${counted(members.length, "member")}`;
+        return `${address} is still the primary although it can reach only ${reachable} of ${counted(members.length, "member")}`;
       },
     };
   },

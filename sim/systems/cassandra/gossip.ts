@@ -40,14 +40,17 @@ export function announceShutdown(state: NodeState, effects: CassandraEffects): v
 
 export function gossip(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   state.heartbeats += 1;
-  const others = state.setup.cluster.members.filter((node) => node !== state.self);
+  const up: Address[] = [];
+  const down: Address[] = [];
+  for (const node of state.setup.cluster.members) {
+    if (node !== state.self) (isDown(state, node) ? down : up).push(node);
+  }
   const heartbeats = listHeartbeats(state);
   const gossipToOneOf = (nodes: readonly Address[]): void => {
     const to = nodes[effects.pick(Math.max(1, nodes.length))];
     if (to !== undefined) effects.send(to, { kind: "gossip", heartbeats }, 20 * heartbeats.length);
   };
-  gossipToOneOf(others.filter((node) => !isDown(state, node)));
-  const down = others.filter((node) => isDown(state, node));
+  gossipToOneOf(up);
   if (down.length > 0) gossipToOneOf(down);
   markFailedPeersDown(state, at, effects);
 }

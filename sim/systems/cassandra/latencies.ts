@@ -17,6 +17,6 @@ export function noteLatency({ latencies }: NodeState, latency: number): void {
 export function updateSlowReadThreshold(state: NodeState): void {
   const { latencies } = state;
   if (latencies.length === 0) return;
-  const ordered = latencies.slice(-sampleSize).sort((one, other) => one - other);
-  state.slowRead = Math.max(1, ordered[Math.floor(0.99 * ordered.length)]!) as Duration;
+  // The p99 of at most 100 samples is their maximum.
+  state.slowRead = Math.max(1, ...latencies.slice(-sampleSize)) as Duration;
 }

@@ -25,15 +25,12 @@ export function startAntiEntropy(state: NodeState, effects: DynamoEffects): void
   const others = setup.machines.filter((node) => node !== self && !failed.has(node));
   const to = others[effects.pick(Math.max(1, others.length))];
   if (to === undefined) return;
-  const shared = [...trees].filter(([range]) => getHomeReplicas(state, range).includes(to));
-  if (shared.length === 0) return;
-  effects.send(to, {
-    kind: "compare",
-    trees: shared.map(([range, tree]) => ({
-      range,
-      hashes: [{ place: rootIndex, hash: hashAt(tree, rootIndex) }],
-    })),
+  const shared: Compare["trees"][number][] = [];
+  trees.forEach((tree, range) => {
+    if (!getHomeReplicas(state, range).includes(to)) return;
+    shared.push({ range, hashes: [{ place: rootIndex, hash: hashAt(tree, rootIndex) }] });
   });
+  if (shared.length > 0) effects.send(to, { kind: "compare", trees: shared });
 }
 
 const blankTree = emptyTree(treeDepth);
@@ -48,24 +45,17 @@ export function onCompare(
   { trees }: Compare,
   effects: DynamoEffects,
 ): void {
-  const comparisons = trees.map(({ range, hashes }) => ({
-    range,
-    ...compareHashes(getRangeTree(state, range), hashes),
-  }));
-  if (hasDynamoBug(state, "half-of-the-tree")) {
-    for (const each of comparisons)
-      each.children = each.children.filter(({ place }) => place % 2 === 0);
+  const nextLevel: Compare["trees"][number][] = [];
+  const leaves: Leaves["leaves"][number][] = [];
+  for (const { range, hashes } of trees) {
+    const differences = compareHashes(getRangeTree(state, range), hashes);
+    const children = hasDynamoBug(state, "half-of-the-tree")
+      ? differences.children.filter(({ place }) => place % 2 === 0)
+      : differences.children;
+    if (children.length > 0) nextLevel.push({ range, hashes: children });
+    for (const leaf of differences.leaves) leaves.push({ range, leaf });
   }
-  const withDifferingChildren = comparisons.filter(({ children }) => children.length > 0);
-  if (withDifferingChildren.length > 0) {
-    effects.send(from, {
-      kind: "compare",
-      trees: withDifferingChildren.map(({ range, children }) => ({ range, hashes: children })),
-    });
-  }
-  const leaves = comparisons.flatMap(({ range, leaves }) =>
-    leaves.map((leaf) => ({ range, leaf })),
-  );
+  if (nextLevel.length > 0) effects.send(from, { kind: "compare", trees: nextLevel });
   if (leaves.length === 0) return;
   effects.mark("replicas-differ");
   sendItems(from, { kind: "leaves", leaves, items: listItemsInLeaves(state, leaves) }, effects);
@@ -73,12 +63,15 @@ export function onCompare(
 
 /** Returns this node's items under these leaves. */
 function listItemsInLeaves(state: NodeState, leaves: Leaves["leaves"]): Item[] {
-  const leafIds = new Set(leaves.map(({ range, leaf }) => `${range} ${leaf}`));
-  return [...state.keys]
-    .filter(([, { position }]) =>
-      leafIds.has(`${findRangeEnd(state, position)} ${getLeafIndex(blankTree, position)}`),
-    )
-    .map(([key, { versions }]) => ({ key, versions }));
+  const rangesByLeaf = new Map<number, Set<number>>();
+  for (const { range, leaf } of leaves)
+    rangesByLeaf.set(leaf, (rangesByLeaf.get(leaf) ?? new Set<number>()).add(range));
+  const items: Item[] = [];
+  state.keys.forEach(({ position, versions }, key) => {
+    const ranges = rangesByLeaf.get(getLeafIndex(blankTree, position));
+    if (ranges?.has(findRangeEnd(state, position))) items.push({ key, versions });
+  });
+  return items;
 }
 
 /** Stores the newer versions and sends back the ones that the peer lacks. */

@@ -29,6 +29,7 @@ export function onGossip(
   effects: DynamoEffects,
 ): void {
   const { joined } = state;
+  if (joined === "" && peerJoined === "") return;
   const merged = hasDynamoBug(state, "gossip-taken-as-told")
     ? peerJoined
     : mergeMembers(joined, peerJoined);

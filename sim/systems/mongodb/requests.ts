@@ -46,7 +46,9 @@ export function resumeWaitingRequests(state: MemberState, effects: MongoEffects)
   if (state.parked.length > 0) {
     for (const { from, ask } of takeReadyReads(state)) serve(state, from, ask, effects);
   }
-  for (const { from, ask } of takeRequestsWithMap(state)) serve(state, from, ask, effects);
+  if (state.cluster !== undefined) {
+    for (const { from, ask } of takeRequestsWithMap(state)) serve(state, from, ask, effects);
+  }
   const { leading } = state;
   if (leading === undefined || leading.blocked.length === 0) return;
   const isUnblocked = ({ ask }: WaitingRequest): boolean =>

@@ -37,7 +37,7 @@ export function readAcknowledged(): (step: Step) => readonly WrittenVersion[] {
         const { key, versions, tell } = effect.record;
         if (tell?.to !== who.address || tell.message.kind !== "stored") continue;
         for (const version of versions) pending.set(formatVersionId(version), { key, version });
-      } else if (effect.kind === "send" && effect.message.kind === "done") {
+      } else if (effect.kind === "send" && effect.message.kind === "done" && pending.size > 0) {
         const name = findAcknowledgedName(effect.message, who.state.name);
         const written = name === undefined ? undefined : pending.get(name);
         if (name === undefined || written === undefined) continue;

@@ -12,9 +12,12 @@ import type { Operation } from "../../sim/client/history.ts";
  */
 export function splitTransactions(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ parts }) => parts !== undefined)) return operations;
-  return mergeTokenAttempts(operations).flatMap((operation) =>
-    operation.parts === undefined ? operation : splitTransaction(operation),
-  );
+  const singles: Operation[] = [];
+  for (const operation of mergeTokenAttempts(operations)) {
+    if (operation.parts === undefined) singles.push(operation);
+    else for (const single of splitTransaction(operation)) singles.push(single);
+  }
+  return singles;
 }
 
 /**

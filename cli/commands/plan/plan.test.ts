@@ -105,6 +105,18 @@ test("a throttled run answers no, on the page too, and keeps its verdict", async
   t.notRegex(header, /badge holds/);
 });
 
+test("a run that stops early does not count its pending requests as failures", async (t) => {
+  const line = "run my-table --seed 1 --rate 2000/s --length 5s --max-events 1000 --no-report";
+  const answer = async (...more: string[]) => {
+    const { code, out } = await createCli(t).run(line, "--json", ...more);
+    return { code, ...JSON.parse(out).capacity };
+  };
+  const { code, isYes, sentence } = await answer();
+  t.deepEqual([code, isYes], [2, true]);
+  t.regex(sentence, /^Yes\. The table serves all .* stopped early/);
+  t.like(await answer("--wcu", "100", "--max-throttled", "1%"), { code: 1, isYes: false });
+});
+
 test("a table with auto scaling is in service, unless --start says new", async (t) => {
   const line = "run my-table --seed 1 --wcu 5..1000 --rate 100/s --keys 100 --length 2s --json";
   const answer = async (...more: string[]) =>

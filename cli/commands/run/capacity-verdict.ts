@@ -9,6 +9,7 @@ import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
 import type { Measures } from "../../../properties/property.ts";
 import type { RunCapacity, RunResult } from "../../../properties/result.ts";
 import { planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
+import { finishesWithinEventLimit } from "../../../scenarios/engine/runner/case-verdict.ts";
 import { InputError } from "../../../scenarios/inputs/parsing.ts";
 import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { missesTargets } from "../../options/capacity-targets.ts";
@@ -20,27 +21,33 @@ import type { RunRequest } from "./run-request.ts";
 /** Returns undefined for a scenario that is not about the user's table. */
 export function answerCapacity(request: RunRequest, result: RunResult): RunCapacity | undefined {
   const { scenario, asked, input, targets = {} } = request;
-  const measures = result.cases[0]?.measures;
-  if (!request.isAboutTable || measures === undefined) return undefined;
+  const [mainCase] = result.cases;
+  if (!request.isAboutTable || mainCase === undefined) return undefined;
   const length = checkChanges(scenario, asked.changes, input?.workload);
-  const run = summarizeOutcome(measures, length);
+  const run = summarizeOutcome(mainCase.measures, length);
   const attempt = tryPlan(request, length);
   const plan = attempt instanceof Error ? undefined : attempt;
-  if (run.requests === 0 && plan === undefined) return undefined;
-  const lasting = plan !== undefined && plan.length > length ? plan.throttledShare : 0;
+  // A stopped run counts its pending requests as timeouts, and omits the rest of the workload.
+  const isStopped = mainCase.properties.some(({ name }) => name === finishesWithinEventLimit.name);
+  const usesPlanOnly = isStopped || run.requests === 0;
+  if (usesPlanOnly && plan === undefined) return undefined;
+  const lasting =
+    plan !== undefined && (isStopped || plan.length > length) ? plan.throttledShare : 0;
   const throttledShare = run.requests === 0 ? 0 : run.throttled / run.requests;
   const worst = {
     throttledShare: Math.max(throttledShare, lasting),
     monthlyCost: plan?.monthlyCost,
   };
-  const { isYes, sentence } =
-    run.requests === 0 ? formatPlanAnswer(plan!, targets) : formatRunAnswer(run, plan, targets);
+  const { isYes, sentence } = usesPlanOnly
+    ? formatPlanAnswer(plan!, targets)
+    : formatRunAnswer(run, plan, targets);
+  const source = isStopped ? " The run stopped early, so this answer comes from a plan alone." : "";
   return {
     isYes,
     sentence:
       attempt instanceof Error
         ? `${sentence} The cost, and whether this load can last, were not checked: ${attempt.message}.`
-        : sentence,
+        : `${sentence}${source}`,
     throttledShare,
     ...(plan && { monthlyCost: plan.monthlyCost }),
     missesTargets: missesTargets(targets, worst),

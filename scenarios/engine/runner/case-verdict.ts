@@ -271,7 +271,7 @@ function evaluateFinishedRun(property: Property, evidence: CaseEvidence): Findin
   }
 }
 
-const finishesWithinEventLimit: Property = {
+export const finishesWithinEventLimit: Property = {
   kind: "sometimes",
   name: "runs to its end",
   statement: "The run finishes within the event limit.",

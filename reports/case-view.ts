@@ -134,13 +134,17 @@ function createTimeView(
     span,
     binWidth: width,
     all: groupIntoBins(workload, span, width),
-    byClass: classes.map(({ className, operations, calls }) => ({
-      name: className,
-      operations,
-      calls,
-      waits: groupIntoBins(calls, span, width),
-      bins: groupIntoBins(operations, span, width),
-      ended: groupIntoBins(operations, span, width, getEndTime),
-    })),
+    byClass: classes.map(({ className, operations, calls }) => {
+      const bins = groupIntoBins(operations, span, width);
+      return {
+        name: className,
+        operations,
+        calls,
+        // Without retries, each request is a single attempt.
+        waits: calls.length === operations.length ? bins : groupIntoBins(calls, span, width),
+        bins,
+        ended: groupIntoBins(operations, span, width, getEndTime),
+      };
+    }),
   };
 }

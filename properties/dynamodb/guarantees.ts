@@ -53,7 +53,19 @@ const hasTable =
 const hasRequest =
   (...kinds: readonly string[]) =>
   ({ history }: RunConditions): boolean =>
-    history.operations.some(({ kind }) => kinds.includes(kind));
+    kinds.some((kind) => listRequestKinds(history).has(kind));
+
+/** Many guarantees depend on the kinds of request, so each finished history is scanned only once. */
+const requestKinds = new WeakMap<RunConditions["history"], ReadonlySet<string>>();
+
+function listRequestKinds(history: RunConditions["history"]): ReadonlySet<string> {
+  const cached = requestKinds.get(history);
+  if (cached !== undefined) return cached;
+  const kinds = new Set<string>();
+  for (const { kind } of history.operations) kinds.add(kind);
+  requestKinds.set(history, kinds);
+  return kinds;
+}
 
 const hasGlobalTable = hasTable(({ replica }) => replica !== undefined);
 

@@ -4,6 +4,7 @@
  */
 
 import { computeCapacityMetrics } from "../metrics/capacity-metrics.ts";
+import { listWorkloadOperations } from "../metrics/workload-operations.ts";
 import type { Measure, Measures } from "../property.ts";
 import type { ObservedRun } from "../system-checks.ts";
 import { computeBatchMetrics } from "./batch-metrics.ts";
@@ -14,7 +15,7 @@ import { computeTransactionMetrics } from "./transaction-metrics.ts";
 type HistoryAndMarks = Pick<ObservedRun, "history" | "marks">;
 
 export function computeDynamodbMetrics({ history, marks }: HistoryAndMarks): Measures {
-  const operations = history.operations.filter(({ phase }) => phase === "load");
+  const operations = listWorkloadOperations(history.operations);
   const count = (name: string): Measure => ({ value: marks.get(name) ?? 0, unit: "count" });
   return {
     elections: count("election-won"),

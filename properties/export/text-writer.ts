@@ -44,7 +44,8 @@ export class TextWriter {
   json(value: unknown): void {
     if (typeof value === "number" && value >= 0 && value <= 0x7fff_ffff && value % 1 === 0) {
       this.integer(value | 0);
-    } else if (typeof value !== "string" || !this.tryQuote(value)) this.text(JSON.stringify(value));
+    } else if (value === null) this.text("null");
+    else if (typeof value !== "string" || !this.tryQuote(value)) this.text(JSON.stringify(value));
   }
 
   /** Writes a prefix, such as `,"name":`, and a JSON value, unless the value is undefined. */

@@ -5,7 +5,7 @@
  * clocks therefore hold times instead of counters: "everything that client 3 had seen at 2.1 s".
  */
 
-import type { Operation } from "../../sim/client/history.ts";
+import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { countBefore } from "../count-before.ts";
 import {
   findVersionBefore,
@@ -43,10 +43,12 @@ const maxOperations = 1 << 18;
  * Returns undefined if the clocks for this many clients and operations would not fit in memory.
  *
  * @param writers the write that created each version, by item and version
+ * @param items the only items that `newest` will be called for; defaults to all
  */
 export function createCausalPast(
   operations: readonly Operation[],
   writers: ReadonlyMap<string, Operation>,
+  items?: ReadonlySet<string>,
 ): CausalPast | undefined {
   if (!canTrackCausality(operations)) return undefined;
   const clients = countClients(operations);
@@ -60,9 +62,11 @@ export function createCausalPast(
   return {
     learn(operation, item, version) {
       const { client, completed = operation.invoked } = operation;
-      let known = learned.get(item);
-      if (known === undefined) learned.set(item, (known = new Map()));
-      recordObservedVersion(known, client, version, operation);
+      if (items?.has(item) !== false) {
+        let known = learned.get(item);
+        if (known === undefined) learned.set(item, (known = new Map()));
+        recordObservedVersion(known, client, version, operation);
+      }
       const writer = writers.get(`${item} ${version}`);
       // Skip unknown writers, the client's own writes and TTL deletes. DynamoDB makes a TTL delete
       // itself, so it has a negative client number and no causal past.
@@ -84,6 +88,19 @@ export function createCausalPast(
       return newest;
     },
   };
+}
+
+/** Indexes writes by item and version, including writes that were never acknowledged. */
+export function indexWritesByVersion(
+  operations: readonly Operation[],
+): ReadonlyMap<string, Operation> {
+  const writers = new Map<string, Operation>();
+  for (const operation of operations) {
+    if (!isWrite(operation)) continue;
+    const position = operation.position ?? operation.version ?? 0;
+    if (position > 0) writers.set(`${operation.key} ${position}`, operation);
+  }
+  return writers;
 }
 
 /** Merges a clock with everything that a write's client had seen when it sent the write. */

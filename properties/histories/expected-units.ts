@@ -133,10 +133,9 @@ function estimateGet(
   { makers }: ItemWrites,
 ): readonly number[] {
   if (result === undefined) return [readUnits(0, consistency ?? "strong")];
-  const producers = [
-    ...(makers.get(result) ?? []),
-    ...(typeof result === "number" ? (makers.get(anyNumber) ?? []) : []),
-  ];
+  const exact = makers.get(result) ?? [];
+  const unknown = typeof result === "number" ? makers.get(anyNumber) : undefined;
+  const producers = unknown === undefined ? exact : [...exact, ...unknown];
   if (producers.some(({ bytes }) => bytes === undefined)) return [];
   return distinct(producers.map(({ bytes }) => readUnits(bytes ?? 0, consistency ?? "strong")));
 }
@@ -201,7 +200,9 @@ function estimatePage({ kind, page, consistency }: Operation): readonly number[]
 }
 
 const distinct = (units: readonly number[]): readonly number[] =>
-  [...new Set(units)].sort((one, other) => one - other);
+  units.every((each) => each === units[0])
+    ? units.slice(0, 1)
+    : [...new Set(units)].sort((one, other) => one - other);
 
 /**
  * Converts each action of a transaction into a single-item operation with the same timing. A

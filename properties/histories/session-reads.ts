@@ -5,7 +5,12 @@
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { splitHistoryByItem } from "./by-item.ts";
-import { type CausalPast, canTrackCausality, createCausalPast } from "./causal-past.ts";
+import {
+  type CausalPast,
+  canTrackCausality,
+  createCausalPast,
+  indexWritesByVersion,
+} from "./causal-past.ts";
 import {
   findVersionBefore,
   type ObservedVersion,
@@ -106,11 +111,14 @@ export function countSessionReads(operations: readonly Operation[]): SessionCoun
       counts.set(name, (counts.get(name) ?? 0) + 1);
     }
   };
-  if (isCausalKnown) add(checkSessionGuarantees(operations));
-  else {
-    for (const part of splitHistoryByItem({ operations })) {
-      add(replaySessions(sortByCompletion(part.operations), undefined));
-    }
+  for (const part of isCausalKnown ? [{ operations }] : splitHistoryByItem({ operations })) {
+    const answered = sortByCompletion(part.operations);
+    const suspects = findItemsSeenOutOfOrder(answered);
+    const past =
+      isCausalKnown && suspects.size > 0
+        ? createCausalPast(answered, indexWritesByVersion(operations), suspects)
+        : undefined;
+    add(replaySessions(answered, past, suspects));
   }
   const count: SessionCounts["count"] = (type, guarantee) =>
     counts.get(`${type} ${guarantee}`) ?? 0;
@@ -123,9 +131,11 @@ const createEmptyResult = (): Pick<SessionState, "seen" | "followed" | "found"> 
   found: [],
 });
 
+/** @param suspects the only items to check; `followed` then counts only those */
 function replaySessions(
   answered: readonly Operation[],
   past: CausalPast | undefined,
+  suspects?: ReadonlySet<string>,
 ): SessionReads {
   const state: SessionState = {
     ...createEmptyResult(),
@@ -141,11 +151,15 @@ function replaySessions(
     const type = getReadType(operation);
     if (type !== undefined) {
       for (const { item, version } of listReturnedItems(operation)) {
-        onRead(state, type, { operation, item, version });
+        state.seen[type] += 1;
+        if (suspects?.has(item) !== false) onRead(state, type, { operation, item, version });
+        past?.learn(operation, item, version);
       }
     } else if (isWrite(operation)) {
       const { key: item, version = 0 } = operation;
-      if (version > 0) onWrite(state, { operation, item, version });
+      if (version <= 0) continue;
+      if (suspects?.has(item) !== false) onWrite(state, { operation, item, version });
+      past?.learn(operation, item, version);
     }
   }
   const { seen, followed, found } = state;
@@ -179,7 +193,7 @@ function getSession({ sessions }: SessionState, client: number): Session {
 }
 
 /** Returns the newest version of the item, including this one. */
-function updateNewest({ newest }: SessionState, item: string, version: number): number {
+function updateNewest(newest: Map<string, number>, item: string, version: number): number {
   const known = newest.get(item);
   if (known !== undefined && known >= version) return known;
   newest.set(item, version);
@@ -191,9 +205,8 @@ function onRead(state: SessionState, type: ReadType, observation: ItemObservatio
   const { operation, item, version } = observation;
   const { client, invoked } = operation;
   const session = getSession(state, client);
-  state.seen[type] += 1;
   // Only a version older than one that some client has seen can violate a guarantee.
-  if (version < updateNewest(state, item, version)) {
+  if (version < updateNewest(state.newest, item, version)) {
     compare(
       state,
       "read-your-writes",
@@ -211,15 +224,14 @@ function onRead(state: SessionState, type: ReadType, observation: ItemObservatio
     compare(state, "causal", type, observation, past?.newest(operation, item));
   }
   recordObservedVersion(session[type], item, version, operation, state.since);
-  past?.learn(operation, item, version);
 }
 
 function onWrite(state: SessionState, write: ItemObservation): void {
-  const { past, followed } = state;
+  const { followed } = state;
   const { operation, item, version } = write;
   const { client, invoked } = operation;
   const session = getSession(state, client);
-  updateNewest(state, item, version);
+  updateNewest(state.newest, item, version);
   const before = findVersionBefore(session.write.get(item), invoked);
   if (before !== undefined) followed.write += 1;
   compare(state, "monotonic-writes", undefined, write, before);
@@ -229,7 +241,6 @@ function onWrite(state: SessionState, write: ItemObservation): void {
     compare(state, "writes-follow-reads", type, write, seen);
   }
   recordObservedVersion(session.write, item, version, operation, state.since);
-  past?.learn(operation, item, version);
 }
 
 /**
@@ -255,13 +266,20 @@ const sortByCompletion = (operations: readonly Operation[]): readonly Operation[
     .filter(isAnswered)
     .sort((left, right) => (left.completed ?? 0) - (right.completed ?? 0));
 
-/** Indexes writes by item and version, including writes that were never acknowledged. */
-function indexWritesByVersion(operations: readonly Operation[]): ReadonlyMap<string, Operation> {
-  const writers = new Map<string, Operation>();
-  for (const operation of operations) {
-    if (!isWrite(operation)) continue;
-    const position = operation.position ?? operation.version ?? 0;
-    if (position > 0) writers.set(`${operation.key} ${position}`, operation);
+/**
+ * Finds the items of which some response shows an older version than an earlier response did. No
+ * other item can violate a guarantee.
+ */
+function findItemsSeenOutOfOrder(answered: readonly Operation[]): ReadonlySet<string> {
+  const newest = new Map<string, number>();
+  const items = new Set<string>();
+  const observe = (item: string, version: number): void => {
+    if (version < updateNewest(newest, item, version)) items.add(item);
+  };
+  for (const operation of answered) {
+    if (getReadType(operation) !== undefined) {
+      for (const { item, version } of listReturnedItems(operation)) observe(item, version);
+    } else if (isWrite(operation)) observe(operation.key, operation.version ?? 0);
   }
-  return writers;
+  return items;
 }

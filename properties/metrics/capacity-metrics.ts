@@ -5,9 +5,10 @@ import type { Measures } from "../property.ts";
 import type { ObservedRun } from "../system-checks.ts";
 import { computeThrottlingMetrics } from "./admission-metrics.ts";
 import { measureConsumption, provisionedBill } from "./cost-measures.ts";
+import { listWorkloadOperations } from "./workload-operations.ts";
 
 export function computeCapacityMetrics({ history }: Pick<ObservedRun, "history">): Measures {
-  const operations = history.operations.filter(({ phase }) => phase === "load");
+  const operations = listWorkloadOperations(history.operations);
   return {
     ...sumConsumedUnits(operations),
     ...computeThrottlingMetrics(operations),

@@ -1,5 +1,5 @@
 import type { Operation } from "../../sim/client/history.ts";
-import { forEachCallerLatency } from "../../sim/client/request-latency.ts";
+import { CallerLatencyTracker } from "../../sim/client/request-latency.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
 import type { Measure } from "../result.ts";
 
@@ -14,29 +14,45 @@ type Measures = Record<string, Measure>;
  * @param attempts all attempts, in order of invocation
  */
 export function computeLatencyMetrics(prefix: string, attempts: readonly Operation[]): Measures {
-  const [servedLatencies, allLatencies, attemptLatencies] = [
-    new CountedValues(),
-    new CountedValues(),
-    new CountedValues(),
-  ];
-  const onAnswered = (wait: number): void => {
-    servedLatencies.add(wait);
-    allLatencies.add(wait);
-  };
-  forEachCallerLatency(attempts, onAnswered, (wait) => allLatencies.add(wait));
-  for (const { outcome, invoked, completed } of attempts) {
-    if (outcome === "ok") attemptLatencies.add((completed ?? invoked) - invoked);
+  const tally = new LatencyTally();
+  for (const attempt of attempts) tally.add(attempt);
+  return tally.metrics(prefix);
+}
+
+/** Accumulates the metrics of `computeLatencyMetrics`, one attempt at a time. */
+export class LatencyTally {
+  private readonly tracker = new CallerLatencyTracker();
+  private readonly served = new CountedValues();
+  /** The latencies of successful attempts. Undefined while they are the same as `served`. */
+  private attempts: CountedValues | undefined;
+
+  /** If the attempt succeeded, returns the time of its request's first attempt. */
+  add(attempt: Operation): number | undefined {
+    const since = this.tracker.add(attempt);
+    const { outcome, invoked, completed = invoked } = attempt;
+    if (outcome !== "ok") return undefined;
+    if (since !== invoked) this.attempts ??= this.served.copy();
+    this.attempts?.add(completed - invoked);
+    if (since !== undefined) this.served.add(completed - since);
+    return since;
   }
-  return {
-    ...computeQuantileMetrics(`${prefix}Latency`, servedLatencies, {
-      P50: 0.5,
-      P95: 0.95,
-      P99: 0.99,
-      Max: 1,
-    }),
-    ...computeQuantileMetrics(`${prefix}WaitServedOrNot`, allLatencies, summaryQuantiles),
-    ...computeQuantileMetrics(`${prefix}AttemptLatency`, attemptLatencies, summaryQuantiles),
-  };
+
+  metrics(prefix: string): Measures {
+    const { served, attempts = served } = this;
+    const failures = this.tracker.listFailures();
+    const all = failures.length === 0 ? served : served.copy();
+    for (const wait of failures) all.add(wait);
+    return {
+      ...computeQuantileMetrics(`${prefix}Latency`, served, {
+        P50: 0.5,
+        P95: 0.95,
+        P99: 0.99,
+        Max: 1,
+      }),
+      ...computeQuantileMetrics(`${prefix}WaitServedOrNot`, all, summaryQuantiles),
+      ...computeQuantileMetrics(`${prefix}AttemptLatency`, attempts, summaryQuantiles),
+    };
+  }
 }
 
 const summaryQuantiles = { P50: 0.5, P99: 0.99, Max: 1 };

@@ -21,21 +21,44 @@ export function computeLatencyAroundFaults(
   faults: readonly Span[],
 ): Record<string, Measure> {
   if (faults.length === 0) return {};
-  const firstFaultStart = Math.min(...faults.map(({ from }) => from));
-  const [before, during, after] = [new CountedValues(), new CountedValues(), new CountedValues()];
-  const onAnswered = (wait: number, startedAt: number): void => {
-    const completedAt = startedAt + wait;
-    if (completedAt < firstFaultStart) before.add(wait);
-    else if (faults.some(({ from, until }) => startedAt <= until && completedAt >= from))
-      during.add(wait);
-    else after.add(wait);
-  };
-  forEachCallerLatency(attempts, onAnswered, () => {});
-  return {
-    ...computeQuantileMetrics(`${prefix}LatencyBeforeFaults`, before, shares),
-    ...computeQuantileMetrics(`${prefix}LatencyDuringFaults`, during, shares),
-    ...computeQuantileMetrics(`${prefix}LatencyAfterFaults`, after, shares),
-  };
+  const tally = new FaultLatencyTally(faults);
+  forEachCallerLatency(
+    attempts,
+    (wait, since) => tally.add(since, since + wait),
+    () => {},
+  );
+  return tally.metrics(prefix);
+}
+
+/** Accumulates the metrics of `computeLatencyAroundFaults`, one successful request at a time. */
+export class FaultLatencyTally {
+  private readonly faults: readonly Span[];
+  private readonly firstFaultStart: number;
+  private readonly before = new CountedValues();
+  private readonly during = new CountedValues();
+  private readonly after = new CountedValues();
+
+  constructor(faults: readonly Span[]) {
+    this.faults = faults;
+    this.firstFaultStart = Math.min(...faults.map(({ from }) => from));
+  }
+
+  add(startedAt: number, completedAt: number): void {
+    if (this.faults.length === 0) return;
+    const wait = completedAt - startedAt;
+    if (completedAt < this.firstFaultStart) this.before.add(wait);
+    else if (this.faults.some(({ from, until }) => startedAt <= until && completedAt >= from))
+      this.during.add(wait);
+    else this.after.add(wait);
+  }
+
+  metrics(prefix: string): Record<string, Measure> {
+    return {
+      ...computeQuantileMetrics(`${prefix}LatencyBeforeFaults`, this.before, shares),
+      ...computeQuantileMetrics(`${prefix}LatencyDuringFaults`, this.during, shares),
+      ...computeQuantileMetrics(`${prefix}LatencyAfterFaults`, this.after, shares),
+    };
+  }
 }
 
 const shares = { P50: 0.5, P99: 0.99 };

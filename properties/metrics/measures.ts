@@ -3,7 +3,7 @@
  * Latencies are reported in ms. A system's recorders add its own metrics.
  */
 
-import { type History, isStrong, isWrite, type Operation } from "../../sim/client/history.ts";
+import type { History } from "../../sim/client/history.ts";
 import { longestOutage } from "../../sim/client/outage.ts";
 import type { Traffic } from "../../sim/kernel/observer.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
@@ -12,11 +12,10 @@ import { countOverwrittenUpdates } from "../histories/overwritten-updates.ts";
 import type { Measure } from "../result.ts";
 import { computeStalenessMetrics } from "../staleness/staleness-metrics.ts";
 import { computePagingMetrics, computeTenantMetrics } from "./admission-metrics.ts";
-import { computeLatencyMetrics } from "./latencies.ts";
-import { computeLatencyAroundFaults, type Span } from "./latency-around-faults.ts";
-import { computeRateMetrics } from "./request-rates.ts";
-import { computeServedMetrics } from "./requests-served.ts";
+import type { Span } from "./latency-around-faults.ts";
 import { computeSessionMetrics } from "./session-metrics.ts";
+import { listWorkloadOperations } from "./workload-operations.ts";
+import { tallyWorkload } from "./workload-tally.ts";
 
 export interface Observed {
   readonly history: History;
@@ -26,6 +25,8 @@ export interface Observed {
   /** How long each tenant sent requests, in µs. Defaults to the whole workload. */
   readonly spans?: ReadonlyMap<string, number>;
   readonly faults?: readonly Span[];
+  /** The staleness metrics of the history, if the caller has already computed them. */
+  readonly staleness?: Readonly<Record<string, Measure>> | undefined;
 }
 
 /**
@@ -34,35 +35,38 @@ export interface Observed {
  */
 export function computeRunMetrics(observed: Observed): Readonly<Record<string, Measure>> {
   const { history, loadEnds, spans, faults = [] } = observed;
-  const operations = history.operations.filter(({ phase }) => phase === "load");
-  const writes = operations.filter(isWrite);
-  const reads = operations.filter(({ kind }) => kind === "get");
-  const strong = reads.filter(isStrong);
-  const eventual = reads.filter((read) => !isStrong(read));
+  const operations = listWorkloadOperations(history.operations);
+  const tally = tallyWorkload(operations, faults, loadEnds);
+  const { writes, strongReads, eventualReads, succeededPuts, transactions } = tally;
+  const perSecond = (count: number): Measure => ({
+    value: (count * 1_000_000) / loadEnds,
+    unit: "1/s",
+  });
   const outage = longestOutage(history, 0 as SimTime, loadEnds);
   return {
     longestOutage: { value: outage.length / 1_000, unit: "ms" },
     outageBegins: { value: outage.from / 1_000_000, unit: "s" },
-    acknowledged: toCount(writes.filter(isOk)),
-    lost: toCount(summarizeLostWrites(history)),
+    acknowledged: toCount(writes.outcomes.ok),
+    lost: toCount(summarizeLostWrites(history).length),
     ...measureOverwrittenUpdates(history),
-    ...countAttempts("write", writes),
-    ...computeLatencyMetrics("write", writes),
-    ...countAttempts("strongRead", strong),
-    ...computeLatencyMetrics("strongRead", strong),
-    ...countAttempts("eventualRead", eventual),
-    ...computeLatencyMetrics("eventualRead", eventual),
-    ...computeLatencyAroundFaults("write", writes, faults),
-    ...computeLatencyAroundFaults("strongRead", strong, faults),
-    ...computeLatencyAroundFaults("eventualRead", eventual, faults),
-    ...computeStalenessMetrics(history.operations.filter(({ phase }) => phase !== "audit")),
-    ...computeServedMetrics(operations),
-    ...measureMessages(observed, operations),
-    ...computeRateMetrics(operations),
-    ...computePagingMetrics(operations),
-    ...computeTenantMetrics(operations, (tenant) => spans?.get(tenant) ?? loadEnds),
-    ...measurePutRate(operations, loadEnds),
-    ...measureTransactionRate(operations, loadEnds),
+    ...writes.metrics("write"),
+    ...strongReads.metrics("strongRead"),
+    ...eventualReads.metrics("eventualRead"),
+    ...writes.aroundFaults.metrics("write"),
+    ...strongReads.aroundFaults.metrics("strongRead"),
+    ...eventualReads.aroundFaults.metrics("eventualRead"),
+    ...(observed.staleness ??
+      computeStalenessMetrics(history.operations.filter(({ phase }) => phase !== "audit"))),
+    ...tally.served.metrics(),
+    ...measureMessages(observed, tally.succeeded),
+    ...tally.rates.metrics(),
+    ...(tally.hasPages && computePagingMetrics(operations)),
+    ...(tally.hasTenants &&
+      computeTenantMetrics(operations, (tenant) => spans?.get(tenant) ?? loadEnds)),
+    // This excludes the counter updates that some workloads send before their puts.
+    ...(succeededPuts > 0 && loadEnds !== 0 && { putsPerSecond: perSecond(succeededPuts) }),
+    ...(transactions.attempted > 0 &&
+      loadEnds !== 0 && { transactionsPerSecond: perSecond(transactions.committedInTime) }),
     ...computeSessionMetrics(operations),
   };
 }
@@ -76,52 +80,9 @@ function measureOverwrittenUpdates(history: History): Record<string, Measure> {
   return value === undefined ? {} : { overwrittenUpdates: { value, unit: "count" } };
 }
 
-const isOk = ({ outcome }: Operation): boolean => outcome === "ok";
-const toCount = (list: readonly unknown[]): Measure => ({ value: list.length, unit: "count" });
+const toCount = (value: number): Measure => ({ value, unit: "count" });
 
-function countAttempts(prefix: string, list: readonly Operation[]): Record<string, Measure> {
-  if (list.length === 0) return {};
-  return {
-    [`${prefix}Attempts`]: toCount(list),
-    [`${prefix}Ok`]: toCount(list.filter(isOk)),
-    [`${prefix}Refused`]: toCount(list.filter(({ outcome }) => outcome === "fail")),
-    [`${prefix}Unknown`]: toCount(list.filter(({ outcome }) => outcome === "info")),
-  };
-}
-
-/** The rate of puts only. It excludes the counter updates that some workloads send first. */
-function measurePutRate(
-  operations: readonly Operation[],
-  loadEnds: SimTime,
-): Record<string, Measure> {
-  const puts = operations.filter((operation) => operation.kind === "put" && isOk(operation));
-  if (puts.length === 0 || loadEnds === 0) return {};
-  return { putsPerSecond: { value: (puts.length * 1_000_000) / loadEnds, unit: "1/s" } };
-}
-
-const writeTransactionKinds = new Set(["transact-write", "transaction"]);
-
-/**
- * The rate of write transactions completed during the workload, both single-request and
- * interactive.
- */
-function measureTransactionRate(
-  operations: readonly Operation[],
-  loadEnds: SimTime,
-): Record<string, Measure> {
-  const attempted = operations.filter(({ kind }) => writeTransactionKinds.has(kind));
-  if (attempted.length === 0 || loadEnds === 0) return {};
-  const done = attempted.filter((one) => isOk(one) && (one.completed ?? loadEnds) < loadEnds);
-  return {
-    transactionsPerSecond: { value: (done.length * 1_000_000) / loadEnds, unit: "1/s" },
-  };
-}
-
-function measureMessages(
-  { traffic }: Observed,
-  operations: readonly Operation[],
-): Record<string, Measure> {
-  const answered = operations.filter(isOk).length;
+function measureMessages({ traffic }: Observed, answered: number): Record<string, Measure> {
   return {
     messagesPerOperation: {
       value: answered === 0 ? 0 : Math.round((traffic.sent / answered) * 100) / 100,

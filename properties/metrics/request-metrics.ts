@@ -1,8 +1,9 @@
 /** Metrics that show the effect of API choices, such as read consistency and conditional writes. */
 
-import { countsUnits, type History, type Operation } from "../../sim/client/history.ts";
+import type { History, Operation } from "../../sim/client/history.ts";
 import { countLostIncrements } from "../histories/no-lost-updates.ts";
 import type { Measures } from "../property.ts";
+import { listWorkloadOperations } from "./workload-operations.ts";
 
 /**
  * Reports `callsThatExist` (the number of distinct request kinds) and the mean units per read at
@@ -10,27 +11,36 @@ import type { Measures } from "../property.ts";
  * if counters had final reads.
  */
 export function computeRequestMetrics(history: History): Measures {
-  const operations = history.operations.filter(({ phase }) => phase === "load");
+  const operations = listWorkloadOperations(history.operations);
   const kinds = new Set<Operation["kind"]>();
-  for (const { kind } of operations) kinds.add(kind);
-  const failed = operations.filter(({ error }) => error === "condition-failed").length;
+  const [strong, eventual] = [createReadUnits(), createReadUnits()];
+  let failed = 0;
+  for (const { kind, consistency, outcome, error, units } of operations) {
+    kinds.add(kind);
+    if (error === "condition-failed") failed += 1;
+    if (kind !== "get" || outcome !== "ok") continue;
+    if (consistency !== "strong" && consistency !== "eventual") continue;
+    const level = consistency === "strong" ? strong : eventual;
+    level.reads += 1;
+    if (units !== undefined) level.units = (level.units ?? 0) + units;
+  }
   const lost = countLostIncrements(history);
   return {
     callsThatExist: { value: kinds.size, unit: "calls" },
-    ...measureMeanUnits("strongRead", listSuccessfulReads(operations, "strong")),
-    ...measureMeanUnits("eventualRead", listSuccessfulReads(operations, "eventual")),
+    ...measureMeanUnits("strongRead", strong),
+    ...measureMeanUnits("eventualRead", eventual),
     ...(failed === 0 ? {} : { conditionsFailed: { value: failed, unit: "count" } }),
     ...(lost === undefined ? {} : { lostIncrements: { value: lost, unit: "count" } }),
   };
 }
 
-const listSuccessfulReads = (operations: readonly Operation[], level: Operation["consistency"]) =>
-  operations.filter(
-    ({ kind, consistency, outcome }) => kind === "get" && consistency === level && outcome === "ok",
-  );
-
-function measureMeanUnits(prefix: string, answered: readonly Operation[]): Measures {
-  if (answered.length === 0 || !countsUnits(answered)) return {};
-  const sum = answered.reduce((sum, { units = 0 }) => sum + units, 0);
-  return { [`${prefix}UnitsEach`]: { value: sum / answered.length, unit: "units" } };
+/** The successful reads at one consistency level. `units` is undefined if none reported any. */
+interface ReadUnits {
+  reads: number;
+  units: number | undefined;
 }
+
+const createReadUnits = (): ReadUnits => ({ reads: 0, units: undefined });
+
+const measureMeanUnits = (prefix: string, { reads, units }: ReadUnits): Measures =>
+  units === undefined ? {} : { [`${prefix}UnitsEach`]: { value: units / reads, unit: "units" } };

@@ -10,54 +10,80 @@ import { quantile } from "./quantile.ts";
  * have no throughput limits.
  */
 export function computeRateMetrics(attempts: readonly Operation[]): Record<string, Measure> {
-  const end = attempts.findLastIndex(({ attempt }) => attempt === 0);
-  const activeAttempts = attempts.filter((_, index) => index <= end);
-  const [first] = activeAttempts;
-  const last = activeAttempts.at(-1);
-  if (first?.item?.table === undefined || last === undefined) return {};
-  const length = last.invoked - first.invoked;
-  if (length === 0) return {};
-  const writes = activeAttempts.filter(isWrite);
-  const reads = activeAttempts.filter(({ kind }) => kind === "get");
-  return {
-    ...measureRates("write", writes, length),
-    ...measureRates("read", reads, length),
-    ...measureThrottling(activeAttempts),
-  };
+  const tally = new RateTally();
+  for (const attempt of attempts) tally.add(attempt);
+  return tally.metrics();
+}
+
+interface AttemptCounts {
+  offered: number;
+  admitted: number;
+  throttled: number;
+}
+
+/** Accumulates the metrics of `computeRateMetrics`, one attempt at a time. */
+export class RateTally {
+  private first: Operation | undefined;
+  private lastInvoked = 0;
+  private firstThrottled: number | undefined;
+  private readonly writes: AttemptCounts = { offered: 0, admitted: 0, throttled: 0 };
+  private readonly reads: AttemptCounts = { offered: 0, admitted: 0, throttled: 0 };
+  private readonly throttledWaits: number[] = [];
+  /** The retries since the last new request. They count only if another new request follows. */
+  private readonly retries: Operation[] = [];
+
+  add(operation: Operation): void {
+    if (operation.attempt !== 0) return void this.retries.push(operation);
+    if (this.retries.length > 0) for (const retry of this.retries.splice(0)) this.count(retry);
+    this.count(operation);
+  }
+
+  private count(operation: Operation): void {
+    const { kind, outcome, invoked, completed = invoked } = operation;
+    this.first ??= operation;
+    this.lastInvoked = invoked;
+    const isThrottled = operation.error === "throttled";
+    if (isThrottled) {
+      this.firstThrottled ??= invoked;
+      this.throttledWaits.push(completed - invoked);
+    }
+    if (kind !== "get" && !isWrite(operation)) return;
+    const counts = kind === "get" ? this.reads : this.writes;
+    counts.offered += 1;
+    if (outcome === "ok") counts.admitted += 1;
+    if (isThrottled) counts.throttled += 1;
+  }
+
+  metrics(): Record<string, Measure> {
+    const { first, firstThrottled } = this;
+    if (first?.item?.table === undefined) return {};
+    const length = this.lastInvoked - first.invoked;
+    if (length === 0) return {};
+    const waits = new Float64Array(this.throttledWaits).sort();
+    return {
+      ...measureRates("write", this.writes, length),
+      ...measureRates("read", this.reads, length),
+      ...(firstThrottled !== undefined && {
+        refusalP99: { value: quantile(waits, 0.99) / 1_000, unit: "ms" },
+        firstThrottledAfter: { value: (firstThrottled - first.invoked) / 1_000_000, unit: "s" },
+      }),
+    };
+  }
 }
 
 function measureRates(
   prefix: string,
-  list: readonly Operation[],
+  { offered, admitted, throttled }: AttemptCounts,
   length: number,
 ): Record<string, Measure> {
-  if (list.length === 0) return {};
-  const perSecond = (subset: readonly Operation[]): Measure => ({
-    value: (subset.length * 1_000_000) / length,
+  if (offered === 0) return {};
+  const perSecond = (count: number): Measure => ({
+    value: (count * 1_000_000) / length,
     unit: "1/s",
   });
   return {
-    [`${prefix}sOffered`]: perSecond(list),
-    [`${prefix}sAdmitted`]: perSecond(list.filter(({ outcome }) => outcome === "ok")),
-    [`${prefix}sThrottled`]: perSecond(list.filter(isThrottled)),
+    [`${prefix}sOffered`]: perSecond(offered),
+    [`${prefix}sAdmitted`]: perSecond(admitted),
+    [`${prefix}sThrottled`]: perSecond(throttled),
   };
 }
-
-/**
- * Reports the p99 latency of throttled responses and the time until the first throttled request.
- */
-function measureThrottling(activeAttempts: readonly Operation[]): Record<string, Measure> {
-  const waits = activeAttempts
-    .filter(isThrottled)
-    .map(({ invoked, completed }) => (completed ?? invoked) - invoked)
-    .sort((left, right) => left - right);
-  if (waits.length === 0) return {};
-  const from = activeAttempts[0]?.invoked ?? 0;
-  const first = activeAttempts.find(isThrottled)?.invoked ?? from;
-  return {
-    refusalP99: { value: quantile(waits, 0.99) / 1_000, unit: "ms" },
-    firstThrottledAfter: { value: (first - from) / 1_000_000, unit: "s" },
-  };
-}
-
-const isThrottled = ({ error }: Operation): boolean => error === "throttled";

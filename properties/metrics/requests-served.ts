@@ -15,38 +15,50 @@ const toCount = (value: number): Measure => ({ value, unit: "count" });
  * metrics if there were no requests.
  */
 export function computeServedMetrics(operations: readonly Operation[]): Measures {
-  const total = { all: 0, writes: 0 };
+  const tally = new ServedTally();
+  for (const operation of operations) tally.add(operation);
+  return tally.metrics();
+}
+
+/** Accumulates the metrics of `computeServedMetrics`, one attempt at a time. */
+export class ServedTally {
+  private readonly total = { all: 0, writes: 0, retries: 0 };
   /** The last attempt of each request that has not been served. Most requests never appear here. */
-  const unserved = new Map<RequestId, Operation>();
-  let retries = 0;
-  for (const operation of operations) {
+  private readonly unserved = new Map<RequestId, Operation>();
+
+  add(operation: Operation): void {
+    const { total, unserved } = this;
     const { request, retryOf, attempt } = operation;
-    if (attempt > 0) retries += 1;
+    if (attempt > 0) total.retries += 1;
     if (retryOf === undefined) {
       total.all += 1;
       if (isWrite(operation)) total.writes += 1;
-    } else if (!unserved.has(retryOf)) continue;
-    if (isServed(operation)) unserved.delete(retryOf ?? request);
-    else unserved.set(retryOf ?? request, operation);
+    } else if (!unserved.has(retryOf)) return;
+    if (!isServed(operation)) unserved.set(retryOf ?? request, operation);
+    else if (unserved.size > 0) unserved.delete(retryOf ?? request);
   }
-  if (total.all === 0) return {};
-  const failures = [...unserved.values()];
-  return {
-    requests: toCount(total.all),
-    requestsServed: toServedShare(total.all, failures.length),
-    ...(total.writes === 0
-      ? {}
-      : { writesServed: toServedShare(total.writes, failures.filter(isWrite).length) }),
-    ...countByReason(
-      "Refused",
-      failures.filter(({ outcome }) => outcome === "fail"),
-    ),
-    ...countByReason(
-      "Unanswered",
-      failures.filter(({ outcome }) => outcome === "info"),
-    ),
-    retries: toCount(retries),
-  };
+
+  metrics(): Measures {
+    const { total, unserved } = this;
+    if (total.all === 0) return {};
+    const failures = [...unserved.values()];
+    return {
+      requests: toCount(total.all),
+      requestsServed: toServedShare(total.all, failures.length),
+      ...(total.writes === 0
+        ? {}
+        : { writesServed: toServedShare(total.writes, failures.filter(isWrite).length) }),
+      ...countByReason(
+        "Refused",
+        failures.filter(({ outcome }) => outcome === "fail"),
+      ),
+      ...countByReason(
+        "Unanswered",
+        failures.filter(({ outcome }) => outcome === "info"),
+      ),
+      retries: toCount(total.retries),
+    };
+  }
 }
 
 /** A failed condition counts as served. */

@@ -16,6 +16,8 @@ export interface OperationBuffer {
 export function createOperationBuffer(scratch?: Scratch): OperationBuffer {
   const recent: Operation[] = [];
   let stored: StoredOperations | undefined;
+  /** Reused until the history grows, so that readers can share what they derive from it. */
+  let list: readonly Operation[] | undefined;
   return {
     push(operation) {
       recent.push(operation);
@@ -29,7 +31,8 @@ export function createOperationBuffer(scratch?: Scratch): OperationBuffer {
     all() {
       if (stored === undefined) return recent;
       for (const one of recent.splice(0)) stored.push(one);
-      return storedList(stored);
+      if (list?.length !== stored.length) list = storedList(stored);
+      return list;
     },
   };
 }

@@ -2,6 +2,7 @@
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { countBefore } from "../count-before.ts";
+import { findItemsWithoutPositions } from "../histories/positions.ts";
 import { splitTransactions } from "../histories/single-item-operations.ts";
 
 export interface AcknowledgedWrite {
@@ -26,6 +27,23 @@ interface Removal {
  * positions.
  */
 export type AcknowledgedWrites = ReadonlyMap<string, readonly AcknowledgedWrite[]>;
+
+/** The indexes that staleness metrics and curves need for one part of a history. */
+export interface WriteIndex {
+  readonly acknowledged: AcknowledgedWrites;
+  readonly resolveVersion: (read: Operation) => number;
+  readonly itemsWithoutPositions: ReadonlySet<string>;
+}
+
+export function createWriteIndex(operations: readonly Operation[]): WriteIndex {
+  const singles = splitTransactions(operations);
+  const writes = singles.filter(isWrite);
+  return {
+    acknowledged: indexAcknowledgedWrites(writes),
+    resolveVersion: createVersionResolver(writes),
+    itemsWithoutPositions: findItemsWithoutPositions(singles),
+  };
+}
 
 export function indexAcknowledgedWrites(operations: readonly Operation[]): AcknowledgedWrites {
   const writes = splitTransactions(operations)

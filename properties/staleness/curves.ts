@@ -1,20 +1,18 @@
 import type { Operation } from "../../sim/client/history.ts";
-import { splitHistoryByItem } from "../histories/by-item.ts";
-import { findItemsWithoutPositions } from "../histories/positions.ts";
 import {
   getReadType,
   listReturnedItems,
   type ReadType,
   readTypes,
 } from "../histories/read-results.ts";
-import type { StalenessCurve } from "../result.ts";
+import type { Measure, StalenessCurve } from "../result.ts";
 import {
   type AcknowledgedWrite,
-  createVersionResolver,
   findLastAcknowledgedBefore,
   findMissedWrites,
-  indexAcknowledgedWrites,
+  type WriteIndex,
 } from "./acknowledged-writes.ts";
+import { measureStaleness } from "./staleness-metrics.ts";
 import { createStalenessTally, type StalenessTally } from "./tally.ts";
 
 /**
@@ -29,24 +27,32 @@ import { createStalenessTally, type StalenessTally } from "./tally.ts";
 export function computeStalenessCurves(
   operations: readonly Operation[],
 ): readonly StalenessCurve[] {
+  return computeStaleness(operations).curves;
+}
+
+/** Computes the staleness metrics and curves together, so that the writes are indexed only once. */
+export function computeStaleness(operations: readonly Operation[]): {
+  readonly metrics: Record<string, Measure>;
+  readonly curves: readonly StalenessCurve[];
+} {
   const isWeak = (type: ReadType | undefined): boolean => type === "eventual" || type === "index";
-  if (!operations.some((operation) => isWeak(getReadType(operation)))) return [];
+  const hasWeakReads = operations.some((operation) => isWeak(getReadType(operation)));
   const tallies = {
     strong: createStalenessTally("strong"),
     eventual: createStalenessTally("eventual"),
     index: createStalenessTally("index"),
   };
-  for (const part of splitHistoryByItem({ operations })) recordReads(tallies, part.operations);
-  return readTypes.flatMap((type) => tallies[type].curve() ?? []);
+  const metrics = measureStaleness(operations, (part, index) => {
+    if (hasWeakReads) recordReads(tallies, part, index);
+  });
+  return { metrics, curves: readTypes.flatMap((type) => tallies[type].curve() ?? []) };
 }
 
 function recordReads(
   tallies: Readonly<Record<ReadType, StalenessTally>>,
   operations: readonly Operation[],
+  { acknowledged, resolveVersion, itemsWithoutPositions }: WriteIndex,
 ): void {
-  const acknowledged = indexAcknowledgedWrites(operations);
-  const resolveVersion = createVersionResolver(operations);
-  const itemsWithoutPositions = findItemsWithoutPositions(operations);
   for (const operation of operations) {
     const type = getReadType(operation);
     if (type === undefined || operation.outcome !== "ok") continue;

@@ -6,13 +6,8 @@
 import { isWeak, type Operation } from "../../sim/client/history.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
 import { splitHistoryByItem } from "../histories/by-item.ts";
-import { findItemsWithoutPositions } from "../histories/positions.ts";
 import type { Measure } from "../result.ts";
-import {
-  createVersionResolver,
-  findMissedWrites,
-  indexAcknowledgedWrites,
-} from "./acknowledged-writes.ts";
+import { createWriteIndex, findMissedWrites, type WriteIndex } from "./acknowledged-writes.ts";
 
 /**
  * Computes the share of eventual reads that missed an acknowledged write, and how long before the
@@ -21,12 +16,20 @@ import {
  * @param operations the workload's operations, plus the deletes that the system made itself
  */
 export function computeStalenessMetrics(operations: readonly Operation[]): Record<string, Measure> {
+  return measureStaleness(operations, () => {});
+}
+
+/** Like `computeStalenessMetrics`, but also passes each indexed part of the history to `onPart`. */
+export function measureStaleness(
+  operations: readonly Operation[],
+  onPart: (operations: readonly Operation[], index: WriteIndex) => void,
+): Record<string, Measure> {
   const ages = new CountedValues();
   let reads = 0;
   for (const part of splitHistoryByItem({ operations })) {
-    const itemsWithoutPositions = findItemsWithoutPositions(part.operations);
-    const acknowledged = indexAcknowledgedWrites(part.operations);
-    const resolveVersion = createVersionResolver(part.operations);
+    const index = createWriteIndex(part.operations);
+    onPart(part.operations, index);
+    const { acknowledged, resolveVersion, itemsWithoutPositions } = index;
     for (const read of part.operations) {
       if (!isEventual(read) || itemsWithoutPositions.has(read.key)) continue;
       reads += 1;

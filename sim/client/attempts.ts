@@ -54,7 +54,11 @@ export function startRequest(
     return startBatch(state, call, worker, effects);
   }
   const step = planFirstStep(call);
-  sendAttempt(state, { worker, phase: "load", first: undefined, attempt: 0, ...step }, at, effects);
+  const request: LogicalRequest =
+    step.following === undefined
+      ? { worker, phase: "load", first: undefined, attempt: 0, call: step.call }
+      : { worker, phase: "load", first: undefined, attempt: 0, ...step };
+  sendAttempt(state, request, at, effects);
 }
 
 export function sendAttempt(

@@ -29,8 +29,11 @@ export function buildRequest(
 ): Request {
   if (isPageCall(call)) return buildPageRequest(call, id);
   if (isTransactCall(call)) return buildTransaction(call, id, value);
-  const request = buildItemRequest(call, id, value, condition);
   const { sort, table } = call;
+  // The most common request is built directly, because spreading is slow.
+  if (call.kind === "get" && sort === undefined && table !== undefined)
+    return { table, kind: "get", request: id, key: call.key, consistency: call.consistency };
+  const request = buildItemRequest(call, id, value, condition);
   if (sort === undefined) return table === undefined ? request : { table, ...request };
   return table === undefined ? { sort, ...request } : { sort, table, ...request };
 }

@@ -36,21 +36,39 @@ export function forEachCallerLatency(
   onSuccess: (wait: number, since: number) => void,
   onFailure: (wait: number) => void,
 ): void {
+  const tracker = new CallerLatencyTracker();
+  for (const attempt of attempts) {
+    const since = tracker.add(attempt);
+    if (since !== undefined) onSuccess(attempt.completed! - since, since);
+  }
+  for (const wait of tracker.listFailures()) onFailure(wait);
+}
+
+/** Follows requests across their attempts, which must be added in order of invocation. */
+export class CallerLatencyTracker {
   /** Requests that have not succeeded yet, with their start time and their latency so far. */
-  const open = new Map<RequestId, { readonly since: number; waited: number }>();
-  for (const { request, retryOf, invoked, completed, outcome } of attempts) {
+  private readonly open = new Map<RequestId, { readonly since: number; waited: number }>();
+
+  /** If the attempt succeeded, returns the time of its request's first attempt. */
+  add({ request, retryOf, invoked, completed, outcome }: Operation): number | undefined {
+    if (completed === undefined) return undefined;
+    const { open } = this;
     const firstAttemptId = retryOf ?? request;
     const before = retryOf === undefined ? undefined : open.get(firstAttemptId);
     const since = before?.since ?? invoked;
-    if (completed === undefined) continue;
     if (outcome === "ok") {
-      open.delete(firstAttemptId);
-      onSuccess(completed - since, since);
-    } else if (before === undefined) {
-      open.set(firstAttemptId, { since, waited: completed - since });
-    } else before.waited = completed - since;
+      if (open.size > 0) open.delete(firstAttemptId);
+      return since;
+    }
+    if (before === undefined) open.set(firstAttemptId, { since, waited: completed - since });
+    else before.waited = completed - since;
+    return undefined;
   }
-  for (const { waited } of open.values()) onFailure(waited);
+
+  /** Lists the latencies of the requests that have not succeeded. */
+  listFailures(): readonly number[] {
+    return Array.from(this.open.values(), ({ waited }) => waited);
+  }
 }
 
 /** One request as its caller saw it, from the first attempt to the last response. */

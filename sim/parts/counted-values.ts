@@ -5,14 +5,22 @@
  */
 export class CountedValues {
   size = 0;
-  private readonly counts = new Map<number, number>();
+  private counts = new Map<number, number>();
   /** The distinct values in ascending order, with cumulative counts. Undefined when stale. */
-  private ranks: readonly (readonly [value: number, upTo: number])[] | undefined;
+  private ranks: { readonly values: Float64Array; readonly upTo: Float64Array } | undefined;
 
   add(value: number): void {
     this.size += 1;
     this.counts.set(value, (this.counts.get(value) ?? 0) + 1);
     this.ranks = undefined;
+  }
+
+  /** Returns an independent histogram with the same samples. */
+  copy(): CountedValues {
+    const copy = new CountedValues();
+    copy.size = this.size;
+    copy.counts = new Map(this.counts);
+    return copy;
   }
 
   /**
@@ -26,22 +34,19 @@ export class CountedValues {
   /** Returns the sample at this zero-based index in ascending order. */
   atPlace(index: number): number {
     this.ranks ??= this.ranked();
-    let [low, high] = [0, this.ranks.length];
+    const { values, upTo } = this.ranks;
+    let [low, high] = [0, values.length];
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (this.ranks[middle]![1] > index) high = middle;
+      if (upTo[middle]! > index) high = middle;
       else low = middle + 1;
     }
-    return this.ranks[low]?.[0] ?? 0;
+    return values[low] ?? 0;
   }
 
-  private ranked(): readonly (readonly [number, number])[] {
-    let upTo = 0;
-    return [...this.counts]
-      .sort(([one], [other]) => one - other)
-      .map(([value, count]) => {
-        upTo += count;
-        return [value, upTo] as const;
-      });
+  private ranked() {
+    const values = new Float64Array(this.counts.keys()).sort();
+    let total = 0;
+    return { values, upTo: values.map((value) => (total += this.counts.get(value)!)) };
   }
 }

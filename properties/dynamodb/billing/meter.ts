@@ -14,6 +14,7 @@ import type { GetRecords } from "../../../sim/systems/dynamodb/streams/messages.
 import { soleTable, type TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { isLedger } from "../../../sim/systems/dynamodb/transactions/ledger.ts";
 import type { Usage } from "../../bills.ts";
+import { listWorkloadOperations } from "../../metrics/workload-operations.ts";
 import type { Meter, MeteredRun } from "../../system-checks.ts";
 import { listBilledReplicas } from "./billed-replicas.ts";
 import { type CapacityChange, computeBilledCapacity } from "./capacity.ts";
@@ -66,7 +67,7 @@ function computeUsage(
 ): Omit<Usage, "streamReads"> {
   const tables = listBilledTables(world);
   const { units, busiest } = computeConsumption(history.operations, tables, length, gsiUnits);
-  const operations = history.operations.filter(({ phase }) => phase === "load");
+  const operations = listWorkloadOperations(history.operations);
   const regions = Math.max(...[...tables.values()].map(countRegions));
   return {
     length,

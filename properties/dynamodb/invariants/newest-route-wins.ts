@@ -36,9 +36,7 @@ export const newestRouteWins: Invariant = {
         const newest = getVersionsSinceStart(received, address, starts);
         for (const route of told) {
           checked += 1;
-          // Include the range start, because during a split a map may keep the old route for the
-          // other part of the range.
-          const routeKey = `${route.id} ${route.range.from}`;
+          const routeKey = getRouteKey(route);
           const version = Math.max(newest.get(routeKey) ?? 0, route.version);
           newest.set(routeKey, version);
           const stale = findStaleRoute(map, route, version);
@@ -50,6 +48,19 @@ export const newestRouteWins: Invariant = {
     };
   },
 };
+
+/** Every router receives the same route objects, so each key is built and hashed only once. */
+const routeKeys = new WeakMap<Route, string>();
+
+/**
+ * The key includes the range start, because during a split a map may keep the old route for the
+ * other part of the range.
+ */
+function getRouteKey(route: Route): string {
+  let key = routeKeys.get(route);
+  if (key === undefined) routeKeys.set(route, (key = `${route.id} ${route.range.from}`));
+  return key;
+}
 
 /**
  * The newest route versions that a role has received since its last start, by partition and range

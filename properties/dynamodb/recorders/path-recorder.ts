@@ -79,7 +79,9 @@ export function recordPath(loadEnds: SimTime): PathRecorder {
   };
 }
 
+/** Compares the addresses' last characters first, which avoids extracting most host names. */
 const isWithinMachine = (from: Address, to: Address): boolean =>
+  from.charCodeAt(from.length - 1) === to.charCodeAt(to.length - 1) &&
   getHostAddress(from) === getHostAddress(to);
 
 const writeKinds = new Set(["put", "update", "delete"]);

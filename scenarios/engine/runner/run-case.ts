@@ -1,12 +1,13 @@
 /** Runs one case of a scenario, checks it, and optionally records it. */
 
 import { recordCoverage } from "../../../properties/coverage/coverage-recorder.ts";
+import { listWorkloadOperations } from "../../../properties/metrics/workload-operations.ts";
 import type { Measures } from "../../../properties/property.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { monitorInvariants } from "../../../properties/recorders/invariant-monitor.ts";
 import { recordStatuses } from "../../../properties/recorders/status-recorder.ts";
 import type { CaseRecording, CaseResult, Headings } from "../../../properties/result.ts";
-import { computeStalenessCurves } from "../../../properties/staleness/curves.ts";
+import { computeStaleness } from "../../../properties/staleness/curves.ts";
 import { getSystemChecks, getSystemDriver } from "../../../properties/system-checks.ts";
 import { findTurningPoints } from "../../../properties/turning-points.ts";
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
@@ -130,7 +131,9 @@ export function runCase(
   const fingerprint = hashes.finish(simulation, options.hashStates === true);
   // Nothing below reads role states, and checking a long history needs the memory.
   simulation.forgetStates();
-  const measures = numbersOf(simulation, assembled, history, getSystemMetrics());
+  const { operations } = outcome.history;
+  const staleness = computeStaleness(operations.filter(({ phase }) => phase !== "audit"));
+  const measures = numbersOf(simulation, assembled, history, getSystemMetrics(), staleness.metrics);
   const caseVerdict = evaluateCase(
     { ...scenarioCase, expect },
     {
@@ -146,10 +149,8 @@ export function runCase(
       cutShort: simulation.events > (options.maxEvents ?? Number.POSITIVE_INFINITY),
     },
   );
-  const load = history.history().operations.filter(({ phase }) => phase === "load");
-  const nonAuditOperations = history.history().operations.filter(({ phase }) => phase !== "audit");
   const curves = [
-    ...computeStalenessCurves(nonAuditOperations),
+    ...staleness.curves,
     ...recorders.flatMap((recorder) => recorder.curves?.() ?? []),
   ];
   const result: CaseResult = {
@@ -182,6 +183,7 @@ export function runCase(
     {},
     ...chartRecorders.map((recorder) => recorder.drawn()),
   );
+  const load = listWorkloadOperations(operations);
   const statusHistory = statuses.statuses(simulation.now);
   // Choose the intervals that the report shows in detail and the one that it animates, and then
   // rerun the case as far as necessary to record them.
@@ -203,7 +205,7 @@ export function runCase(
   const animation = film?.film();
   const recording: CaseRecording = {
     result,
-    operations: history.history().operations,
+    operations,
     postures: statusHistory,
     windows: windows.map(({ recorder }) => recorder.window()),
     ...(animation !== undefined &&

@@ -34,11 +34,13 @@ export function numbersOf(
   { phases: { loadEnds }, clientGroups, faults, readsBackWrites }: Assembled,
   recorder: HistoryRecorder,
   systemMetrics: readonly Measures[],
+  staleness?: Measures,
 ): Measures {
   const spans = new Map(clientGroups.map(({ tenant = "", from, until }) => [tenant, until - from]));
   const history = recorder.history();
   const commonMetrics = computeRunMetrics({
     spans,
+    staleness,
     history,
     faults: toFaultBands(faults, loadEnds),
     traffic: world.traffic(),

@@ -156,12 +156,18 @@ function buildItemCall(
 ): Call {
   const keyBytes = (workload.keyBytes ?? item.key.length) + sortKeyBytes(item.sort);
   const bytes = keyBytes + workload.valueBytes;
+  // Spreading `item` is slow, so the most common requests list its fields instead.
+  const { key, table } = item;
+  const isSimpleKey = table !== undefined && item.sort === undefined;
   switch (kind) {
     case "get": {
       const consistency = drawReadConsistency(workload.reads, u32);
+      if (isSimpleKey) return { kind, key, table, consistency, bytes: keyBytes };
       return { kind, ...item, consistency, bytes: keyBytes };
     }
     case "put":
+      if (isSimpleKey && idFrom === undefined)
+        return { kind, key, table, condition: undefined, bytes };
       return { kind, ...item, condition: undefined, bytes, ...idFrom };
     case "putIfAbsent":
       return { kind: "put", ...item, condition: { kind: "absent" }, bytes, ...idFrom };

@@ -1,0 +1,40 @@
+import test from "ava";
+import type { Operation } from "../../sim/client/history.ts";
+import { readSample } from "../samples/read-sample.test-helper.ts";
+import { listWorkloadOperations } from "./workload-operations.ts";
+import { tallyWorkload } from "./workload-tally.ts";
+
+const { operations: sample } = readSample(`# a write, a retried write and a rejected write
+client-1  put k=1         0..5      ok
+client-1  put k=2         20..22    fail
+client-1  put k=2         30..33    ok
+client-1  put k=3         60..100   fail`).history;
+
+const operations = sample.map(
+  (operation, index): Operation =>
+    index === 2 ? { ...operation, attempt: 1, retryOf: sample[1]!.request } : operation,
+);
+
+test("keeps request, attempt and failure latencies apart after a retry", (t) => {
+  const { writes } = tallyWorkload(operations, [{ from: 25_000, until: 26_000 }], 200_000);
+  const metrics = { ...writes.metrics("write"), ...writes.aroundFaults.metrics("write") };
+  t.like(Object.fromEntries(Object.entries(metrics).map(([name, { value }]) => [name, value])), {
+    writeAttempts: 4,
+    writeOk: 2,
+    writeRefused: 2,
+    writeLatencyP50: 5,
+    writeLatencyMax: 13,
+    writeAttemptLatencyP50: 3,
+    writeAttemptLatencyMax: 5,
+    writeWaitServedOrNotMax: 40,
+    writeLatencyBeforeFaultsP50: 5,
+    writeLatencyDuringFaultsP50: 13,
+  });
+});
+
+test("filters a history once, and again only after it grows", (t) => {
+  const growing = operations.slice(0, 2);
+  t.is(listWorkloadOperations(growing), listWorkloadOperations(growing));
+  growing.push(operations[2]!, { ...operations[3]!, phase: "audit" });
+  t.deepEqual(listWorkloadOperations(growing), operations.slice(0, 3));
+});

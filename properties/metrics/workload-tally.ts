@@ -1,0 +1,76 @@
+/** Accumulates the counts, rates and latencies of a workload in one pass over its operations. */
+
+import { isPaged, isStrong, isWrite, type Operation } from "../../sim/client/history.ts";
+import type { Measure } from "../result.ts";
+import { LatencyTally } from "./latencies.ts";
+import { FaultLatencyTally, type Span } from "./latency-around-faults.ts";
+import { RateTally } from "./request-rates.ts";
+import { ServedTally } from "./requests-served.ts";
+
+/** The attempts of one class of requests: writes, strong reads or eventual reads. */
+class RequestClassTally {
+  readonly outcomes = { ok: 0, fail: 0, info: 0 };
+  readonly aroundFaults: FaultLatencyTally;
+  private readonly latency = new LatencyTally();
+
+  constructor(faults: readonly Span[]) {
+    this.aroundFaults = new FaultLatencyTally(faults);
+  }
+
+  add(attempt: Operation): void {
+    this.outcomes[attempt.outcome] += 1;
+    const since = this.latency.add(attempt);
+    if (since !== undefined) this.aroundFaults.add(since, attempt.completed!);
+  }
+
+  metrics(prefix: string): Record<string, Measure> {
+    const { ok, fail, info } = this.outcomes;
+    if (ok + fail + info === 0) return {};
+    return {
+      [`${prefix}Attempts`]: { value: ok + fail + info, unit: "count" },
+      [`${prefix}Ok`]: { value: ok, unit: "count" },
+      [`${prefix}Refused`]: { value: fail, unit: "count" },
+      [`${prefix}Unknown`]: { value: info, unit: "count" },
+      ...this.latency.metrics(prefix),
+    };
+  }
+}
+
+/** @param operations the workload's attempts, in order of invocation */
+export function tallyWorkload(
+  operations: readonly Operation[],
+  faults: readonly Span[],
+  loadEnds: number,
+) {
+  const tally = {
+    writes: new RequestClassTally(faults),
+    strongReads: new RequestClassTally(faults),
+    eventualReads: new RequestClassTally(faults),
+    served: new ServedTally(),
+    rates: new RateTally(),
+    succeeded: 0,
+    succeededPuts: 0,
+    /** Write transactions, both single-request and interactive. */
+    transactions: { attempted: 0, committedInTime: 0 },
+    hasPages: false,
+    hasTenants: false,
+  };
+  for (const operation of operations) {
+    const { kind, outcome, completed = loadEnds } = operation;
+    if (kind === "get")
+      (isStrong(operation) ? tally.strongReads : tally.eventualReads).add(operation);
+    else if (isWrite(operation)) tally.writes.add(operation);
+    else if (isPaged(operation)) tally.hasPages = true;
+    else if (kind === "transact-write" || kind === "transaction") {
+      tally.transactions.attempted += 1;
+      if (outcome === "ok" && completed < loadEnds) tally.transactions.committedInTime += 1;
+    }
+    tally.served.add(operation);
+    tally.rates.add(operation);
+    if (operation.tenant !== undefined) tally.hasTenants = true;
+    if (outcome !== "ok") continue;
+    tally.succeeded += 1;
+    if (kind === "put") tally.succeededPuts += 1;
+  }
+  return tally;
+}

@@ -12,6 +12,7 @@ import { formatTestReplay } from "../story/replay-command.ts";
 import { escapeControls } from "../story/value-text.ts";
 import { writeFailurePage } from "../story/write-failure-page.ts";
 import { describeUnfinishedWork, describeUnusedFaults } from "./coverage-warnings.ts";
+import { requireSameCopy } from "./package-copy.ts";
 import { mainProcess } from "./program-processes.ts";
 import { type Program, type ProgramRun, runProgram, startTime } from "./run-program.ts";
 import { readSeedsOptions, type SeedsOptions } from "./seeds-options.ts";
@@ -51,6 +52,7 @@ export async function everySeedPasses(
   program: Program,
   options: SeedsOptions = {},
 ): Promise<TestResult> {
+  requireSameCopy();
   if (typeof program !== "function")
     throw new TypeError("expected an async function as the first argument of everySeedPasses");
   const { tables, seeds, faults, lag, calm, atMost, page, quiet } = readSeedsOptions(options);

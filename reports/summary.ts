@@ -1,6 +1,5 @@
 /** Summary statistics of client requests and their outcomes. */
 
-import { listWorkloadOperations } from "../properties/metrics/workload-operations.ts";
 import { isPaged, isWeak, isWrite, type Operation, type Outcome } from "../sim/client/history.ts";
 import { longestOutage } from "../sim/client/outage.ts";
 import { computeCallerLatencies } from "../sim/client/request-latency.ts";
@@ -72,7 +71,7 @@ export function classifyRequest(operation: Operation): RequestClass {
  * verification.
  */
 export const filterWorkloadOperations = (operations: readonly Operation[]): readonly Operation[] =>
-  listWorkloadOperations(operations);
+  operations.filter(({ phase }) => phase === "load");
 
 /** Returns the classes that have operations, in the order of `requestClasses`. */
 export function groupByClass(

@@ -59,7 +59,7 @@ export class RateTally {
     if (first?.item?.table === undefined) return {};
     const length = this.lastInvoked - first.invoked;
     if (length === 0) return {};
-    const waits = new Float64Array(this.throttledWaits).sort();
+    const waits = this.throttledWaits.sort((one, other) => one - other);
     return {
       ...measureRates("write", this.writes, length),
       ...measureRates("read", this.reads, length),

@@ -10,7 +10,7 @@ const selections = new WeakMap<readonly Operation[], Selection>();
 
 /**
  * Returns the workload's operations, without preloaded items, TTL deletes and the checker's final
- * reads. The metrics and the report share the result, so each history is filtered only once.
+ * reads. All metrics share the result, so each history is filtered only once.
  */
 export function listWorkloadOperations(operations: readonly Operation[]): readonly Operation[] {
   const cached = selections.get(operations);

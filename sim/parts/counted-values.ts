@@ -45,7 +45,7 @@ export class CountedValues {
   }
 
   private ranked() {
-    const values = new Float64Array(this.counts.keys()).sort();
+    const values = new Float64Array(this.counts.keys()).sort((one, other) => one - other);
     let total = 0;
     return { values, upTo: values.map((value) => (total += this.counts.get(value)!)) };
   }

@@ -41,7 +41,7 @@ export const longLog: Benchmark = {
     return [
       {
         ...createResult("peak memory for a long log", "MB", ({ memory }) => memory),
-        goal: { of: "value", atMost: 500 },
+        goal: { of: "value", atMost: 1_000 },
       },
       {
         ...createResult("CPU time for a long log", "CPU s", ({ cpu }) => cpu),

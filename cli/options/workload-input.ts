@@ -22,7 +22,7 @@ import { didYouMean } from "../../sim/parts/nearest.ts";
 import type { Io } from "../io.ts";
 import { readInDetectedMode } from "../reading/text-file.ts";
 import type { WorkloadSource } from "../run-store/run-file.ts";
-import { scratchFile } from "../run-store/scratch-file.ts";
+import { heldByReader, scratchFile } from "../run-store/scratch-file.ts";
 import { describeSystemError, UsageError, withUsageErrors } from "../usage-error.ts";
 
 /** A workload from `--workload`, which replaces the scenario's own. */
@@ -95,7 +95,7 @@ export function chooseWorkload(
         `quorate: simulating the ${countText(requests)} requests of ${from} can take minutes or hours; \`quorate plan\` takes the same options and answers in seconds\n`,
       );
     }
-    const converted = readLogText(pieces, { scratch: scratchFile(), length });
+    const converted = readLogText(pieces, { scratch: scratchFile(heldByReader), length });
     if (converted.times.length === 0) throw new RangeError("its metrics imply no requests");
     const ignored = Object.keys(unused).map(toFlagName).join(", ");
     const flagRemarks =
@@ -230,7 +230,7 @@ function readContent(
     },
   );
   try {
-    const log = readLogText(pieces, { scratch: scratchFile(), table, itemBytes });
+    const log = readLogText(pieces, { scratch: scratchFile(heldByReader), table, itemBytes });
     if (log.times.length === 0) rejectOtherKind();
     remarks.push(...(log.remarks ?? []));
     if (!log.columns?.some(({ column }) => column === "bytes" || column === "valueBytes")) {

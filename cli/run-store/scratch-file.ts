@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { closeSync, openSync, readSync, unlinkSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setFlagsFromString } from "node:v8";
+import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import { isMainThread } from "node:worker_threads";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import { describeSystemError, UsageError } from "../usage-error.ts";
@@ -14,10 +14,13 @@ export interface ScratchFile extends Scratch {
 }
 
 /**
- * The number of operations to keep in memory, about 250 MB. Reading them back from the file is
- * several times slower, so only a run that would not fit otherwise should do that.
+ * The number of operations that a run keeps in memory, about 250 MB. Its metrics and report read
+ * them many times, which is several times slower from the file.
  */
-const held = 1 << 20;
+const heldByRun = 1 << 20;
+
+/** The same for a history or log that is read from a file, about 12 MB. */
+export const heldByReader = 1 << 15;
 
 /** A run that has written this many bytes of scratch data is long enough to need a smaller heap. */
 const longRunBytes = 1 << 24;
@@ -26,7 +29,7 @@ const longRunBytes = 1 << 24;
  * The file is unlinked as soon as it is created, so that nothing remains however the program exits.
  * `append` throws a UsageError if the file cannot be written.
  */
-export function scratchFile(): ScratchFile {
+export function scratchFile(held = heldByRun): ScratchFile {
   let file: number | undefined;
   let end = 0;
   return {
@@ -65,6 +68,11 @@ export function scratchFile(): ScratchFile {
  */
 function limitHeapGrowth(): void {
   if (isMainThread) setFlagsFromString("--heap-growing-percent=40");
+}
+
+/** Call this during a run. One that almost fills its memory never writes scratch data. */
+export function limitGrowthOfLargeHeap(): void {
+  if (getHeapStatistics().total_heap_size > 300e6) limitHeapGrowth();
 }
 
 function openUnlinkedFile(): number {

@@ -10,7 +10,7 @@ import { readEtcdReport } from "../../../properties/stored/etcd-operations.ts";
 import { detectHistoryFormat } from "../../../properties/stored/format-detection.ts";
 import type { EtcdFile } from "../../../properties/stored/objects/etcd-stores.ts";
 import type { Io } from "../../io.ts";
-import { scratchFile } from "../../run-store/scratch-file.ts";
+import { heldByReader, scratchFile } from "../../run-store/scratch-file.ts";
 import { displayPath } from "../../run-store/store.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { CheckedFile } from "./checked-file.ts";
@@ -71,7 +71,7 @@ function checkChunks(
   options: HistoryCheckOptions,
 ): ReturnType<typeof checkText> {
   if ((options.format ?? "quorate") !== "quorate") return checkText([...text].join(""), options);
-  const scratch = scratchFile();
+  const scratch = scratchFile(heldByReader);
   try {
     return checkQuorateHistory(text, options, scratch);
   } finally {

@@ -11,7 +11,7 @@ import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { scratchFile } from "../../run-store/scratch-file.ts";
+import { heldByReader, scratchFile } from "../../run-store/scratch-file.ts";
 import { displayPath } from "../../run-store/store.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { printable } from "../../terminal/printable.ts";
@@ -89,7 +89,7 @@ function createExport(io: Io, path: string, flags: Flags): ExportContent {
     if (typeof text === "string" && detectHistoryFormat(text) !== "quorate") {
       throw new UsageError(`${name} is not a Quorate history: expected the folder of a run`);
     }
-    return readQuorateHistory(text, scratchFile());
+    return readQuorateHistory(text, scratchFile(heldByReader));
   });
   const { name: caseName, operations } = selectCase(cases, flags.case);
   // `told` counts the exported operations, and `leftOut` maps each omitted item to the reason.

@@ -3,7 +3,7 @@ import type { RunResult } from "../../../properties/result.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { getLogParseStats } from "../../options/workload-input.ts";
-import { scratchFile } from "../../run-store/scratch-file.ts";
+import { limitGrowthOfLargeHeap, scratchFile } from "../../run-store/scratch-file.ts";
 import { chooseFolder, displayPath } from "../../run-store/store.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
@@ -88,7 +88,10 @@ function runWithProgress(io: Io, request: RunRequest): SeedRunResult {
       seed: runOptions.seed,
       record: flags.report || flags.checkDeterminism === true,
       scratch: scratchFile(),
-      onProgress: progress.show,
+      onProgress(text) {
+        limitGrowthOfLargeHeap();
+        progress.show(text);
+      },
     });
   } finally {
     progress.done();

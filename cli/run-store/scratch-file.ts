@@ -2,10 +2,9 @@ import { randomBytes } from "node:crypto";
 import { closeSync, openSync, readSync, unlinkSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { getHeapStatistics, setFlagsFromString } from "node:v8";
-import { isMainThread } from "node:worker_threads";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import { describeSystemError, UsageError } from "../usage-error.ts";
+import { limitHeapGrowth } from "../v8-flags.ts";
 
 /** Scratch space in a temporary file, which is created on first use. */
 export interface ScratchFile extends Scratch {
@@ -60,19 +59,6 @@ export function scratchFile(held = heldByRun): ScratchFile {
       [file, end] = [undefined, 0];
     },
   };
-}
-
-/**
- * By default, V8 lets the heap grow to four times the live data before it collects garbage. The flag
- * applies to the whole process, so a worker thread, such as a test's, must not set it.
- */
-function limitHeapGrowth(): void {
-  if (isMainThread) setFlagsFromString("--heap-growing-percent=40");
-}
-
-/** Call this during a run. One that almost fills its memory never writes scratch data. */
-export function limitGrowthOfLargeHeap(): void {
-  if (getHeapStatistics().total_heap_size > 300e6) limitHeapGrowth();
 }
 
 function openUnlinkedFile(): number {

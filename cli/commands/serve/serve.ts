@@ -1,7 +1,6 @@
 import { mkdir } from "node:fs/promises";
 import type { AddressInfo } from "node:net";
 import { resolve } from "node:path";
-import { Option } from "commander";
 import { isLoopback } from "../../../aws/http/origin-check.ts";
 import { readScript, type ServerScriptStep } from "../../../aws/http/script.ts";
 import { serveApi } from "../../../aws/http/serve-api.ts";
@@ -11,6 +10,7 @@ import { parseDuration } from "../../../sim/parts/duration-text.ts";
 import { type CommandFactory, createCommand } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
+import { calmOption, lagOption } from "../../options/consistency-flags.ts";
 import { readFaultFlags } from "../../options/fault-flags.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { collect } from "../../options/settings.ts";
@@ -55,13 +55,8 @@ export const serveCommand: CommandFactory = (io, done) =>
       "--faults <what>",
       "inject faults: random, random:3 (three times as many), a schedule file or none",
     )
-    .option("--lag <length>", "the replication lag of replicas and indexes, such as 2s")
-    .addOption(
-      new Option(
-        "--calm",
-        "make all reads strongly consistent, with no index or stream lag and no throttling",
-      ).conflicts("lag"),
-    )
+    .addOption(lagOption())
+    .addOption(calmOption())
     .option(
       "--as-due",
       "delay each response by its simulated latency instead of responding immediately",

@@ -1,6 +1,7 @@
 import { Option } from "commander";
 import { type CommandFactory, createCommand } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
+import { calmOption, lagOption } from "../../options/consistency-flags.ts";
 import { collect } from "../../options/settings.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createPaint } from "../../terminal/terminal.ts";
@@ -25,13 +26,8 @@ export const testCommand: CommandFactory = (io, done) =>
       collect,
     )
     .option("--faults <mode>", "random (the default), strict (adds very rare behavior) or none")
-    .option("--lag <length>", "the replication lag of replicas and indexes, such as 2s")
-    .addOption(
-      new Option(
-        "--calm",
-        "make all reads strongly consistent, with no index or stream lag and no throttling",
-      ).conflicts("lag"),
-    )
+    .addOption(lagOption())
+    .addOption(calmOption())
     .option(
       "--sleep <n=length>",
       "let simulated time pass before request n, as in 3=2s; may be repeated",

@@ -1,0 +1,11 @@
+import { Option } from "commander";
+
+/** `--lag` and `--calm` are shared by the commands that serve the DynamoDB API. */
+export const lagOption = (): Option =>
+  new Option("--lag <length>", "the replication lag of replicas and indexes, such as 2s");
+
+export const calmOption = (): Option =>
+  new Option(
+    "--calm",
+    "make all reads strongly consistent, with no index or stream lag and no throttling",
+  ).conflicts("lag");

@@ -154,13 +154,17 @@ async function listWarnings(program: Program, faults: SeedsOptions["faults"] = "
     return true;
   };
   try {
-    await everySeedPasses(program, { tables: [things], seeds: 1, faults });
+    await everySeedPasses(program, { tables: [things], seeds: 1, faults, quiet: true });
   } finally {
     process.stderr.write = write;
   }
   return output.match(/warning: .*/g)?.join("\n") ?? "";
 }
 const putThing: Program = (world) => connect(world).put({ TableName: "things", Item: { id: "a" } });
+
+test.serial("a quiet test still warns if the program made no calls", async (t) => {
+  t.regex(await listWarnings(async () => {}), /made no DynamoDB calls/);
+});
 
 test.serial("a passing test warns about work that the program did not await", async (t) => {
   t.is(await listWarnings((world) => world.process("worker", putThing)), "");

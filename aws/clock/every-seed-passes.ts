@@ -88,8 +88,12 @@ export async function everySeedPasses(
   });
   if (failure !== undefined) throw createFailedSeed(failure, page);
   if (typeof faults !== "string") warnings.push(...describeUnusedFaults(faults, appliedFaults));
-  const lines = [describeSummary(summary), ...warnings.map((each) => `warning: ${each}`)];
-  if (!quiet) process.stderr.write(lines.map((line) => `quorate: ${line}\n`).join(""));
+  // `quiet` hides no warnings, and the summary of a program without calls is one.
+  const lines = [
+    ...(quiet && summary.calls > 0 ? [] : [describeSummary(summary)]),
+    ...warnings.map((each) => `warning: ${each}`),
+  ];
+  if (lines.length > 0) process.stderr.write(lines.map((line) => `quorate: ${line}\n`).join(""));
   return summary as TestResult;
 }
 

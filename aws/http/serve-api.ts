@@ -120,7 +120,7 @@ function allowOrigin({ headers }: IncomingMessage, response: ServerResponse, ori
 
 type RequestBody = Buffer | "too large" | "malformed";
 
-/** Never resolves if the client disconnects first, because there is then nobody to respond to. */
+/** Never resolves if the client disconnects first, because no response can be sent. */
 const readBody = (request: IncomingMessage): Promise<RequestBody> =>
   new Promise((resolve) => {
     const chunks: Buffer[] = [];

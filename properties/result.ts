@@ -9,6 +9,7 @@ import type { CapacityAnswer } from "./capacity-answer.ts";
 import type { StatusInterval, Window } from "./diagram-data.ts";
 import type { Film } from "./film.ts";
 import type { SkippedCheck } from "./guarantee.ts";
+import type { Lead } from "./lead.ts";
 import type { MinimalRun } from "./minimal-run.ts";
 import type { Measure, Verdict } from "./property.ts";
 
@@ -238,6 +239,8 @@ export interface RunResult {
   readonly changes?: readonly RunChange[];
   /** The names of the scenario's key metrics. Absent if it names none. */
   readonly figures?: readonly string[];
+  /** The scenario's choice of the opening picture and its cases. Absent if it makes none. */
+  readonly lead?: Lead;
   readonly cases: readonly CaseResult[];
   /** Absent if no bill was requested. */
   readonly bill?: Bills;

@@ -5,8 +5,8 @@
 import type { RunRecording } from "../properties/result.ts";
 import { createCaseView } from "./case-view.ts";
 import { type Markup, markup } from "./escape.ts";
-import { chooseBestAnimation, renderAnimationSection } from "./film/film-section.ts";
 import { renderChartPage } from "./html-page.ts";
+import { renderLeadSection } from "./lead/lead-section.ts";
 import { renderBanner, renderRunFacts } from "./panels/banner.ts";
 import { renderBillSection } from "./panels/bill.ts";
 import { renderCaseSection } from "./panels/case-section.ts";
@@ -28,10 +28,10 @@ export function renderReport(
   const cases = recording.cases.map((one, index) =>
     createCaseView(one, index + 1, result.figures, recording.cases.length),
   );
-  const film = chooseBestAnimation(recording.cases);
+  const lead = renderLeadSection(result, cases);
   const outcome = result.capacity?.isYes === false ? "broken" : result.verdict;
   const title = `${getVerdictGlyph(outcome)} ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
-  const content = markup`${renderBanner(result, cases)}${film && renderAnimationSection(film)}${recording.leastRun && renderFailureExplanation(recording.leastRun)}${cases.length > 1 && renderCaseComparison(cases)}
+  const content = markup`${renderBanner(result, cases)}${lead?.content}${recording.leastRun && renderFailureExplanation(recording.leastRun)}${cases.length > 1 && renderCaseComparison(cases)}
 ${cases.map((view) => renderCaseSection(view, cases.length))}${result.bill && renderBillSection(result.bill)}${renderDefaults(result.cases)}${renderRunFacts(result, options?.reportOnly === true)}${renderRawResults(result)}${footer}`;
   return renderChartPage(title, content).markup;
 }

@@ -34,6 +34,8 @@ interface ChartFrame {
   readonly title: string;
   /** A description of the chart in one or two sentences. */
   readonly about: string;
+  /** Defaults to the full width of the page. */
+  readonly width?: number;
   readonly height: number;
   /**
    * Set if the horizontal axis is simulated time. The page's script draws its cursor on such
@@ -44,10 +46,11 @@ interface ChartFrame {
 }
 
 /** Renders a chart as an SVG element with a title and description. */
-export function renderChartSvg({ id, title, about, height, span, body }: ChartFrame): Markup {
+export function renderChartSvg(frame: ChartFrame): Markup {
+  const { id, title, about, width = chartWidth, height, span, body } = frame;
   const time =
     span && markup` data-from="${span.from}" data-until="${span.until}" class="over-time"`;
-  return markup`<svg id="${id}" viewBox="0 0 ${chartWidth} ${height}" role="group" aria-labelledby="${id}-title" aria-describedby="${id}-about"${time}>
+  return markup`<svg id="${id}" viewBox="0 0 ${width} ${height}" role="group" aria-labelledby="${id}-title" aria-describedby="${id}-about"${time}>
 <title id="${id}-title">${title}</title><desc id="${id}-about">${about}</desc>
 ${body}</svg>`;
 }

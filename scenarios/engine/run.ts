@@ -14,6 +14,7 @@ import { buildAnswer } from "./runner/answer.ts";
 import type { CaseFingerprint } from "./runner/case-fingerprint.ts";
 import { worstVerdict } from "./runner/case-verdict.ts";
 import { computeConfigHash } from "./runner/config-hash.ts";
+import { resolveLead } from "./runner/lead.ts";
 import { type PreparedCase, prepare } from "./runner/prepare.ts";
 import { type CaseRun, runCase } from "./runner/run-case.ts";
 import { tool, version } from "./runner/version.ts";
@@ -125,6 +126,7 @@ function buildRecording(
       replay: formatReplayCommand(scenario.name, seed, changes),
       ...describeOverrides(changes),
       ...listClaimMetrics(scenario),
+      ...(scenario.lead && { lead: resolveLead(scenario.lead, results) }),
       cases: results,
     },
     cases: runs.map(({ recording }) => recording),

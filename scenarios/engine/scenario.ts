@@ -5,6 +5,7 @@
 
 import type { ScheduleOptions } from "../../properties/generators/fault-schedule.ts";
 import type { SkippedCheck } from "../../properties/guarantee.ts";
+import type { Lead } from "../../properties/lead.ts";
 import type { Property } from "../../properties/property.ts";
 import type { ClientSettings } from "../../sim/client/settings.ts";
 import type { RateStep } from "../../sim/client/workload/arrivals.ts";
@@ -108,6 +109,8 @@ export interface Scenario {
    * was met.
    */
   readonly answer?: (figures: Figures) => ScenarioAnswer;
+  /** The picture that opens the report, and the cases that it and the headline are about. */
+  readonly lead?: Lead<string>;
   readonly source: string;
   /**
    * IDs of the claims that the scenario demonstrates, such as "W2" or "F1". A claim is a statement

@@ -59,8 +59,10 @@ export function buildAnswer(
   return isMissing ? undefined : result;
 }
 
-const isNamed = ({ name, system }: Pick<CaseResult, "name" | "system">, wanted: string): boolean =>
-  name === wanted || name === `${system}, ${wanted}`;
+export const isNamed = (
+  { name, system }: Pick<CaseResult, "name" | "system">,
+  wanted: string,
+): boolean => name === wanted || name === `${system}, ${wanted}`;
 
 const printedUnits = /^(µs|ms|s|µ?\$)$/;
 

@@ -1,0 +1,53 @@
+/** The choice of the picture that opens a report, and of the cases that its headline is about. */
+
+export const leadPictures = [
+  "animation",
+  "availability",
+  "partition",
+  "lag",
+  "throttling",
+  "transactions",
+  "versions",
+  "metrics",
+] as const;
+
+export type LeadPicture = (typeof leadPictures)[number];
+
+/** A scenario names its cases. A result has their indexes in `RunResult.cases`. */
+export interface Lead<CaseReference = number> {
+  /** If absent, or if the run lacks the data for it, the report chooses a picture from the run. */
+  readonly picture?: LeadPicture;
+  /** The case that the headline describes, and the case that is drawn next to it. */
+  readonly cases?: readonly [main: CaseReference, contrast?: CaseReference];
+  /** The metrics that the "metrics" picture draws. Defaults to the scenario's key metrics. */
+  readonly metrics?: readonly string[];
+}
+
+interface CaseChecks {
+  readonly verdict: string;
+  readonly properties: readonly { readonly expected: string }[];
+}
+
+const expectsFailure = ({ properties }: CaseChecks): boolean =>
+  properties.some(({ expected }) => expected === "broken");
+
+/**
+ * Returns the index of the case that the headline describes, followed by the index of the case to
+ * compare it with, if there is one. A case with an unexpected result takes precedence.
+ */
+export function selectLeadCases(result: {
+  readonly verdict: string;
+  readonly lead?: Lead;
+  readonly cases: readonly CaseChecks[];
+}): readonly number[] {
+  const { verdict, lead, cases } = result;
+  if (verdict !== "holds") {
+    const deciding = cases.findIndex((each) => each.verdict === verdict);
+    if (deciding >= 0) return [deciding];
+  }
+  if (lead?.cases !== undefined) return lead.cases.filter((index) => index !== undefined);
+  const [first] = cases;
+  if (first === undefined) return [];
+  const control = cases.findIndex((each) => expectsFailure(each) !== expectsFailure(first));
+  return cases.length === 1 ? [0] : [0, control < 0 ? 1 : control];
+}

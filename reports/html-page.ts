@@ -17,6 +17,11 @@ import { theme } from "./style/theme.ts";
  */
 const policy = "default-src 'none'; style-src 'unsafe-inline'; script-src";
 
+export interface PageOptions {
+  /** The site's navigation bar. It spans the window, above the page's content. */
+  readonly navigation?: Markup | undefined;
+}
+
 const renderDocument = (
   title: string,
   scripts: string,
@@ -28,11 +33,15 @@ ${content}</body></html>
 `;
 
 /** Renders a page with time-series charts and the run's result. */
-export const renderChartPage = (title: string, content: MarkupPart): Markup =>
+export const renderChartPage = (
+  title: string,
+  content: MarkupPart,
+  { navigation }: PageOptions = {},
+): Markup =>
   renderDocument(
     title,
     `'${reportScript.digest}' '${playerScript.digest}' '${zoomScript.digest}'`,
-    markup`${patternSheet}<main data-plot="${String(plotLeft)} ${String(plotRight)} ${String(chartWidth)}">
+    markup`${navigation}${patternSheet}<main data-plot="${String(plotLeft)} ${String(plotRight)} ${String(chartWidth)}">
 ${content}</main><div id="tip" role="status" hidden></div>
 <script>${trusted(reportScript.text)}</script><script>${trusted(zoomScript.text)}</script>`,
   );
@@ -41,9 +50,14 @@ ${content}</main><div id="tip" role="status" hidden></div>
  * Renders a page without time-series charts.
  * @param scripts the script sources that the policy allows in addition to the animation script
  */
-export const renderPlainPage = (title: string, content: MarkupPart, scripts = ""): Markup =>
+export const renderPlainPage = (
+  title: string,
+  content: MarkupPart,
+  scripts = "",
+  { navigation }: PageOptions = {},
+): Markup =>
   renderDocument(
     title,
     `'${playerScript.digest}' ${scripts}`.trim(),
-    markup`<main>${content}</main>`,
+    markup`${navigation}<main>${content}</main>`,
   );

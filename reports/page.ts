@@ -5,7 +5,7 @@
 import type { RunRecording } from "../properties/result.ts";
 import { createCaseView } from "./case-view.ts";
 import { type Markup, markup } from "./escape.ts";
-import { renderChartPage } from "./html-page.ts";
+import { type PageOptions, renderChartPage } from "./html-page.ts";
 import { renderLeadSection } from "./lead/lead-section.ts";
 import { renderBanner, renderRunFacts } from "./panels/banner.ts";
 import { renderBillSection } from "./panels/bill.ts";
@@ -22,7 +22,7 @@ import { getVerdictGlyph } from "./panels/verdict-badge.ts";
  */
 export function renderReport(
   recording: RunRecording,
-  options?: { readonly reportOnly?: boolean },
+  options?: PageOptions & { readonly reportOnly?: boolean },
 ): string {
   const { result } = recording;
   const cases = recording.cases.map((one, index) =>
@@ -33,7 +33,7 @@ export function renderReport(
   const title = `${getVerdictGlyph(outcome)} ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
   const content = markup`${renderBanner(result, cases)}${lead?.content}${recording.leastRun && renderFailureExplanation(recording.leastRun)}${cases.length > 1 && renderCaseComparison(cases)}
 ${cases.map((view) => renderCaseSection(view, cases.length))}${result.bill && renderBillSection(result.bill)}${renderDefaults(result.cases)}${renderRunFacts(result, options?.reportOnly === true)}${renderRawResults(result)}${footer}`;
-  return renderChartPage(title, content).markup;
+  return renderChartPage(title, content, options).markup;
 }
 
 const footer: Markup = markup`<footer>All times are simulated and are the same on every machine. The same version, seed and configuration reproduce this page byte for byte. Click a chart to pin the cursor; arrow keys move it on a timeline. Drag across an interval, or press + and -, to zoom all charts of the case. Escape resets the zoom. A link such as <code>#t=12.480</code> or <code>#op=381</code> jumps to a time or an operation.</footer>

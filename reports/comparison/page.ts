@@ -4,7 +4,7 @@ import type { ComparedSystem, Comparison } from "../../properties/comparison-res
 import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
 import { renderLegend } from "../drawing/legend.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
-import { renderChartPage } from "../html-page.ts";
+import { type PageOptions, renderChartPage } from "../html-page.ts";
 import { renderBinTable } from "../panels/bin-table.ts";
 import { renderFigure, renderPanel } from "../panels/figure.ts";
 import { renderRawResults } from "../panels/raw-results.ts";
@@ -29,11 +29,16 @@ import { describeComparedOperation } from "./operation-text.ts";
  *
  * @param replay the command that repeats the comparison
  */
-export const renderComparison = (comparison: Comparison, replay: string): string =>
+export const renderComparison = (
+  comparison: Comparison,
+  replay: string,
+  options?: PageOptions,
+): string =>
   renderChartPage(
     `${comparison.scenario}, seed ${comparison.seed}: ${comparison.systems.map(({ name }) => name).join(", ")} compared`,
     markup`${renderBanner(comparison, replay)}<article class="case" id="case-1">${renderAvailabilityPanel(comparison)}
 ${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}</article>${renderRawResults(comparison)}${renderFooter(comparison)}`,
+    options,
   ).markup;
 
 function renderBanner(comparison: Comparison, replay: string): Markup {

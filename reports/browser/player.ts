@@ -1,4 +1,10 @@
-/** Plays animations by setting the time of their CSS animations. Without this script, a page shows one picture per step. */
+/**
+ * Plays every animation on the page, including those that are inserted later. Without this script,
+ * a page shows one picture per step.
+ *
+ * A player keeps its simulated time, in microseconds, in the `data-time` attribute of its `.film`
+ * element.
+ */
 
 import { findEnclosing, selectAll } from "./dom.ts";
 
@@ -17,8 +23,10 @@ function createPlayer(section: HTMLElement): void {
   const length = Number(section.dataset.length);
   const steps = selectAll(".film-strip li", section);
   section.classList.add("film-plays");
-  const animations = findControl("stage").getAnimations({ subtree: true });
-  for (const animation of animations) animation.pause();
+  // `data-clock` holds pairs of a playback time and the simulated time that is shown from then on.
+  const clock = section.dataset.clock!.split(" ").map((pair) => pair.split(":").map(Number));
+  // Only a page's own animation has an ID, and only that one uses the URL.
+  const usesUrl = section.id === "film";
   let seconds = 0;
   /** The pending animation frame, or 0 while paused. */
   let frame = 0;
@@ -28,7 +36,9 @@ function createPlayer(section: HTMLElement): void {
   const isAtEnd = (): boolean => seconds >= length - 0.02;
   function seek(target: number): void {
     seconds = Math.min(Math.max(target, 0), length - 0.01);
-    for (const animation of animations) animation.currentTime = seconds * 1000;
+    // A negative delay on a paused CSS animation selects a frame, even while the element is hidden.
+    findControl("stage").style.setProperty("--film-delay", `${-seconds}s`);
+    section.dataset.time = String(clock.findLast(([second]) => second! <= seconds)![1]);
     slider.value = String(seconds);
     const current = steps[findStep()]!;
     const text = current.querySelector("p")!.textContent;
@@ -48,7 +58,7 @@ function createPlayer(section: HTMLElement): void {
     if (previousFrameTime !== undefined)
       seek(seconds + ((now - previousFrameTime) / 1000) * Number(findControl("speed").value));
     previousFrameTime = now;
-    if (isAtEnd()) pause();
+    if (isAtEnd() || !section.checkVisibility()) pause();
     else frame = requestAnimationFrame(onFrame);
   }
   function toggle(): void {
@@ -63,16 +73,16 @@ function createPlayer(section: HTMLElement): void {
     pause();
     const step = Math.min(Math.max(index, 0), steps.length - 1);
     seek(ends[step]!);
-    // Put the step in the URL, except in the playground, which keeps its own state there.
-    if (!location.hash.includes("scenario=")) history.replaceState(null, "", `#film=${step + 1}`);
+    if (usesUrl) history.replaceState(null, "", `#film=${step + 1}`);
   }
   const showPrevious = (): void => showStep(findStep() - 1);
   const showNext = (): void => showStep(findStep() + 1);
   function followLink(): boolean {
-    // The playground may have replaced this animation with another one.
-    const match = section.isConnected && /^#film=(\d+)$/.exec(decodeURIComponent(location.hash));
+    const match = usesUrl && /^#film(?:=|%3D)(\d+)$/i.exec(location.hash);
     if (!match) return false;
     showStep(Number(match[1]) - 1);
+    for (let at = section.closest("details"); at; at = at.parentElement!.closest("details"))
+      at.open = true;
     section.scrollIntoView();
     return true;
   }
@@ -97,8 +107,24 @@ function createPlayer(section: HTMLElement): void {
     event.preventDefault();
     action();
   });
-  addEventListener("hashchange", followLink);
+  if (usesUrl) addEventListener("hashchange", followLink);
   if (!followLink()) seek(0);
 }
 
-for (const section of selectAll(".film")) createPlayer(section);
+function startNewPlayers(): void {
+  // `.film-end` comes last, so an animation that has it has been parsed completely.
+  for (const section of selectAll(".film:not(.film-plays):has(.film-end)")) createPlayer(section);
+}
+
+startNewPlayers();
+// A page may contain this script more than once.
+if (document.documentElement.dataset.filmPlayer === undefined) {
+  document.documentElement.dataset.filmPlayer = "";
+  const containsAnimation = (node: Node): boolean =>
+    node instanceof HTMLElement &&
+    (node.matches(".film-end") || node.querySelector(".film-end") !== null);
+  new MutationObserver((changes) => {
+    if (changes.some(({ addedNodes }) => [...addedNodes].some(containsAnimation)))
+      startNewPlayers();
+  }).observe(document.documentElement, { childList: true, subtree: true });
+}

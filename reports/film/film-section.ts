@@ -4,7 +4,7 @@ import type { Operation } from "../../sim/client/history.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
 import { playerScript } from "../page-scripts.generated.ts";
 import { drawOperationOrder } from "./film-operations.ts";
-import { drawAnimationStage } from "./film-stage.ts";
+import { drawAnimationStage, drawNodeTargets } from "./film-stage.ts";
 import { drawAnimationStill } from "./film-still.ts";
 import { filmPageStyle, filmPictureStyle } from "./film-style.ts";
 import { computeAnimationTimes } from "./film-times.ts";
@@ -41,11 +41,30 @@ export function chooseBestAnimation(cases: readonly CaseRecording[]): AnimationI
   return [...films].sort((one, other) => rank(one) - rank(other))[0];
 }
 
+/** Starts every animation on the page, including those that are inserted later. */
+export const animationScript: Markup = markup`<script>${trusted(playerScript.text)}</script>`;
+
 /**
- * Renders a run's animation. It is a player if scripts are enabled, and otherwise a strip with one
- * still image per step. A link such as #film=3 jumps to a step in both forms.
+ * Renders a page's own animation, with its script. It is a player if scripts are enabled, and
+ * otherwise a strip with one still image per step. A link such as #film=3 jumps to a step in both
+ * forms.
  */
-export function renderAnimationSection({ film, operations, caseName }: AnimationInput): Markup {
+export const renderAnimationSection = (input: AnimationInput): Markup =>
+  markup`${renderAnimation(input, { id: "film" })}${animationScript}
+`;
+
+export interface AnimationOptions {
+  /** A CSS identifier that is unique on the page. Only the animation "film" uses the URL. */
+  readonly id: string;
+  /** Replaces the animation's own title. */
+  readonly title?: string;
+}
+
+/** Renders one of any number of animations on a page. The page must contain `animationScript`. */
+export function renderAnimation(
+  { film, operations, caseName }: AnimationInput,
+  { id, title = film.title }: AnimationOptions,
+): Markup {
   const requestIds = new Set(film.steps.flatMap(({ requests }) => requests));
   const violating = new Set(film.steps.flatMap((step) => (step.isWrong ? step.requests : [])));
   const drawn = operations.filter(({ request }) => requestIds.has(request));
@@ -54,7 +73,7 @@ export function renderAnimationSection({ film, operations, caseName }: Animation
   const { body, layout, sheet } = drawAnimationStage({
     film,
     times,
-    id: "f",
+    id: id === "film" ? "f" : `${id}-`,
     still: stillFrameTime,
   });
   // For each step, list its start time and the time to which a jump seeks. A jump shows the step's
@@ -63,20 +82,22 @@ export function renderAnimationSection({ film, operations, caseName }: Animation
     const isWaitStep = film.steps[index]!.messages.length === 0;
     return `${from.toFixed(2)} ${((isWaitStep ? instants[0]![1] : settled) + 0.3).toFixed(2)}`;
   });
-  return markup`<section class="film" id="film" data-steps="${seconds.join(" ")}" data-length="${times.length.toFixed(2)}">
-<h2>${film.title}${caseName !== undefined && markup` <span class="soft">· ${caseName}</span>`}</h2>
+  const clock = times.steps.flatMap(({ from, instants }) =>
+    instants.map(([at, second], index) => `${(index === 0 ? from : second).toFixed(2)}:${at}`),
+  );
+  return markup`<section class="film" id="${id}" data-clock="${clock.join(" ")}" data-steps="${seconds.join(" ")}" data-length="${times.length.toFixed(2)}">
+<h2>${title}${caseName !== undefined && markup` <span class="soft">· ${caseName}</span>`}</h2>
 <style>${trusted(filmPictureStyle + filmPageStyle)}${sheet.style()}</style>
-<div class="film-player"><svg class="film-stage" viewBox="0 0 ${layout.width} ${layout.height}" role="img" aria-label="${film.title}" tabindex="0">${body}</svg>
+<div class="film-player"><svg class="film-stage" viewBox="0 0 ${layout.width} ${layout.height}" role="img" aria-label="${film.title}" tabindex="0">${body}${drawNodeTargets(film, layout)}</svg>
 <p class="film-caption" aria-live="polite"></p>
 <input class="film-seek" type="range" min="0" max="${times.length.toFixed(2)}" step="0.01" value="0" aria-label="Position in the animation">
 </div>
 <ol class="film-strip">${film.steps.map(
     (step, index) =>
-      markup`<li id="film=${String(index + 1)}"><h3><a href="#film=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.from)}</time></a></h3>${drawAnimationStill(film, step)}<p>${step.text}</p></li>
+      markup`<li id="${id}=${String(index + 1)}"><h3><a href="#${id}=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.from)}</time></a></h3>${drawAnimationStill(film, step)}<p>${step.text}</p></li>
 `,
   )}</ol>
-<div class="film-player"><div class="film-controls"><button type="button" class="film-back">◀ Step</button><button type="button" class="film-play">▶ Play</button><button type="button" class="film-on">Step ▶</button><label>speed <select class="film-speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="2">2×</option><option value="4">4×</option></select></label><span class="soft">Press Space to play and ← or → to step. The URL links to the current step.</span></div></div>
+<div class="film-player"><div class="film-controls"><button type="button" class="film-back">◀ Step</button><button type="button" class="film-play">▶ Play</button><button type="button" class="film-on">Step ▶</button><label>speed <select class="film-speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="2">2×</option><option value="4">4×</option></select></label><span class="soft">Press Space to play and ← or → to step.</span></div></div>
 ${drawOperationOrder(drawn, violating)}
-</section><script>${trusted(playerScript.text)}</script>
-`;
+<i class="film-end"></i></section>`;
 }

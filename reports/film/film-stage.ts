@@ -51,6 +51,13 @@ export function drawAnimationStage(picture: FilmPicture): {
   return { body, layout, sheet };
 }
 
+/** Draws an invisible shape over each role, which a page can make clickable. */
+export const drawNodeTargets = ({ roles }: Film, { places }: FilmLayout): readonly Markup[] =>
+  roles.map(({ role, machine, zone, part }) => {
+    const { x, y, radius } = places.get(role)!;
+    return markup`<circle class="film-node" data-role="${role}" data-machine="${machine}" data-zone="${zone}" data-part="${part}" cx="${x}" cy="${y}" r="${radius + 4}"><title>${role}${machine !== role && ` on ${machine}`}</title></circle>`;
+  });
+
 export const drawZones = ({ zones, height }: FilmLayout): Markup =>
   markup`${zones.map(({ zone, left, width }) => markup`<rect class="film-zone" data-zone="${zone}" x="${left}" y="0" width="${width}" height="${height}" rx="8"/><text class="film-zone-name" x="${left + 14}" y="24">zone ${zone}</text>`)}`;
 

@@ -30,6 +30,7 @@ ${groups.map((name) => `.${name}.film-message,.${name}.film-arrow,.${name}.film-
 `;
 
 export const filmPageStyle = `
+.film-plays .film-stage *{animation-play-state:paused!important;animation-delay:var(--film-delay)!important}.film-node{fill:transparent}
 .film h2{margin-bottom:10px}.film-order{margin-top:24px}.film-order .film-status{text-anchor:start}
 .film-asked rect{fill:var(--ok-soft);stroke:var(--ok)}.film-asked text{font:13px var(--mono)}.film-asked.is-fail rect,.film-asked.is-wrong rect{fill:var(--failed-soft);stroke:var(--failed)}.film-asked.is-wrong rect{stroke-width:2.5}.film-asked.is-info rect{fill:var(--unknown-soft);stroke:var(--unknown)}
 .film-between-two{stroke:var(--ink);fill:none}.film-gap{font-size:12.5px;font-weight:600;text-anchor:middle;stroke:var(--paper);stroke-width:4px;paint-order:stroke}

@@ -5,7 +5,7 @@ export default {
     "api/*.{ts,yaml}",
     "api/compat/released-entry-points.ts",
     "cli/catalog/write-index.ts",
-    "cli/commands/site/playground-worker.ts",
+    "cli/commands/site/playground/worker.ts",
     "cli/commands/sweep/worker.ts",
     "cli/fixtures/*.ts",
     "scripts/measure-mongodb.ts",

@@ -11,7 +11,7 @@ export async function bundlePlayground(): Promise<string> {
   const imports = (await loadAllScenarios({ scenarios: catalog })).map(
     ({ name }) => `"${name}": () => import("./${files.get(name)!.href.slice(root.href.length)}")`,
   );
-  const contents = `import { serve } from "./cli/commands/site/playground-worker.ts";
+  const contents = `import { serve } from "./cli/commands/site/playground/worker.ts";
 const scenarios = { ${imports.join(", ")} };
 serve(self, async (name) => (await scenarios[name]()).default);`;
   const { outputFiles } = await build({

@@ -16,7 +16,7 @@ const developmentFiles = [
 
 /** These cannot run with Node alone. The long tier tests them. */
 const needOtherPrograms = new Set([
-  "cli/commands/site/playground-worker.ts",
+  "cli/commands/site/playground/worker.ts",
   "cli/commands/sweep/redis/batch-runner.ts",
   "cli/commands/sweep/redis/exchange.ts",
   "cli/commands/sweep/redis/dispatcher.ts",

@@ -1,6 +1,8 @@
 /** Sends the playground's inputs to the simulator in a web worker, shows the result, and keeps the inputs in the URL. */
 
 import { findEnclosing, getById, readJson, selectAll } from "./dom.ts";
+import { enableTabs } from "./playground-tabs.ts";
+import { createWorkerClient } from "./playground-worker-client.ts";
 
 interface WorkerReply {
   readonly error?: string;
@@ -20,9 +22,7 @@ const seed = getById<HTMLInputElement>("seed");
 const leaseSlider = getById<HTMLInputElement>("lease");
 const status = getById("said");
 const stage = getById("place");
-const worker = new Worker(
-  URL.createObjectURL(new Blob([readJson<string>("simulator")], { type: "text/javascript" })),
-);
+const worker = createWorkerClient<object, WorkerReply>("lab");
 const leaseLengths = ["250ms", "500ms", "1s", "2s", "3s", "4s", "6s", "8s"];
 /** The zones that the reader has partitioned from the network, with the time in microseconds. */
 let partitions: { readonly zone: string; readonly from: number }[] = [];
@@ -49,15 +49,21 @@ function simulate(): void {
   if (lease) query.set("lease", lease);
   if (partitions.length > 0)
     query.set("cuts", partitions.map(({ zone, from }) => `${zone}@${from / 1e6}`).join(","));
+  if (getById("panel-lab").hidden) query.set("tab", "plan");
   history.replaceState(null, "", `#${query}`);
   document.body.dataset.state = "running";
   status.textContent = "Simulating …";
-  worker.postMessage({
-    scenario: scenario.value,
-    seed: Number(seed.value),
-    cuts: partitions,
-    ...(lease && { lease }),
-  });
+  void worker
+    .run({
+      scenario: scenario.value,
+      seed: Number(seed.value),
+      cuts: partitions,
+      ...(lease && { lease }),
+    })
+    .then(
+      (reply) =>
+        reply && showReply(reply.error === undefined ? reply.value : (reply as WorkerReply)),
+    );
 }
 
 function showPartitions(): void {
@@ -75,7 +81,7 @@ function showPartitions(): void {
   getById("cuts").replaceChildren(...buttons);
 }
 
-worker.onmessage = ({ data }: MessageEvent<WorkerReply>) => {
+function showReply(data: WorkerReply): void {
   showPartitions();
   if (data.error) {
     status.textContent = data.error;
@@ -99,7 +105,7 @@ worker.onmessage = ({ data }: MessageEvent<WorkerReply>) => {
   stage.append(player);
   document.body.dataset.fingerprint = data.fingerprint;
   document.body.dataset.state = "done";
-};
+}
 
 stage.addEventListener("click", (event) => {
   const zone = findEnclosing(event, "[data-zone]")?.dataset.zone;
@@ -136,5 +142,6 @@ getById("share").addEventListener("click", () => {
     .then(showStatus("Copied"), showStatus("Copy failed"));
 });
 
+enableTabs();
 readUrl();
 simulate();

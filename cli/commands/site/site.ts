@@ -27,7 +27,7 @@ import { UsageError } from "../../usage-error.ts";
 import { selectBugs } from "../bugs/bug-catalogs.ts";
 import { listClaims } from "../list/list-claims.ts";
 import { createPageRunner, type PageTasks, type WrittenPage } from "./page-tasks.ts";
-import { playgroundPage } from "./playground-page.ts";
+import { playgroundPage } from "./playground/page.ts";
 
 interface Flags {
   readonly out: string;

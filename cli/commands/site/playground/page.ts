@@ -1,8 +1,9 @@
-import { escapeScript, type Markup, markup, trusted } from "../../../reports/escape.ts";
-import { renderPlainPage } from "../../../reports/html-page.ts";
-import { playerScript, playgroundScript } from "../../../reports/page-scripts.generated.ts";
-import { topics } from "../../../scenarios/catalog/topics.ts";
-import type { ListedScenario } from "../../catalog/listed-scenario.ts";
+import { escapeScript, type Markup, markup, trusted } from "../../../../reports/escape.ts";
+import { renderPlainPage } from "../../../../reports/html-page.ts";
+import { playerScript, playgroundScript } from "../../../../reports/page-scripts.generated.ts";
+import { topics } from "../../../../scenarios/catalog/topics.ts";
+import type { ListedScenario } from "../../../catalog/listed-scenario.ts";
+import { renderTabs, type Tab, tabStyle } from "./tabs.ts";
 
 const style = `
 main{padding-top:20px}h1{font-size:22px}.asked{display:flex;flex-wrap:wrap;gap:10px 20px;align-items:center;margin:14px 0;font-size:13px}.asked label{display:flex;gap:8px;align-items:center}
@@ -19,17 +20,26 @@ export function playgroundPage(scenarios: readonly ListedScenario[], worker: str
   const groups = Object.entries(topics).map(([topic, title]) =>
     renderOptionGroup(title, scenarios, topic),
   );
-  return renderPlainPage(
-    "Quorate: playground",
-    markup`<style>${trusted(style)}</style><p class="eyebrow"><a href="index.html">Scenarios</a> · <b>Playground</b></p>
-<h1 id="question">Run the simulator in your browser</h1>
+  const tabs: readonly Tab[] = [
+    {
+      name: "lab",
+      title: "Lab",
+      content: markup`<h2 id="question">Run the simulator in your browser</h2>
 <div class="asked"><label>scenario <select id="scenario">${groups}</select></label><label>seed <input id="seed" type="number" min="0" value="7"></label><button type="button" id="next">Next seed</button><label id="lease-part" hidden>leader lease <input id="lease" type="range" min="0" max="7"><output id="lease-text"></output></label><button type="button" id="share">Copy link</button></div>
 <p class="small soft">Click a zone during the animation to isolate it from the other zones for 4 s.</p><div id="cuts"></div>
 <p id="said" aria-live="polite"></p><div id="place"></div><p class="small soft" id="facts"></p>
+`,
+    },
+    { name: "plan", title: "Capacity plan", content: markup`` },
+  ];
+  const scripts = [playgroundScript];
+  return renderPlainPage(
+    "Quorate: playground",
+    markup`<style>${trusted(style + tabStyle)}</style>${renderTabs("Playground", tabs)}
 <script type="application/json" id="film-script">${trusted(escapeScript(playerScript.text))}</script>
 <script type="application/json" id="simulator">${trusted(escapeScript(worker))}</script>
-<script>${trusted(playgroundScript.text)}</script>`,
-    `'${playgroundScript.digest}' blob:; worker-src blob:`,
+${scripts.map(({ text }) => markup`<script>${trusted(text)}</script>`)}`,
+    `${scripts.map(({ digest }) => `'${digest}'`).join(" ")} blob:; worker-src blob:`,
   ).markup;
 }
 

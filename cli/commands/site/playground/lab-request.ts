@@ -1,11 +1,14 @@
 /** Runs the simulator in a browser worker. Each request returns an animation and a verdict. */
 
-import { chooseBestAnimation, renderAnimationSection } from "../../../reports/film/film-section.ts";
-import { replaceFaults } from "../../../scenarios/engine/overrides/fault-replacement.ts";
-import { runScenario } from "../../../scenarios/engine/run.ts";
-import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { cut } from "../../../sim/faults/cut.ts";
-import { type Duration, seconds } from "../../../sim/kernel/time.ts";
+import {
+  chooseBestAnimation,
+  renderAnimationSection,
+} from "../../../../reports/film/film-section.ts";
+import { replaceFaults } from "../../../../scenarios/engine/overrides/fault-replacement.ts";
+import { runScenario } from "../../../../scenarios/engine/run.ts";
+import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
+import { cut } from "../../../../sim/faults/cut.ts";
+import { type Duration, seconds } from "../../../../sim/kernel/time.ts";
 
 /** A request from the page. */
 export interface PlaygroundRequest {
@@ -66,20 +69,4 @@ function withPartitions(scenario: Scenario, cuts: PlaygroundRequest["cuts"]): Sc
       }),
     );
   return replaceFaults(scenario, [...scenario.faults, ...partitions]);
-}
-
-interface Port {
-  onmessage: (event: { readonly data: PlaygroundRequest }) => void;
-  postMessage(response: PlaygroundResponse | { readonly error: string }): void;
-}
-
-/** Handles requests from the page that started this worker. `load` finds a scenario by name. */
-export function serve(port: Port, load: (name: string) => Promise<Scenario>): void {
-  port.onmessage = async ({ data }) => {
-    try {
-      port.postMessage(runPlaygroundRequest(await load(data.scenario), data));
-    } catch (error) {
-      port.postMessage({ error: error instanceof Error ? error.message : String(error) });
-    }
-  };
 }

@@ -1,14 +1,14 @@
 import test from "ava";
 import { gzip } from "pako";
-import { openBrowser, openPage } from "../../../reports/browser.test-helper.ts";
-import leaderCrash from "../../../scenarios/catalog/failover/leader-crash.ts";
-import { runScenario } from "../../../scenarios/engine/run.ts";
-import { bundlePlayground } from "../../../scripts/bundle-playground.ts";
-import { describeScenarios } from "../../catalog/describe-scenarios.ts";
-import { playgroundPage } from "./playground-page.ts";
+import { openBrowser, openPage } from "../../../../reports/browser.test-helper.ts";
+import leaderCrash from "../../../../scenarios/catalog/failover/leader-crash.ts";
+import { runScenario } from "../../../../scenarios/engine/run.ts";
+import { bundlePlayground } from "../../../../scripts/bundle-playground.ts";
+import { describeScenarios } from "../../../catalog/describe-scenarios.ts";
+import { playgroundPage } from "./page.ts";
 
 test("a browser produces the same events as Node, and a click isolates a zone [needs chromium]", async (t) => {
-  const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+  const scenarios = new URL("../../../../scenarios/catalog/", import.meta.url);
   const text = playgroundPage(await describeScenarios({ scenarios }), await bundlePlayground());
   t.true(gzip(new TextEncoder().encode(text)).length < 1_000_000);
   const browser = await openBrowser(t);

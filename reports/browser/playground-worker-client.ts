@@ -1,0 +1,66 @@
+/** Calls the simulator in a web worker, one request at a time. */
+
+import { readJson } from "./dom.ts";
+
+export type WorkerReply<Value> =
+  | { readonly value: Value; readonly error?: undefined }
+  | { readonly error: string };
+
+export interface WorkerClient<Request, Value> {
+  /** Cancels the previous request, whose promise then resolves to undefined. */
+  run(request: Request): Promise<WorkerReply<Value> | undefined>;
+  /** Stops the request that is running, if there is one. */
+  cancel(): void;
+}
+
+let scriptUrl: string | undefined;
+
+/**
+ * The worker starts with the first request. A simulation cannot be interrupted, so canceling it
+ * terminates the worker, and the next request starts a new one.
+ *
+ * @param kind the name of the worker's handler
+ */
+export function createWorkerClient<Request, Value>(kind: string): WorkerClient<Request, Value> {
+  let worker: Worker | undefined;
+  let resolvePending: ((reply: WorkerReply<Value> | undefined) => void) | undefined;
+
+  function settle(reply: WorkerReply<Value> | undefined): void {
+    resolvePending?.(reply);
+    resolvePending = undefined;
+  }
+  function terminate(reply?: WorkerReply<Value>): void {
+    worker?.terminate();
+    worker = undefined;
+    settle(reply);
+  }
+  function start(): Worker {
+    scriptUrl ??= URL.createObjectURL(
+      new Blob([readJson<string>("simulator")], { type: "text/javascript" }),
+    );
+    const started = new Worker(scriptUrl);
+    started.onmessage = ({ data }) => {
+      if (started === worker) settle(data);
+    };
+    started.onerror = (event) => {
+      event.preventDefault();
+      if (started === worker)
+        terminate({ error: `the simulator stopped: ${event.message ?? "it could not start"}` });
+    };
+    return started;
+  }
+  function cancel(): void {
+    if (resolvePending !== undefined) terminate();
+  }
+  return {
+    cancel,
+    run(request) {
+      cancel();
+      return new Promise((resolve) => {
+        resolvePending = resolve;
+        worker ??= start();
+        worker.postMessage({ kind, request });
+      });
+    },
+  };
+}

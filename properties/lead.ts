@@ -19,8 +19,32 @@ export interface Lead<CaseReference = number> {
   readonly picture?: LeadPicture;
   /** The case that the headline describes, and the case that is drawn next to it. */
   readonly cases?: readonly [main: CaseReference, contrast?: CaseReference];
-  /** The metrics that the "metrics" picture draws. Defaults to the scenario's key metrics. */
+  /**
+   * The metrics that the "metrics" picture draws. Defaults to the scenario's key metrics. The name
+   * of a check adds a column that says "yes" if the check holds and "no" if it is broken.
+   */
   readonly metrics?: readonly string[];
+  /** Labels for readers, by the name of a case, metric or check. */
+  readonly labels?: Readonly<Record<string, string>>;
+}
+
+/** Returns the scenario's label for a case, metric or check, if it has one. */
+export const findLeadLabel = (lead: Lead | undefined, name: string): string | undefined =>
+  lead?.labels !== undefined && Object.hasOwn(lead.labels, name) ? lead.labels[name] : undefined;
+
+interface NamedCase {
+  readonly name: string;
+  readonly system: string;
+}
+
+/** Returns the name of a case for readers. It includes the system only if the cases differ in it. */
+export function getCaseLabel(
+  { lead, cases }: { readonly lead?: Lead; readonly cases: readonly NamedCase[] },
+  { name, system }: NamedCase,
+): string {
+  const shortName = name.startsWith(`${system}, `) ? name.slice(system.length + 2) : name;
+  const label = findLeadLabel(lead, name) ?? findLeadLabel(lead, shortName);
+  return label ?? (cases.every((each) => each.system === system) ? shortName : name);
 }
 
 interface CaseChecks {
@@ -28,7 +52,7 @@ interface CaseChecks {
   readonly properties: readonly { readonly expected: string }[];
 }
 
-const expectsFailure = ({ properties }: CaseChecks): boolean =>
+export const expectsFailure = ({ properties }: CaseChecks): boolean =>
   properties.some(({ expected }) => expected === "broken");
 
 /**

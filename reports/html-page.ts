@@ -7,6 +7,7 @@ import { chartWidth, plotLeft, plotRight } from "./drawing/frame.ts";
 import { patternSheet } from "./drawing/patterns.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "./escape.ts";
 import { playerScript, reportScript, zoomScript } from "./page-scripts.generated.ts";
+import { capacityStyle } from "./style/capacity-style.ts";
 import { chartStyle } from "./style/chart-style.ts";
 import { pageStyle } from "./style/page-style.ts";
 import { theme } from "./style/theme.ts";
@@ -28,7 +29,7 @@ const renderDocument = (
   content: Markup,
 ): Markup => markup`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy} ${scripts}"><title>${title}</title>
-<style>${trusted(theme + pageStyle + chartStyle)}</style></head><body>
+<style>${trusted(theme + pageStyle + chartStyle + capacityStyle)}</style></head><body>
 ${content}</body></html>
 `;
 

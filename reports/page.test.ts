@@ -105,9 +105,9 @@ test("with several cases, a bar chart compares the scenario's metrics", (t) => {
       },
     })),
   });
-  const [, picture = ""] = /<svg id="cases-figures"([\s\S]*?)<\/svg>/.exec(page) ?? [];
-  t.regex(picture, /serving overlap[\s\S]*0\sµs[\s\S]*250\sms/);
-  t.is(picture.match(/<rect class="ok fill"/g)?.length, 1);
+  const [, picture = ""] = / id="cases-figures"([\s\S]*?)<\/table>/.exec(page) ?? [];
+  t.regex(picture, /two serving leaders[\s\S]*0\sµs[\s\S]*250\sms/);
+  t.is(picture.match(/class="amount"/g)?.length, 1);
 });
 
 test("every check of every case has a row", (t) => {

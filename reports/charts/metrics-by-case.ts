@@ -1,62 +1,106 @@
-/** Bar chart that compares the scenario's headline metrics across cases. */
+/** Bars that compare metrics. They are HTML, so that the browser wraps long names. */
 
-import { valueText } from "../../properties/number-text.ts";
-import type { Measure } from "../../properties/property.ts";
-import { chartWidth, plotRight, renderChartSvg } from "../drawing/frame.ts";
-import { estimateTextWidth, fitText } from "../drawing/text-fit.ts";
+import { measureText, plainText, shareText } from "../../properties/number-text.ts";
+import type { Measure, Verdict } from "../../properties/property.ts";
 import { type Markup, markup } from "../escape.ts";
+import { isHarmfulMetric, isSuccessShare } from "../metric-labels.ts";
+import { type BarScale, createBarScales } from "./bar-scales.ts";
 
 export interface MetricByCase {
   readonly name: string;
   /** The human-readable label of the metric. */
   readonly heading: string;
-  /** One value per case, in order. Undefined if the case did not measure the metric. */
-  readonly values: readonly (Measure | undefined)[];
+  /** One value per case, in order. Undefined if the case lacks the metric. A check has verdicts. */
+  readonly values: readonly (Measure | Verdict | undefined)[];
+}
+
+export interface CaseRow {
+  readonly label: string;
+  /** A short note such as "control". */
+  readonly tag?: string | undefined;
+  /** True for the cases that the headline compares. */
+  readonly isEmphasized?: boolean;
 }
 
 interface ComparisonChart {
   readonly id: string;
-  readonly cases: readonly string[];
-  /** The metrics to compare, drawn side by side. At most three fit. */
+  readonly cases: readonly CaseRow[];
   readonly figures: readonly MetricByCase[];
 }
 
-const top = 26;
-const rowHeight = 24;
-const barHeight = 14;
-const namesWidth = 300;
-const gap = 28;
+/** The height in pixels that the rows share, and the limits for one row. */
+const rowsHeight = 440;
+const minRowHeight = 24;
+const maxRowHeight = 60;
 
+const toMeasure = (value: Measure | Verdict | undefined): Measure | undefined =>
+  typeof value === "object" && Number.isFinite(value.value) ? value : undefined;
+
+/** Draws one row per case and one column per metric. A single case gets one row per metric. */
 export function drawMetricsByCase({ id, cases, figures }: ComparisonChart): Markup {
-  const width = (plotRight - namesWidth - gap * (figures.length - 1)) / figures.length;
-  return renderChartSvg({
-    id,
-    title: "How do the cases differ?",
-    about: `${figures.map(({ heading }) => heading).join("; ")}: one bar per case.`,
-    height: top + cases.length * rowHeight + 4,
-    body: [
-      cases.map((name, row) => {
-        const y = top + row * rowHeight;
-        return markup`<path class="grid" d="M0 ${y + rowHeight - 2}H${chartWidth}"/><text class="lane-name" x="0" y="${y + barHeight}">${fitText(name, namesWidth - 12)}</text>`;
-      }),
-      figures.map((metric, column) => drawBars(metric, namesWidth + column * (width + gap), width)),
-    ],
+  const scales = createBarScales(
+    figures.map(({ values }) => values.map(toMeasure)),
+    cases.flatMap(({ isEmphasized }, row) => (isEmphasized ? [row] : [])),
+    { isStacked: cases.length === 1 },
+  );
+  const rowCount = cases.length === 1 ? figures.length : cases.length;
+  const rowHeight = Math.max(minRowHeight, Math.min(maxRowHeight, rowsHeight / rowCount));
+  const drawTable = (content: Markup): Markup =>
+    markup`<table class="metric-bars${rowHeight < 40 && " dense"}" id="${id}" style="--row:${Math.floor(rowHeight)}px">${content}</table>`;
+  const headings = figures.map(
+    ({ heading }, column) => markup`${heading}${scales[column]!.isLog && " (log scale)"}`,
+  );
+  if (cases.length === 1) {
+    const rows = figures.map(
+      (metric, column) =>
+        markup`<tr><th scope="row">${headings[column]}</th><td>${drawBar(metric, 0, scales[column]!)}</td></tr>`,
+    );
+    return drawTable(markup`<tbody>${rows}</tbody>`);
+  }
+  const rows = cases.map(({ label, tag, isEmphasized }, row) => {
+    const cells = figures.map(
+      (metric, column) =>
+        markup`<td><span class="bar-heading">${headings[column]}</span>${drawBar(metric, row, scales[column]!)}</td>`,
+    );
+    return markup`<tr${isEmphasized && markup` class="emphasized"`}><th scope="row">${label}${tag && markup` <span class="case-tag">${tag}</span>`}</th>${cells}</tr>`;
   });
+  return drawTable(
+    markup`<thead><tr><th scope="col">case</th>${headings.map((heading) => markup`<th scope="col">${heading}</th>`)}</tr></thead><tbody>${rows}</tbody>`,
+  );
 }
 
-function drawBars({ name, heading, values }: MetricByCase, left: number, width: number): Markup {
-  const texts = values.map((value) => (value === undefined ? "–" : valueText(name, value)));
-  const maxBarLength = width - Math.max(...texts.map(estimateTextWidth)) - 10;
-  const maxValue = Math.max(...values.map((each) => toBarValue(each)));
-  return markup`<text class="panel-name" x="${left}" y="14">${fitText(heading, width)}</text>${values.map(
-    (value, row) => {
-      const y = top + row * rowHeight;
-      const length = maxValue === 0 ? 0 : (toBarValue(value) / maxValue) * maxBarLength;
-      return markup`${length > 0 && markup`<rect class="ok fill" x="${left}" y="${y + 3}" width="${Math.max(length, 1)}" height="${barHeight}"/>`}<text class="tick" x="${left + length + (length > 0 ? 6 : 0)}" y="${y + barHeight}">${texts[row]}</text>`;
-    },
-  )}
-`;
+const verdictWords: Readonly<Record<Verdict, string>> = {
+  holds: "yes",
+  broken: "no",
+  unknown: "unknown",
+};
+
+function drawBar({ name, heading, values }: MetricByCase, row: number, scale: BarScale): Markup {
+  const value = values[row];
+  if (typeof value === "string")
+    return markup`<div class="bar-line"><b class="check-answer ${value}">${verdictWords[value]}</b></div>`;
+  const measure = toMeasure(value);
+  if (measure === undefined)
+    return markup`<div class="bar-line"><span class="absent">not measured</span></div>`;
+  const length = scale.getLength(measure.value);
+  const hasShortfall = isSuccessShare(name, measure) && measure.value < 1;
+  const isHarmful = isHarmfulMetric(name) && measure.value > 0;
+  const drawPart = (kind: string, share: number): Markup =>
+    markup`<i class="${kind}" style="--length:${share.toFixed(3)}"></i>`;
+  const bar = length > 0 && drawPart(length > 1 ? "amount clipped" : "amount", Math.min(length, 1));
+  const shortfall = hasShortfall && drawPart("shortfall", scale.getLength(1) - length);
+  return markup`<div class="bar-line${isHarmful && " harmful"}">${bar}${shortfall}<b>${formatValue(heading, measure)}</b></div>`;
 }
 
-const toBarValue = (measure: Measure | undefined): number =>
-  measure !== undefined && Number.isFinite(measure.value) ? Math.max(measure.value, 0) : 0;
+/** Omits a unit that the heading already states. */
+function formatValue(heading: string, measure: Measure): string {
+  const { value, unit } = measure;
+  if (unit.startsWith("share")) return shareText(value);
+  const capacityUnit = unit === "units" ? /\b[RW]CU\b/.exec(heading)?.[0] : undefined;
+  if (capacityUnit !== undefined) return `${plainText(value)}\u00a0${capacityUnit}`;
+  const isStated =
+    unit === "1/s"
+      ? heading.includes("per second")
+      : unit.length > 2 && heading.includes(unit.replace("-", ""));
+  return isStated ? plainText(value) : measureText(measure);
+}

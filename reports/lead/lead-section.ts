@@ -6,8 +6,10 @@ import type { CaseView } from "../case-view.ts";
 import type { Markup } from "../escape.ts";
 import { chooseBestAnimation, renderAnimationSection } from "../film/film-section.ts";
 import type { LeadRenderer } from "./lead-picture.ts";
+import { renderMetricsLead } from "./metrics-lead.ts";
 
 const renderers: Partial<Record<LeadPicture, LeadRenderer>> = {
+  metrics: renderMetricsLead,
   animation: ({ cases }) => {
     const film = chooseBestAnimation(cases.map(({ recording }) => recording));
     return film && renderAnimationSection(film);

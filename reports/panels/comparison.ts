@@ -1,8 +1,9 @@
 import type { CaseView } from "../case-view.ts";
 import { drawMetricsByCase } from "../charts/metrics-by-case.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { getMetricLabel } from "../metric-labels.ts";
 import { renderExpectedFailureNote } from "./expected-failure-note.ts";
-import { getMetricLabel, listKeyMetrics, selectHeadlineMetrics } from "./headline.ts";
+import { listKeyMetrics, selectHeadlineMetrics } from "./headline.ts";
 import { type HtmlColumn, renderHtmlTable } from "./table.ts";
 import { renderVerdictBadge } from "./verdict-badge.ts";
 
@@ -51,8 +52,8 @@ function renderMetricBars(cases: readonly CaseView[]): Markup | undefined {
     .filter(({ values }) => new Set(values.map((each) => each?.value)).size > 1)
     .slice(0, maxMetrics);
   if (figures.length === 0) return undefined;
-  const names = cases.map(({ recording }) => recording.result.name);
-  return markup`<div class="wide">${drawMetricsByCase({ id: "cases-figures", cases: names, figures })}</div>`;
+  const rows = cases.map(({ recording }) => ({ label: recording.result.name }));
+  return drawMetricsByCase({ id: "cases-figures", cases: rows, figures });
 }
 
 const renderCaseHeader = ({ number, recording }: CaseView): Markup =>

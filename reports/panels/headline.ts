@@ -2,6 +2,7 @@ import { countText, lengthText, nameText, valueText } from "../../properties/num
 import type { Measure } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
+import { getMetricLabel } from "../metric-labels.ts";
 
 /** A key metric that is shown above a case's tables. */
 export interface HeadlineMetric {
@@ -18,11 +19,6 @@ const writeMetrics: readonly Heading[] = [
   ["longestOutage", "longest write outage"],
   ["acknowledged", "writes acknowledged"],
   ["lost", "acknowledged writes lost"],
-];
-
-/** Labels for metrics whose names are not self-explanatory. */
-const customLabels: readonly Heading[] = [
-  ["ninesPerMonth", "availability, with one such outage per month"],
 ];
 
 /** The number of metrics that fit in a case's headline. */
@@ -42,17 +38,6 @@ export function listKeyMetrics(view: CaseView): readonly HeadlineMetric[] {
   const names = new Set(scenarioMetrics.map(({ name }) => name));
   const others = listStandardMetrics(view, metrics).filter(({ name }) => !names.has(name));
   return [...scenarioMetrics, ...others];
-}
-
-/** Returns a metric's label, taken from the first case whose system defines one. */
-export function getMetricLabel(name: string, cases: readonly CaseView[]): string {
-  const systemLabels = cases.flatMap(({ recording }) =>
-    Object.entries(recording.headings?.names ?? {}),
-  );
-  return (
-    new Map([...systemLabels.reverse(), ...writeMetrics, ...customLabels]).get(name) ??
-    nameText(name)
-  );
 }
 
 const formatMetrics = (

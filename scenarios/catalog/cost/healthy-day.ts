@@ -19,6 +19,16 @@ export default scenario({
     `Median latency was ${figure("strongReadLatencyP50")} for a strong read and ${figure("writeLatencyP50")} for a write. Every request succeeded.`,
     "A write waits for the leader and one of two followers. A strong read waits only for the leader.",
   ],
+  lead: {
+    picture: "metrics",
+    metrics: [
+      "strongReadLatencyP50",
+      "writeLatencyP50",
+      "strongReadLatencyP99",
+      "writeLatencyP99",
+      "requestsServed",
+    ],
+  },
   source: "DynamoDB's paper (ATC '22), §3 (write path), §6.1 (two of three)",
   claims: [],
 

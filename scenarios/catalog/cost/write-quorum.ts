@@ -93,6 +93,11 @@ export default scenario({
     `A quorum of one cut write latency from ${figure("writeLatencyP50", "two of three")} to ${figure("writeLatencyP50", "one of three")}, but lost ${counted("lost", "write", "one of three, the leader's zone lost")} in a zone outage. A quorum of three took ${figure("writeLatencyP50", "three of three")}, or ${figure("writeLatencyP50", "three of three, a slow disk")} with one slow disk.`,
     "A quorum of two survives the loss of any one replica and does not wait for the slowest.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["one of three", "two of three"],
+    metrics: ["writeLatencyP50", "lost"],
+  },
   source: "DynamoDB's paper (ATC '22), §3, §6.1 (write quorum of two of three)",
   claims: ["W4"],
   figures: { W4: ["commitLatencyP50", "commitLatencyP99", "writeLatencyP50", "writeLatencyP99"] },

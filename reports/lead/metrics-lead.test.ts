@@ -1,0 +1,40 @@
+import test from "ava";
+import type { Lead } from "../../properties/lead.ts";
+import { createCaseView } from "../case-view.ts";
+import { getMetricLabel } from "../metric-labels.ts";
+import { sampleNothing } from "../sample-recording.ts";
+import { renderMetricsLead } from "./metrics-lead.ts";
+
+function render(lead: Lead, figures: readonly string[] = []): string | undefined {
+  const recording = sampleNothing();
+  const [sample] = recording.cases;
+  const cases = [0, 7].map((lost, index) => {
+    const measures = { lost: { value: lost, unit: "count" }, retries: { value: 1, unit: "count" } };
+    const name = `${sample!.result.system}, quorum ${index}`;
+    return createCaseView({ ...sample!, result: { ...sample!.result, name, measures } }, index + 1);
+  });
+  const results = cases.map((view) => view.recording.result);
+  const result = { ...recording.result, lead, figures, cases: results };
+  return renderMetricsLead({ result, cases, shown: [cases[1]!] })?.markup;
+}
+
+test("the default metrics are the key metrics that differ", (t) => {
+  const picture = render({}, ["retries", "lost"])!;
+  t.true(picture.includes("acknowledged writes lost"));
+  t.false(picture.includes("retries"));
+  t.regex(picture, /"row">quorum 1 <span class="case-tag">main case/);
+});
+
+test("a scenario labels its cases and metrics", (t) => {
+  const labels = { "quorum 0": "two of three", retries: "SDK retries" };
+  t.regex(render({ metrics: ["retries"], labels })!, /SDK retries.*"row">two of three/s);
+});
+
+test("there is no picture if the run has none of the metrics", (t) => {
+  t.is(render({ metrics: ["constructor"] }), undefined);
+});
+
+test("labels spell out statistics and keep the workload phase", (t) => {
+  t.is(getMetricLabel("writeLatencyP50", []), "median write latency");
+  t.is(getMetricLabel("steady.writesOffered", []), "steady: writes requested per second");
+});

@@ -1,0 +1,54 @@
+/** The lead picture that compares a few metrics across all cases. */
+
+import { expectsFailure, findLeadLabel, getCaseLabel } from "../../properties/lead.ts";
+import { nameText } from "../../properties/number-text.ts";
+import { drawMetricsByCase, type MetricByCase } from "../charts/metrics-by-case.ts";
+import { markup } from "../escape.ts";
+import { getMetricLabel } from "../metric-labels.ts";
+import type { LeadInput, LeadRenderer } from "./lead-picture.ts";
+
+/** More metrics would leave too little space for the bars. */
+const maxColumns = 3;
+const maxRows = 8;
+
+export const renderMetricsLead: LeadRenderer = (input) => {
+  const { result, cases, shown } = input;
+  const figures = selectMetrics(input);
+  if (figures.length === 0) return undefined;
+  const rows = cases.map((view) => {
+    const { result: caseResult } = view.recording;
+    const isControl = expectsFailure(caseResult) && view !== shown[0];
+    return {
+      label: getCaseLabel(result, caseResult),
+      tag: view === shown[0] ? "main case" : isControl ? "control" : undefined,
+      isEmphasized: shown.includes(view),
+    };
+  });
+  const title = cases.length === 1 ? "Key metrics of the run" : "How the cases compare";
+  return markup`<section class="lead" id="lead"><h2>${title}</h2>${drawMetricsByCase({ id: "lead-metrics", cases: rows, figures })}</section>
+`;
+};
+
+function selectMetrics({ result, cases }: LeadInput): readonly MetricByCase[] {
+  const readMetrics = (names: readonly string[] = []): readonly MetricByCase[] =>
+    names
+      .map((name): MetricByCase => {
+        const values = cases.map(({ recording: { result: each } }) =>
+          Object.hasOwn(each.measures, name)
+            ? each.measures[name]
+            : each.properties.find((check) => check.name === name)?.verdict,
+        );
+        const isCheck = values.some((value) => typeof value === "string");
+        const heading = isCheck ? nameText(name) : getMetricLabel(name, cases);
+        return { name, heading: findLeadLabel(result.lead, name) ?? heading, values };
+      })
+      .filter(({ values }) => values.some((value) => value !== undefined));
+  const chosen = readMetrics(result.lead?.metrics);
+  if (chosen.length > 0) return chosen;
+  const keyMetrics = readMetrics(result.figures);
+  if (cases.length === 1) return keyMetrics.slice(0, maxRows);
+  const differing = keyMetrics.filter(
+    ({ values }) => new Set(values.map((value) => JSON.stringify(value))).size > 1,
+  );
+  return (differing.length > 0 ? differing : keyMetrics).slice(0, maxColumns);
+}

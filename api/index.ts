@@ -82,6 +82,11 @@ export type {
 // Running and testing
 
 export type { SearchEvidence } from "../properties/evidence.ts";
+export {
+  type CaseOutcome,
+  describeOutcome,
+  type Outcome,
+} from "../properties/outcome/outcome.ts";
 export type { CaseResult, PropertyResult, RunResult } from "../properties/result.ts";
 export { type FuzzOptions, fuzz } from "../scenarios/engine/fuzz/fuzz.ts";
 export type { FuzzGenerator, FuzzRun } from "../scenarios/engine/fuzz/fuzz-scenario.ts";

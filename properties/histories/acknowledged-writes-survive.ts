@@ -92,7 +92,7 @@ export function countWritesReadBack(history: History): number {
 export const findLostWrites = (history: History): Operation[] =>
   [...collectLostWrites(history)].sort(byInvocation);
 
-type LostWrite = Pick<Operation, "request" | "key" | "invoked" | "completed"> & {
+type LostWrite = Pick<Operation, "request" | "kind" | "key" | "invoked" | "completed"> & {
   /** The item is checked by its sum, so this write only stands in for one that is missing. */
   readonly isCounter: boolean;
 };
@@ -108,8 +108,8 @@ export function summarizeLostWrites(history: History): readonly LostWrite[] {
     if (writes.size === 0) continue;
     const updates = splitTransactions(part.operations).filter(({ kind }) => kind === "update");
     const counters = new Set(updates.map(({ key }) => key));
-    for (const { request, key, invoked, completed } of writes) {
-      lost.push({ request, key, invoked, completed, isCounter: counters.has(key) });
+    for (const { request, kind, key, invoked, completed } of writes) {
+      lost.push({ request, kind, key, invoked, completed, isCounter: counters.has(key) });
     }
   }
   return lost.sort(byInvocation);

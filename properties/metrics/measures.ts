@@ -47,7 +47,7 @@ export function computeRunMetrics(observed: Observed): Readonly<Record<string, M
     longestOutage: { value: outage.length / 1_000, unit: "ms" },
     outageBegins: { value: outage.from / 1_000_000, unit: "s" },
     acknowledged: toCount(writes.outcomes.ok),
-    lost: toCount(summarizeLostWrites(history).length),
+    ...measureLostWrites(history),
     ...measureOverwrittenUpdates(history),
     ...writes.metrics("write"),
     ...strongReads.metrics("strongRead"),
@@ -69,6 +69,13 @@ export function computeRunMetrics(observed: Observed): Readonly<Record<string, M
       loadEnds !== 0 && { transactionsPerSecond: perSecond(transactions.committedInTime) }),
     ...computeSessionMetrics(operations),
   };
+}
+
+/** `lostDeletes` counts the deletes among the lost writes, and is omitted if there are none. */
+function measureLostWrites(history: History): Record<string, Measure> {
+  const lost = summarizeLostWrites(history);
+  const deletes = lost.filter(({ kind }) => kind === "delete").length;
+  return { lost: toCount(lost.length), ...(deletes > 0 && { lostDeletes: toCount(deletes) }) };
 }
 
 /**

@@ -1,3 +1,4 @@
+import { type OutcomeTone, toneColors, toneSymbols } from "../../properties/outcome/outcome.ts";
 import type { Verdict } from "../../properties/property.ts";
 import { type Markup, markup } from "../escape.ts";
 
@@ -12,3 +13,7 @@ export const getVerdictGlyph = (verdict: Verdict): string => glyphs[verdict];
 /** Capitalizes the first letter, for use in a heading. */
 export const capitalizeFirst = (verdict: string): string =>
   verdict.charAt(0).toUpperCase() + verdict.slice(1);
+
+/** Renders an outcome label, or an entry's text, with the symbol and color of its tone. */
+export const renderOutcomeBadge = (tone: OutcomeTone, text: string): Markup =>
+  markup`<span class="badge outcome ${toneColors[tone]}"><span aria-hidden="true">${toneSymbols[tone]}</span>${text}</span>`;

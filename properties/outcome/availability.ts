@@ -1,0 +1,128 @@
+/** Whether the application's requests were served, and if not, why. */
+
+import { countOf, lengthText, shareText } from "../number-text.ts";
+import { degraded, type Harm, type MeasuredCase, readMetric } from "./findings.ts";
+import type { Availability } from "./outcome-types.ts";
+import type { Violation } from "./violations.ts";
+
+type FailureKind = "throttled" | "aborted" | "rejected" | "failed";
+
+/** Classifies the error of a request's last attempt. Any other error means that it failed. */
+const failureKinds: readonly (readonly [FailureKind, RegExp])[] = [
+  ["throttled", /^refused(Throttled$|(Table|Index)(Read|Write))/],
+  [
+    "aborted",
+    /^refused.*(Conflict|Deadlock|Serialization|LockTimeout|Canceled|Aborted|InProgress)/,
+  ],
+  ["rejected", /^refused(Unsupported|Validation|Invalid|.*(SizeLimit|TooLarge|TooLong))/],
+];
+
+/** Counts the requests that were not served. `refusedByIndex` repeats other metrics' requests. */
+function countFailures({ measures }: MeasuredCase): Record<FailureKind, number> {
+  const counts = { throttled: 0, aborted: 0, rejected: 0, failed: 0 };
+  for (const [name, { value }] of Object.entries(measures)) {
+    if (!/^(refused|unanswered)[A-Z]/.test(name) || name === "refusedByIndex") continue;
+    counts[failureKinds.find(([, pattern]) => pattern.test(name))?.[0] ?? "failed"] += value;
+  }
+  return counts;
+}
+
+/** A shorter pause, in ms, is reported only if it fails a check. */
+const minOutage = 250;
+
+/** With fewer failed writes, the time until the next success may be mostly idle time. */
+const minFailedWrites = 20;
+
+/**
+ * Returns the longest write outage in µs, if it was one. The metric is the longest time from a
+ * pending write to the next acknowledgment, which also grows with throttling, failed conditions,
+ * high latency and idle time after a failed write.
+ */
+function findWriteOutage(
+  result: MeasuredCase,
+  { failed, throttled }: Record<FailureKind, number>,
+  isOverLimit: boolean,
+): number | undefined {
+  const read = (name: string): number => readMetric(result, name);
+  const outage = read("longestOutage");
+  if (!isOverLimit && outage < minOutage) return undefined;
+  const isBackoff = read("throttled") > 0 && read("writeUnknown") === 0;
+  const longestWait = Math.max(read("writeWaitServedOrNotMax"), read("writeLatencyMax"));
+  const usualLatency = read("writeLatencyBeforeFaultsP50") || read("writeLatencyP50");
+  const hasWaited = !isBackoff && longestWait >= 0.9 * outage && outage >= 5 * usualLatency;
+  const failedWrites = read("writeUnknown") + read("writeRefused") - read("conditionsFailed");
+  const hasFailed = Math.min(failed, failedWrites) >= minFailedWrites && failed >= throttled;
+  return hasWaited || hasFailed ? Math.round(outage * 1_000) : undefined;
+}
+
+/** The share of failed requests from which the label mentions them next to an outage. */
+const notableShare = 0.1;
+
+export interface AvailabilityFindings {
+  readonly entry: Availability;
+  /** The main problem, worded as a label. Absent if there was none. */
+  readonly harm?: Harm;
+  /** The main problem is conflicts between requests, so the system itself was available. */
+  readonly isContention: boolean;
+}
+
+/** Returns undefined if the workload had no requests. */
+export function describeAvailability(
+  result: MeasuredCase,
+  violations: readonly Violation[],
+): AvailabilityFindings | undefined {
+  const requests = readMetric(result, "requests");
+  const servedShare = result.measures.requestsServed?.value;
+  if (requests === 0 || servedShare === undefined) return undefined;
+  const counts = countFailures(result);
+  const failedChecks = violations.filter(({ aspect }) => aspect === "availability");
+  const isOverLimit = failedChecks.some(({ check }) => /^(outage|writes resume)/.test(check.name));
+  const writeOutage = findWriteOutage(result, counts, isOverLimit);
+  const failures = Object.entries(counts)
+    .filter(([, count]) => count > 0)
+    .sort(([, one], [, other]) => other - one)
+    .map(([kind, count]) => ({ kind, share: count / requests }));
+  const outages =
+    writeOutage === undefined ? [] : [`writes unavailable for ${lengthText(writeOutage)}`];
+  const throttling = counts.throttled > 0 ? [] : describeOtherThrottling(result);
+  const measured = [
+    ...outages,
+    ...failures.map(({ kind, share }) => `${shareText(share)} ${kind}`),
+    ...throttling,
+  ];
+  const unrecovered = failedChecks.find(({ check }) => check.name === "recovers-after-healing");
+  const checks = measured.length === 0 ? failedChecks : unrecovered ? [unrecovered] : [];
+  const details = [...checks.map(({ text }) => text), ...measured];
+
+  const [main] = failures;
+  const isMainShown = main !== undefined && (outages.length === 0 || main.share >= notableShare);
+  const mainText = isMainShown ? [`${shareText(main.share)} of requests ${main.kind}`] : [];
+  const label = [...outages, ...mainText].join(", ") || details[0];
+  const harm = unrecovered ?? (label === undefined ? undefined : degraded(label));
+  return {
+    entry: {
+      tone: harm?.tone ?? "good",
+      text: `${shareText(servedShare)} served`,
+      ...(details.length > 0 && { detail: details.join(", ") }),
+      servedShare,
+      ...(counts.throttled > 0 && { throttledShare: counts.throttled / requests }),
+      ...(writeOutage !== undefined && { writeOutage }),
+    },
+    ...(harm && { harm }),
+    isContention: main?.kind === "aborted" && outages.length === 0 && unrecovered === undefined,
+  };
+}
+
+/** Describes throttling that did not make any of the workload's requests fail. */
+function describeOtherThrottling(result: MeasuredCase): readonly string[] {
+  const attempts = readMetric(result, "throttled");
+  const streamReads = readMetric(result, "streamReadsRefused");
+  return [
+    ...(attempts > 0 ? [`${countOf(attempts, "attempt")} throttled and retried`] : []),
+    ...(streamReads > 0 ? [`${countOf(streamReads, "stream read")} throttled`] : []),
+  ];
+}
+
+/** True if any request or attempt was throttled, even if a retry succeeded. */
+export const hasThrottling = (result: MeasuredCase): boolean =>
+  countFailures(result).throttled > 0 || describeOtherThrottling(result).length > 0;

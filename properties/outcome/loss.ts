@@ -1,0 +1,63 @@
+/** Whether acknowledged writes survived. */
+
+import { countOf, countText } from "../number-text.ts";
+import { bad, degraded, type Harm, hasPassed, type MeasuredCase, readMetric } from "./findings.ts";
+import type { OutcomeEntry } from "./outcome-types.ts";
+import type { Violation } from "./violations.ts";
+
+const survivalCheck = "acknowledged-writes-survive";
+
+/** Lists what was lost, the largest count first. */
+export function listLosses(result: MeasuredCase, violations: readonly Violation[]): Harm[] {
+  const read = (name: string): number => readMetric(result, name);
+  // Final reads cover only some items. A rollback counts every write that it removes.
+  const rolledBack = Math.max(read("acknowledgedThrownAway"), read("acknowledgedRolledBack"));
+  const missing = hasUnrecordedWrites(result) ? 0 : read("lost");
+  const deletes = rolledBack > missing ? 0 : Math.min(missing, read("lostDeletes"));
+  const increments = countsIncrements(result) ? read("lostIncrements") : 0;
+  const writes = Math.max(rolledBack, missing) - deletes;
+  const counts = [
+    [writes, "write", "lost"],
+    [deletes, "delete", "undone"],
+    [increments > writes ? increments : 0, "update", "lost"],
+    [read("overwrittenUpdates"), "update", "overwritten"],
+    [Math.round(read("additions") * read("lostAdditions")), "added item", "lost"],
+  ] as const;
+  const counted = counts
+    .filter(([count]) => count > 0)
+    .sort(([one], [other]) => other - one)
+    .map(([count, noun, verb]) => bad(`${countOf(count, noun)} ${verb}`));
+  const failedChecks = violations.filter(
+    ({ aspect, check }) => aspect === "loss" && (check.name !== survivalCheck || missing === 0),
+  );
+  const setAside = read("streamDiscarded");
+  const skipped = setAside > 0 ? [degraded(`${countOf(setAside, "stream record")} set aside`)] : [];
+  return [...counted, ...failedChecks, ...skipped];
+}
+
+/** A server-side job changes rows without appearing in the history, which looks like a loss. */
+const hasUnrecordedWrites = (result: MeasuredCase): boolean =>
+  readMetric(result, "rowsDeletedByJobs") > 0;
+
+/** `lostIncrements` is meaningful only if the workload does nothing else to its counters. */
+const countsIncrements = ({ properties }: MeasuredCase): boolean =>
+  properties.some(({ name }) => name === "no-lost-updates" || name.includes("lostIncrements"));
+
+/** For a case without losses. Returns undefined if no acknowledged write was read back. */
+export function describeSurvival(result: MeasuredCase): OutcomeEntry | undefined {
+  const { measures, evidence, properties } = result;
+  const check = properties.find(({ name }) => name === survivalCheck);
+  if (check?.verdict === "unknown" || hasUnrecordedWrites(result)) return undefined;
+  const wasUncheckable = evidence?.skipped.some(
+    ({ name, reason }) => name === survivalCheck && reason.startsWith("no acknowledged write"),
+  );
+  if (wasUncheckable && !hasPassed(result, "no-lost-updates")) return undefined;
+  const acknowledged = evidence?.writesAcknowledged ?? readMetric(result, "acknowledged");
+  const readBack = measures.writesReadBack?.value ?? evidence?.writesReadBack ?? check?.checked;
+  if (readBack === undefined || readBack === 0 || acknowledged === 0) return undefined;
+  const detail =
+    readBack >= acknowledged
+      ? `${countOf(acknowledged, "write")} checked`
+      : `${countText(readBack)} of ${countOf(acknowledged, "write")} checked`;
+  return { tone: "good", text: "None lost", detail };
+}

@@ -1,0 +1,46 @@
+/** What a run meant for the application, as opposed to whether the scenario predicted it. */
+
+/**
+ * "bad" is lost data or a violated guarantee. "degraded" is unavailability, throttling, aborts or
+ * stale reads. "unknown" means that the run does not show the outcome.
+ */
+export type OutcomeTone = "good" | "degraded" | "bad" | "unknown";
+
+export interface OutcomeEntry {
+  readonly tone: OutcomeTone;
+  /** A few words, such as "99 % served" or "Write skew". */
+  readonly text: string;
+  /** Further findings, such as "writes unavailable for 1.49 s". */
+  readonly detail?: string;
+}
+
+export interface Availability extends OutcomeEntry {
+  /** The fraction of requests that succeeded after their retries. A failed condition is a success. */
+  readonly servedShare: number;
+  /** The fraction of requests that were still throttled after their retries. Absent if none were. */
+  readonly throttledShare?: number;
+  /** The longest write outage in microseconds. Absent if there was no noticeable one. */
+  readonly writeOutage?: number;
+}
+
+/** An entry is absent if the run did not measure it. */
+export interface CaseOutcome {
+  /** The most serious finding, such as "892 writes lost", or "Available and consistent". */
+  readonly label: string;
+  readonly tone: OutcomeTone;
+  readonly availability?: Availability;
+  readonly consistency?: OutcomeEntry;
+  readonly loss?: OutcomeEntry;
+  /** Failed checks that belong to none of the other entries. Absent if there are none. */
+  readonly otherViolations?: OutcomeEntry;
+}
+
+export interface Outcome {
+  /** The label of the main case. For a user's table, it starts with "Yes" or "No". */
+  readonly label: string;
+  readonly tone: OutcomeTone;
+  /** The name of the case that the label describes. Absent if the run has only one. */
+  readonly caseName?: string;
+  /** In the order of `RunResult.cases`. */
+  readonly cases: readonly CaseOutcome[];
+}

@@ -10,6 +10,7 @@ import { playerScript, reportScript, zoomScript } from "./page-scripts.generated
 import { capacityStyle } from "./style/capacity-style.ts";
 import { chartStyle } from "./style/chart-style.ts";
 import { pageStyle } from "./style/page-style.ts";
+import { panelStyle } from "./style/panel-style.ts";
 import { theme } from "./style/theme.ts";
 
 /**
@@ -29,7 +30,7 @@ const renderDocument = (
   content: Markup,
 ): Markup => markup`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy} ${scripts}"><title>${title}</title>
-<style>${trusted(theme + pageStyle + chartStyle + capacityStyle)}</style></head><body>
+<style>${trusted(theme + pageStyle + panelStyle + chartStyle + capacityStyle)}</style></head><body>
 ${content}</body></html>
 `;
 

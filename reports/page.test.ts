@@ -55,7 +55,7 @@ test("the banner shows the verdict, question, answer and replay command", (t) =>
 test("the panels appear in order, with the verdict first", (t) => {
   const order = ["<header>", "timeline", "checks", "numbers", "latency", "operations", "messages"];
   const places = [...order, "configuration"].map((name) =>
-    outage.indexOf(name === "<header>" ? name : `<section id="case-1-${name}"`),
+    outage.indexOf(name === "<header>" ? name : `<details class="panel" id="case-1-${name}"`),
   );
   t.true(places.every((place) => place > 0));
   t.deepEqual(

@@ -2,14 +2,18 @@
  * Renders a run as a single HTML file that opens from disk. The same seed produces the same bytes.
  */
 
+import { getCaseLabel, selectLeadCases } from "../properties/lead.ts";
 import type { RunRecording } from "../properties/result.ts";
-import { createCaseView } from "./case-view.ts";
+import { type CaseView, createCaseView } from "./case-view.ts";
 import { type Markup, markup } from "./escape.ts";
+import { chooseBestAnimation, renderAnimationSection } from "./film/film-section.ts";
 import { type PageOptions, renderChartPage } from "./html-page.ts";
 import { renderLeadSection } from "./lead/lead-section.ts";
 import { renderBanner, renderRunFacts } from "./panels/banner.ts";
 import { renderBillSection } from "./panels/bill.ts";
 import { renderCaseSection } from "./panels/case-section.ts";
+import { renderCaseSwitcher } from "./panels/case-switcher.ts";
+import { renderCollapsedPanel } from "./panels/collapsed-panel.ts";
 import { renderCaseComparison } from "./panels/comparison.ts";
 import { renderDefaults } from "./panels/configuration.ts";
 import { renderFailureExplanation } from "./panels/failure-panel.ts";
@@ -17,7 +21,7 @@ import { renderRawResults } from "./panels/raw-results.ts";
 import { getVerdictGlyph } from "./panels/verdict-badge.ts";
 
 /**
- * Renders the report of a run: the verdict first, then the events, checks and configuration of each
+ * Renders the report of a run: the answer and its picture first, then the collapsed details of each
  * case. With `reportOnly`, the page does not link to the history and trace files.
  */
 export function renderReport(
@@ -31,10 +35,39 @@ export function renderReport(
   const lead = renderLeadSection(result, cases);
   const outcome = result.capacity?.isYes === false ? "broken" : result.verdict;
   const title = `${getVerdictGlyph(outcome)} ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
-  const content = markup`${renderBanner(result, cases)}${lead?.content}${recording.leastRun && renderFailureExplanation(recording.leastRun)}${cases.length > 1 && renderCaseComparison(cases)}
-${cases.map((view) => renderCaseSection(view, cases.length))}${result.bill && renderBillSection(result.bill)}${renderDefaults(result.cases)}${renderRunFacts(result, options?.reportOnly === true)}${renderRawResults(result)}${footer}`;
+  const content = [
+    renderBanner(result, cases),
+    lead?.content,
+    recording.leastRun && renderFailureExplanation(recording.leastRun),
+    cases.length > 1 && renderCaseComparison(cases),
+    renderDetails(recording, cases, lead?.picture === "animation"),
+    renderRunFacts(result, options?.reportOnly === true),
+    footer,
+  ];
   return renderChartPage(title, content, options).markup;
 }
 
-const footer: Markup = markup`<footer>All times are simulated and are the same on every machine. The same version, seed and configuration reproduce this page byte for byte. Click a chart to pin the cursor; arrow keys move it on a timeline. Drag across an interval, or press + and -, to zoom all charts of the case. Escape resets the zoom. A link such as <code>#t=12.480</code> or <code>#op=381</code> jumps to a time or an operation.</footer>
+/** Renders the panels of the selected case, followed by those that cover the whole run. */
+function renderDetails(
+  { result, cases: recordings }: RunRecording,
+  cases: readonly CaseView[],
+  isAnimationShown: boolean,
+): Markup {
+  const film = isAnimationShown ? undefined : chooseBestAnimation(recordings);
+  const labels = recordings.map((each) => getCaseLabel(result, each.result));
+  const runPanels = [
+    film &&
+      renderCollapsedPanel("animation", "Animation", "What did the nodes do, step by step?", [
+        renderAnimationSection(film),
+      ]),
+    result.bill && renderBillSection(result.bill),
+    renderDefaults(result.cases),
+    renderRawResults(result),
+  ];
+  return markup`<section id="details">${renderCaseSwitcher(labels, selectLeadCases(result)[0])}${cases.map((view) => renderCaseSection(view, result))}
+${cases.length > 1 ? markup`<div class="run-panels"><p class="eyebrow">For all cases</p>${runPanels}</div>` : runPanels}</section>
+`;
+}
+
+const footer: Markup = markup`<footer>All times are simulated. The same version, seed and configuration reproduce this page byte for byte. On a timeline, the arrow keys move the cursor, + and - zoom, and Escape resets the zoom. A link such as <code>#t=12.480</code> or <code>#op=381</code> jumps to a time or an operation.</footer>
 `;

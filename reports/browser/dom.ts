@@ -33,6 +33,16 @@ export function appendSvg(
   return parent.appendChild(element);
 }
 
+/** Returns the decoded URL fragment without its "#". A malformed one is returned as it is. */
+export function readFragment(): string {
+  const fragment = location.hash.slice(1);
+  try {
+    return decodeURIComponent(fragment);
+  } catch {
+    return fragment;
+  }
+}
+
 export const splitWords = (text: string): string[] =>
   text.toLowerCase().split(/\s+/).filter(Boolean);
 

@@ -1,6 +1,6 @@
 /** Sorts and filters the tables of the page that lists stored runs. */
 
-import { getById, selectAll, splitWords } from "./dom.ts";
+import { getById, readFragment, selectAll, splitWords } from "./dom.ts";
 
 const rows = selectAll("tbody tr");
 const rowTexts = rows.map((row) => row.textContent.toLowerCase());
@@ -48,6 +48,6 @@ for (const heading of selectAll<HTMLTableCellElement>("thead th")) {
 }
 
 if (location.hash.length > 1) {
-  search.value = decodeURIComponent(location.hash.slice(1));
+  search.value = readFragment();
   filterRows();
 }

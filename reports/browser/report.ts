@@ -5,10 +5,12 @@ import {
   enableCopyButtons,
   findEnclosing,
   getById,
+  readFragment,
   readJson,
   selectAll,
   setAttributes,
 } from "./dom.ts";
+import { enablePanels, findOrDraw, reveal } from "./panels.ts";
 import {
   findFocusedChart,
   left,
@@ -25,17 +27,6 @@ const tooltip = getById("tip");
  * cursor.
  */
 const pinned = new Map<Element, number | undefined>();
-
-// Replace each SVG title with an ARIA label, because browsers are slow to show titles. Screen
-// readers read the label, and this script shows it as a tooltip.
-for (const title of selectAll("svg title")) {
-  const shape = title.parentElement!;
-  shape.setAttribute("aria-label", title.textContent);
-  shape.removeAttribute("aria-labelledby");
-  // ARIA allows a label only on an element that has a role.
-  if (!shape.hasAttribute("role")) shape.setAttribute("role", "img");
-  title.remove();
-}
 
 /**
  * Draws the cursor in each of a case's charts whose range includes `time`, and removes the cursor
@@ -105,8 +96,9 @@ function formatRowAt(chart: SVGSVGElement, time: number | undefined): string {
 document.addEventListener("pointermove", (event) => {
   const chart = findEnclosing<SVGSVGElement>(event, "svg");
   const section = chart?.closest(".case");
+  const label = findEnclosing(event, "svg [aria-label]")?.getAttribute("aria-label");
   if (!chart || !section) {
-    showTooltip("");
+    showTooltip(label ?? "", event.clientX, event.clientY);
     for (const each of selectAll(".case")) drawCursor(each, pinned.get(each));
     return;
   }
@@ -117,7 +109,6 @@ document.addEventListener("pointermove", (event) => {
       ? Number(timedElement.dataset.t)
       : undefined;
   drawCursor(section, time ?? pinned.get(section));
-  const label = findEnclosing(event, "svg [aria-label]")?.getAttribute("aria-label");
   showTooltip(label ?? formatRowAt(chart, time), event.clientX, event.clientY);
 });
 
@@ -147,41 +138,64 @@ document.addEventListener("keydown", (event) => {
   event.preventDefault();
 });
 
-/**
- * Scrolls to the time, operation or event in the URL fragment: #t=12.480, #op=381 or #ev=91234. A
- * prefix such as case=2& selects a later case.
- */
-function followLink(): void {
-  const hash = decodeURIComponent(location.hash.slice(1));
-  const [, caseNumber = 1, kind, value] = /^(?:case=(\d+)&)?(t|op|ev)=([\d.]+)$/.exec(hash) ?? [];
-  const section = kind && document.getElementById(`case-${caseNumber}`);
-  if (!section) return;
-  if (kind !== "t") {
-    const target = document.getElementById(hash);
-    const noun = kind === "op" ? "Operation" : "Event";
-    if (!target)
-      return showTooltip(
-        `${noun} ${value} is not drawn on this page. The run's files contain it.`,
-        20,
-        20,
-      );
-    pinCursor(section, Number(target.dataset.t));
-    return target.scrollIntoView({ block: "center" });
-  }
-  const time = Math.round(Number(value) * 1e6);
+function pickView(section: Element | null, name: "close" | "whole"): void {
+  const option = section?.querySelector<HTMLInputElement>(`.pick-${name}`);
+  if (option) option.checked = true;
+}
+
+function showTime(section: Element, time: number): void {
+  reveal(document.getElementById(`${section.id}-timeline`) ?? section);
   const closeUp = section.querySelector<SVGSVGElement>(".close svg.over-time");
   // Without a close-up chart, [1, 0] is an empty range, so the whole run is shown.
   const [from, until] = closeUp ? readTimeRange(closeUp) : [1, 0];
-  const view = section.querySelector<HTMLInputElement>(
-    time >= from && time <= until ? ".pick-close" : ".pick-whole",
-  );
-  if (view) view.checked = true;
+  pickView(section, time >= from && time <= until ? "close" : "whole");
   pinCursor(section, time);
   section.querySelector(".timeline")!.parentElement!.scrollIntoView();
 }
-addEventListener("hashchange", followLink);
 
-for (const chart of selectAll(".timeline svg.over-time")) chart.setAttribute("tabindex", "0");
+/**
+ * Shows the target of the URL fragment: a time (#t=12.480), an operation (#op=381), an event
+ * (#ev=91234) or any element ID. A prefix such as case=2& selects a later case.
+ */
+function followLink(): void {
+  const id = readFragment().replace(/^case=1&/, "");
+  const [, caseNumber = 1, kind, value] = /^(?:case=(\d+)&)?(t|op|ev)=([\d.]+)$/.exec(id) ?? [];
+  const section = kind && document.getElementById(`case-${caseNumber}`);
+  // An animation shows its last step if the link names a later one.
+  const target = findOrDraw(id) ?? (/^film=\d+$/.test(id) ? findOrDraw("film") : null);
+  // `:target` does not match an element that is drawn after the navigation.
+  for (const previous of selectAll(".linked")) previous.classList.remove("linked");
+  target?.classList.add("linked");
+  if (section && kind === "t") {
+    const time = Math.round(Number(value) * 1e6);
+    if (!Number.isNaN(time)) showTime(section, time);
+  } else if (target) {
+    reveal(target);
+    for (const view of ["close", "whole"] as const)
+      if (target.closest(`figure.${view}`)) pickView(target.closest(".case"), view);
+    if (section) pinCursor(section, Number(target.dataset.t));
+    const visible = target.closest(".film") ?? target;
+    visible.scrollIntoView({ block: section ? "center" : "start" });
+  } else if (section) {
+    reveal(section);
+    const noun = kind === "op" ? "Operation" : "Event";
+    showTooltip(`${noun} ${value} is not drawn on this page. The run's files contain it.`, 20, 20);
+  }
+}
+addEventListener("hashchange", followLink);
+// A link to the current fragment causes no hashchange, but the reader may have closed its panel.
+document.addEventListener("click", (event) => {
+  const link = findEnclosing(event, "a[href^='#']");
+  if (link?.getAttribute("href") === location.hash && !event.defaultPrevented) followLink();
+});
+
+// The window gets this event last, after the zoom script has zoomed the new charts.
+addEventListener("panelopen", (event) => {
+  const section = findEnclosing(event, ".case");
+  if (section) drawCursor(section, pinned.get(section));
+});
+
+enablePanels();
 enableCopyButtons();
 
 const download = getById<HTMLAnchorElement>("download");

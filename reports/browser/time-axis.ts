@@ -25,4 +25,4 @@ export function readPointerX(chart: SVGSVGElement, event: MouseEvent): number {
 }
 
 export const findFocusedChart = (): SVGSVGElement | null | undefined =>
-  document.activeElement?.closest<SVGSVGElement>("svg.over-time");
+  document.activeElement?.closest<SVGSVGElement>(".case svg.over-time");

@@ -23,7 +23,9 @@ function makeScrollableFocusable(): void {
   }
 }
 addEventListener("resize", makeScrollableFocusable);
-document.addEventListener("toggle", makeScrollableFocusable, true);
+// Each of these events can reveal a box: they open a panel, or select another case or view.
+for (const type of ["hashchange", "change"]) addEventListener(type, makeScrollableFocusable);
+addEventListener("toggle", makeScrollableFocusable, true);
 makeScrollableFocusable();
 
 interface SplitChart {
@@ -118,7 +120,11 @@ function zoomChart(chart: SVGSVGElement, requested?: TimeRange): void {
   if (!isWhole) drawTicks(plot, unit ? Number(unit.getAttribute("y")) : height - 8, range);
 }
 
+/** The range to which each case is zoomed, for the panels that are opened later. */
+const zoomedRanges = new Map<Element, TimeRange | undefined>();
+
 function zoomCase(section: Element, range?: TimeRange): void {
+  zoomedRanges.set(section, range);
   for (const chart of selectAll<SVGSVGElement>("svg.over-time", section)) zoomChart(chart, range);
   const reset = section.querySelector<HTMLElement>(".unzoom");
   if (reset) reset.hidden = !range;
@@ -179,9 +185,11 @@ document.addEventListener("keydown", (event) => {
   zoomCase(section, [Math.round(center - length / 2), Math.round(center + length / 2)]);
 });
 
-// Filter the operations by the text in the search box. An operation matches if its description
-// (key, client, request and outcome) contains every word.
-for (const search of selectAll(".find")) {
+/**
+ * Filters the operations by the text in the search box. An operation matches if its description
+ * (key, client, request and outcome) contains every word.
+ */
+function enableSearch(search: HTMLElement): void {
   const figure = search.parentElement!;
   const input = search.querySelector("input")!;
   search.hidden = false;
@@ -199,3 +207,11 @@ for (const search of selectAll(".find")) {
       words.length === 0 ? "" : `${matches.length} of ${operations.length}`;
   });
 }
+for (const search of selectAll(".find")) enableSearch(search);
+
+document.addEventListener("panelopen", (event) => {
+  for (const search of selectAll(".find", event.target as Element)) enableSearch(search);
+  const section = findEnclosing(event, ".case");
+  const range = section && zoomedRanges.get(section);
+  if (range) zoomCase(section, range);
+});

@@ -73,7 +73,7 @@ export const getTimelineRowNoun = (ballots: readonly number[]): string =>
   ballots.length > 0 ? "Replica" : "Server";
 
 /** Returns the chart title, which mentions leaders only if the system elects them. */
-export const getTimelineTitle = (ballots: readonly number[]): string =>
+const getTimelineTitle = (ballots: readonly number[]): string =>
   `${ballots.length > 0 ? "Leaders, faults" : "Faults"} and availability over time`;
 
 export function drawMasterTimeline(timeline: TimelineChart): Markup {

@@ -38,10 +38,9 @@ test("a workload in phases is one row, with lines at phase starts and partition 
   t.is(picture.match(/>per second</g)?.length, 1);
 });
 
-test("a run with tenants has the panel, a link to it, and columns for each tenant", (t) => {
+test("a run with tenants has the panel and columns for each tenant", (t) => {
   const page = renderReport(withTenants);
-  t.true(page.includes('href="#case-1-admission"'));
-  t.true(page.includes('<section id="case-1-admission">'));
+  t.true(page.includes('<details class="panel" id="case-1-admission">'));
   for (const head of ["shop admitted", "shop throttled", "bank admitted", "bank throttled"]) {
     t.true(page.includes(head), head);
   }

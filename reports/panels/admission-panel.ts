@@ -14,7 +14,8 @@ import { computeTenantRates, type RateBin, type TenantRates } from "../rates-ove
 import { filterWorkloadOperations } from "../summary.ts";
 import { renderBinTable } from "./bin-table.ts";
 import { renderBusiestKeys } from "./busiest-keys.ts";
-import { renderFigure, renderPanel } from "./figure.ts";
+import { renderCollapsedPanel } from "./collapsed-panel.ts";
+import { renderFigure } from "./figure.ts";
 
 /** True if the panel is relevant, because a request was throttled or the run has tenants. */
 export const hasAdmission = ({ recording }: CaseView): boolean =>
@@ -25,9 +26,9 @@ export const hasAdmission = ({ recording }: CaseView): boolean =>
 
 /** Renders admitted and throttled requests per second, by tenant. */
 export const renderAdmissionPanel = (view: CaseView): Markup =>
-  renderPanel(
+  renderCollapsedPanel(
     `case-${view.number}-admission`,
-    "Admitted and throttled requests per second",
+    "Throttling",
     "How much of each tenant's traffic was admitted, and how much was throttled?",
     [
       ...view.views.map((one) => renderAdmissionChart(view, one)),

@@ -6,15 +6,24 @@ import {
 } from "../../properties/bill-text.ts";
 import type { Bills, CaseBill } from "../../properties/bills.ts";
 import { type Markup, markup } from "../escape.ts";
+import { renderDisclosure } from "./collapsed-panel.ts";
 import { type HtmlColumn, renderHtmlTable } from "./table.ts";
 
 /** Renders the cost of the workload. Returns undefined if no case is billed by usage. */
 export function renderBillSection(bills: Bills): Markup | undefined {
   if (bills.cases.length === 0) return undefined;
   const several = bills.cases.length > 1;
-  return markup`<section id="bill"><h2>The bill</h2>
-${bills.cases.map((bill) => markup`${several && markup`<h3>${bill.case}</h3>`}${renderBillTable(bill)}${renderNote(describeBillCapacity(bill))}`)}${renderNote(describeBillPrices(bills))}</section>
-`;
+  const tables = bills.cases.map(
+    (bill) =>
+      markup`${several && markup`<h3 class="sub">${bill.case}</h3>`}${renderBillTable(bill)}${renderNote(describeBillCapacity(bill))}`,
+  );
+  return renderDisclosure(
+    "bill",
+    "The bill",
+    "What does this workload cost?",
+    [tables, renderNote(describeBillPrices(bills))],
+    { isOpen: !several },
+  );
 }
 
 export function renderBillTable(bill: CaseBill): Markup {

@@ -2,7 +2,7 @@ import { countOf, countText, instantText, lengthText } from "../../properties/nu
 import type { CaseResult, FaultBand, SettingUsed } from "../../properties/result.ts";
 import { type Markup, markup } from "../escape.ts";
 import { describeFaultBand } from "../fault-descriptions.ts";
-import { renderPanel } from "./figure.ts";
+import { renderCollapsedPanel } from "./collapsed-panel.ts";
 
 /**
  * Renders a case's faults and its non-default settings. `renderDefaults` shows the other settings.
@@ -10,7 +10,7 @@ import { renderPanel } from "./figure.ts";
 export function renderConfiguration({ settings, faults }: CaseResult, caseNumber: number): Markup {
   const changed = settings.filter(({ isDefault }) => !isDefault);
   const others = settings.length - changed.length;
-  return renderPanel(
+  return renderCollapsedPanel(
     `case-${caseNumber}-configuration`,
     "Configuration",
     "Which faults and settings did this case use?",
@@ -34,9 +34,12 @@ export function renderDefaults(cases: readonly CaseResult[]): Markup | undefined
   }
   const systems = [...bySystem].filter(([, settings]) => settings.size > 0);
   if (systems.length === 0) return undefined;
-  return markup`<section id="defaults"><h2>Default settings</h2><p class="lede">These values apply unless a case overrides them.</p>
-${systems.map(([system, settings]) => renderCollapsedSettings(system, [...settings.values()]))}</section>
-`;
+  return renderCollapsedPanel(
+    "defaults",
+    "Default settings",
+    "Which values apply unless a case overrides them?",
+    systems.map(([system, settings]) => renderCollapsedSettings(system, [...settings.values()])),
+  );
 }
 
 function renderCollapsedSettings(system: string, settings: readonly SettingUsed[]): Markup {

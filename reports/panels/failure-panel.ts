@@ -2,7 +2,7 @@ import { countOf, instantText } from "../../properties/number-text.ts";
 import type { DivergentEvent, MinimalRun, NearestPass } from "../../properties/result.ts";
 import { type Markup, markup } from "../escape.ts";
 import { drawOperationOrder } from "../film/film-operations.ts";
-import { renderPanel } from "./figure.ts";
+import { renderCollapsedPanel } from "./collapsed-panel.ts";
 import { renderHtmlTable } from "./table.ts";
 
 /**
@@ -10,10 +10,10 @@ import { renderHtmlTable } from "./table.ts";
  * that passes.
  */
 export const renderFailureExplanation = (run: MinimalRun): Markup =>
-  renderPanel(
+  renderCollapsedPanel(
     "why",
     "Why it failed",
-    `What is the minimal run that still violates ${run.property}, and what makes it fail?`,
+    `${run.isLeast ? "A minimal" : "A smaller"} run with ${formatRunSize(run.requests.length, run.faults.length)} still violates ${run.property}. What makes it fail?`,
     [
       renderMinimalRun(run),
       renderViolation(run),

@@ -7,7 +7,8 @@ import { drawLagDistribution } from "../charts/lag-distribution.ts";
 import { backlogKeys, lagKeys, renderLegend } from "../drawing/legend.ts";
 import type { Markup } from "../escape.ts";
 import { renderBinTable } from "./bin-table.ts";
-import { renderFigure, renderPanel } from "./figure.ts";
+import { renderCollapsedPanel } from "./collapsed-panel.ts";
+import { renderFigure } from "./figure.ts";
 import { renderHtmlTable } from "./table.ts";
 
 /**
@@ -16,7 +17,7 @@ import { renderHtmlTable } from "./table.ts";
 export function renderIndexPanel(view: CaseView): Markup | false {
   const { indexes } = view.recording;
   if (indexes === undefined) return false;
-  return renderPanel(
+  return renderCollapsedPanel(
     `case-${view.number}-indexes`,
     "Indexes",
     "How large was the GSI backlog, and how far did indexes and replicas lag?",

@@ -7,11 +7,12 @@ import { latencyKeys, outcomeKeys, renderLegend } from "../drawing/legend.ts";
 import { type Markup, markup } from "../escape.ts";
 import { type Dots, selectAttemptDots, selectDots } from "../scatter-sampling.ts";
 import { renderBinTable } from "./bin-table.ts";
-import { renderFigure, renderPanel } from "./figure.ts";
+import { renderCollapsedPanel } from "./collapsed-panel.ts";
+import { renderFigure } from "./figure.ts";
 
 /** Renders the charts of request latency and of request rate by outcome. */
 export function renderLatencyPanel(view: CaseView): Markup {
-  return renderPanel(
+  return renderCollapsedPanel(
     `case-${view.number}-latency`,
     "Latency and rate",
     "How long did requests take, which were affected by faults, and what were their outcomes?",

@@ -11,7 +11,8 @@ import {
   selectMessageWindow,
 } from "../message-window.ts";
 import { type PartitionWindow, splitWindowByPartition } from "../partition-windows.ts";
-import { renderFigure, renderPanel } from "./figure.ts";
+import { renderCollapsedPanel } from "./collapsed-panel.ts";
+import { renderFigure } from "./figure.ts";
 import { renderHtmlTable } from "./table.ts";
 
 /**
@@ -25,7 +26,7 @@ export function renderMessagesPanel(view: CaseView): Markup {
   const { windows } = view.recording;
   const drawn = windows.slice(0, maxWindows);
   const hidden = windows.length - drawn.length;
-  return renderPanel(
+  return renderCollapsedPanel(
     `case-${view.number}-messages`,
     "Messages",
     "Which messages were sent between roles, and in what order?",

@@ -7,7 +7,8 @@ import { operationKeys, renderLegend } from "../drawing/legend.ts";
 import { type Markup, markup } from "../escape.ts";
 import { formatOutcome, formatRequest } from "../operation-text.ts";
 import type { OperationsWindow } from "../operations-window.ts";
-import { renderFigure, renderPanel } from "./figure.ts";
+import { renderCollapsedPanel } from "./collapsed-panel.ts";
+import { renderFigure } from "./figure.ts";
 import { type HtmlColumn, renderHtmlTable } from "./table.ts";
 
 const letters = "ABCDEFGHIJKL";
@@ -19,10 +20,10 @@ const letters = "ABCDEFGHIJKL";
  */
 export function renderOperationsPanel(view: CaseView): Markup {
   const { window, number } = view;
-  return renderPanel(
+  return renderCollapsedPanel(
     `case-${number}-operations`,
     "Operations by client",
-    "Which requests did each client send around that time, and what were the responses?",
+    "Which requests did each client send, and what were the responses?",
     [
       window === undefined
         ? markup`<p>This run has no notable event, so individual operations are not drawn.</p>`

@@ -26,8 +26,7 @@ test("the panel starts with the time after which 99% of reads return a write", (
     curve("eventual", [0, 50, 20], [1_000, 50, 45], [10_000, 200, 199]),
     curve("index", [0, 50, 0], [10_000, 50, 10]),
   );
-  t.true(page.includes('href="#case-1-staleness"'));
-  const section = page.slice(page.indexOf('<section id="case-1-staleness">'));
+  const section = page.slice(page.indexOf('<details class="panel" id="case-1-staleness">'));
   for (const answer of ["immediately", "after 10\u00a0ms", "not reached"]) {
     t.true(section.includes(`<td class="number">${answer}</td>`), answer);
   }

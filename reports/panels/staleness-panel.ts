@@ -10,7 +10,8 @@ import {
   minItemsPerInterval,
   type VisiblePoint,
 } from "../visibility.ts";
-import { renderFigure, renderPanel } from "./figure.ts";
+import { renderCollapsedPanel } from "./collapsed-panel.ts";
+import { renderFigure } from "./figure.ts";
 import { type HtmlColumn, renderHtmlTable } from "./table.ts";
 
 interface StalenessRow extends StalenessCurve {
@@ -27,7 +28,7 @@ export function renderStalenessPanel({ number, recording }: CaseView): Markup | 
   const rows = staleness.map(
     (curve): StalenessRow => ({ ...curve, points: computeVisibilityPoints(curve) }),
   );
-  return renderPanel(
+  return renderCollapsedPanel(
     `case-${number}-staleness`,
     "Staleness",
     "How soon after a write is acknowledged do reads return it?",

@@ -8,11 +8,7 @@ import {
 import type { StatusInterval } from "../../properties/result.ts";
 import type { Span } from "../bins.ts";
 import type { CaseView, TimeView } from "../case-view.ts";
-import {
-  drawMasterTimeline,
-  getTimelineRowNoun,
-  getTimelineTitle,
-} from "../charts/master-timeline.ts";
+import { drawMasterTimeline, getTimelineRowNoun } from "../charts/master-timeline.ts";
 import { computeConsumerLag } from "../drawing/consumer-lane.ts";
 import { overlaps } from "../drawing/frame.ts";
 import { createStatusLegend, outcomeKeys, renderLegend } from "../drawing/legend.ts";
@@ -20,15 +16,21 @@ import { selectDrawableStatuses } from "../drawing/status-strip.ts";
 import { type Markup, markup } from "../escape.ts";
 import { describeFaultBand } from "../fault-descriptions.ts";
 import { renderBinTable } from "./bin-table.ts";
-import { renderFigure, renderPanel } from "./figure.ts";
+import { renderCollapsedPanel } from "./collapsed-panel.ts";
+import { renderFigure } from "./figure.ts";
 import { renderHtmlTable } from "./table.ts";
 import { capitalizeFirst } from "./verdict-badge.ts";
 
 /** Renders faults, replica states and request outcomes on one time axis. */
 export function renderTimelinePanel(view: CaseView): Markup {
-  return renderPanel(`case-${view.number}-timeline`, "Timeline", getTimelineTitle(view.ballots), [
-    markup`<div class="timeline">${view.views.map((one) => renderTimelineChart(view, one))}</div>`,
-  ]);
+  return renderCollapsedPanel(
+    `case-${view.number}-timeline`,
+    "Timeline",
+    "When did faults occur, what state were the nodes in, and which requests succeeded?",
+    [
+      markup`<div class="timeline">${view.views.map((one) => renderTimelineChart(view, one))}</div>`,
+    ],
+  );
 }
 
 /**

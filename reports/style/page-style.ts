@@ -5,9 +5,9 @@
 
 export const pageStyle = `
 :root{--sans:system-ui,-apple-system,"Segoe UI",Roboto,"Helvetica Neue",Arial,sans-serif;--mono:ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono",monospace}
-*{box-sizing:border-box}html{scroll-padding-top:96px}
+*{box-sizing:border-box}html{scroll-padding-top:100px}
 body{margin:0;background:var(--paper);color:var(--ink);font:15px/1.55 var(--sans);-webkit-text-size-adjust:100%}
-main{max-width:1168px;margin:0 auto;padding:24px 24px 96px}
+main{max-width:1168px;margin:0 auto;padding:24px 24px 56px}
 h1,h2,h3,p,dl,dd,figure,table{margin:0}
 h1{font-size:27px;line-height:1.25;font-weight:650;letter-spacing:-.012em;max-width:44em}
 h2{font-size:20px;line-height:1.3;font-weight:650;letter-spacing:-.006em}
@@ -33,15 +33,14 @@ code,.mono{font-family:var(--mono);font-size:.9em}
 .source{margin-top:16px}.steps{margin:10px 0 0;padding:0;list-style:none}.steps li{margin-top:4px;overflow-wrap:anywhere}
 button,.button{font:600 13px var(--sans);color:var(--ink);background:var(--paper);border:1px solid var(--hair);border-radius:4px;padding:8px 14px;cursor:pointer;text-decoration:none}
 button:hover,.button:hover{border-color:var(--faint)}
-section{margin-top:56px}.bar+section,header+section{margin-top:20px}section>h2+.lede{margin:4px 0 20px}.note{margin-top:12px;max-width:72em}
-.case{margin-top:48px}.case.several{margin-top:88px;padding-top:28px;border-top:2px solid var(--ink)}.case-name{font-size:27px}.verdict .meant{margin-top:8px;padding:2px 8px}
+section{margin-top:56px}header+section{margin-top:20px}section>h2+.lede{margin:4px 0 20px}.note{margin-top:12px;max-width:72em}
+.verdict .meant{margin-top:8px;padding:2px 8px}
 .bar{position:sticky;top:0;z-index:2;background:var(--paper);border-bottom:1px solid var(--hair);display:flex;flex-wrap:wrap;gap:4px 18px;align-items:center;padding:10px 0;font-size:13px;margin-top:20px}
-.bar nav{display:flex;flex-wrap:wrap;gap:2px 16px}.bar nav a{color:var(--soft);text-decoration:none}.bar nav a:hover{color:var(--ink);text-decoration:underline}
 .bar .views{display:flex;margin-left:auto;border:1px solid var(--hair);border-radius:4px;overflow:hidden}
 .unzoom{padding:4px 12px}.case:has(.unzoom:not([hidden])) .views{display:none}
 .views label{padding:4px 12px;cursor:pointer;color:var(--soft)}.views input{position:absolute;opacity:0;pointer-events:none}
 .views label:has(:checked){background:var(--raised);color:var(--ink);font-weight:600}.views label:has(:focus-visible){outline:2px solid var(--ok)}
-.now{font-family:var(--mono);min-width:9em;text-align:right;color:var(--ink)}
+.now{font-family:var(--mono);min-width:9em;color:var(--ink)}
 .case:has(.pick-close:checked) .whole{display:none}.case:has(.pick-whole:checked) .close{display:none}
 .headline{display:grid;grid-template-columns:repeat(auto-fit,minmax(150px,1fr));gap:16px 28px;margin:20px 0 0}
 .headline div{display:flex;flex-direction:column-reverse;justify-content:flex-end;gap:2px}.headline dt{font-size:13px;color:var(--soft);line-height:1.35}.headline dd{font-size:27px;line-height:1.25;font-weight:600;letter-spacing:-.012em;font-variant-numeric:tabular-nums}
@@ -62,14 +61,14 @@ tr.default{color:var(--soft)}
 figure{margin-top:20px}figcaption{font-size:13px;color:var(--soft);max-width:66em;margin-bottom:10px;text-wrap:pretty}
 .key-list{display:flex;flex-wrap:wrap;gap:4px 20px;font-size:12px;color:var(--soft);margin:6px 0 14px;padding:0;list-style:none}
 .key-list li{display:flex;align-items:center;gap:7px}svg.key{height:16px;width:26px;flex:none}
-details{margin-top:10px;font-size:13px}summary{cursor:pointer;color:var(--soft)}summary:hover{color:var(--ink)}
-details .wide{max-height:420px;overflow:auto;margin-top:8px}details td,details th{padding-top:3px;padding-bottom:3px}
+details:where(:not(.panel)){margin-top:10px;font-size:13px}summary{cursor:pointer;color:var(--soft)}summary:hover{color:var(--ink)}
+details:where(:not(.panel)) .wide{max-height:420px;overflow:auto;margin-top:8px}details:where(:not(.panel)) :is(td,th){padding-top:3px;padding-bottom:3px}
 .comparison table{table-layout:fixed;min-width:640px}.comparison th{white-space:normal}.comparison th .under{font-weight:400;font-size:12px}.comparison th:first-child{width:190px}
 .systems th{white-space:normal}.systems th .under{font-weight:400}.systems tr>:first-child{position:sticky;left:0;background:var(--paper);box-shadow:inset 0 -1px var(--hair);min-width:216px}.verdict p+p{margin-top:6px}
 #why svg{min-width:0}.witness td{white-space:nowrap}.witness td code{white-space:normal;overflow-wrap:anywhere}.witness td:first-child{width:34px}.finding{margin-bottom:8px}.letter{display:inline-block;width:20px;height:20px;border-radius:50%;background:var(--failed);color:var(--paper);text-align:center;font-weight:600;font-size:12px;line-height:20px}
 .plan{overflow-wrap:break-word}.plan h3 span{font-weight:400}.plan ul.small{margin:0;padding-left:20px}.plan td code{overflow-wrap:anywhere}.plan .flag{white-space:nowrap}.plan .exceeded{display:block;color:var(--failed)}.plan .key-list{margin-bottom:0}.plan .verdict .badge{min-width:64px}
 svg.fluid{min-width:0;padding:0 22px 0 52px}svg.fluid svg{min-width:0;width:100%;overflow:visible}.line.limit{stroke:var(--unknown);stroke-width:1.5;stroke-dasharray:6 2}.fluid .p50{stroke-width:1.2}.plan th.number{white-space:normal}
-#tip{position:fixed;z-index:3;max-width:420px;pointer-events:none;background:var(--ink);color:var(--paper);font-size:12px;line-height:1.45;padding:6px 10px;border-radius:4px;white-space:pre-line;overflow-wrap:anywhere}
+#tip{position:fixed;z-index:4;max-width:420px;pointer-events:none;background:var(--ink);color:var(--paper);font-size:12px;line-height:1.45;padding:6px 10px;border-radius:4px;white-space:pre-line;overflow-wrap:anywhere}
 footer{margin-top:72px;padding-top:16px;border-top:1px solid var(--hair);font-size:13px;color:var(--soft)}
 [hidden]{display:none!important}
 @media (max-width:900px){.plan .verdict .answer{font-size:17px}.systems tr>:first-child{min-width:132px}main{padding:24px 16px 64px}.verdict{flex-direction:column;gap:6px}.bar .views{margin-left:0}th{white-space:normal}th,td{padding-right:10px}.checks td:nth-child(2){min-width:170px}.checks td:first-child{min-width:96px}.checks .reason{min-width:150px}svg{font-size:12.5px}}

@@ -1,0 +1,117 @@
+/** Switches between the cases of a report, and draws collapsed panels when they are opened. */
+
+import { selectAll } from "./dom.ts";
+
+const cases = selectAll(".case");
+const switcher = document.querySelector<HTMLSelectElement>("#case-switcher");
+const expandButton = document.querySelector<HTMLElement>("#expand-all");
+
+const listPanels = (root?: ParentNode) => selectAll<HTMLDetailsElement>(".panel", root);
+const listVisiblePanels = () => listPanels().filter((panel) => !panel.closest("[hidden]"));
+/** The panels that "Expand all" controls: those of the selected case and those of the whole run. */
+const listExpandablePanels = () => listVisiblePanels().filter((panel) => panel.closest("#details"));
+
+/**
+ * Replaces each SVG title with an ARIA label, because browsers are slow to show titles. Screen
+ * readers read the label, and the report script shows it as a tooltip.
+ */
+function prepareCharts(root: ParentNode): void {
+  for (const title of selectAll("svg title", root)) {
+    const shape = title.parentElement!;
+    shape.setAttribute("aria-label", title.textContent);
+    shape.removeAttribute("aria-labelledby");
+    // ARIA allows a label only on an element that has a role.
+    if (!shape.hasAttribute("role")) shape.setAttribute("role", "img");
+    title.remove();
+  }
+  for (const chart of selectAll(".timeline svg.over-time", root)) chart.tabIndex = 0;
+}
+
+/** Opens a panel. The first time, this draws its content and dispatches `panelopen`. */
+function openPanel(panel: HTMLDetailsElement): void {
+  panel.open = true;
+  const source = panel.querySelector(":scope > noscript");
+  if (!source) return;
+  // The text is this page's own escaped markup. Scripts in a contextual fragment run on insertion.
+  source.replaceWith(document.createRange().createContextualFragment(source.textContent));
+  prepareCharts(panel);
+  panel.dispatchEvent(new Event("panelopen", { bubbles: true }));
+}
+
+function setOpen(panel: HTMLDetailsElement, isOpen: boolean): void {
+  if (isOpen) openPanel(panel);
+  else panel.open = false;
+}
+
+function updateExpandButton(): void {
+  if (!expandButton) return;
+  const isExpanded = listExpandablePanels().every((panel) => panel.open);
+  expandButton.textContent = isExpanded ? "Collapse all" : "Expand all";
+}
+
+function selectCase(section: Element): void {
+  for (const each of cases) each.hidden = each !== section;
+  if (switcher) switcher.value = section.id;
+  updateExpandButton();
+}
+
+/** Selects the case and opens the panels that contain the element. */
+export function reveal(element: Element): void {
+  const section = element.closest(".case");
+  if (section) selectCase(section);
+  for (let each: Element | null = element; each; each = each.parentElement)
+    if (each instanceof HTMLDetailsElement) openPanel(each);
+}
+
+/** Returns the element with this ID, drawing the collapsed panel that contains it if necessary. */
+export function findOrDraw(id: string): HTMLElement | null {
+  const attribute = ` id="${id.replaceAll("&", "&amp;")}"`;
+  if (!document.getElementById(id)) {
+    const source = selectAll(".panel > noscript").find((each) =>
+      each.textContent.includes(attribute),
+    );
+    if (source) reveal(source);
+  }
+  return document.getElementById(id);
+}
+
+/** Opens the same panels in the new case, so that the reader can compare a chart between cases. */
+function switchCase(id: string): void {
+  const getKind = (panel: Element): string => panel.id.replace(/^case-\d+-/, "");
+  const openKinds = listVisiblePanels()
+    .filter((panel) => panel.open)
+    .map(getKind);
+  const section = document.getElementById(id)!;
+  selectCase(section);
+  for (const panel of listPanels(section)) setOpen(panel, openKinds.includes(getKind(panel)));
+  history.replaceState(null, "", `#${id}`);
+}
+
+export function enablePanels(): void {
+  prepareCharts(document);
+  if (switcher) selectCase(document.getElementById(switcher.value)!);
+  switcher?.addEventListener("change", () => switchCase(switcher.value));
+  for (const controls of selectAll(".switcher [hidden]")) controls.hidden = false;
+  document.addEventListener(
+    "toggle",
+    ({ target }) => {
+      if (target instanceof HTMLDetailsElement && target.open) openPanel(target);
+      updateExpandButton();
+    },
+    true,
+  );
+  expandButton?.addEventListener("click", () => {
+    const panels = listExpandablePanels();
+    const isOpen = panels.some((panel) => !panel.open);
+    for (const panel of panels) setOpen(panel, isOpen);
+  });
+
+  let openedForPrinting: HTMLDetailsElement[] = [];
+  addEventListener("beforeprint", () => {
+    openedForPrinting = listVisiblePanels().filter((panel) => !panel.open);
+    for (const panel of openedForPrinting) openPanel(panel);
+  });
+  addEventListener("afterprint", () => {
+    for (const panel of openedForPrinting) panel.open = false;
+  });
+}

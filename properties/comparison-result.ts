@@ -80,6 +80,8 @@ export interface ComparedSetup {
   readonly machines: Readonly<Record<string, number>>;
   /** The write level, if one was selected. */
   readonly writes?: string;
+  /** The setting that holds the write level, if a level was selected and the system has one. */
+  readonly writeSetting?: string;
   /** The read level, if one was selected. */
   readonly reads?: string;
   /** The system and client settings that differ from their defaults. */

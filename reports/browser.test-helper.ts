@@ -10,7 +10,7 @@ import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { findChromium } from "../scripts/requirements.js";
 
 /** For tests that are tagged `[needs chromium]`. */
-export async function openBrowser(t: ExecutionContext): Promise<Browser> {
+export async function openBrowser(t: Pick<ExecutionContext, "teardown">): Promise<Browser> {
   const installed = findChromium();
   if (installed === undefined) throw new Error("Chromium is not installed");
   // Imported here because it is slow to load, and the quick tests never use it.

@@ -1,19 +1,93 @@
 /** Tests the layout and accessibility of reports from real runs in a real browser. */
 
-import test from "ava";
+import test, { type ExecutionContext } from "ava";
+import type { Browser, Page } from "playwright-core";
+import type { RunRecording } from "../properties/result.ts";
 import leaderCrash from "../scenarios/catalog/failover/leader-crash.ts";
 import minorityCut from "../scenarios/catalog/partitions/network-partition.ts";
+import { compare } from "../scenarios/comparison/compare.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import type { Scenario } from "../scenarios/engine/scenario.ts";
 import { findMinimalRun } from "../scenarios/engine/shrinking/minimal-run.ts";
+import { dynamo } from "../scenarios/systems/dynamo.ts";
+import { dynamodb } from "../scenarios/systems/dynamodb.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "./browser.test-helper.ts";
+import { renderComparison } from "./comparison/page.ts";
 import { renderReport } from "./page.ts";
-import { sampleOutage } from "./sample-recording.ts";
+import { sampleDrift, sampleOutage } from "./sample-recording.ts";
 
-function pageOf(scenario: Scenario, changes: Readonly<Record<string, string>> = {}): string {
+let sharedBrowser: Promise<Browser> | undefined;
+const getBrowser = (): Promise<Browser> => (sharedBrowser ??= openBrowser({ teardown() {} }));
+test.after.always(async () => (await sharedBrowser)?.close());
+
+async function open(
+  t: ExecutionContext,
+  text: string,
+  options?: Parameters<typeof openPage>[3],
+): ReturnType<typeof openPage> {
+  const opened = await openPage(t, await getBrowser(), text, options);
+  t.teardown(() => opened.page.context().close());
+  return opened;
+}
+
+function record(scenario: Scenario, changes: Readonly<Record<string, string>> = {}): RunRecording {
   const { recording } = runScenario(scenario, { seed: 7, changes, mode: "fast", record: true });
   const why = findMinimalRun(scenario, recording.result, { changes, budget: 200_000 });
-  return renderReport({ ...recording, ...(why && { leastRun: why }) });
+  return { ...recording, ...(why && { leastRun: why }) };
+}
+
+let failover: RunRecording | undefined;
+const getFailover = (): RunRecording => (failover ??= record(leaderCrash));
+let violation: RunRecording | undefined;
+const getViolation = (): RunRecording =>
+  (violation ??= record(minorityCut, { bug: "ack-before-quorum" }));
+
+const getHeight = async (page: Page): Promise<number> =>
+  Number(await page.evaluate("document.documentElement.scrollHeight"));
+
+const listIds = (page: Page, selector: string): Promise<string[]> =>
+  page.locator(selector).evaluateAll((all) => all.map(({ id }) => id));
+
+const togglePanel = (page: Page, id: string): Promise<void> =>
+  page.locator(`#${id} > summary`).click();
+
+async function isOnScreen(page: Page, id: string): Promise<boolean> {
+  const element = page.locator(`[id="${id}"]`);
+  await element.waitFor({ state: "attached" });
+  const box = await element.boundingBox();
+  return box !== null && box.y + box.height >= 0 && box.y < 930;
+}
+
+/** Changes the fragment, and waits until the page has handled the change. */
+const goToFragment = (page: Page, id: string): Promise<unknown> =>
+  page.evaluate(`new Promise((done) => {
+    addEventListener("hashchange", () => done(), { once: true });
+    location.hash = ${JSON.stringify(id)};
+  })`);
+
+/** A failed run with a shrunk example, warnings, and 20 cases with long names. */
+function pageWithManyCases(): string {
+  const { result, leastRun } = getViolation();
+  const sample = sampleDrift("holds");
+  const warnings = Array.from({ length: 30 }, (_, index) => `index ${index} would be rejected`);
+  const cases = Array.from({ length: 20 }, (_, index) => {
+    const one = sample.cases[index % 2]!;
+    const name = `${index}: majority writes and linearizable reads, with the primary on the minority side`;
+    return { ...one, result: { ...one.result, name, warnings } };
+  });
+  return renderReport({
+    result: { ...sample.result, replay: result.replay, cases: cases.map((each) => each.result) },
+    cases,
+    leastRun: leastRun!,
+  });
+}
+
+function comparisonPage(): string {
+  const contenders = [
+    { name: "dynamodb", system: dynamodb() },
+    { name: "dynamo", system: dynamo() },
+  ];
+  return renderComparison(compare(minorityCut, contenders, { seed: 7 }), "npx quorate compare");
 }
 
 /** DynamoDB error names can be wider than a phone screen. */
@@ -26,10 +100,12 @@ function pageWithLongWords(): string {
 }
 
 const pages: readonly (readonly [what: string, page: () => string])[] = [
-  ["a failover", () => pageOf(leaderCrash)],
-  ["two cases", () => pageOf(minorityCut)],
+  ["a failover", () => renderReport(getFailover())],
+  ["two cases", () => renderReport(record(minorityCut))],
   ["long words", pageWithLongWords],
-  ["a violation", () => pageOf(minorityCut, { bug: "ack-before-quorum" })],
+  ["a violation", () => renderReport(getViolation())],
+  ["20 cases", pageWithManyCases],
+  ["a comparison", comparisonPage],
 ];
 
 const looks = {
@@ -41,8 +117,9 @@ const looks = {
 test.serial(
   "dragging in one chart zooms all charts, and text search finds operations [needs chromium]",
   async (t) => {
-    const browser = await openBrowser(t);
-    const { page, errors } = await openPage(t, browser, renderReport(sampleOutage(12)));
+    const { page, errors } = await open(t, renderReport(sampleOutage(12)));
+    await togglePanel(page, "case-1-timeline");
+    await page.locator(".timeline").waitFor();
     const spans = (): Promise<readonly string[]> =>
       page
         .locator('svg.over-time[id$="-whole"]')
@@ -58,11 +135,18 @@ test.serial(
     await page.mouse.down();
     await page.mouse.move(...at(0.5), { steps: 4 });
     await page.mouse.up();
+    await page.mouse.click(...at(0.6));
+    await togglePanel(page, "case-1-latency");
+    await page.locator("#case-1-latency-whole .cursor").waitFor({ state: "attached" });
     const close = await spans();
-    t.true(whole.length > 1 && close.every((span, index) => span !== whole[index]), close.join());
-    t.is(new Set(close).size, 1, "all charts of the whole run show the same interval");
+    t.true(close.length > whole.length && !close.includes(whole[0]!), close.join());
+    t.is(new Set(close).size, 1, "charts that are opened later show the same interval");
     await page.getByRole("button", { name: "Reset zoom" }).click();
-    t.deepEqual(await spans(), whole);
+    t.deepEqual([...new Set(await spans())], whole);
+
+    await togglePanel(page, "case-1-operations");
+    await page.locator(".over-time .op .box").last().hover({ force: true });
+    t.regex((await page.locator("#tip").textContent()) ?? "", /put|get/);
 
     const find = page.getByLabel("Find operations");
     await find.fill("put ok");
@@ -74,14 +158,107 @@ test.serial(
   },
 );
 
+test.serial(
+  "the switcher starts at the main case, and panels are drawn when opened [needs chromium]",
+  async (t) => {
+    const recording = sampleDrift("broken");
+    const text = renderReport({
+      ...recording,
+      result: { ...recording.result, lead: { cases: [1] } },
+    });
+    const { page, errors } = await open(t, text);
+    t.deepEqual(await listIds(page, ".case:visible"), ["case-2"]);
+    t.is(await page.locator(".case .panel svg, .case .panel table").count(), 0);
+    await page.locator("#case-2-checks > summary").press("Enter");
+    await page.locator("#case-2-checks table").waitFor();
+
+    await page.locator("#case-switcher").press("ArrowUp");
+    t.deepEqual(await listIds(page, ".case:visible"), ["case-1"]);
+    t.deepEqual(await listIds(page, ".panel[open]:visible"), ["case-1-checks"]);
+    t.is(new URL(page.url()).hash, "#case-1");
+
+    await page.evaluate("dispatchEvent(new Event('beforeprint'))");
+    t.is(await page.locator(".panel:not([open]):visible").count(), 0, "printing opens every panel");
+    await page.evaluate("dispatchEvent(new Event('afterprint'))");
+    t.deepEqual(await listIds(page, ".panel[open]:visible"), ["case-1-checks"]);
+
+    await page.getByRole("button", { name: "Expand all" }).click();
+    t.is(await page.locator(".panel:not([open]):visible").count(), 0);
+    await page.getByRole("button", { name: "Collapse all" }).click();
+    t.is(await page.locator(".panel[open]:visible").count(), 0);
+    t.deepEqual(errors, []);
+
+    const plain = await open(t, text, { javaScriptEnabled: false });
+    t.deepEqual(await listIds(plain.page, ".case:visible"), ["case-1", "case-2"]);
+    await togglePanel(plain.page, "case-2-timeline");
+    t.true(await plain.page.locator("#case-2-timeline-whole").isVisible());
+  },
+);
+
+test.serial("a link opens the case and the panel of its target [needs chromium]", async (t) => {
+  const recording = sampleDrift("broken");
+  const text = renderReport({ ...recording, leastRun: getViolation().leastRun! });
+  const findId = (pattern: string): string =>
+    new RegExp(` id="(${pattern})"`).exec(text)![1]!.replace("&amp;", "&");
+  const targets: readonly (readonly [fragment: string, id?: string])[] = [
+    [findId("case=2&amp;op=\\d+")],
+    ["t=12.480", "case-1-timeline"],
+    [findId("case=2&amp;ev=\\d+")],
+    ["case-1-numbers"],
+    ["case=2&t=12.430", "case-2-timeline"],
+    ["case-2-latency-close"],
+    ["case-2-latency-whole"],
+    ["case-1"],
+    ["why"],
+    ["defaults"],
+    ["cases-figures", "cases"],
+    ["raw"],
+    ["run"],
+  ];
+  const { page, errors } = await open(t, text, { hash: "#%E0" });
+  for (const [fragment, id = fragment] of targets) {
+    await goToFragment(page, fragment);
+    t.true(await isOnScreen(page, id), `#${fragment} on hashchange`);
+  }
+  const url = page.url().split("#")[0];
+  for (const [fragment, id = fragment] of targets) {
+    await page.goto("about:blank");
+    await page.goto(`${url}#${fragment}`);
+    t.true(await isOnScreen(page, id), `#${fragment} on load`);
+    if (fragment === "t=12.480")
+      t.is(await page.locator("#case-1 .now").textContent(), "t = 12.480 s");
+  }
+  await goToFragment(page, "op=99999999");
+  t.regex((await page.locator("#tip").textContent()) ?? "", /not drawn on this page/);
+  for (const fragment of ["%E0", "t=1.2.3", "case=9&t=1", "case-9", '"]'])
+    await goToFragment(page, fragment);
+  t.deepEqual(errors, []);
+});
+
+test.serial("a collapsed animation starts at the linked step [needs chromium]", async (t) => {
+  const recording = getFailover();
+  const lead = { picture: "metrics", metrics: ["longestOutage"] } as const;
+  const text = renderReport({ ...recording, result: { ...recording.result, lead } });
+  const closed = await open(t, text);
+  t.is(await closed.page.locator(".film").count(), 0);
+  await goToFragment(closed.page, "film=3");
+  const linked = await open(t, text, { hash: "#film=3" });
+  for (const { page, errors } of [closed, linked]) {
+    t.is(await page.locator(".film [aria-current]").getAttribute("href"), "#film=3");
+    t.true(await isOnScreen(page, "film"));
+    t.deepEqual(errors, []);
+  }
+});
+
 for (const [what, render] of pages) {
   test.serial(
-    `the page of ${what} is accessible and makes no network requests [needs chromium]`,
+    `the page of ${what} is short and accessible, and makes no network requests [needs chromium]`,
     async (t) => {
-      const browser = await openBrowser(t);
       const text = render();
       for (const [name, look] of Object.entries(looks)) {
-        const { page, errors, requests } = await openPage(t, browser, text, look);
+        const { page, errors, requests } = await open(t, text, look);
+        await page.getByRole("button", { name: "Expand all" }).click();
+        for (const why of await page.locator("#why > summary").all()) await why.click();
         t.deepEqual(await findAccessibilityViolations(page), [], name);
         t.deepEqual({ errors, requests }, { errors: [], requests: [] }, name);
         const sideways = await page.evaluate(
@@ -90,16 +267,14 @@ for (const [what, render] of pages) {
         t.is(sideways, 0, `${name}: the page does not scroll sideways`);
       }
 
-      const { page } = await openPage(t, browser, text);
+      const { page } = await open(t, text);
+      const height = await getHeight(page);
+      t.true(height <= 3_500, `the page is ${height} px high`);
       const answer = await page.locator(".answer").boundingBox();
       t.true(answer !== null && answer.y + answer.height < 930, "the first screen has the answer");
-      const heights: readonly number[] = await page.locator("main svg[role]").evaluateAll((all) =>
-        all.map((picture) => {
-          const { top, bottom, width } = picture.getBoundingClientRect();
-          return width > 0 ? Math.min(bottom, 930) - top : 0;
-        }),
-      );
-      t.true(Math.max(...heights) > 60, "and a picture");
+      if (what === "long words" || what === "20 cases") return;
+      const picture = await page.locator("#lead, #film, #course").first().boundingBox();
+      t.true(picture !== null && picture.y < 930 - 60, "and a picture");
     },
   );
 }

@@ -153,6 +153,12 @@ function showTime(section: Element, time: number): void {
   section.querySelector(".timeline")!.parentElement!.scrollIntoView();
 }
 
+/** If a page lacks an element such as `case-2-latency-close`, the link leads to `case-2-latency`. */
+function findClosest(id: string): HTMLElement | null {
+  const parent = id.slice(0, 80).replace(/[-=][^-=]*$/, "");
+  return findOrDraw(id) ?? (parent === id ? null : findClosest(parent));
+}
+
 /**
  * Shows the target of the URL fragment: a time (#t=12.480), an operation (#op=381), an event
  * (#ev=91234) or any element ID. A prefix such as case=2& selects a later case.
@@ -161,8 +167,7 @@ function followLink(): void {
   const id = readFragment().replace(/^case=1&/, "");
   const [, caseNumber = 1, kind, value] = /^(?:case=(\d+)&)?(t|op|ev)=([\d.]+)$/.exec(id) ?? [];
   const section = kind && document.getElementById(`case-${caseNumber}`);
-  // An animation shows its last step if the link names a later one.
-  const target = findOrDraw(id) ?? (/^film=\d+$/.test(id) ? findOrDraw("film") : null);
+  const target = section ? findOrDraw(id) : findClosest(id);
   // `:target` does not match an element that is drawn after the navigation.
   for (const previous of selectAll(".linked")) previous.classList.remove("linked");
   target?.classList.add("linked");

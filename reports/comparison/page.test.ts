@@ -44,7 +44,7 @@ const comparison: Comparison = {
   systems: [refusing, { ...refusing, name: "three" }, taking],
 };
 
-test("the page starts with the findings, and databases that behaved the same share a sentence", (t) => {
+test("the page lists the findings, and databases that behaved the same share a sentence", (t) => {
   t.deepEqual(summarizeComparison(comparison), [
     "one and three rejected writes on the minority side of the network partition; the history was linearizable, which is not guaranteed.",
     "two accepted writes on both sides of the network partition; 3 keys diverged.",

@@ -6,6 +6,8 @@ import { renderLegend } from "../drawing/legend.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { type PageOptions, renderChartPage } from "../html-page.ts";
 import { renderBinTable } from "../panels/bin-table.ts";
+import { renderCaseSwitcher } from "../panels/case-switcher.ts";
+import { renderCollapsedPanel } from "../panels/collapsed-panel.ts";
 import { renderFigure, renderPanel } from "../panels/figure.ts";
 import { renderRawResults } from "../panels/raw-results.ts";
 import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
@@ -23,6 +25,8 @@ import { summarizeComparison } from "./findings.ts";
 import { describeInapplicableFaults } from "./inapplicable-faults.ts";
 import { comparisonMetricLabels, formatSystemMetric } from "./metric-labels.ts";
 import { describeComparedOperation } from "./operation-text.ts";
+import { createScorecard } from "./scorecard.ts";
+import { renderScorecard } from "./scorecard-table.ts";
 
 /**
  * Renders the comparison as an HTML page.
@@ -36,28 +40,39 @@ export const renderComparison = (
 ): string =>
   renderChartPage(
     `${comparison.scenario}, seed ${comparison.seed}: ${comparison.systems.map(({ name }) => name).join(", ")} compared`,
-    markup`${renderBanner(comparison, replay)}<article class="case" id="case-1">${renderAvailabilityPanel(comparison)}
-${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}</article>${renderRawResults(comparison)}${renderFooter(comparison)}`,
+    markup`${renderBanner(comparison)}<article class="case" id="case-1">${renderAvailabilityPanel(comparison)}${renderReplay(comparison, replay)}
+<section id="details">${renderCaseSwitcher()}${renderFindings(comparison)}${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}${renderRawResults(comparison)}</section></article>${renderFooter(comparison)}`,
     options,
   ).markup;
 
-function renderBanner(comparison: Comparison, replay: string): Markup {
-  const { tool, version, scenario, question, seed, requests, notes = [] } = comparison;
+function renderBanner(comparison: Comparison): Markup {
+  const { tool, scenario, question } = comparison;
+  return markup`<header id="scorecard">
+<p class="eyebrow">${tool} compare · <b>${scenario}</b></p>
+<h1>${question}</h1>
+<p class="answer">${createScorecard(comparison).headline}</p>${renderScorecard(comparison)}
+</header>
+`;
+}
+
+function renderReplay(comparison: Comparison, replay: string): Markup {
+  const { tool, version, seed, requests, notes = [] } = comparison;
   const facts: readonly (readonly [string, MarkupPart])[] = [
     ["seed", String(seed)],
     ["requests (same for all)", countOf(requests.count, "request")],
     ["request hash", requests.hash],
     ["version", `${tool} ${version}`],
   ];
-  return markup`<header>
-<p class="eyebrow">${tool} compare · <b>${scenario}</b></p>
-<h1>${question}</h1>
-<div class="verdict holds"><div>${summarizeComparison(comparison).map((text) => markup`<p>${text}</p>`)}</div></div>
-${notes.map((note) => markup`<p class="soft">${asSentence(note)}</p>`)}<dl class="facts">${facts.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
-<p class="replay"><code id="replay">${replay}</code><button type="button" data-copy="replay" hidden>Copy</button></p>
-</header>
+  return markup`${notes.map((note) => markup`<p class="small soft note">${asSentence(note)}</p>`)}
+<p class="replay source"><code id="replay">${replay}</code><button type="button" data-copy="replay" hidden>Copy</button></p>
+<dl class="facts source">${facts.map(([name, value]) => value !== undefined && markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
 `;
 }
+
+const renderFindings = (comparison: Comparison): Markup =>
+  renderCollapsedPanel("findings", "Findings", "Which databases behaved alike, and how?", [
+    markup`<ul>${summarizeComparison(comparison).map((text) => markup`<li>${text}</li>`)}</ul>`,
+  ]);
 
 /**
  * Renders each system's request outcomes over time (`course`) as a chart, with a table as its text
@@ -111,7 +126,7 @@ function renderAvailabilityPanel(comparison: Comparison): Markup {
           ),
         ),
       ],
-    })}</div>`,
+    })}</div><button type="button" class="unzoom note" hidden>Reset zoom</button>`,
   ]);
 }
 
@@ -146,7 +161,7 @@ function renderMetrics({ systems }: Comparison): Markup {
       cell: ([, text]: MetricRow) => markup`<b>${text(system)}</b>`,
     })),
   ];
-  return renderPanel(
+  return renderCollapsedPanel(
     "figures",
     "Metrics",
     "Which guarantees did each database keep, and at what cost?",
@@ -160,16 +175,19 @@ function renderSetups(comparison: Comparison): Markup {
   const renderLines = (lines: readonly string[]) =>
     markup`${lines.map((line) => markup`<div>${line}</div>`)}`;
   const columns: readonly HtmlColumn<ComparedSystem>[] = [
-    { head: "Column", cell: ({ name }) => markup`<b>${name}</b>` },
+    { head: "Database", cell: ({ name }) => markup`<b>${name}</b>` },
     { head: "Nodes and settings", cell: (system) => renderLines(describeSetup(system)) },
     {
       head: "Failover and assumptions",
       cell: (system) => renderLines(describeEvents(system, comparison)),
     },
   ];
-  return renderPanel("setups", "Setup", "What did each column run?", [
-    markup`<div class="wide">${renderHtmlTable({ columns, rows: comparison.systems })}</div>`,
-  ]);
+  return renderCollapsedPanel(
+    "setups",
+    "Setup",
+    "Which nodes and settings did each database have, and when did it fail over?",
+    [markup`<div class="wide">${renderHtmlTable({ columns, rows: comparison.systems })}</div>`],
+  );
 }
 
 /**
@@ -194,11 +212,14 @@ function renderViolations({ systems }: Comparison): Markup | undefined {
     return markup`<h3 class="sub">${system.name}</h3>${counterexample}${others.map((text) => markup`<p>${asSentence(text)}</p>`)}`;
   });
   if (sections.length === 0) return undefined;
-  return renderPanel(
+  return renderCollapsedPanel(
     "contradictions",
     "Violations",
-    "In a linearizable store, a read returns the last acknowledged write or a newer one.",
-    sections,
+    "Which operations violated a check?",
+    [
+      markup`<p class="lede">In a linearizable store, a read returns the last acknowledged write or a newer one.</p>`,
+      sections,
+    ],
   );
 }
 

@@ -226,7 +226,7 @@ function runColumn(
   ];
   return {
     ...summary,
-    setup: { ...describeSetup(assembled), ...column.level, notes },
+    setup: { ...describeSetup(assembled), ...describeLevel(column), notes },
     ...(lacks.length === 0 ? {} : { lacks }),
   };
 }
@@ -255,6 +255,11 @@ function buildColumnScenario(
     call: adaptCall(table ? assignTable(operation.call, table) : operation.call, level, driver),
   }));
   return scriptedScenario(scenario, columnCase, { ...script, zones, operations, faults }, "");
+}
+
+function describeLevel({ system, level }: Column): Partial<ComparedSetup> {
+  const { writeLevelSetting: writeSetting } = getComparisonProfile(system);
+  return { ...level, ...(level?.writes !== undefined && writeSetting && { writeSetting }) };
 }
 
 function describeSetup({

@@ -1,0 +1,136 @@
+import test from "ava";
+import type {
+  ComparedCheck,
+  ComparedSystem,
+  Comparison,
+} from "../../properties/comparison-result.ts";
+import { createScorecard } from "./scorecard.ts";
+import { renderScorecard } from "./scorecard-table.ts";
+
+const survives: ComparedCheck = {
+  name: "acknowledged-writes-survive",
+  statement: "",
+  verdict: "holds",
+  reason: "",
+};
+const violated = { verdict: "broken", reason: "", operations: [] } as const;
+
+const createSystem = (
+  figures: Readonly<Record<string, number>>,
+  changes: Partial<ComparedSystem> = {},
+): ComparedSystem => ({
+  name: "db",
+  figures: Object.fromEntries(
+    Object.entries(figures).map(([name, value]) => [
+      name,
+      { value, unit: /vailability|stale/.test(name) ? "share" : "count" },
+    ]),
+  ),
+  linearizable: { verdict: "holds", result: "guaranteed", reason: "", operations: [] },
+  checks: [survives],
+  unsupported: [],
+  broken: [],
+  course: [],
+  ...changes,
+});
+
+const createComparison = (...systems: ComparedSystem[]): Comparison => ({
+  tool: "quorate",
+  version: "1",
+  scenario: "s",
+  question: "",
+  seed: 7,
+  requests: { count: 2 },
+  faults: [],
+  loadEnds: 1_000_000,
+  deadline: 1_000,
+  window: 1_000_000,
+  systems,
+});
+
+const score = (...systems: ComparedSystem[]) => createScorecard(createComparison(...systems));
+const listTexts = (system: ComparedSystem) => score(system).rows[0]!.cells.map((one) => one?.text);
+
+test("a side is available only if it served both writes and reads", (t) => {
+  const describe = (writes: number, reads: number, others = {}) =>
+    listTexts(
+      createSystem({
+        writeAvailabilityMajority: writes,
+        readAvailabilityMajority: reads,
+        ...others,
+      }),
+    )[0];
+  t.is(describe(0.95, 1), "Available");
+  t.is(describe(0.94, 1), "Partly available");
+  t.is(describe(0, 1), "Unavailable for writes");
+  t.is(describe(0, 0.01), "Unavailable");
+  t.is(describe(0.5, 0.5, { availabilityMajorityAfterFailover: 1 }), "Available after failover");
+});
+
+test("the headline counts only the databases that ran the workload", (t) => {
+  const createSides = (minority: number) => ({
+    writeAvailabilityMinority: minority,
+    writeAvailabilityMajority: 1,
+  });
+  const { headline, rows } = score(
+    createSystem(createSides(0)),
+    createSystem({ ...createSides(1), lost: 2 }, { linearizable: violated }),
+    createSystem({}, { notComparable: "it has no transactions" }),
+  );
+  t.is(
+    headline,
+    "Of 2 configurations, 1 stayed available on both sides, 1 stayed consistent and 1 lost acknowledged writes.",
+  );
+  t.deepEqual(rows[2]!.cells, Array(4).fill(undefined));
+});
+
+test("failed requests in a run without faults are not reported as an outage", (t) => {
+  const system = createSystem({ availability: 0.8 });
+  t.regex(listTexts(system)[0]!, /^80\s% served$/);
+  t.notRegex(score(system).headline, /available/);
+});
+
+test("a violation of any check outweighs linearizability, and an assumption is marked", (t) => {
+  const checks = [{ ...survives, ...violated, name: "transactions-serializable" }];
+  t.deepEqual(listTexts(createSystem({}, { checks })), ["Not serializable"]);
+  const control = { setting: "skew", assumed: "10ms", value: "0s", figures: {} };
+  const { rows, notes } = score(
+    createSystem(
+      {},
+      { linearizable: violated, control: { ...control, decides: ["linearizable"] } },
+    ),
+  );
+  t.is(rows[0]!.cells[0]!.text, "Not linearizable*");
+  t.regex(notes.at(-1)!, /^\* Assumes skew=10ms/);
+});
+
+test("an inconclusive check does not count as consistent", (t) => {
+  const unknown = createSystem({}, { linearizable: { ...violated, verdict: "unknown" } });
+  t.regex(score(unknown, createSystem({})).headline, /1 stayed consistent \(1 inconclusive\)/);
+});
+
+test("rolled-back writes count as lost, and a loss that was not measured is absent", (t) => {
+  const { rows } = score(
+    createSystem({ lost: 0, acknowledgedRolledBack: 120 }),
+    createSystem({}),
+    createSystem({}, { checks: [] }),
+  );
+  t.deepEqual(
+    rows.map(({ cells }) => cells.at(-1)),
+    [
+      { tone: "bad", text: "120 writes rolled back" },
+      { tone: "good", text: "None", detail: "in this run; not guaranteed" },
+      undefined,
+    ],
+  );
+});
+
+test("the table names the settings as text, and has no check mark", (t) => {
+  const settings = { commit: "local", hints: "<off>" };
+  const setup = { machines: {}, faults: [], notes: [], writes: "local", writeSetting: "commit" };
+  const { markup } = renderScorecard(
+    createComparison(createSystem({ lost: 1 }, { setup: { ...setup, settings } })),
+  );
+  t.true(markup.includes(">commit=local; hints=&lt;off&gt;<"));
+  t.notRegex(markup, /✔|✓/);
+});

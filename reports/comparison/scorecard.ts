@@ -1,0 +1,151 @@
+/** Reduces a comparison to who stayed available, who stayed consistent, and what was lost. */
+
+import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
+import { countOf, countText, instantText, lengthText } from "../../properties/number-text.ts";
+import type { OutcomeEntry } from "../../properties/outcome/outcome.ts";
+import type { FaultBand } from "../../properties/result.ts";
+import { describeFaultBand } from "../fault-descriptions.ts";
+import {
+  describeAvailability,
+  describeConsistency,
+  describeLoss,
+  describeSide,
+} from "./scorecard-cells.ts";
+
+export interface Scorecard {
+  /** Counts the configurations that stayed available, stayed consistent and lost writes. */
+  readonly headline: string;
+  /** The headings of the cells. */
+  readonly columns: readonly string[];
+  readonly rows: readonly ScorecardRow[];
+  /** Definitions and assumptions, as sentences. */
+  readonly notes: readonly string[];
+}
+
+export interface ScorecardRow {
+  readonly database: string;
+  /** The consistency levels and changed settings. */
+  readonly settings: string;
+  /** One for each column. A cell is undefined if the run did not measure it. */
+  readonly cells: readonly (OutcomeEntry | undefined)[];
+  /** Why the database could not run the workload. All cells are then undefined. */
+  readonly notComparable?: string;
+}
+
+interface Column {
+  readonly heading: string;
+  readonly describe: (system: ComparedSystem) => OutcomeEntry | undefined;
+}
+
+export function createScorecard({ systems, deadline, faults }: Comparison): Scorecard {
+  const compared = systems.filter(({ notComparable }) => notComparable === undefined);
+  const isMeasured = ({ describe }: Column) => compared.some((system) => describe(system));
+  const sides = (["Minority", "Majority"] as const)
+    .map(
+      (side): Column => ({
+        heading: `${side} side`,
+        describe: (system) => describeSide(system, side),
+      }),
+    )
+    .filter(isMeasured);
+  const hasFaults = compared.some(({ figures }) => "availabilityDuringFaults" in figures);
+  const overall: Column = {
+    heading: hasFaults ? "Availability during the faults" : "Requests served",
+    describe: (system) => describeAvailability(system, hasFaults),
+  };
+  // Without faults, a request fails because of a conflict or a limit, which is no outage.
+  const availability = hasFaults ? [...sides, overall] : sides;
+  const limit = lengthText(deadline * 1_000);
+  const columns = [
+    ...(availability.length === 0 ? [overall] : availability),
+    { heading: "Consistency", describe: describeConsistency },
+    { heading: "Acknowledged writes lost", describe: describeLoss },
+  ].filter(isMeasured);
+  return {
+    headline: writeHeadline(compared, availability, sides.length > 0),
+    columns: columns.map(({ heading }) => heading),
+    rows: systems.map((system) => ({
+      database: system.name.split(":")[0]!,
+      settings: describeSettings(system),
+      cells: columns.map(({ describe }) =>
+        compared.includes(system) ? describe(system) : undefined,
+      ),
+      ...(system.notComparable !== undefined && { notComparable: system.notComparable }),
+    })),
+    notes: [
+      ...describeFaults(faults),
+      availability.length === 0
+        ? `A request counts as served if it succeeded within ${limit}.`
+        : `Available means that at least 95 % of the requests succeeded within ${limit}.`,
+      ...new Set(compared.flatMap(describeAssumption)),
+    ],
+  };
+}
+
+function writeHeadline(
+  systems: readonly ComparedSystem[],
+  availability: readonly Column[],
+  hasPartition: boolean,
+): string {
+  if (systems.length === 0) return "None of these databases can run the workload.";
+  const isAvailable = (system: ComparedSystem) =>
+    availability.every(({ describe }) => describe(system)?.tone === "good");
+  const isConsistent = (system: ComparedSystem) => describeConsistency(system).tone === "good";
+  const count = (test: (system: ComparedSystem) => boolean): string => {
+    const { length } = systems.filter(test);
+    return length === 0 ? "none" : countText(length);
+  };
+  const undecided = systems.filter((system) => describeConsistency(system).tone === "unknown");
+  const parts = [
+    availability.length > 0 &&
+      `${count(isAvailable)} stayed available${hasPartition ? " on both sides" : ""}`,
+    undecided.length < systems.length &&
+      `${count(isConsistent)} stayed consistent${undecided.length > 0 ? ` (${undecided.length} inconclusive)` : ""}`,
+    systems.some(describeLoss) &&
+      `${count((system) => describeLoss(system)?.tone === "bad")} lost acknowledged writes`,
+  ].filter((part) => part !== false);
+  const last = parts.pop();
+  if (last === undefined) return "This run measured too little to compare the databases.";
+  const list = parts.length === 0 ? last : `${parts.join(", ")} and ${last}`;
+  return `Of ${countOf(systems.length, "configuration")}, ${list}.`;
+}
+
+/** Longer lists of settings are left to the page's Setup panel. */
+const maxSettingsLength = 30;
+
+function describeLevels({ name, setup }: ComparedSystem): string | undefined {
+  const { writes, reads, writeSetting = "writes" } = setup ?? {};
+  if (writes === undefined) return reads === undefined ? name.split(/:(.*)/s)[1] : `${reads} reads`;
+  if (reads === undefined) return `${writeSetting}=${writes}`;
+  return writes === reads ? `${writes} writes and reads` : `${writes} writes, ${reads} reads`;
+}
+
+function describeSettings(system: ComparedSystem): string {
+  const { setup } = system;
+  const { settings = {}, writeSetting } = setup ?? {};
+  const changed = Object.entries(settings)
+    .filter(([setting]) => setting !== writeSetting)
+    .map(([setting, value]) => `${setting}=${value}`);
+  const listed = changed.join(", ");
+  const others =
+    listed.length > maxSettingsLength ? countOf(changed.length, "changed setting") : listed;
+  return (
+    [describeLevels(system), others].filter(Boolean).join("; ") || (setup ? "default settings" : "")
+  );
+}
+
+function describeFaults(faults: readonly FaultBand[]): readonly string[] {
+  const [first, ...others] = faults;
+  if (first === undefined) return [];
+  const more = others.length === 0 ? "" : `, and ${countOf(others.length, "more fault")}`;
+  return [
+    `${describeFaultBand(first)}, from ${instantText(first.from, 1)} to ${instantText(first.until, 1)}${more}.`,
+  ];
+}
+
+const describeAssumption = ({ control }: ComparedSystem): readonly string[] =>
+  control === undefined || control.decides.length === 0
+    ? []
+    : [
+        `* Assumes ${control.setting}=${control.assumed}; a control run with ${control.value} does not have this violation.`,
+      ];

@@ -1,4 +1,5 @@
 import test from "ava";
+import { describeOutcome } from "../properties/outcome/outcome.ts";
 import type { CaseRecording, RunRecording } from "../properties/result.ts";
 import { escapeMarkup } from "./escape.ts";
 import { renderReport } from "./page.ts";
@@ -41,11 +42,12 @@ test("no coordinate or text contains the result of invalid arithmetic", (t) => {
   t.notRegex(visible, /NaN|Infinity|undefined|\[object/);
 });
 
-test("the banner shows the verdict, question, answer and replay command", (t) => {
+test("the banner shows the question, outcome and answer, and the replay command follows", (t) => {
   const { result } = sampleOutage(500);
   const banner = outage.slice(outage.indexOf("<header>"), outage.indexOf("</header>"));
-  t.regex(banner, /✔<\/span>Holds/);
-  for (const fact of ["leader-zone-outage", escapeMarkup(result.sentence), result.replay]) {
+  t.true(banner.includes(describeOutcome(result).label));
+  t.true(outage.indexOf(result.replay) > outage.indexOf('id="cases"'));
+  for (const fact of ["leader-zone-outage", escapeMarkup(result.sentence)]) {
     t.true(banner.includes(fact), fact);
   }
   const run = outage.slice(outage.indexOf('<section id="run">'));

@@ -3,22 +3,22 @@
  */
 
 import { getCaseLabel, selectLeadCases } from "../properties/lead.ts";
+import { describeOutcome } from "../properties/outcome/outcome.ts";
 import type { RunRecording } from "../properties/result.ts";
 import { type CaseView, createCaseView } from "./case-view.ts";
 import { type Markup, markup } from "./escape.ts";
 import { chooseBestAnimation, renderAnimationSection } from "./film/film-section.ts";
 import { type PageOptions, renderChartPage } from "./html-page.ts";
 import { renderLeadSection } from "./lead/lead-section.ts";
-import { renderBanner, renderRunFacts } from "./panels/banner.ts";
+import { renderBanner, renderReplay, renderRunFacts } from "./panels/banner.ts";
 import { renderBillSection } from "./panels/bill.ts";
 import { renderCaseSection } from "./panels/case-section.ts";
 import { renderCaseSwitcher } from "./panels/case-switcher.ts";
 import { renderCollapsedPanel } from "./panels/collapsed-panel.ts";
-import { renderCaseComparison } from "./panels/comparison.ts";
+import { renderCaseSummary } from "./panels/comparison.ts";
 import { renderDefaults } from "./panels/configuration.ts";
 import { renderFailureExplanation } from "./panels/failure-panel.ts";
 import { renderRawResults } from "./panels/raw-results.ts";
-import { getVerdictGlyph } from "./panels/verdict-badge.ts";
 
 /**
  * Renders the report of a run: the answer and its picture first, then the collapsed details of each
@@ -33,13 +33,13 @@ export function renderReport(
     createCaseView(one, index + 1, result.figures, recording.cases.length),
   );
   const lead = renderLeadSection(result, cases);
-  const outcome = result.capacity?.isYes === false ? "broken" : result.verdict;
-  const title = `${getVerdictGlyph(outcome)} ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
+  const title = `${describeOutcome(result).label} – ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
   const content = [
     renderBanner(result, cases),
     lead?.content,
     recording.leastRun && renderFailureExplanation(recording.leastRun),
-    cases.length > 1 && renderCaseComparison(cases),
+    renderCaseSummary(result, cases),
+    renderReplay(result),
     renderDetails(recording, cases, lead?.picture === "animation"),
     renderRunFacts(result, options?.reportOnly === true),
     footer,

@@ -41,6 +41,8 @@ export interface Outcome {
   readonly tone: OutcomeTone;
   /** The name of the case that the label describes. Absent if the run has only one. */
   readonly caseName?: string;
+  /** The same case's name for readers. */
+  readonly caseLabel?: string;
   /** In the order of `RunResult.cases`. */
   readonly cases: readonly CaseOutcome[];
 }

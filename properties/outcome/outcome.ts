@@ -3,7 +3,7 @@
  * consistent, and what it lost. It reads only the result, so it also works on stored runs.
  */
 
-import { selectLeadCases } from "../lead.ts";
+import { getCaseLabel, selectLeadCases } from "../lead.ts";
 import type { RunCapacity, RunResult } from "../result.ts";
 import { type AvailabilityFindings, describeAvailability, hasThrottling } from "./availability.ts";
 import { type ConsistencyFindings, describeConsistency, describeLag } from "./consistency.ts";
@@ -33,7 +33,9 @@ export function describeOutcome(result: RunResult): Outcome {
   const isAboutTable = capacity !== undefined && verdict === "holds";
   const index = isAboutTable ? 0 : mainIndex;
   const { label, tone } = isAboutTable ? labelCapacity(capacity, cases[0]!) : main;
-  return { label, tone, ...(cases.length > 1 && { caseName: result.cases[index]!.name }), cases };
+  if (cases.length === 1) return { label, tone, cases };
+  const mainCase = result.cases[index]!;
+  return { label, tone, caseName: mainCase.name, caseLabel: getCaseLabel(result, mainCase), cases };
 }
 
 const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
@@ -133,9 +135,13 @@ function labelHarmlessCase(
 export const allowsCheckMark = (result: MeasuredCase): boolean =>
   !hasThrottling(result) && listLosses(result, listViolations(result)).length === 0;
 
-/** Formats the label with the case that it describes: "892 writes lost (relational, w:1)". */
-export const formatHeadline = ({ label, caseName }: Pick<Outcome, "label" | "caseName">): string =>
-  caseName === undefined ? label : `${label} (${caseName})`;
+/** Formats the label with the case that it describes: "892 writes lost (case: w:1)". */
+export const formatHeadline = ({
+  label,
+  caseName,
+  caseLabel = caseName,
+}: Pick<Outcome, "label" | "caseName" | "caseLabel">): string =>
+  caseLabel === undefined ? label : `${label} (case: ${caseLabel})`;
 
 /** A symbol for each tone, so that color is never the only indicator. None is a check mark. */
 export const toneSymbols: Readonly<Record<OutcomeTone, string>> = {

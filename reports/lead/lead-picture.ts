@@ -1,9 +1,13 @@
 /** The contract and the layout that all lead pictures share. */
 
+import { getCaseLabel } from "../../properties/lead.ts";
+import { isControlRun } from "../../properties/outcome/expectations.ts";
+import { describeCaseOutcome } from "../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { controlRunTag, renderOutcomeBadge } from "../panels/verdict-badge.ts";
 
 export interface LeadInput {
   readonly result: RunResult;
@@ -28,15 +32,21 @@ interface LeadFigure {
   readonly draw: (view: CaseView, width: number) => MarkupPart;
 }
 
+/** Renders the name and the outcome of a case. The page's headline covers a run's only case. */
+export function renderPaneHeading(
+  { result: run, cases, shown }: LeadInput,
+  { recording: { result } }: CaseView,
+): Markup | undefined {
+  if (cases.length < 2) return undefined;
+  const { tone, label } = describeCaseOutcome(result);
+  return markup`<div class="pane-heading${shown.length > 1 && " stacked"}"><h3>${getCaseLabel(run, result)} ${isControlRun(run, result) && controlRunTag}</h3>${renderOutcomeBadge(tone, label)}</div>`;
+}
+
 /** Renders one picture for each shown case, side by side. */
-export function renderLeadPanes(
-  { cases, shown }: LeadInput,
-  { title, legend, draw }: LeadFigure,
-): Markup {
-  const width = getPaneWidth(shown.length);
-  const panes = shown.map(
-    (view) =>
-      markup`<div class="pane">${cases.length > 1 && markup`<h3>${view.recording.result.name}</h3>`}${draw(view, width)}</div>`,
+export function renderLeadPanes(input: LeadInput, { title, legend, draw }: LeadFigure): Markup {
+  const width = getPaneWidth(input.shown.length);
+  const panes = input.shown.map(
+    (view) => markup`<div class="pane">${renderPaneHeading(input, view)}${draw(view, width)}</div>`,
   );
   return markup`<section class="lead" id="lead"><h2>${title}</h2>${legend}<div class="panes">${panes}</div></section>
 `;

@@ -1,32 +1,51 @@
+import { selectLeadCases } from "../../properties/lead.ts";
 import { countText, instantText, lengthText } from "../../properties/number-text.ts";
+import { describeVerdict, hasInjectedBug } from "../../properties/outcome/expectations.ts";
+import { describeOutcome, toneColors } from "../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { timeId } from "../links.ts";
 import { renderAnnouncements } from "./announcements.ts";
-import { renderExpectedFailureNote } from "./expected-failure-note.ts";
-import { capitalizeFirst, renderVerdictBadge } from "./verdict-badge.ts";
+import { renderOutcomeBadge } from "./verdict-badge.ts";
 
-/** Renders the scenario's question, its result, and the command that reproduces the run. */
+/**
+ * Renders the scenario's question, the outcome for the application, and the answer. Whether the
+ * scenario expected this outcome is a side note, unless it did not.
+ */
 export function renderBanner(result: RunResult, cases: readonly CaseView[]): Markup {
+  const { verdict } = result;
+  const { label, tone, caseLabel } = describeOutcome(result);
+  const [answer, cause] = selectSentences(result);
+  const link = renderViolationLink(cases);
+  const note = markup`${describeVerdict(result)}${link && markup` · ${link}`}`;
+  const isExpected = verdict === "holds";
   return markup`<header>
-<p class="eyebrow">${result.tool} · <b>${result.scenario}</b></p>
-<h1>${result.question}</h1>
-${renderAnnouncements(result)}${renderCapacityAnswer(result) ?? renderVerdict(result, cases)}
-<p class="replay"><code id="replay">${result.replay}</code><button type="button" data-copy="replay" hidden>Copy</button><span class="small soft">reproduces this run exactly</span></p>
-${result.verdict === "broken" && renderNextSteps(result)}</header>
+<div class="topline"><p class="eyebrow">${result.tool} · <b>${result.scenario}</b></p>${isExpected && markup`<p class="eyebrow">${note}</p>`}</div>
+<h1 class="question">${result.question}</h1>
+${isAnnouncedInBanner(result) && renderAnnouncements(result)}<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}"><p class="finding">${renderOutcomeBadge(tone, label)}${caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`}</p>${!isExpected && markup`<p class="unexpected ${verdict}">${note}</p>`}<p class="answer">${answer}</p>${cause !== undefined && markup`<p class="cause">${cause}</p>`}</div>
+</header>
 `;
 }
 
-const renderVerdict = (result: RunResult, cases: readonly CaseView[]): Markup =>
-  markup`<div class="verdict ${result.verdict}">${renderVerdictBadge(result.verdict, capitalizeFirst(result.verdict))}<div><p class="answer">${result.sentence}</p>${result.cause !== undefined && markup`<p class="cause">${result.cause}</p>`}${renderExpectedFailureNote(result.cases.flatMap(({ properties }) => properties))}${renderViolationLink(cases)}</div></div>`;
-
-/** For a user's table, the answer replaces a passing verdict, which is only about consistency. */
-function renderCapacityAnswer({ capacity, verdict, sentence }: RunResult): Markup | undefined {
-  if (capacity === undefined || verdict !== "holds") return undefined;
-  const [style, word] = capacity.isYes ? (["holds", "Yes"] as const) : (["broken", "No"] as const);
-  return markup`<div class="verdict ${style}">${renderVerdictBadge(style, word)}<div><p class="answer">${capacity.sentence.slice(word.length + 2)}</p><p class="cause">No consistency check failed: ${sentence}</p></div></div>`;
+/** For a user's table, the capacity answer comes first. The label already has its "Yes" or "No". */
+function selectSentences({ capacity, verdict, sentence, cause }: RunResult) {
+  if (capacity === undefined || verdict !== "holds") return [sentence, cause] as const;
+  const answer = capacity.sentence.replace(/^(Yes|No)\. /, "");
+  return [answer, `No consistency check failed: ${sentence}`] as const;
 }
+
+/** A bug that only other cases have does not affect the headline, so the summary announces it. */
+export function isAnnouncedInBanner(result: RunResult): boolean {
+  const main = result.cases[selectLeadCases(result)[0] ?? 0];
+  return (result.changes ?? []).length > 0 || (main !== undefined && hasInjectedBug(main));
+}
+
+/** Renders the command that reproduces the run and, after a failure, commands to debug it. */
+export const renderReplay = (result: RunResult): Markup =>
+  markup`<div class="reproduce"><p class="replay"><code id="replay">${result.replay}</code><button type="button" data-copy="replay" hidden>Copy</button><span class="small soft">reproduces this run exactly</span></p>
+${result.verdict === "broken" && renderNextSteps(result)}</div>
+`;
 
 /**
  * Suggests commands for debugging a failure: `shrink` to minimize the run and `trace` to follow one

@@ -1,7 +1,7 @@
 import { describeRunEvidence } from "../../properties/evidence.ts";
 import { getCaseLabel } from "../../properties/lead.ts";
 import { countOf, instantText } from "../../properties/number-text.ts";
-import { describeCaseOutcome } from "../../properties/outcome/outcome.ts";
+import { allowsCheckMark, describeCaseOutcome } from "../../properties/outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
@@ -62,7 +62,11 @@ function renderChecksPanel({ recording: { result }, number, window }: CaseView):
     "Checks",
     "Which checks ran, and did they produce the results that the scenario expects?",
     [
-      renderCheckTable(result.properties, { caseNumber: number, drawn }),
+      renderCheckTable(result.properties, {
+        caseNumber: number,
+        drawn,
+        canMark: allowsCheckMark(result),
+      }),
       result.evidence && renderEvidenceList(describeRunEvidence(result.evidence)),
     ],
   );

@@ -18,7 +18,7 @@ test("every check has a row with its name and how often it was evaluated", (t) =
   t.is(rows.length, 1);
   t.regex(
     rows[0]!,
-    /✔ holds Logs agree\. logs-agree · checked after every event holds ✔ holds 61.208 never/,
+    /✔ holds Logs agree\. logs-agree · checked after every event holds holds 61.208 never/,
   );
 });
 
@@ -43,8 +43,8 @@ test("a check that fails as expected is labeled as expected", (t) => {
       because: "the lease is off",
     }),
   ]);
-  t.regex(row!, /✔ failed, as expected/);
-  t.regex(row!, /expected to fail ✖ broken/);
+  t.regex(row!, /✖ as predicted/);
+  t.regex(row!, /expected to fail broken/);
   t.regex(row!, /expected because the lease is off/);
 });
 

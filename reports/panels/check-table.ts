@@ -1,4 +1,5 @@
 import { countText, instantText } from "../../properties/number-text.ts";
+import { type CheckStatus, describeCheckStatus } from "../../properties/outcome/expectations.ts";
 import type { PropertyResult } from "../../properties/result.ts";
 import { type Markup, markup } from "../escape.ts";
 import { operationId, timeId } from "../links.ts";
@@ -12,32 +13,14 @@ const kindLabels: Readonly<Record<PropertyResult["kind"], string>> = {
   sometimes: "must be reached",
 };
 
-/** The result of a check relative to what the scenario expects. */
-interface CheckOutcome {
-  /** Selects the badge's color and glyph. */
-  readonly tone: PropertyResult["verdict"];
-  /** The badge's text. */
-  readonly word: string;
-  /** The sort order. Results that need attention come first. */
-  readonly rank: number;
-}
-
-function classifyOutcome({ verdict, expected, kind }: PropertyResult): CheckOutcome {
-  if (verdict === "unknown") return { tone: "unknown", word: "unknown", rank: 1 };
-  if (expected === "holds") {
-    if (verdict === "broken") return { tone: "broken", word: "broken", rank: 0 };
-    return { tone: "holds", word: kind === "sometimes" ? "reached" : "holds", rank: 3 };
-  }
-  if (verdict === "broken") return { tone: "holds", word: "failed, as expected", rank: 2 };
-  return { tone: "unknown", word: "did not fail", rank: 1 };
-}
-
 /**
  * The case that the table belongs to, and the operations that are drawn in it and can be linked.
  */
 export interface CheckTableContext {
   readonly caseNumber: number;
   readonly drawn: ReadonlySet<number>;
+  /** False if the case lost data or was throttled. Defaults to true. */
+  readonly canMark?: boolean;
 }
 
 /** Renders one row per check, with its statement, its result and the amount of evidence. */
@@ -46,23 +29,26 @@ export function renderCheckTable(
   context: CheckTableContext,
 ): Markup {
   const rows = properties
-    .map((property) => ({ property, standing: classifyOutcome(property) }))
-    .sort((one, other) => one.standing.rank - other.standing.rank);
-  return markup`<div class="wide"><table class="checks"><thead><tr><th scope="col">Outcome</th><th scope="col">Check</th><th scope="col">Expected</th><th scope="col">Found</th><th scope="col" class="number">Checked</th><th scope="col" class="number">First violation</th><th scope="col">Reason</th></tr></thead><tbody>
-${rows.map(({ property, standing: outcome }) => renderCheckRow(property, outcome, context))}</tbody></table></div>
+    .map((property) => ({
+      property,
+      status: describeCheckStatus(property, context.canMark ?? true),
+    }))
+    .sort((one, other) => one.status.rank - other.status.rank);
+  return markup`<div class="wide"><table class="checks"><thead><tr><th scope="col">Result</th><th scope="col">Check</th><th scope="col">Expected</th><th scope="col">Found</th><th scope="col" class="number">Checked</th><th scope="col" class="number">First violation</th><th scope="col">Reason</th></tr></thead><tbody>
+${rows.map(({ property, status }) => renderCheckRow(property, status, context))}</tbody></table></div>
 `;
 }
 
 function renderCheckRow(
   property: PropertyResult,
-  outcome: CheckOutcome,
+  { symbol, text, color, rank }: CheckStatus,
   context: CheckTableContext,
 ): Markup {
   const { name, kind, statement, expected, verdict, checked } = property;
-  const attentionClass = outcome.rank < 2 ? ` off ${outcome.tone}` : "";
-  return markup`<tr class="check${attentionClass}"><td><span class="badge ${outcome.tone}"><span aria-hidden="true">${getVerdictGlyph(outcome.tone)}</span>${outcome.word}</span></td>
+  const attentionClass = rank < 2 ? ` off ${color}` : "";
+  return markup`<tr class="check${attentionClass}"><td><span class="${color === undefined ? "soft" : `badge ${color}`}">${symbol && markup`<span aria-hidden="true">${getVerdictGlyph(symbol)}</span>`}${text}</span></td>
 <td>${statement}<span class="under"><code>${name}</code> · ${kindLabels[kind]}</span></td>
-<td>${expected === "broken" ? markup`<span class="meant">expected to fail</span>` : expected}</td><td>${getVerdictGlyph(verdict)} ${verdict}</td>
+<td>${expected === "broken" ? markup`<span class="meant">expected to fail</span>` : expected}</td><td>${verdict}</td>
 <td class="number">${countText(checked)}</td>
 <td class="number">${renderFirstViolation(property, context)}</td>
 <td class="reason">${property.reason}${renderExpectedReason(property)}${renderWitnessLinks(property, context)}</td></tr>

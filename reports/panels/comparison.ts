@@ -1,63 +1,98 @@
-import type { CaseView } from "../case-view.ts";
-import { drawMetricsByCase } from "../charts/metrics-by-case.ts";
-import { type Markup, type MarkupPart, markup } from "../escape.ts";
-import { getMetricLabel } from "../metric-labels.ts";
-import { renderExpectedFailureNote } from "./expected-failure-note.ts";
-import { listKeyMetrics, selectHeadlineMetrics } from "./headline.ts";
-import { type HtmlColumn, renderHtmlTable } from "./table.ts";
-import { renderVerdictBadge } from "./verdict-badge.ts";
+/** The summary of a run: availability, consistency, data loss and key metrics, one row per case. */
 
-/** A row of the comparison table: its label, and a function that renders the cell for one case. */
-interface ComparisonRow {
-  readonly name: string;
-  readonly text: (view: CaseView) => MarkupPart;
+import { findLeadLabel, getCaseLabel } from "../../properties/lead.ts";
+import { valueText } from "../../properties/number-text.ts";
+import { describeVerdict, isControlRun } from "../../properties/outcome/expectations.ts";
+import {
+  type CaseOutcome,
+  describeCaseOutcome,
+  type OutcomeEntry,
+} from "../../properties/outcome/outcome.ts";
+import type { CaseResult, RunResult } from "../../properties/result.ts";
+import type { CaseView } from "../case-view.ts";
+import { type Markup, markup } from "../escape.ts";
+import { getMetricLabel } from "../metric-labels.ts";
+import { renderAnnouncements } from "./announcements.ts";
+import { isAnnouncedInBanner } from "./banner.ts";
+import { type HtmlColumn, renderHtmlTable } from "./table.ts";
+import { controlRunTag, renderOutcomeBadge, renderVerdictBadge } from "./verdict-badge.ts";
+
+interface SummaryRow extends CaseOutcome {
+  readonly number: number;
+  readonly result: CaseResult;
 }
 
-/** Renders all cases of a run side by side, with their verdicts, summaries and shared metrics. */
-export function renderCaseComparison(cases: readonly CaseView[]): Markup {
-  const figures = cases.flatMap(selectHeadlineMetrics);
-  const scenarioMetrics = figures.filter(({ isAsked }) => isAsked);
-  const names = [...new Set([...scenarioMetrics, ...figures].map(({ name }) => name))];
-  const comparisonRows: readonly ComparisonRow[] = [
-    { name: "verdict", text: ({ recording }) => renderVerdictBadge(recording.result.verdict) },
-    { name: "result", text: renderCaseSummary },
-    ...names.map((name) => ({
-      name,
-      text: (view: CaseView) =>
-        markup`<b>${listKeyMetrics(view).find((metric) => metric.name === name)?.text ?? "–"}</b>`,
-    })),
+export function renderCaseSummary(run: RunResult, cases: readonly CaseView[]): Markup {
+  const rows = cases.map(({ number, recording: { result } }): SummaryRow => {
+    return { number, result, ...describeCaseOutcome(result) };
+  });
+  const isSingle = rows.length === 1;
+  const columns: readonly HtmlColumn<SummaryRow>[] = [
+    { head: isSingle ? "System" : "Case", cell: (row) => renderCaseName(run, row) },
+    { head: "Availability", cell: ({ availability }) => renderEntry(availability, "not measured") },
+    { head: "Consistency", cell: ({ consistency }) => renderEntry(consistency, "not checked") },
+    { head: "Data loss", cell: ({ loss }) => renderEntry(loss, "not checked") },
+    ...selectMetrics(run, rows).map((name) => createMetricColumn(run, cases, name)),
   ];
-  const columns: readonly HtmlColumn<ComparisonRow>[] = [
-    { head: "", cell: ({ name }) => markup`<span class="soft">${name}</span>` },
-    ...cases.map((view) => ({
-      head: renderCaseHeader(view),
-      cell: ({ text }: ComparisonRow) => text(view),
-    })),
-  ];
-  return markup`<section id="cases"><h2>The cases side by side</h2><p class="lede">All cases use the same seed, and the same requests and faults unless a case overrides them.</p>${renderMetricBars(cases)}<div class="wide comparison">${renderHtmlTable({ columns, rows: comparisonRows })}</div></section>
+  const note =
+    !isSingle &&
+    markup`<p class="small soft">All cases use the same seed, and the same requests and faults unless a case overrides them.</p>`;
+  return markup`<section id="cases" class="summary"><h2>Summary</h2>${note}<div class="wide" tabindex="0" role="region" aria-label="Summary table">${renderHtmlTable({ columns, rows })}</div>${!isAnnouncedInBanner(run) && renderAnnouncements(run)}</section>
 `;
 }
 
-/** More metrics side by side would leave too little space for the bars. */
-const maxMetrics = 3;
-
-/** Draws bars for the scenario's headline metrics that differ between cases. */
-function renderMetricBars(cases: readonly CaseView[]): Markup | undefined {
-  const figures = (cases[0]?.figures ?? [])
-    .map((name) => ({
-      name,
-      heading: getMetricLabel(name, cases),
-      values: cases.map(({ recording }) => recording.result.measures[name]),
-    }))
-    .filter(({ values }) => new Set(values.map((each) => each?.value)).size > 1)
-    .slice(0, maxMetrics);
-  if (figures.length === 0) return undefined;
-  const rows = cases.map(({ recording }) => ({ label: recording.result.name }));
-  return drawMetricsByCase({ id: "cases-figures", cases: rows, figures });
+function renderCaseName(run: RunResult, { number, result, otherViolations }: SummaryRow): Markup {
+  const { verdict } = result;
+  const unexpected =
+    verdict !== "holds" &&
+    markup`<span class="under">${renderVerdictBadge(verdict, describeVerdict({ verdict, cases: [result] }))}</span>`;
+  const violation =
+    otherViolations &&
+    markup`<span class="under">${renderOutcomeBadge(otherViolations.tone, otherViolations.text)}</span>`;
+  return markup`<a href="#case-${number}">${getCaseLabel(run, result)}</a> ${isControlRun(run, result) && controlRunTag}${unexpected}${violation}`;
 }
 
-const renderCaseHeader = ({ number, recording }: CaseView): Markup =>
-  markup`<a href="#case-${number}">${recording.result.name}</a><span class="under">${recording.result.system}</span>`;
+const renderEntry = (entry: OutcomeEntry | undefined, absent: string): Markup =>
+  entry === undefined
+    ? markup`<span class="soft">${absent}</span>`
+    : markup`${renderOutcomeBadge(entry.tone, entry.text)}${entry.detail !== undefined && markup`<span class="under">${entry.detail}</span>`}`;
 
-const renderCaseSummary = ({ recording }: CaseView): Markup =>
-  markup`${recording.result.sentence}${renderExpectedFailureNote(recording.result.properties)}`;
+/** More columns would make the rows wrap. Each case's details list all metrics. */
+const maxMetrics = 3;
+
+/** The other columns already show these. */
+const summarizedMetrics: ReadonlySet<string> = new Set([
+  "lost",
+  "acknowledged",
+  "acknowledgedThrownAway",
+  "acknowledgedRolledBack",
+  "requestsServed",
+]);
+
+/** Selects the scenario's key metrics, or else the write latency. */
+function selectMetrics({ lead, figures = [] }: RunResult, rows: readonly SummaryRow[]): string[] {
+  const selectMeasured = (names: readonly string[]): string[] =>
+    [...new Set(names)]
+      .filter((name) => !summarizedMetrics.has(name))
+      .filter((name) => rows.some(({ result }) => Object.hasOwn(result.measures, name)));
+  const chosen = selectMeasured([...(lead?.metrics ?? []), ...figures]).slice(0, maxMetrics);
+  return chosen.length > 0 ? chosen : selectMeasured(["writeLatencyP50", "writeLatencyP99"]);
+}
+
+function createMetricColumn(
+  { lead }: RunResult,
+  cases: readonly CaseView[],
+  name: string,
+): HtmlColumn<SummaryRow> {
+  const head = findLeadLabel(lead, name) ?? getMetricLabel(name, cases);
+  return {
+    head,
+    number: true,
+    cell({ result }) {
+      const measure = result.measures[name];
+      if (measure === undefined) return "–";
+      // The heading says what a "share of eventual reads" is a share of.
+      return valueText(head, { ...measure, unit: measure.unit.replace(/^share .*/, "share") });
+    },
+  };
+}

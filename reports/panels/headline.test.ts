@@ -1,7 +1,7 @@
 import test from "ava";
 import { createCaseView } from "../case-view.ts";
 import { sampleOutage } from "../sample-recording.ts";
-import { renderCaseComparison } from "./comparison.ts";
+import { renderCaseSummary } from "./comparison.ts";
 import { selectHeadlineMetrics } from "./headline.ts";
 
 const recording = sampleOutage(12).cases[0]!;
@@ -22,7 +22,7 @@ test("a metric that the case did not measure is omitted", (t) => {
   t.deepEqual(names(["streamApplied"]), names());
 });
 
-test("the case comparison shows a metric even if it does not fit in the case's own headline", (t) => {
+test("the summary shows a metric even if it does not fit in the case's own headline", (t) => {
   const { result } = recording;
   const streamApplied = { value: 7, unit: "count" };
   const measures = { ...result.measures, streamApplied };
@@ -32,6 +32,8 @@ test("the case comparison shows a metric even if it does not fit in the case's o
   );
   const [first, second] = both.map((view) => selectHeadlineMetrics(view).map(({ name }) => name));
   t.notDeepEqual(first, second);
-  const { markup } = renderCaseComparison(both);
-  t.is(markup.split("<b>–</b>").length - 1, 1, "only what was not measured is missing");
+  const cases = both.map((view) => view.recording.result);
+  const run = { ...sampleOutage(12).result, cases, figures: ["streamApplied"] };
+  const { markup } = renderCaseSummary(run, both);
+  t.is(markup.split(">–</td>").length - 1, 1, "only what was not measured is missing");
 });

@@ -14,6 +14,8 @@ export const getVerdictGlyph = (verdict: Verdict): string => glyphs[verdict];
 export const capitalizeFirst = (verdict: string): string =>
   verdict.charAt(0).toUpperCase() + verdict.slice(1);
 
+export const controlRunTag: Markup = markup`<span class="control" title="This case lacks the mechanism under test, and is expected to fail.">control run</span>`;
+
 /** Renders an outcome label, or an entry's text, with the symbol and color of its tone. */
 export const renderOutcomeBadge = (tone: OutcomeTone, text: string): Markup =>
   markup`<span class="badge outcome ${toneColors[tone]}"><span aria-hidden="true">${toneSymbols[tone]}</span>${text}</span>`;

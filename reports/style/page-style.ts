@@ -34,7 +34,6 @@ code,.mono{font-family:var(--mono);font-size:.9em}
 button,.button{font:600 13px var(--sans);color:var(--ink);background:var(--paper);border:1px solid var(--hair);border-radius:4px;padding:8px 14px;cursor:pointer;text-decoration:none}
 button:hover,.button:hover{border-color:var(--faint)}
 section{margin-top:56px}header+section{margin-top:20px}section>h2+.lede{margin:4px 0 20px}.note{margin-top:12px;max-width:72em}
-.verdict .meant{margin-top:8px;padding:2px 8px}
 .bar{position:sticky;top:0;z-index:2;background:var(--paper);border-bottom:1px solid var(--hair);display:flex;flex-wrap:wrap;gap:4px 18px;align-items:center;padding:10px 0;font-size:13px;margin-top:20px}
 .bar .views{display:flex;margin-left:auto;border:1px solid var(--hair);border-radius:4px;overflow:hidden}
 .unzoom{padding:4px 12px}.case:has(.unzoom:not([hidden])) .views{display:none}
@@ -63,7 +62,6 @@ figure{margin-top:20px}figcaption{font-size:13px;color:var(--soft);max-width:66e
 .key-list li{display:flex;align-items:center;gap:7px}svg.key{height:16px;width:26px;flex:none}
 details:where(:not(.panel)){margin-top:10px;font-size:13px}summary{cursor:pointer;color:var(--soft)}summary:hover{color:var(--ink)}
 details:where(:not(.panel)) .wide{max-height:420px;overflow:auto;margin-top:8px}details:where(:not(.panel)) :is(td,th){padding-top:3px;padding-bottom:3px}
-.comparison table{table-layout:fixed;min-width:640px}.comparison th{white-space:normal}.comparison th .under{font-weight:400;font-size:12px}.comparison th:first-child{width:190px}
 .systems th{white-space:normal}.systems th .under{font-weight:400}.systems tr>:first-child{position:sticky;left:0;background:var(--paper);box-shadow:inset 0 -1px var(--hair);min-width:216px}.verdict p+p{margin-top:6px}
 #why svg{min-width:0}.witness td{white-space:nowrap}.witness td code{white-space:normal;overflow-wrap:anywhere}.witness td:first-child{width:34px}.finding{margin-bottom:8px}.letter{display:inline-block;width:20px;height:20px;border-radius:50%;background:var(--failed);color:var(--paper);text-align:center;font-weight:600;font-size:12px;line-height:20px}
 .plan{overflow-wrap:break-word}.plan h3 span{font-weight:400}.plan ul.small{margin:0;padding-left:20px}.plan td code{overflow-wrap:anywhere}.plan .flag{white-space:nowrap}.plan .exceeded{display:block;color:var(--failed)}.plan .key-list{margin-bottom:0}.plan .verdict .badge{min-width:64px}

@@ -1,0 +1,63 @@
+/** Wording for how results compare with the scenario's expectations, which is not the outcome. */
+
+import { expectsFailure } from "../lead.ts";
+import type { Verdict } from "../property.ts";
+import type { CaseResult, PropertyResult, RunResult } from "../result.ts";
+import { isPrediction } from "./violations.ts";
+
+/** Describes the verdict of a run or, with a single case in `cases`, of that case. */
+export function describeVerdict({ verdict, cases }: Pick<RunResult, "verdict" | "cases">): string {
+  if (verdict === "broken") return "Unexpected failure";
+  if (verdict === "unknown") return "Inconclusive";
+  const hasPredictions = cases.some(
+    (each) => expectsFailure(each) || each.properties.some(({ kind }) => kind === "figure"),
+  );
+  return hasPredictions ? "As the scenario predicts" : "No check failed";
+}
+
+export const hasInjectedBug = ({ settings }: Pick<CaseResult, "settings">): boolean =>
+  settings.some(({ name }) => name === "bug");
+
+/**
+ * A control run is a variant without the mechanism under test, so it must fail. If the first case
+ * must fail too, the failure is the subject of the scenario, unless a bug was injected to cause it.
+ */
+export function isControlRun({ cases }: Pick<RunResult, "cases">, result: CaseResult): boolean {
+  if (!expectsFailure(result)) return false;
+  return hasInjectedBug(result) || !expectsFailure(cases[0] ?? result);
+}
+
+/** How a check's result is displayed. */
+export interface CheckStatus {
+  /** Absent for a result that is merely as expected. */
+  readonly symbol?: Verdict;
+  readonly text: string;
+  /** Selects the color. Absent for neutral text. */
+  readonly color?: Verdict;
+  /** The sort order. Results that need attention come first. */
+  readonly rank: number;
+}
+
+/**
+ * Only a guarantee that held gets a check mark. A prediction such as "lost between 715 and 1,193"
+ * never does.
+ *
+ * @param canMark false if the case lost data or was throttled
+ */
+export function describeCheckStatus(
+  check: Pick<PropertyResult, "kind" | "verdict" | "expected">,
+  canMark: boolean,
+): CheckStatus {
+  const { kind, verdict, expected } = check;
+  if (verdict === "unknown") return { symbol: verdict, text: verdict, color: verdict, rank: 1 };
+  if (expected === "broken") {
+    if (verdict === "holds")
+      return { symbol: "unknown", text: "did not fail", color: "unknown", rank: 1 };
+    return isPrediction(check)
+      ? { text: "as predicted", rank: 2 }
+      : { symbol: verdict, text: "as predicted", color: verdict, rank: 2 };
+  }
+  if (verdict === "broken") return { symbol: verdict, text: verdict, color: verdict, rank: 0 };
+  if (isPrediction(check)) return { text: kind === "figure" ? "as predicted" : "reached", rank: 3 };
+  return { ...(canMark && { symbol: verdict }), text: verdict, color: verdict, rank: 3 };
+}

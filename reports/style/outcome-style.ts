@@ -1,0 +1,18 @@
+/** The styles of the headline, the headings of the lead picture's panes, and the summary table. */
+
+export const outcomeStyle = `
+.badge.outcome{flex:initial;align-items:baseline;white-space:normal;overflow-wrap:anywhere}
+.topline{display:flex;flex-wrap:wrap;justify-content:space-between;gap:0 24px;margin-bottom:4px}.topline .eyebrow{margin:0}
+h1.question{font-size:21px;max-width:none;overflow-wrap:anywhere}
+.result{margin-top:10px;padding:10px 20px 12px;background:var(--tone-tint);border-left:5px solid var(--tone);border-radius:3px;overflow-wrap:anywhere}
+.result .finding{display:flex;flex-wrap:wrap;align-items:baseline;gap:0 14px;margin:0;font-size:14px}.result .outcome{font-size:24px;line-height:1.3}
+.result .answer{margin-top:3px;font-size:16px;line-height:1.4}.result .cause{margin-top:3px;font-size:14px;line-height:1.4;color:var(--soft)}
+.result .unexpected{margin-top:2px;font-size:16px;font-weight:650;color:var(--tone)}
+.question+.announced{margin:8px 0 -4px;padding:4px 20px;font-size:13px}.summary .announced{margin:10px 0 0;padding:6px 16px;font-size:13px}
+.pane-heading{display:flex;flex-wrap:wrap;align-items:baseline;gap:0 14px;font-size:14px;line-height:1.45;overflow-wrap:anywhere}.pane-heading h3{font-size:14px}.pane-heading.stacked{flex-direction:column}
+.control{margin-left:4px;padding:0 6px;border:1px solid var(--faint);border-radius:3px;font-size:12px;font-weight:400;color:var(--soft);white-space:nowrap}
+section.summary{margin-top:32px}.summary table{min-width:640px;margin-top:4px}.summary td{padding-top:6px;padding-bottom:6px}.summary th,.summary th.number{white-space:normal}.summary th.number{max-width:150px}
+.summary td:not(.number){min-width:130px;max-width:280px;overflow-wrap:break-word}.summary .badge{gap:6px}.summary .badge+.badge,.summary .under+.badge{display:flex}
+.reproduce{margin-top:24px}
+@media (max-width:700px){h1.question{font-size:19px}.result{padding:10px 14px}.result .outcome{font-size:20px}}
+`;

@@ -23,7 +23,7 @@ export async function bundlePageScripts() {
   if (sources.every((source) => statSync(source).ctimeMs < generatedAt)) return;
 
   const { buildSync } = await import("esbuild");
-  const lines = ["report", "zoom", "player", "list", "sweep", "playground"].map((name) => {
+  const lines = ["report", "zoom", "player", "list", "search", "sweep", "playground"].map((name) => {
     const { outputFiles } = buildSync({
       entryPoints: [fileURLToPath(new URL(`${name}.ts`, folder))],
       bundle: true,

@@ -40,20 +40,15 @@ ${renderDirection(plan, resource, "Write")}${renderDirection(plan, resource, "Re
   );
 }
 
-function renderDirection(
+/** Creates the parts of the chart of a resource's reads or writes. */
+export function createCapacityChart(
   plan: CapacityPlan,
   resource: PlannedResource,
   direction: "Read" | "Write",
-): Markup {
+) {
   const series = direction === "Read" ? resource.read : resource.write;
   const { requested, consumed, provisioned, throttleEvents } = series;
   const unit = direction === "Read" ? "RCU" : "WCU";
-  if (series.requestedUnits === 0) {
-    const unused =
-      provisioned &&
-      ` Up to ${plainText(findMax(provisioned))} ${unit} are provisioned and unused.`;
-    return markup`<p class="small soft note"><b>${direction}s:</b> none.${unused}</p>`;
-  }
   const names = {
     requested: "Requested",
     consumed: `Consumed${direction}CapacityUnits`,
@@ -87,6 +82,40 @@ function renderDirection(
       { style: styles.throttled, values: intervals.map(({ slice }) => sum(slice(throttleEvents))) },
     ],
   };
+  return {
+    names,
+    limit,
+    summary,
+    keys: [
+      createKey(styles.requested, names.requested),
+      createKey(styles.consumed, names.consumed),
+      ...(drawnLimit ? [createKey(styles.limit, names.limit)] : []),
+      ...(isThrottled ? [createKey(styles.throttled, names.throttled)] : []),
+    ],
+    chart: {
+      about: `${direction} capacity of ${resource.name} over time. ${summary}`,
+      length: plan.length,
+      intervals,
+      rows: isThrottled ? [capacityRow, throttleRow] : [capacityRow],
+    },
+  };
+}
+
+function renderDirection(
+  plan: CapacityPlan,
+  resource: PlannedResource,
+  direction: "Read" | "Write",
+): Markup {
+  const series = direction === "Read" ? resource.read : resource.write;
+  const { requested, consumed, provisioned, throttleEvents } = series;
+  const unit = direction === "Read" ? "RCU" : "WCU";
+  if (series.requestedUnits === 0) {
+    const unused =
+      provisioned &&
+      ` Up to ${plainText(findMax(provisioned))} ${unit} are provisioned and unused.`;
+    return markup`<p class="small soft note"><b>${direction}s:</b> none.${unused}</p>`;
+  }
+  const { names, limit, summary, keys, chart } = createCapacityChart(plan, resource, direction);
   const capacityColumn = (head: string, values: readonly number[]) => ({
     head,
     number: true,
@@ -95,18 +124,8 @@ function renderDirection(
   return renderFigure({
     view: "capacity",
     caption: [markup`<b>${direction}s.</b> ${summary}`],
-    legend: renderLegend([
-      createKey(styles.requested, names.requested),
-      createKey(styles.consumed, names.consumed),
-      ...(drawnLimit ? [createKey(styles.limit, names.limit)] : []),
-      ...(isThrottled ? [createKey(styles.throttled, names.throttled)] : []),
-    ]),
-    picture: drawStepChart({
-      about: `${direction} capacity of ${resource.name} over time. ${summary}`,
-      length: plan.length,
-      intervals,
-      rows: isThrottled ? [capacityRow, throttleRow] : [capacityRow],
-    }),
+    legend: renderLegend(keys),
+    picture: drawStepChart(chart),
     words: [
       renderHtmlTable({
         caption: `${unit} in the busiest ${formatOffset(plan.window)} of each interval, and all of its throttle events`,

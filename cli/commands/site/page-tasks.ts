@@ -1,9 +1,16 @@
-/** The tasks of `quorate site`. Each one simulates a scenario and writes one page. */
+/** The tasks of `quorate site`. Each one simulates a scenario and writes its page. */
 
 import { join } from "node:path";
 import { renderComparison } from "../../../reports/comparison/page.ts";
 import { renderReport } from "../../../reports/page.ts";
-import { getComparisonFileName, type SitePage } from "../../../reports/site/site-page.ts";
+import { createComparisonExcerpt, createRunExcerpt } from "../../../reports/site/excerpts.ts";
+import { renderSiteNavigation } from "../../../reports/site/navigation.ts";
+import {
+  type ComparisonExcerpt,
+  getComparisonFileName,
+  type RunExcerpt,
+  toFileName,
+} from "../../../reports/site/site-model.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import type { Io } from "../../io.ts";
@@ -14,53 +21,67 @@ import { replaceFile } from "../../run-store/write-file.ts";
 import type { Progress } from "../../terminal/progress.ts";
 import { formatCompareReplay, readComparison } from "../compare/request.ts";
 import { compareWithSeed } from "../compare/run-comparison.ts";
+import type { PlannedPage } from "./page-plan.ts";
 
 export interface PageTasks {
   readonly folder: string;
   readonly seed: number;
-  readonly pages: readonly { readonly name: string; readonly isComparison: boolean }[];
+  readonly hasPlayground: boolean;
+  readonly pages: readonly PlannedPage[];
 }
 
-/** The index page lists the outcome of each report. A comparison has none. */
+/** The parts of a page that other pages show, so that no simulation is repeated for them. */
 export interface WrittenPage {
-  readonly outcome?: Pick<SitePage, "question" | "verdict" | "sentence">;
+  readonly run?: RunExcerpt;
+  readonly comparison?: ComparisonExcerpt;
 }
 
 export const createPageRunner =
-  (
-    io: Io,
-    { folder, seed, pages }: PageTasks,
-    show: Progress["show"] = () => {},
-  ): TaskRunner<WrittenPage> =>
-  async (index) => {
-    const { name, isComparison } = pages[index]!;
-    const label = `${index + 1} of ${pages.length}: ${name}`;
+  (io: Io, tasks: PageTasks, show: Progress["show"] = () => {}): TaskRunner<WrittenPage> =>
+  (index) => {
+    const page = tasks.pages[index]!;
+    const label = `${index + 1} of ${tasks.pages.length}: ${page.scenario}`;
     show(() => label);
-    if (!isComparison) return writeReport(io, folder, name, seed);
-    const flags = { seed: String(seed), report: false, color: false };
-    const request = await readComparison(io, name, flags);
-    const replay = formatCompareReplay(request, "--seed", String(seed));
-    const found = compareWithSeed(request, seed, (text) => show(() => `${label}, ${text()}`));
-    replaceFile(join(folder, getComparisonFileName(name)), [renderComparison(found, replay)]);
-    return {};
+    return page.isComparison
+      ? writeComparison(io, tasks, page, (text) => show(() => `${label}, ${text()}`))
+      : writeReport(io, tasks, page);
   };
+
+const createPageOptions = ({ hasPlayground }: PageTasks) => ({
+  navigation: renderSiteNavigation({ current: "scenarios", hasPlayground }),
+});
+
+async function writeComparison(
+  io: Io,
+  tasks: PageTasks,
+  { scenario, names, isEmbedded }: PlannedPage,
+  show: Progress["show"],
+): Promise<WrittenPage> {
+  const { folder, seed } = tasks;
+  const flags = { seed: String(seed), report: false, color: false };
+  const request = await readComparison(io, scenario, flags);
+  const replay = formatCompareReplay(request, "--seed", String(seed));
+  const comparison = compareWithSeed(request, seed, show);
+  const html = renderComparison(comparison, replay, createPageOptions(tasks));
+  for (const name of names) replaceFile(join(folder, getComparisonFileName(name)), [html]);
+  return isEmbedded ? { comparison: createComparisonExcerpt(comparison, names[0]!, replay) } : {};
+}
 
 async function writeReport(
   io: Io,
-  folder: string,
-  name: string,
-  seed: number,
+  tasks: PageTasks,
+  { scenario, names, isEmbedded }: PlannedPage,
 ): Promise<WrittenPage> {
+  const { folder, seed } = tasks;
   const scratch = scratchFile();
   try {
-    const scenario = await findScenario(io, name);
     const options = { seed, changes: {}, mode: "fast", record: true, scratch } as const;
-    const { recording } = runScenario(scenario, options);
-    replaceFile(join(folder, `${name}.html`), [renderReport(recording)]);
-    const { question, verdict, sentence } = recording.result;
-    return { outcome: { question, verdict, sentence } };
+    const { recording } = runScenario(await findScenario(io, scenario), options);
+    const html = renderReport(recording, createPageOptions(tasks));
+    for (const name of names) replaceFile(join(folder, toFileName(name)), [html]);
+    return { run: createRunExcerpt(recording, names[0]!, isEmbedded) };
   } catch (error) {
-    throw new OwnCrash(error, `npx quorate run ${name} --seed ${seed}`);
+    throw new OwnCrash(error, `npx quorate run ${scenario} --seed ${seed}`);
   } finally {
     scratch.close();
   }

@@ -1,17 +1,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import {
-  renderArticlePages,
-  renderBugsPage,
-  renderClaimsPage,
-  renderSiteIndex,
-  type Site,
-  type SiteArticle,
-  type SiteBug,
-} from "../../../reports/site/site-page.ts";
-import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
+import { renderSiteFiles } from "../../../reports/site/site-files.ts";
+import type { Site, SiteBug } from "../../../reports/site/site-model.ts";
 import { topics } from "../../../scenarios/catalog/topics.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
@@ -20,12 +11,12 @@ import type { Io } from "../../io.ts";
 import { type Parallelism, parseParallelism } from "../../options/jobs.ts";
 import { parseSeed } from "../../options/seed.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
-import { displayPath } from "../../run-store/store.ts";
+import { checkFolder, displayPath, withFolderWriteError } from "../../run-store/store.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { createProgress } from "../../terminal/progress.ts";
-import { UsageError } from "../../usage-error.ts";
 import { selectBugs } from "../bugs/bug-catalogs.ts";
 import { listClaims } from "../list/list-claims.ts";
+import { type PlannedPage, planPages } from "./page-plan.ts";
 import { createPageRunner, type PageTasks, type WrittenPage } from "./page-tasks.ts";
 import { playgroundPage } from "./playground/page.ts";
 
@@ -41,7 +32,7 @@ export const siteCommand: CommandFactory = (io, done) =>
   createCommand(
     io,
     "site",
-    "build a static site with all scenario pages, the claims and a playground",
+    "build a static site with a tour, all reports, the documentation and a playground",
   )
     .argument("[scenarios...]", "the scenarios to include; default all, which takes minutes")
     .requiredOption(
@@ -49,7 +40,7 @@ export const siteCommand: CommandFactory = (io, done) =>
       "the output folder; existing pages with the same names are replaced",
     )
     .option("--seed <n>", "the seed for all scenarios", "1")
-    .option("--compare", "also compare databases in the scenarios that support it; takes longer")
+    .option("--compare", "compare databases in every scenario that supports it; takes longer")
     .option(
       "--jobs <n>",
       "the number of parallel runs; default: one per core, unless the command is short",
@@ -65,52 +56,41 @@ export const siteCommand: CommandFactory = (io, done) =>
       const seed = parseSeed(text, "--seed");
       const parallelism = parseParallelism(jobs);
       const all = await readScenarioIndex(io);
-      const chosen =
-        names.length === 0
-          ? all
-          : [...new Set(names)].map((name) => ({
-              ...findListedScenario(all, resolveScenarioAlias(name)),
-              name,
-            }));
+      const pages = planPages(all, names, compare === true);
       const folder = resolve(io.directory, out);
-      mkdirSync(folder, { recursive: true });
-      const compared = chosen.filter(({ comparable }) => compare === true && comparable);
-      const pages = [
-        ...chosen.map(({ name }) => ({ name, isComparison: false })),
-        ...compared.map(({ name }) => ({ name, isComparison: true })),
-      ];
-      const written = await writePages(io, { folder, seed, pages }, parallelism);
+      checkFolder(io, folder);
+      withFolderWriteError(io, folder, () => mkdirSync(join(folder, "docs"), { recursive: true }));
       const worker = readWorkerBundle();
-      const isCompared = (name: string): boolean => compared.some((each) => each.name === name);
+      const hasPlayground = worker !== undefined;
+      const written = await writePages(io, { folder, seed, hasPlayground, pages }, parallelism);
       const site: Site = {
-        pages: chosen.map(({ name, topic }, index) => ({
-          name,
-          topic: topic === null ? "Others" : topics[topic],
-          ...written[index]!.outcome!,
-          seed,
-          isCompared: isCompared(name),
-        })),
+        seed,
+        pages: listSitePages(all, pages, written),
+        comparison: written.find(({ comparison }) => comparison)?.comparison,
         claims: listClaims(all),
-        hasPlayground: worker !== undefined,
+        bugs: await loadSiteBugs(),
+        ...readDocumentation(),
+        hasPlayground,
       };
       const write = (name: string, text: string): void => replaceFile(join(folder, name), [text]);
       if (worker !== undefined) write("playground.html", playgroundPage(all, worker));
-      mkdirSync(join(folder, "docs"), { recursive: true });
-      for (const [name, page] of renderArticlePages(readArticles(), site))
-        write(join("docs", name), page);
-      write("claims.html", renderClaimsPage(site));
-      write("bugs.html", renderBugsPage(await loadSiteBugs(), site));
-      write("index.html", renderSiteIndex(site));
+      for (const [name, page] of renderSiteFiles(site)) write(name, page);
       io.out.write(`open ${displayPath(io, join(folder, "index.html"))}\n`);
       done(exitCode.holds);
     });
 
-function findListedScenario(all: readonly ListedScenario[], name: string): ListedScenario {
-  const found = all.find((each) => each.name === name);
-  if (found !== undefined) return found;
-  const names = all.map((each) => each.name);
-  throw new UsageError(`unknown scenario "${name}"${didYouMean(name, names)}`);
-}
+const listSitePages = (
+  all: readonly ListedScenario[],
+  pages: readonly PlannedPage[],
+  written: readonly WrittenPage[],
+): Site["pages"] =>
+  pages.flatMap(({ scenario }, index) => {
+    const { run } = written[index]!;
+    if (run === undefined) return [];
+    const { topic } = all.find(({ name }) => name === scenario)!;
+    const isCompared = pages.some((page) => page.isComparison && page.scenario === scenario);
+    return [{ ...run, topic: topic === null ? "Others" : topics[topic], isCompared }];
+  });
 
 async function writePages(
   io: Io,
@@ -143,14 +123,15 @@ async function loadSiteBugs(): Promise<readonly SiteBug[]> {
  * Reads the documentation pages. Their relative path differs between the sources and the compiled
  * code.
  */
-function readArticles(): readonly SiteArticle[] {
+function readDocumentation(): Pick<Site, "articles" | "readme"> {
   const docs = ["../../../docs/", "../../../../docs/"]
     .map((path) => new URL(path, import.meta.url))
     .find((folder) => existsSync(folder))!;
-  return readdirSync(docs)
+  const articles = readdirSync(docs)
     .filter((file) => file.endsWith(".md"))
     .sort((one, other) => (one < other ? -1 : 1))
     .map((file) => ({ name: file.slice(0, -3), text: readFileSync(new URL(file, docs), "utf8") }));
+  return { articles, readme: readFileSync(new URL("../README.md", docs), "utf8") };
 }
 
 /** Reads the simulator bundle that `npm run build:playground` creates, if it exists. */

@@ -1,0 +1,113 @@
+/** Searches the entries that the site's search page contains. The query is `?q=` in the URL. */
+
+/*! Includes MiniSearch, copyright Luca Ongaro, under the MIT license. */
+import MiniSearch, { type SearchResult } from "minisearch";
+import { getById, readJson, selectAll } from "./dom.ts";
+
+/** See `site/search-page.ts`. */
+type Entry = Readonly<Record<"kind" | "title" | "name" | "text" | "url", string>>;
+
+const pageSize = 20;
+const excerptLength = 220;
+
+const entries = readJson<readonly Entry[]>("entries");
+const input = getById<HTMLInputElement>("query");
+const list = getById("matches");
+const moreButton = getById("more");
+
+const wordPattern = /[\p{L}\p{N}]+/gu;
+/** A question such as "why is my table throttled" must not depend on these words. */
+const stopWords = new Set(
+  "a an and are can do does how i in is it my of on the to what when why".split(" "),
+);
+
+/** Removes common endings, so that "throttled" also finds "throttling". */
+function toTerm(word: string): string | null {
+  const lower = word.toLowerCase();
+  return stopWords.has(lower) ? null : lower.replace(/(?<=.{3})(ing|ed|es|e|(?<!s)s)$/, "");
+}
+
+const index = new MiniSearch({
+  fields: ["title", "name", "text"],
+  tokenize: (text) => text.match(wordPattern) ?? [],
+  processTerm: toTerm,
+  searchOptions: {
+    combineWith: "AND",
+    prefix: (term) => term.length > 2,
+    boost: { title: 3, name: 3 },
+    boostDocument: (id: number) => (entries[id]!.kind === "Scenario" ? 1.5 : 1),
+  },
+});
+index.addAll(entries.map((entry, id) => ({ ...entry, id })));
+
+function createElement(tag: string, ...children: readonly (Node | string)[]): HTMLElement {
+  const element = document.createElement(tag);
+  element.append(...children);
+  return element;
+}
+
+function renderMatch({ id, terms }: SearchResult): HTMLElement {
+  const { kind, title, name, text, url } = entries[id]!;
+  const isMatch = (word: string): boolean => terms.includes(toTerm(word) ?? "");
+  const highlight = (plain: string): (Node | string)[] =>
+    plain
+      .split(/([\p{L}\p{N}]+)/u)
+      .map((part) => (isMatch(part) ? createElement("mark", part) : part));
+  const first = [...text.matchAll(wordPattern)].find(([word]) => isMatch(word))?.index ?? 0;
+  const from = first < excerptLength - 40 ? 0 : text.lastIndexOf(" ", first - 60) + 1;
+  const until = text.indexOf(" ", from + excerptLength);
+  const excerpt = `${from > 0 ? "… " : ""}${until < 0 ? text.slice(from) : `${text.slice(from, until)} …`}`;
+  const link = createElement("a", title);
+  link.setAttribute("href", url);
+  const source = createElement("span", kind, name && " · ", name);
+  source.className = "under";
+  return createElement("li", source, link, createElement("p", ...highlight(excerpt)));
+}
+
+let matches: readonly SearchResult[] = [];
+
+function showMore(): void {
+  const shown = list.children.length;
+  list.append(...matches.slice(shown, shown + pageSize).map(renderMatch));
+  moreButton.hidden = list.children.length === matches.length;
+}
+
+function search(): void {
+  const query = input.value.trim();
+  const exact = index.search(query);
+  matches =
+    exact.length > 0 ? exact : index.search(query, { fuzzy: (term) => term.length > 4 && 0.2 });
+  const count = `${matches.length} ${matches.length === 1 ? "result" : "results"}`;
+  let status = `${count} for ${exact.length > 0 ? "" : "words similar to "}“${query}”`;
+  if (matches.length === 0) status = `Nothing matches “${query}”. Try fewer or different words.`;
+  getById("found").textContent = query === "" ? "" : status;
+  list.replaceChildren();
+  showMore();
+}
+
+input.addEventListener("input", () => {
+  search();
+  const query = new URLSearchParams({ q: input.value });
+  history.replaceState(null, "", input.value === "" ? location.pathname : `?${query}`);
+});
+input.form!.addEventListener("submit", (event) => {
+  event.preventDefault();
+  list.querySelector("a")?.focus();
+});
+moreButton.addEventListener("click", () => {
+  const shown = list.children.length;
+  showMore();
+  selectAll("a", list)[shown]?.focus();
+});
+addEventListener("keydown", (event) => {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  const stops = [input, ...selectAll("a", list)];
+  const current = stops.indexOf(event.target as HTMLElement);
+  if (step === undefined || current < 0) return;
+  event.preventDefault();
+  stops[current + step]?.focus();
+});
+
+input.value = (new URLSearchParams(location.search).get("q") ?? "").slice(0, input.maxLength);
+search();
+input.focus();

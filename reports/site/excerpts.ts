@@ -1,0 +1,64 @@
+/** Extracts what the site's own pages show of a run or a comparison. */
+
+import type { Comparison } from "../../properties/comparison-result.ts";
+import { describeOutcome } from "../../properties/outcome/outcome.ts";
+import type { RunRecording } from "../../properties/result.ts";
+import { createCaseView } from "../case-view.ts";
+import { type Markup, markup, trusted } from "../escape.ts";
+import { renderLeadSection } from "../lead/lead-section.ts";
+import { type ComparisonExcerpt, type RunExcerpt, toFileName } from "./site-model.ts";
+
+/** @param name the name of the report's file */
+export function createRunExcerpt(
+  recording: RunRecording,
+  name: string,
+  hasPicture: boolean,
+): RunExcerpt {
+  const { scenario, question, verdict, sentence, cause = "", replay } = recording.result;
+  const { label, tone, caseName } = describeOutcome(recording.result);
+  return {
+    ...{ name, scenario, question, verdict, sentence, cause, replay },
+    outcome: { label, tone, caseName },
+    picture: hasPicture ? renderPicture(recording, name) : undefined,
+  };
+}
+
+export const createComparisonExcerpt = (
+  comparison: Comparison,
+  name: string,
+  replay: string,
+): ComparisonExcerpt => ({
+  name,
+  question: comparison.question,
+  replay,
+  scorecard: markup``,
+});
+
+function renderPicture({ result, cases }: RunRecording, name: string): Markup | undefined {
+  const views = cases.map((each, index) =>
+    createCaseView(each, index + 1, result.figures, cases.length),
+  );
+  const lead = renderLeadSection(result, views, { animationId: `${name}-film` });
+  if (lead === undefined || lead.picture === "animation") return lead?.content;
+  return embedFragment(lead.content, `${name}-`, toFileName(name));
+}
+
+/**
+ * Prepares a part of a page for another page, where its IDs must be unique. Links to the rest of
+ * its own page lead to `file`.
+ */
+export function embedFragment({ markup: html }: Markup, prefix: string, file: string): Markup {
+  const ids = new Set([...html.matchAll(/ id="([^"]*)"/g)].map(([, id]) => id));
+  const rename = (id: string): string => (ids.has(id) ? markup`${prefix}`.markup + id : id);
+  // Text cannot contain these patterns, because its quotation marks are escaped.
+  return trusted(
+    html
+      .replaceAll(/(?<= (?:id|for|aria-labelledby|aria-describedby)=")[^"]*/g, (list) =>
+        list.split(" ").map(rename).join(" "),
+      )
+      .replaceAll(/(?<=="url\(#)[^)"]*/g, rename)
+      .replaceAll(/(?<= href=")#([^"]*)/g, (_, id: string) =>
+        ids.has(id) ? `#${rename(id)}` : `${file}#${id}`,
+      ),
+  );
+}

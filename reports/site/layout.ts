@@ -1,0 +1,55 @@
+/** The frame and the small parts that the site's own pages share. */
+
+import { patternSheet } from "../drawing/patterns.ts";
+import { join, type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
+import { renderPlainPage } from "../html-page.ts";
+import { renderOutcomeBadge } from "../panels/verdict-badge.ts";
+import { renderSiteNavigation, type SiteSection } from "./navigation.ts";
+import type { Site, SitePage } from "./site-model.ts";
+import { siteStyle } from "./site-style.ts";
+
+interface PageFrame {
+  readonly title: string;
+  readonly current: SiteSection;
+  /** The relative path from the page's folder to the site's root. */
+  readonly root?: string;
+  readonly script?: { readonly text: string; readonly digest: string };
+}
+
+const footer = markup`<footer class="site-footer">Every result on this site comes from a simulation that you can reproduce with the command next to it. The model follows published papers and manuals, not Amazon's code, so its milliseconds are not measurements of the real service.</footer>`;
+
+export function renderSitePage(
+  { hasPlayground }: Site,
+  { title, current, root = "", script }: PageFrame,
+  content: MarkupPart,
+): string {
+  const navigation = renderSiteNavigation({ current, hasPlayground, root });
+  return renderPlainPage(
+    current === "home" ? title : `${title} · Quorate`,
+    markup`<style>${trusted(siteStyle)}</style>${patternSheet}${content}${footer}${script && markup`<script>${trusted(script.text)}</script>`}`,
+    script && `'${script.digest}'`,
+    { navigation },
+  ).markup;
+}
+
+export const renderPageHead = (title: string, lede: MarkupPart): Markup =>
+  markup`<header class="page-head"><h1>${title}</h1><p class="lede">${lede}</p></header>`;
+
+/** A browser would break a line after any hyphen, so each word is a box of its own. */
+export const renderCommand = (command: string): Markup =>
+  markup`<p class="command"><code>${join(
+    command.split(" ").map((word) => markup`<span>${word}</span>`),
+    " ",
+  )}</code></p>`;
+
+export const renderOutcome = ({ outcome: { tone, label, caseName } }: SitePage): Markup =>
+  markup`<div>${renderOutcomeBadge(tone, label)}${caseName !== undefined && markup`<span class="under">${caseName}</span>`}</div>`;
+
+export const renderRunAnswer = ({ sentence, cause }: SitePage): Markup =>
+  markup`<p class="run-answer"><b>${sentence}</b> <span class="soft">${cause}</span></p>`;
+
+export const renderSearchForm = (): Markup =>
+  markup`<form class="search-form" role="search" aria-label="Scenarios, documentation and claims" action="search.html"><input type="search" name="q" id="query" maxlength="200" autocomplete="off" placeholder="hot key, write skew, lease…" aria-label="Search scenarios, documentation and claims"><button>Search</button></form>`;
+
+export const getPlaygroundLink = (scenario: string, seed: number): string =>
+  `playground.html#scenario=${encodeURIComponent(scenario)}&seed=${seed}`;

@@ -1,0 +1,92 @@
+/** The data from which the site's pages are rendered, and the names of their files. */
+
+import type { OutcomeTone } from "../../properties/outcome/outcome.ts";
+import type { RunResult } from "../../properties/result.ts";
+import type { Markup } from "../escape.ts";
+
+/** The part of a scenario's run that other pages show. It passes between threads. */
+export interface RunExcerpt
+  extends Pick<RunResult, "scenario" | "question" | "verdict" | "sentence" | "cause" | "replay"> {
+  /** The name of the report's file. It is the scenario's name or one of its aliases. */
+  readonly name: string;
+  /** The outcome for the application, such as "896 writes lost". */
+  readonly outcome: {
+ readonly label: string; readonly tone: OutcomeTone;
+ /** The case that the label describes, if the scenario has several. */
+ readonly caseName: string | undefined };
+  /** Present if the front page or the tour shows the picture that opens the report. */
+  readonly picture?: Markup | undefined;
+}
+
+export interface SitePage extends RunExcerpt {
+  /** The topic heading, such as "Failover and leader election". */
+  readonly topic: string;
+  /** True if a page compares several databases on this scenario. */
+  readonly isCompared: boolean;
+}
+
+/** The part of a comparison that the front page shows. */
+export interface ComparisonExcerpt {
+  readonly name: string;
+  readonly question: string;
+  readonly replay: string;
+  readonly scorecard: Markup;
+}
+
+/** An injectable bug and the check that must catch it. */
+export interface SiteBug {
+  readonly system: string;
+  readonly name: string;
+  readonly statement: string;
+  readonly caughtBy: string;
+}
+
+export interface SiteClaim {
+  readonly id: string;
+  readonly group: string;
+  readonly statement: string;
+  /** The names of the scenarios that demonstrate the claim. */
+  readonly scenarios: readonly string[];
+}
+
+/** A documentation page: its name, such as "my-table", and its Markdown source. */
+export interface SiteArticle {
+  readonly name: string;
+  readonly text: string;
+}
+
+export interface Site {
+  readonly seed: number;
+  readonly pages: readonly SitePage[];
+  readonly comparison: ComparisonExcerpt | undefined;
+  readonly claims: readonly SiteClaim[];
+  readonly bugs: readonly SiteBug[];
+  readonly articles: readonly SiteArticle[];
+  /** The Markdown source of the README, whose tables of documentation pages are their index. */
+  readonly readme: string;
+  /** True if the site includes the in-browser playground. */
+  readonly hasPlayground: boolean;
+}
+
+/** The scenario whose animation opens the front page. */
+export const frontPageScenario = "leader-zone-outage";
+/** The scenario whose comparison the front page shows. */
+export const frontPageComparison = "network-partition";
+
+export const toFileName = (name: string): string => `${encodeURIComponent(name)}.html`;
+
+/** Returns the file name of the page that compares databases on this scenario. */
+export const getComparisonFileName = (name: string): string => toFileName(`compare-${name}`);
+
+/** Returns undefined if the site was built without this scenario. */
+export const findPage = ({ pages }: Site, scenario: string): SitePage | undefined =>
+  pages.find((page) => page.scenario === scenario);
+
+export const groupByName = <Item>(
+  items: readonly Item[],
+  getName: (item: Item) => string,
+): readonly (readonly [string, readonly Item[]])[] =>
+  [...new Set(items.map(getName))].map((name) => [
+    name,
+    items.filter((item) => getName(item) === name),
+  ]);

@@ -1,0 +1,52 @@
+/** The guided tour. All stops are on one page, so their links work without a script. */
+
+import { type Markup, markup } from "../escape.ts";
+import { animationScript } from "../film/film-section.ts";
+import {
+  getPlaygroundLink,
+  renderCommand,
+  renderPageHead,
+  renderRunAnswer,
+  renderSitePage,
+} from "./layout.ts";
+import { findPage, type Site, toFileName } from "./site-model.ts";
+import { type TourStop, tourStops } from "./tour-stops.ts";
+
+export function renderTourPage(site: Site): string {
+  const links = tourStops.map(
+    ({ id, title, question }, index) =>
+      markup`<li><a class="card" href="#${id}"><b>${String(index + 1)}. ${title}</b> <span>${question}</span></a></li>`,
+  );
+  return renderSitePage(site, { title: "Guided tour", current: "tour" }, [
+    renderPageHead(
+      "A tour of DynamoDB's replication",
+      "Each stop explains one mechanism and shows it in a simulated run that you can reproduce.",
+    ),
+    markup`<nav aria-label="Stops"><ol class="cards stop-list">${links}</ol></nav>`,
+    tourStops.map((stop, index) => renderStop(site, stop, index)),
+    animationScript,
+  ]);
+}
+
+function renderStop(site: Site, stop: TourStop, index: number): Markup {
+  const { id, title, scenario, paragraphs } = stop;
+  const page = findPage(site, scenario);
+  const run =
+    page === undefined
+      ? markup`<p class="run-answer">This site was built without the scenario <code>${scenario}</code>. The command below shows its picture and results.</p>`
+      : markup`${renderRunAnswer(page)}<div class="picture">${page.picture}</div>`;
+  const command = page?.replay ?? `npx quorate run ${scenario} --seed ${site.seed}`;
+  return markup`<section class="stop" id="${id}"><header><div><p class="eyebrow">Stop ${String(index + 1)} of ${String(tourStops.length)}</p><h2>${title}</h2></div>${renderStepLinks(index)}</header>
+<div class="lesson">${paragraphs.map(([heading, text]) => markup`<p><b>${heading}</b> ${text}</p>`)}</div>
+${run}
+<div class="reproduce">${renderCommand(command)}${page && markup`<a href="${toFileName(page.name)}">Read the full report</a>`}${site.hasPlayground && markup`<a href="${getPlaygroundLink(scenario, site.seed)}">Open in the playground</a>`}</div></section>
+`;
+}
+
+function renderStepLinks(index: number): Markup {
+  const [previous, next] = [tourStops[index - 1], tourStops[index + 1]];
+  const forward = next
+    ? markup`<a class="button primary" rel="next" href="#${next.id}">Next: ${next.title}</a>`
+    : markup`<a class="button primary" href="scenarios.html">Browse the scenarios</a>`;
+  return markup`<p class="actions">${previous && markup`<a class="button" rel="prev" href="#${previous.id}">Previous</a>`}${forward}</p>`;
+}

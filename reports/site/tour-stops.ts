@@ -1,0 +1,137 @@
+/**
+ * The text of the guided tour. Its facts about DynamoDB come from the USENIX ATC 2022 paper and the
+ * Developer Guide. It contains no simulated figures: those come from each stop's run.
+ */
+
+export interface TourStop {
+  /** The fragment of the stop's URL. */
+  readonly id: string;
+  readonly title: string;
+  readonly question: string;
+  /** The scenario whose picture and answer the stop shows. */
+  readonly scenario: string;
+  readonly paragraphs: readonly (readonly [heading: string, text: string])[];
+}
+
+export const tourStops: readonly TourStop[] = [
+  {
+    id: "write-path",
+    title: "The write path",
+    question: "What happens before PutItem returns?",
+    scenario: "healthy-day",
+    paragraphs: [
+      [
+        "The key selects a partition.",
+        "DynamoDB hashes an item's partition key to find its partition. Each partition has three replicas in different Availability Zones, and one of them is the leader.",
+      ],
+      [
+        "The leader orders the writes.",
+        "A request router forwards the write to the leader. The leader appends a record to its write-ahead log and sends the record to both followers.",
+      ],
+      [
+        "Two of three is a quorum.",
+        "The client gets its response once two replicas have the record on disk. The write then survives the loss of any one zone, and it did not wait for the slowest replica.",
+      ],
+    ],
+  },
+  {
+    id: "reads",
+    title: "Strong and eventual reads",
+    question: "Why can a read miss your own write?",
+    scenario: "eventual-reads",
+    paragraphs: [
+      [
+        "A strong read goes to the leader.",
+        "Only the leader is sure to have applied every acknowledged write. A read with ConsistentRead set to true goes there, and costs 1 RCU for up to 4 KB.",
+      ],
+      [
+        "An eventual read goes to any replica.",
+        "This is the default, and it costs half as much. A follower applies each write shortly after the leader, so it can still return the previous value.",
+      ],
+      [
+        "Timing decides the risk.",
+        "A stale read is rare when reads and writes of an item are far apart. Code that reads an item right after writing it is the most exposed, and needs a strong read.",
+      ],
+    ],
+  },
+  {
+    id: "leader-election",
+    title: "Leader election",
+    question: "What happens when the leader crashes?",
+    scenario: "leader-crash",
+    paragraphs: [
+      [
+        "The leader holds a lease.",
+        "A leader keeps its role by renewing a lease with its followers. When the followers stop hearing from it, one of them starts a Multi-Paxos election.",
+      ],
+      [
+        "Majorities overlap.",
+        "The winner needs two of the three replicas. Every acknowledged write is also on two of three, so the new leader learns about all of them.",
+      ],
+      [
+        "The new leader waits.",
+        "The old leader might still be serving, so the winner accepts no write or strong read until the old lease expires. AWS says that this takes a couple of seconds, but does not publish the lease length.",
+      ],
+    ],
+  },
+  {
+    id: "cp-versus-ap",
+    title: "CP versus AP",
+    question: "Which side of a network partition keeps serving?",
+    scenario: "cassandra-network-partition",
+    paragraphs: [
+      [
+        "A network partition forces a choice.",
+        "An isolated replica cannot know about writes on the other side. It can either reject requests or respond with data that may be stale. This is the CAP theorem.",
+      ],
+      [
+        "CP keeps consistency.",
+        "DynamoDB's writes and strong reads need a leader with a majority, so they fail on the minority side. Cassandra at QUORUM rejects them there too, although it does not guarantee linearizability.",
+      ],
+      [
+        "AP keeps availability.",
+        "Cassandra at ONE responds on both sides, which diverge until the network heals. The write with the latest timestamp then wins. The choice belongs to the consistency level, not only to the database.",
+      ],
+    ],
+  },
+  {
+    id: "gsi-lag",
+    title: "GSI lag",
+    question: "Why is a new item missing from the index?",
+    scenario: "index-lag",
+    paragraphs: [
+      [
+        "A GSI has its own partitions.",
+        "A global secondary index (GSI) stores the table's items under another key. Its entries are therefore on other partitions, with their own leaders and capacity.",
+      ],
+      [
+        "It is updated asynchronously.",
+        "The table acknowledges a write without waiting for the index. The change is queued, sent to the index partition and committed there, usually within a fraction of a second.",
+      ],
+      [
+        "Its reads are always eventual.",
+        "A GSI rejects ConsistentRead, so a query can miss a recent write. If the index lacks the capacity to keep up, DynamoDB throttles writes to the table itself.",
+      ],
+    ],
+  },
+  {
+    id: "hot-partitions",
+    title: "Hot partitions",
+    question: "Why is a table throttled below its capacity?",
+    scenario: "hot-partition",
+    paragraphs: [
+      [
+        "Each partition has a limit.",
+        "One partition serves up to 1,000 WCU and 3,000 RCU. Requests above that limit are throttled, however much capacity the rest of the table has.",
+      ],
+      [
+        "A split adds a second limit.",
+        "DynamoDB splits a partition that stays hot, which takes minutes in the real service. If the traffic is spread over many keys, each half takes a part of it.",
+      ],
+      [
+        "One item cannot be split.",
+        "A single hot item stays within one partition's limit. The fix is in the key design: spread its writes over several keys, for example with a suffix.",
+      ],
+    ],
+  },
+];

@@ -1,12 +1,15 @@
 /** Extracts what the site's own pages show of a run or a comparison. */
 
 import type { Comparison } from "../../properties/comparison-result.ts";
+import { selectLeadCases } from "../../properties/lead.ts";
 import { describeOutcome } from "../../properties/outcome/outcome.ts";
 import type { RunRecording } from "../../properties/result.ts";
 import { createCaseView } from "../case-view.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
+import { chooseBestAnimation, renderAnimation } from "../film/film-section.ts";
 import { renderLeadSection } from "../lead/lead-section.ts";
 import { type ComparisonExcerpt, type RunExcerpt, toFileName } from "./site-model.ts";
+import { tourStops } from "./tour-stops.ts";
 
 /** @param name the name of the report's file */
 export function createRunExcerpt(
@@ -38,9 +41,14 @@ function renderPicture({ result, cases }: RunRecording, name: string): Markup | 
   const views = cases.map((each, index) =>
     createCaseView(each, index + 1, result.figures, cases.length),
   );
-  const lead = renderLeadSection(result, views, { animationId: `${name}-film` });
-  if (lead === undefined || lead.picture === "animation") return lead?.content;
-  return embedFragment(lead.content, `${name}-`, toFileName(name));
+  const lead = renderLeadSection(result, views);
+  const stop = tourStops.find(({ scenario }) => scenario === result.scenario);
+  if (lead?.picture === "animation" || stop?.isAnimated) {
+    const main = cases[selectLeadCases(result)[0]!]!;
+    const animation = chooseBestAnimation(main.film === undefined ? cases : [main]);
+    return animation && renderAnimation(animation, { id: `${name}-film` });
+  }
+  return lead && embedFragment(lead.content, `${name}-`, toFileName(name));
 }
 
 /**

@@ -61,7 +61,7 @@ function renderShowcase(site: Site): Markup | undefined {
   const page = findPage(site, frontPageScenario) ?? site.pages[0];
   return (
     page &&
-    markup`<div class="showcase">${page.picture}${renderRunAnswer(page)}
+    markup`<div class="showcase">${renderRunAnswer(page)}${page.picture}
 <div class="reproduce">${renderCommand(page.replay)}<a href="${toFileName(page.name)}">Read the full report</a></div></div>
 `
   );

@@ -35,18 +35,18 @@ export function renderSitePage(
 export const renderPageHead = (title: string, lede: MarkupPart): Markup =>
   markup`<header class="page-head"><h1>${title}</h1><p class="lede">${lede}</p></header>`;
 
-/** A browser would break a line after any hyphen, so each word is a box of its own. */
+/** A browser would break a line after any hyphen, so each word or option is a box of its own. */
 export const renderCommand = (command: string): Markup =>
   markup`<p class="command"><code>${join(
-    command.split(" ").map((word) => markup`<span>${word}</span>`),
+    command.split(/(?<! --\S+) /).map((word) => markup`<span>${word}</span>`),
     " ",
   )}</code></p>`;
 
 export const renderOutcome = ({ outcome: { tone, label, caseName } }: SitePage): Markup =>
   markup`<div>${renderOutcomeBadge(tone, label)}${caseName !== undefined && markup`<span class="under">${caseName}</span>`}</div>`;
 
-export const renderRunAnswer = ({ sentence, cause }: SitePage): Markup =>
-  markup`<p class="run-answer"><b>${sentence}</b> <span class="soft">${cause}</span></p>`;
+export const renderRunAnswer = ({ question, sentence, cause }: SitePage): Markup =>
+  markup`<p class="run-answer">${question} <b>${sentence}</b> <span class="soft">${cause}</span></p>`;
 
 export const renderSearchForm = (): Markup =>
   markup`<form class="search-form" role="search" aria-label="Scenarios, documentation and claims" action="search.html"><input type="search" name="q" id="query" maxlength="200" autocomplete="off" placeholder="hot key, write skew, lease…" aria-label="Search scenarios, documentation and claims"><button>Search</button></form>`;

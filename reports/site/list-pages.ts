@@ -8,7 +8,6 @@ import { toAnchor } from "./markdown.ts";
 import {
   findPage,
   getComparisonFileName,
-  groupByName,
   type Site,
   type SiteBug,
   type SiteClaim,
@@ -17,6 +16,12 @@ import {
 } from "./site-model.ts";
 
 type Groups<Item> = readonly (readonly [string, readonly Item[]])[];
+
+const groupByName = <Item>(items: readonly Item[], getName: (item: Item) => string): Groups<Item> =>
+  [...new Set(items.map(getName))].map((name) => [
+    name,
+    items.filter((item) => getName(item) === name),
+  ]);
 
 const renderGroupLinks = (groups: Groups<unknown>, file = ""): Markup =>
   markup`<ul class="chips">${groups.map(([name, items]) => markup`<li><a href="${file}#${toAnchor(name)}">${name} <span>${String(items.length)}</span></a></li>`)}</ul>`;
@@ -45,8 +50,10 @@ function renderGroups<Item>(
   return [renderGroupLinks(groups), sections];
 }
 
-const groupByTopic = ({ pages }: Site): Groups<SitePage> =>
-  groupByName(pages, ({ topic }) => topic);
+const groupByTopic = ({ pages, topics }: Site): Groups<SitePage> =>
+  topics
+    .map((topic) => [topic, pages.filter((page) => page.topic === topic)] as const)
+    .filter(([, group]) => group.length > 0);
 
 export const renderTopicLinks = (site: Site, file: string): Markup =>
   renderGroupLinks(groupByTopic(site), file);
@@ -80,13 +87,13 @@ export const renderClaimsPage = (site: Site): string =>
   renderSitePage(site, { title: "Claims", current: "claims" }, [
     renderPageHead(
       "Claims",
-      markup`Common claims about these databases, and the scenarios that test them. <code>npx quorate run --claims ID</code> checks a claim. Some claims predict a loss or throttling, so the outcome of their scenario is bad for the application.`,
+      markup`Common claims about these databases, and the scenarios that test them. <code>npx quorate run --claims ID</code> checks a claim. An outcome describes what the application saw, so it can be a loss that the claim predicts.`,
     ),
     renderGroups<SiteClaim>(
       groupByName(site.claims, ({ group }) => capitalizeFirst(group)),
       {
         row: "claim-row",
-        columns: ["Claim", "Outcome and answer of each scenario"],
+        columns: ["Claim", "Scenarios that test it"],
         getId: ({ id }) => id,
         renderCells: ({ id, statement, scenarios }) =>
           markup`<p><span class="claim-id">${id}</span> <b>${statement}</b></p>${scenarios.length === 0 ? markup`<p class="soft">No scenario tests this claim.</p>` : markup`<ul class="rows">${scenarios.map((name) => renderEvidence(site, name))}</ul>`}`,
@@ -99,8 +106,8 @@ function renderEvidence(site: Site, scenario: string): Markup {
   if (page === undefined) {
     return markup`<li class="row"><span class="soft">Not on this site</span><code>npx quorate run ${scenario}</code></li>`;
   }
-  const { name, sentence } = page;
-  return markup`<li class="row">${renderOutcome(page)}<p>${sentence}<span class="under"><a href="${toFileName(name)}">${name}</a>${renderWarning(page)}</span></p></li>`;
+  const { name, question, sentence } = page;
+  return markup`<li class="row">${renderOutcome(page)}<p><a href="${toFileName(name)}">${question}</a> ${sentence}<span class="under"><code>${name}</code>${renderWarning(page)}</span></p></li>`;
 }
 
 export const renderBugsPage = (site: Site): string =>

@@ -13,6 +13,15 @@ test("headings have the anchors that links refer to", (t) => {
   t.regex(content.markup, /^<h1 id="latency-p99-and-refusals">/);
 });
 
+test("an article is split into sections of plain text, with unique anchors", (t) => {
+  const source = "# A\n\none\n*two*\n\n## B\n\n```\nx --y\n```\n\n## B\n\n| c |\n| - |\n| `d` |";
+  t.deepEqual(renderArticle(source, () => undefined).sections, [
+    { heading: "A", level: 1, anchor: "a", text: "one two" },
+    { heading: "B", level: 2, anchor: "b", text: "x --y" },
+    { heading: "B", level: 2, anchor: "b-1", text: "c d" },
+  ]);
+});
+
 test("a link with no target on the site is rendered as plain text", (t) => {
   t.is(drawn("see [`x`](y.md#z)"), '<p>see <a href="y.md#z"><code>x</code></a></p>');
   t.is(drawn("see [x](/y) and [z](z.md)"), '<p>see x and <a href="z.md">z</a></p>');

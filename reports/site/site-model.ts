@@ -58,6 +58,8 @@ export interface SiteArticle {
 export interface Site {
   readonly seed: number;
   readonly pages: readonly SitePage[];
+  /** All topic headings, in the order in which they are listed. */
+  readonly topics: readonly string[];
   readonly comparison: ComparisonExcerpt | undefined;
   readonly claims: readonly SiteClaim[];
   readonly bugs: readonly SiteBug[];
@@ -81,12 +83,3 @@ export const getComparisonFileName = (name: string): string => toFileName(`compa
 /** Returns undefined if the site was built without this scenario. */
 export const findPage = ({ pages }: Site, scenario: string): SitePage | undefined =>
   pages.find((page) => page.scenario === scenario);
-
-export const groupByName = <Item>(
-  items: readonly Item[],
-  getName: (item: Item) => string,
-): readonly (readonly [string, readonly Item[]])[] =>
-  [...new Set(items.map(getName))].map((name) => [
-    name,
-    items.filter((item) => getName(item) === name),
-  ]);

@@ -3,7 +3,7 @@
 const shared = `
 html{scroll-padding-top:20px}main{padding-bottom:0;min-height:calc(100vh - 180px)}
 .page-head{margin:16px 0 8px}.page-head h1{font-size:32px;letter-spacing:-.02em}.page-head .lede{margin-top:8px;font-size:17px;max-width:48em}
-.command{margin:0;padding:10px 14px;font:13px/1.6 var(--mono);white-space:pre-wrap;overflow-wrap:anywhere;background:var(--raised);border:1px solid var(--hair);border-radius:6px}
+.lede code{white-space:nowrap}.command{margin:0;padding:10px 14px;font:13px/1.6 var(--mono);white-space:pre-wrap;overflow-wrap:anywhere;background:var(--raised);border:1px solid var(--hair);border-radius:6px}
 .command::before{content:"$ ";color:var(--soft)}.command code{font-size:1em;user-select:all}.command span{display:inline-block}
 .actions{display:flex;flex-wrap:wrap;gap:10px;align-items:center}.actions .button{font-size:14px;border-radius:6px;white-space:nowrap}
 .actions .primary{background:var(--ink);border-color:var(--ink);color:var(--paper)}
@@ -17,13 +17,13 @@ html{scroll-padding-top:20px}main{padding-bottom:0;min-height:calc(100vh - 180px
 `;
 
 const front = `
-.hero{display:grid;grid-template-columns:minmax(0,1fr) 290px;gap:16px 56px;align-items:center;margin:8px 0 24px}
+.hero{display:grid;grid-template-columns:minmax(0,1fr) 290px;gap:16px 56px;align-items:center;margin:4px 0 22px}
 .hero h1{font-size:38px;line-height:1.15;font-weight:700;letter-spacing:-.028em}.hero .lede{margin-top:10px;font-size:16px;line-height:1.5}
 .hero .actions{flex-direction:column;align-items:stretch;text-align:center}.hero .actions .button{padding:10px 14px}
-.showcase{padding-top:18px;border-top:1px solid var(--hair)}.showcase>section,.stop .picture>section{margin-top:0}
+.showcase>section,.stop .picture>section{margin-top:0}
 .front>section{margin-top:72px}.front>section>h2{font-size:26px;letter-spacing:-.016em}.front>section>.lede{margin:6px 0 20px;font-size:16px}
 .reproduce{display:flex;flex-wrap:wrap;gap:10px 20px;align-items:center;margin-top:16px}.reproduce a{font-weight:600;font-size:14px}
-.run-answer{margin-top:16px}
+.run-answer{margin:0 0 14px;padding:10px 16px;background:var(--ok-tint);border-radius:6px}
 .start .command{margin-top:auto;min-height:calc(3.2em + 22px)}.start .card>.links{display:flex;flex-direction:column;gap:4px;font-size:14px;font-weight:600}
 `;
 
@@ -31,7 +31,7 @@ const lists = `
 .group{margin-top:44px}.group h2{padding-bottom:10px;border-bottom:2px solid var(--ink)}
 .rows{margin:0;padding:0;list-style:none;font-size:14px;line-height:1.5}
 .row{display:grid;gap:6px 28px;padding:14px 0;border-bottom:1px solid var(--hair)}.row>*{min-width:0;overflow-wrap:anywhere}.row:target{background:var(--ok-tint);box-shadow:0 0 0 8px var(--ok-tint)}
-.row .badge{align-items:baseline;white-space:normal;font-size:13px}.row .badge>span{flex:none;width:12px}.row .badge+.under{margin:0 0 0 20px}.row .under{margin-top:2px}.row .question{font-weight:600;text-decoration:none}.row .question:hover{text-decoration:underline}
+.row .badge{align-items:baseline;white-space:normal;font-size:13px}.row .badge>span{flex:none;width:12px}.row .badge+.under{margin:0 0 0 20px}.row .under{margin-top:2px}.row .under code{font-size:12px}.row .question{font-weight:600;color:var(--ink);text-decoration-color:var(--faint)}.row .question:hover{color:var(--ok)}
 .scenario-row{grid-template-columns:5fr 230px 6fr}.bug-row{grid-template-columns:3fr 6fr 3fr}.claim-row{grid-template-columns:4fr 8fr}
 .claim-row .rows .row{grid-template-columns:230px 1fr;padding:0;border:0}.claim-row .rows .row+.row{margin-top:14px}.claim-id{margin-right:6px;font-family:var(--mono);color:var(--soft)}
 .column-names{padding:8px 0;font-size:12px;font-weight:600;color:var(--soft)}
@@ -44,7 +44,6 @@ const tour = `
 .stop{margin-top:56px;padding-top:18px;border-top:2px solid var(--ink);scroll-margin-top:-22px}
 .stop>header{display:flex;flex-wrap:wrap;gap:10px 24px;justify-content:space-between;align-items:center}.stop>header h2{font-size:26px;letter-spacing:-.016em}.stop>header .eyebrow{margin:0}
 .lesson{display:grid;grid-template-columns:repeat(3,1fr);gap:12px 32px;margin:14px 0 20px;font-size:14.5px;line-height:1.5}.lesson b{display:block}
-.stop .run-answer{margin:0 0 18px;padding:12px 16px;background:var(--raised);border-radius:6px}
 `;
 
 const docs = `

@@ -10,6 +10,8 @@ export interface TourStop {
   readonly question: string;
   /** The scenario whose picture and answer the stop shows. */
   readonly scenario: string;
+  /** Shows the run's animation, even if its report opens with another picture. */
+  readonly isAnimated?: true;
   readonly paragraphs: readonly (readonly [heading: string, text: string])[];
 }
 
@@ -19,6 +21,7 @@ export const tourStops: readonly TourStop[] = [
     title: "The write path",
     question: "What happens before PutItem returns?",
     scenario: "healthy-day",
+    isAnimated: true,
     paragraphs: [
       [
         "The key selects a partition.",

@@ -1,26 +1,77 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import test from "ava";
+import { waysToStart } from "../../../reports/site/front-page.ts";
+import { tourStops } from "../../../reports/site/tour-stops.ts";
+import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
+import { memoryIo } from "../../memory-io.test-helper.ts";
+import { planPages } from "./page-plan.ts";
+import { findLinkProblems, readSitePages } from "./site-links.test-helper.ts";
 
-test("the site links to a page for each scenario and has no broken links", async (t) => {
+const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+
+test("every page of a partial site has the navigation, and every link resolves", async (t) => {
   const { type, directory } = createTestCli(t);
-  const { code, out } = await type("site", "all-well", "--out", "pages");
+  const { code, out } = await type("site", "all-well", "goes-wrong", "--out", "pages");
   t.is(code, 0);
   t.is(out, "open pages/index.html\n");
-  const folder = join(directory, "pages");
-  const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
-  for (const name of files.filter((file) => file.endsWith(".html"))) {
-    const page = readFileSync(join(folder, name), "utf8").replaceAll(/<script.*?<\/script>/gs, "");
-    for (const [, file = "", id = ""] of page.matchAll(/ href="([^#"]+\.html)(?:#([^"]+))?"/g)) {
-      const linked = join(folder, dirname(name), file);
-      t.true(existsSync(linked), `${name} links ${file}`);
-      if (id !== "") t.true(readFileSync(linked, "utf8").includes(` id="${id}"`), `${file}#${id}`);
-    }
+  const pages = readSitePages(join(directory, "pages"));
+  t.deepEqual(findLinkProblems(pages), []);
+  for (const [file, html] of pages) {
+    const [navigation = ""] = /<nav class="site-nav".*?<\/nav>/s.exec(html) ?? [];
+    t.regex(navigation, /action="(\.\.\/)?search\.html"/, file);
+    t.is(navigation.split("aria-current").length - 1, file === "search.html" ? 0 : 1, file);
   }
-  const index = readFileSync(join(folder, "index.html"), "utf8");
-  t.regex(index, /<a href="all-well.html">/);
-  t.regex(index, /✔<\/span>holds/);
+  t.regex(pages.get("index.html")!, /<a href="all-well.html">Read the full report/);
+  t.regex(pages.get("index.html")!, /built without a comparison/);
+  t.is(pages.get("tour.html")!.match(/built without the scenario/g)?.length, 6);
+  const [, passing = "", failing = ""] = pages.get("scenarios.html")!.split(' id="scenario-');
+  t.regex(passing, /href="all-well.html".*badge outcome/);
+  t.notRegex(passing, /not as the scenario predicts|✔/);
+  t.regex(failing, /not as the scenario predicts/);
+});
+
+test("the link check finds missing files, missing fragments and repeated IDs", (t) => {
+  const pages = new Map([
+    ["a.html", '<a id="x" href="docs/b.html#y"><a id="x" href="history.jsonl"><a href="#y">'],
+    ["docs/b.html", '<a id="y" href="../a.html#x"><a href="a.html">'],
+  ]);
+  t.deepEqual(findLinkProblems(pages), [
+    "a.html links to history.jsonl",
+    "a.html links to #y",
+    "a.html repeats the ID x",
+    "docs/b.html links to a.html",
+  ]);
+});
+
+test("each scenario is simulated once, and only the whole site compares by default [long]", async (t) => {
+  const all = await readScenarioIndex(memoryIo({ directory: ".", scenarios }));
+  const listEmbedded = (names: readonly string[], compare: boolean) =>
+    planPages(all, names, compare)
+      .filter(({ isEmbedded }) => isEmbedded)
+      .map(({ scenario, isComparison }) => (isComparison ? `compare ${scenario}` : scenario));
+  const stops = tourStops.map(({ scenario }) => scenario);
+  t.is(planPages(all, [], false).length, all.length + 1);
+  t.deepEqual(
+    new Set(listEmbedded([], false)),
+    new Set(["compare network-partition", "leader-zone-outage", ...stops]),
+  );
+  const some = ["write-quorum", "network-partition", "index-lag"];
+  t.deepEqual(listEmbedded(some, false), ["write-quorum", "index-lag"]);
+  t.is(listEmbedded(some, true)[0], "compare network-partition");
+  const aliases = ["minority-cut", "network-partition"];
+  t.deepEqual(planPages(all, [...aliases, "minority-cut"], false), [
+    { scenario: "network-partition", names: aliases, isComparison: false, isEmbedded: true },
+  ]);
+});
+
+test("the commands on the front page work [long]", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
+  for (const { command } of waysToStart) {
+    const { code, err } = await type(...command.split(" ").slice(2));
+    t.is(code, 0, `${command}\n${err}`);
+  }
 });
 
 test("an unknown scenario is rejected before anything is written", async (t) => {
@@ -29,4 +80,12 @@ test("an unknown scenario is rejected before anything is written", async (t) => 
   t.is(code, 254);
   t.is(err, 'quorate: unknown scenario "all-wel": did you mean all-well?\n');
   t.deepEqual(readdirSync(directory), []);
+});
+
+test("an output folder that is a file is rejected", async (t) => {
+  const { type, directory } = createTestCli(t);
+  writeFileSync(join(directory, "pages"), "");
+  const { code, err } = await type("site", "all-well", "--out", "pages");
+  t.is(code, 254);
+  t.regex(err, /^quorate: .*pages/);
 });

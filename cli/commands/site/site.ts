@@ -27,6 +27,8 @@ interface Flags {
   readonly jobs?: string;
 }
 
+const otherTopic = "Others";
+
 /** `quorate site`: writes pages that can be served by any static host or opened from disk. */
 export const siteCommand: CommandFactory = (io, done) =>
   createCommand(
@@ -66,6 +68,7 @@ export const siteCommand: CommandFactory = (io, done) =>
       const site: Site = {
         seed,
         pages: listSitePages(all, pages, written),
+        topics: [...Object.values(topics), otherTopic],
         comparison: written.find(({ comparison }) => comparison)?.comparison,
         claims: listClaims(all),
         bugs: await loadSiteBugs(),
@@ -89,7 +92,7 @@ const listSitePages = (
     if (run === undefined) return [];
     const { topic } = all.find(({ name }) => name === scenario)!;
     const isCompared = pages.some((page) => page.isComparison && page.scenario === scenario);
-    return [{ ...run, topic: topic === null ? "Others" : topics[topic], isCompared }];
+    return [{ ...run, topic: topic === null ? otherTopic : topics[topic], isCompared }];
   });
 
 async function writePages(

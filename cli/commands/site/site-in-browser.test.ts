@@ -1,0 +1,155 @@
+/** Builds a site from real runs, and uses its front page, tour and search in Chromium. */
+
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import test, { type ExecutionContext } from "ava";
+import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import { findAccessibilityViolations, openBrowser } from "../../../reports/browser.test-helper.ts";
+import { tourStops } from "../../../reports/site/tour-stops.ts";
+import { createPersistentTestCli } from "../../commands.test-helper.ts";
+import { findLinkProblems, readSitePages } from "./site-links.test-helper.ts";
+
+const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+const { type, directory } = createPersistentTestCli().with({ scenarios });
+const root = `${pathToFileURL(directory).href}/`;
+test.after.always(() => rmSync(directory, { recursive: true, force: true }));
+
+/** The other stops take too long to simulate. Only leader-crash is compared, for the same reason. */
+const builtStops = ["leader-crash", "healthy-day", "index-lag"];
+let built: Promise<unknown> | undefined;
+const buildSite = (): Promise<unknown> =>
+  (built ??= type("site", ...builtStops, "--compare", "--jobs", "1", "--out", "."));
+
+async function openSite(t: ExecutionContext, browser: Browser, options: BrowserContextOptions = {}) {
+  t.like(await buildSite(), { code: 0, err: "" });
+  const context = await browser.newContext({ viewport: { width: 1280, height: 930 }, ...options });
+  const page = await context.newPage();
+  /** Console errors, and requests for anything but the site's pages. */
+  const problems: string[] = [];
+  page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
+  page.on("pageerror", ({ message }) => problems.push(message));
+  page.on("request", (request) => {
+    const isPage = request.isNavigationRequest() && request.url().startsWith(root);
+    if (!isPage) problems.push(request.url());
+  });
+  return { page, problems };
+}
+
+const getBottom = async (page: Page, selector: string): Promise<number> => {
+  const { y, height } = (await page.locator(selector).first().boundingBox())!;
+  return y + height;
+};
+
+test.serial("the front page opens with a working animation [needs chromium]", async (t) => {
+  const { page, problems } = await openSite(t, await openBrowser(t));
+  t.deepEqual(findLinkProblems(readSitePages(directory)), []);
+  await page.goto(`${root}index.html`);
+  t.is(await getBottom(page, ".site-nav"), 44);
+  t.true((await getBottom(page, ".film-play")) <= 930);
+  await page.locator(".film-play").click();
+  t.regex(await page.locator(".film-play").innerText(), /Pause/);
+  t.regex(await page.locator("#comparison table").innerText(), /dynamodb.*cassandra.*mongodb/is);
+  await page.getByRole("link", { name: "Read the full comparison" }).click();
+  t.is(page.url(), `${root}compare-leader-crash.html`);
+  t.is(await page.locator(".site-nav [aria-current]").innerText(), "Scenarios");
+  t.deepEqual(problems, []);
+});
+
+test.serial("the tour shows each run's own answer, also without scripts [needs chromium]", async (t) => {
+  const browser = await openBrowser(t);
+  const { page } = await openSite(t, browser, { javaScriptEnabled: false });
+  await page.goto(`${root}tour.html#write-path`);
+  for (const [index, { id, scenario }] of tourStops.entries()) {
+    const stop = page.locator(".stop:target");
+    t.is(await stop.getAttribute("id"), id);
+    t.is(await stop.locator(".command").innerText(), `npx quorate run ${scenario} --seed 1`);
+    const pictures = await stop.locator(".picture svg:visible").count();
+    t.is(pictures > 0, builtStops.includes(scenario), id);
+    if (index < tourStops.length - 1) await stop.locator("[rel=next]").click();
+  }
+  await page.locator(".stop:target [rel=prev]").click();
+  t.is(page.url(), `${root}tour.html#gsi-lag`);
+  const { out } = await type("run", "leader-crash", "--seed", "1", "--no-report", "--quiet");
+  const answer = await page.locator("#leader-election .run-answer b").innerText();
+  t.true(/\d/.test(answer) && out.includes(answer), answer);
+
+  const scripted = await openSite(t, browser);
+  await scripted.page.goto(`${root}tour.html#leader-election`);
+  const readCaptions = () => scripted.page.locator(".film-caption").allInnerTexts();
+  const before = await readCaptions();
+  await scripted.page.locator("#leader-election .film-back").click();
+  await scripted.page.locator("#leader-election .film-strip a").nth(0).click();
+  const after = await readCaptions();
+  t.deepEqual([after[0] === before[0], after[1] === before[1]], [true, false]);
+  t.is(scripted.page.url(), `${root}tour.html#leader-election`);
+  t.deepEqual(scripted.problems, []);
+});
+
+test.serial("search works by keyboard, and its query stays text [needs chromium]", async (t) => {
+  const { page, problems } = await openSite(t, await openBrowser(t));
+  await page.goto(`${root}docs/plan.html`);
+  await page.getByLabel("Search the site").fill("leader crashed");
+  await page.keyboard.press("Enter");
+  await page.waitForURL(`${root}search.html?q=leader+crashed`);
+  const listResults = (): Promise<readonly (string | null)[]> =>
+    page.locator("#matches a").evaluateAll((all) => all.map((each) => each.getAttribute("href")));
+  t.is((await listResults())[0], "leader-crash.html");
+  for (const key of ["ArrowDown", "ArrowDown", "ArrowUp", "Enter"]) await page.keyboard.press(key);
+  await page.waitForURL(`${root}leader-crash.html`);
+  await page.goBack();
+
+  for (const [query, first] of [
+    ["W4", "claims.html#W4"],
+    ["limits for CI", "docs/plan.html#limits-for-ci"],
+    ["what is GSI lag?", "index-lag.html"],
+  ] as const) {
+    await page.locator("#query").fill(query);
+    t.is((await listResults())[0], first);
+    t.is(new URL(page.url()).searchParams.get("q"), query);
+  }
+  await page.locator("#query").fill("casandra");
+  t.regex(await page.locator("#found").innerText(), /^\d+ results for words similar to/);
+  const shown = (await listResults()).length;
+  await page.getByRole("button", { name: "Show more results" }).click();
+  t.true((await listResults()).length > shown);
+
+  const text = '<img src="zqzq.png"> & "</script>';
+  await page.goto(`${root}search.html?q=${encodeURIComponent(text)}`);
+  t.true((await page.locator("#found").innerText()).startsWith(`Nothing matches “${text}”.`));
+  t.is(await page.locator("img, #matches li").count(), 0);
+  await page.goto(`${root}search.html?q=%E0${"x".repeat(5_000)}`);
+  t.is((await page.locator("#query").inputValue()).length, 200);
+  t.deepEqual(problems, []);
+});
+
+const looks = {
+  "in light": { colorScheme: "light" },
+  "in dark": { colorScheme: "dark" },
+  "at 390 px": { viewport: { width: 390, height: 844 } },
+} as const;
+
+const checkedPages = [
+  "index.html",
+  "tour.html",
+  "search.html?q=lease",
+  "scenarios.html",
+  "claims.html",
+  "docs/site.html",
+];
+
+for (const [name, look] of Object.entries(looks)) {
+  test.serial(`the site is accessible ${name} [needs chromium]`, async (t) => {
+    const { page, problems } = await openSite(t, await openBrowser(t), look);
+    for (const file of checkedPages) {
+      await page.goto(root + file);
+      t.deepEqual(await findAccessibilityViolations(page), [], file);
+      const width = await page.evaluate("document.documentElement.scrollWidth");
+      t.is(width, page.viewportSize()!.width, `${file} does not scroll sideways`);
+    }
+    if ("viewport" in look) await page.getByRole("button", { name: "Menu" }).click();
+    await page.locator(".site-nav").getByRole("link", { name: "Tour" }).click();
+    t.is(page.url(), `${root}tour.html`);
+    t.deepEqual(problems, []);
+  });
+}

@@ -1,5 +1,5 @@
 /**
- * Checks that the README's commands run, and that its image and the tables in the docs match the
+ * Checks that the README's commands run, and that its pictures and the tables in the docs match the
  * code. `npm run golden` regenerates them.
  */
 
@@ -8,9 +8,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { renderAnimationFile } from "../reports/film/film-file.ts";
+import { renderCapacityFile } from "../reports/readme/capacity-file.ts";
 import leaderZoneOutage from "../scenarios/catalog/partitions/leader-zone-outage.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import { loadAllScenarios } from "./catalog/catalog.ts";
+import { createTestCli } from "./commands.test-helper.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { main } from "./program.ts";
 import { settingsPage } from "./settings-page.test-helper.ts";
@@ -35,6 +37,34 @@ test.serial("every command in the README works as documented [long]", async (t) 
   }
 });
 
+function checkPicture(t: ExecutionContext, path: string, drawn: string): void {
+  const file = new URL(path, root);
+  if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, drawn);
+  t.is(drawn, readFileSync(file, "utf8"), "look at it, then rewrite it with UPDATE_GOLDEN=1");
+  t.true(drawn.length < 300_000);
+  t.notRegex(drawn, /<script|<image|https?:(?!\/\/www\.w3\.org\/2000\/svg")/);
+}
+
+/** Runs the command that the README shows directly above a picture, and returns its output. */
+async function runPictureCommand(
+  t: ExecutionContext,
+  path: string,
+  ...flags: readonly string[]
+): Promise<{ readonly out: string; readonly directory: string }> {
+  const readme = readFileSync(new URL("README.md", root), "utf8");
+  const [, command] = new RegExp(`npx quorate (.*)\n\`{3}\n\n!\\[.*\\]\\(${path}\\)`).exec(readme)!;
+  const { type, directory } = createTestCli(t).with({ scenarios });
+  const { code, out, err } = await type(...command!.split(" "), ...flags);
+  t.is(code, 0, err);
+  return { out, directory };
+}
+
+test.serial("the README's capacity chart shows the result of its command [long]", async (t) => {
+  const path = "docs/capacity.svg";
+  const { out } = await runPictureCommand(t, path, "--json", "--no-report");
+  checkPicture(t, path, renderCapacityFile(JSON.parse(out)));
+});
+
 test.serial("the README's animation shows the run that `npm start` produces [long]", (t) => {
   const { recording } = runScenario(leaderZoneOutage, {
     seed: 7,
@@ -42,12 +72,7 @@ test.serial("the README's animation shows the run that `npm start` produces [lon
     mode: "fast",
     record: true,
   });
-  const drawn = renderAnimationFile(recording.cases[0]!.film!);
-  const file = new URL("docs/fail-over.svg", root);
-  if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, drawn);
-  t.is(drawn, readFileSync(file, "utf8"), "look at it, then rewrite it with UPDATE_GOLDEN=1");
-  t.true(drawn.length < 300_000);
-  t.notRegex(drawn, /<script|<image|https?:(?!\/\/www\.w3\.org\/2000\/svg")/);
+  checkPicture(t, "docs/fail-over.svg", renderAnimationFile(recording.cases[0]!.film!));
 });
 
 /** Returns the rows of a table, from its header to the next blank line. */

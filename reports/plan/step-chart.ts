@@ -71,6 +71,9 @@ const headroom = 28;
 const width = 1_000;
 const minPeakWidth = 2;
 
+export const getStepChartHeight = ({ rows }: StepChart): number =>
+  sum(rows.map(({ height }) => headroom + height)) + 22;
+
 export function drawStepChart(chart: StepChart): Markup {
   const { about, length, rows } = chart;
   let bottom = 0;
@@ -83,7 +86,7 @@ export function drawStepChart(chart: StepChart): Markup {
     ({ value, text }) =>
       markup`<text class="tick" x="${(100 * value) / length}%" y="${bottom + 16}" text-anchor="middle">${text}</text>`,
   );
-  return markup`<svg class="fluid" style="height:${bottom + 22}px" role="img" aria-label="${about}">${drawn}${ticks}</svg>`;
+  return markup`<svg class="fluid" style="height:${getStepChartHeight(chart)}px" role="img" aria-label="${about}">${drawn}${ticks}</svg>`;
 }
 
 function drawRow(

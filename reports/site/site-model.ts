@@ -11,9 +11,11 @@ export interface RunExcerpt
   readonly name: string;
   /** The outcome for the application, such as "896 writes lost". */
   readonly outcome: {
- readonly label: string; readonly tone: OutcomeTone;
- /** The case that the label describes, if the scenario has several. */
- readonly caseName: string | undefined };
+    readonly label: string;
+    readonly tone: OutcomeTone;
+    /** The case that the label describes, if the scenario has several. */
+    readonly caseName: string | undefined;
+  };
   /** Present if the front page or the tour shows the picture that opens the report. */
   readonly picture?: Markup | undefined;
 }

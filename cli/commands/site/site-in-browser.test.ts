@@ -21,7 +21,11 @@ let built: Promise<unknown> | undefined;
 const buildSite = (): Promise<unknown> =>
   (built ??= type("site", ...builtStops, "--compare", "--jobs", "1", "--out", "."));
 
-async function openSite(t: ExecutionContext, browser: Browser, options: BrowserContextOptions = {}) {
+async function openSite(
+  t: ExecutionContext,
+  browser: Browser,
+  options: BrowserContextOptions = {},
+) {
   t.like(await buildSite(), { code: 0, err: "" });
   const context = await browser.newContext({ viewport: { width: 1280, height: 930 }, ...options });
   const page = await context.newPage();
@@ -56,35 +60,38 @@ test.serial("the front page opens with a working animation [needs chromium]", as
   t.deepEqual(problems, []);
 });
 
-test.serial("the tour shows each run's own answer, also without scripts [needs chromium]", async (t) => {
-  const browser = await openBrowser(t);
-  const { page } = await openSite(t, browser, { javaScriptEnabled: false });
-  await page.goto(`${root}tour.html#write-path`);
-  for (const [index, { id, scenario }] of tourStops.entries()) {
-    const stop = page.locator(".stop:target");
-    t.is(await stop.getAttribute("id"), id);
-    t.is(await stop.locator(".command").innerText(), `npx quorate run ${scenario} --seed 1`);
-    const pictures = await stop.locator(".picture svg:visible").count();
-    t.is(pictures > 0, builtStops.includes(scenario), id);
-    if (index < tourStops.length - 1) await stop.locator("[rel=next]").click();
-  }
-  await page.locator(".stop:target [rel=prev]").click();
-  t.is(page.url(), `${root}tour.html#gsi-lag`);
-  const { out } = await type("run", "leader-crash", "--seed", "1", "--no-report", "--quiet");
-  const answer = await page.locator("#leader-election .run-answer b").innerText();
-  t.true(/\d/.test(answer) && out.includes(answer), answer);
+test.serial(
+  "the tour shows each run's own answer, also without scripts [needs chromium]",
+  async (t) => {
+    const browser = await openBrowser(t);
+    const { page } = await openSite(t, browser, { javaScriptEnabled: false });
+    await page.goto(`${root}tour.html#write-path`);
+    for (const [index, { id, scenario }] of tourStops.entries()) {
+      const stop = page.locator(".stop:target");
+      t.is(await stop.getAttribute("id"), id);
+      t.is(await stop.locator(".command").innerText(), `npx quorate run ${scenario} --seed 1`);
+      const pictures = await stop.locator(".picture svg:visible").count();
+      t.is(pictures > 0, builtStops.includes(scenario), id);
+      if (index < tourStops.length - 1) await stop.locator("[rel=next]").click();
+    }
+    await page.locator(".stop:target [rel=prev]").click();
+    t.is(page.url(), `${root}tour.html#gsi-lag`);
+    const { out } = await type("run", "leader-crash", "--seed", "1", "--no-report", "--quiet");
+    const answer = await page.locator("#leader-election .run-answer b").innerText();
+    t.true(/\d/.test(answer) && out.includes(answer), answer);
 
-  const scripted = await openSite(t, browser);
-  await scripted.page.goto(`${root}tour.html#leader-election`);
-  const readCaptions = () => scripted.page.locator(".film-caption").allInnerTexts();
-  const before = await readCaptions();
-  await scripted.page.locator("#leader-election .film-back").click();
-  await scripted.page.locator("#leader-election .film-strip a").nth(0).click();
-  const after = await readCaptions();
-  t.deepEqual([after[0] === before[0], after[1] === before[1]], [true, false]);
-  t.is(scripted.page.url(), `${root}tour.html#leader-election`);
-  t.deepEqual(scripted.problems, []);
-});
+    const scripted = await openSite(t, browser);
+    await scripted.page.goto(`${root}tour.html#leader-election`);
+    const readCaptions = () => scripted.page.locator(".film-caption").allInnerTexts();
+    const before = await readCaptions();
+    await scripted.page.locator("#leader-election .film-back").click();
+    await scripted.page.locator("#leader-election .film-strip a").nth(0).click();
+    const after = await readCaptions();
+    t.deepEqual([after[0] === before[0], after[1] === before[1]], [true, false]);
+    t.is(scripted.page.url(), `${root}tour.html#leader-election`);
+    t.deepEqual(scripted.problems, []);
+  },
+);
 
 test.serial("search works by keyboard, and its query stays text [needs chromium]", async (t) => {
   const { page, problems } = await openSite(t, await openBrowser(t));

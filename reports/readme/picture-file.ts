@@ -1,0 +1,66 @@
+/** The frame of the README's still pictures: standalone SVG files that follow the color scheme. */
+
+import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
+import { theme } from "../style/theme.ts";
+
+/** With its margins, a picture is about as wide as a README on GitHub, so text keeps its size. */
+export const pictureWidth = 840;
+const margin = 20;
+
+const baseStyle = `
+svg{font:13px system-ui,-apple-system,"Segoe UI",Roboto,Arial,sans-serif;fill:var(--ink);overflow:visible}
+.title{font-size:18px;font-weight:650}.strong{font-weight:600}.soft{fill:var(--soft)}
+`;
+
+interface Picture {
+  readonly title: string;
+  /** The text alternative. */
+  readonly about: string;
+  readonly style: string;
+  /** The bottom of `body`, which starts below the title at `pictureTop`. */
+  readonly bottom: number;
+  readonly body: MarkupPart;
+}
+
+export const pictureTop = 44;
+
+/** The picture has its own background, so it is legible even if the page has the other scheme. */
+export function renderPictureFile({ title, about, style, bottom, body }: Picture): string {
+  const [width, height] = [pictureWidth + 2 * margin, bottom + margin];
+  return markup`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="${-margin} 0 ${width} ${height}" role="img"><title>${title}</title><desc>${about}</desc>
+<style>${trusted(theme + baseStyle + style)}</style>
+<rect x="${0.5 - margin}" y="0.5" width="${width - 1}" height="${height - 1}" rx="6" fill="var(--paper)" stroke="var(--hair)"/><text class="title" y="34">${title}</text>
+${body}</svg>
+`.markup;
+}
+
+export const lineHeight = 18;
+
+/** The mean width of a character at 13 px, in the widest common font. */
+export const characterWidth = 7.2;
+
+/** Draws text that is wrapped at spaces to fit `width`. `y` is the top of its first line. */
+export function drawParagraph(
+  text: string,
+  { x = 0, y, width = pictureWidth, style = "" }: ParagraphBox,
+): { readonly body: Markup; readonly bottom: number } {
+  const maxLength = width / (characterWidth * (style.includes("strong") ? 1.12 : 1));
+  const lines: string[] = [];
+  for (const word of text.split(" ")) {
+    const joined = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && joined.length <= maxLength) lines[lines.length - 1] = joined;
+    else lines.push(word);
+  }
+  return {
+    body: markup`${lines.map((line, row) => markup`<text class="${style}" x="${x}" y="${y + 13 + row * lineHeight}">${line}</text>`)}`,
+    bottom: y + lines.length * lineHeight,
+  };
+}
+
+interface ParagraphBox {
+  readonly x?: number;
+  readonly y: number;
+  readonly width?: number;
+  /** CSS classes. */
+  readonly style?: string;
+}

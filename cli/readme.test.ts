@@ -9,6 +9,7 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { renderAnimationFile } from "../reports/film/film-file.ts";
 import { renderCapacityFile } from "../reports/readme/capacity-file.ts";
+import { renderScorecardFile } from "../reports/readme/scorecard-file.ts";
 import leaderZoneOutage from "../scenarios/catalog/partitions/leader-zone-outage.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import { loadAllScenarios } from "./catalog/catalog.ts";
@@ -26,7 +27,8 @@ test.serial("every command in the README works as documented [long]", async (t) 
   // Mimic a checkout without writing to the real one.
   cpSync(new URL("docs/example", root), join(directory, "docs/example"), { recursive: true });
   const readme = readFileSync(new URL("README.md", root), "utf8");
-  const lines = readme.split("\n").filter((line) => line.startsWith("npx quorate "));
+  // The tests of the pictures run the commands above them.
+  const lines = readme.match(/^npx quorate .*$(?!\n```\n\n!\[)/gm) ?? [];
   t.true(lines.length >= 7);
   for (const line of lines) {
     // With a frozen clock, `fuzz --time` would never run out of time.
@@ -63,6 +65,14 @@ test.serial("the README's capacity chart shows the result of its command [long]"
   const path = "docs/capacity.svg";
   const { out } = await runPictureCommand(t, path, "--json", "--no-report");
   checkPicture(t, path, renderCapacityFile(JSON.parse(out)));
+});
+
+test.serial("the README's scorecard shows the result of its command [long]", async (t) => {
+  const path = "docs/comparison.svg";
+  const { directory } = await runPictureCommand(t, path, "--jobs", "1", "--out", "out");
+  const page = readFileSync(join(directory, "out/report.html"), "utf8");
+  const [, comparison] = / id="results">(.*?)<\/script>/s.exec(page)!;
+  checkPicture(t, path, renderScorecardFile(JSON.parse(comparison!)));
 });
 
 test.serial("the README's animation shows the run that `npm start` produces [long]", (t) => {

@@ -30,8 +30,8 @@ for (const [name, { text, digest }, maxLength] of [
 
   test(`the ${name} script uses no network, storage or clock`, (t) => {
     t.notRegex(
-      // MiniSearch has timers for asynchronous indexing, which the search script never calls.
-      name === "search" ? text.replaceAll("setTimeout", "") : text,
+      // MiniSearch has a map with a method "fetch", and timers for indexing that we do not use.
+      name === "search" ? text.replaceAll(/(_index\.|\})fetch\(\w,|setTimeout/g, "") : text,
       /fetch|XMLHttp|import|WebSocket|Storage|cookie|Date|performance|setTimeout|setInterval|eval|https?:/,
     );
     if (name !== "playground") t.notRegex(text, /innerHTML/);

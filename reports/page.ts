@@ -41,7 +41,7 @@ export function renderReport(
     renderCaseSummary(result, cases),
     renderReplay(result),
     renderDetails(recording, cases, lead?.picture === "animation"),
-    renderRunFacts(result, options?.reportOnly === true),
+    renderRunFacts(result, options?.reportOnly === true, options?.navigation === undefined),
     footer,
   ];
   return renderChartPage(title, content, options).markup;

@@ -94,8 +94,12 @@ function findTraceFlags(cases: RunResult["cases"]): string | undefined {
 
 const eventFiles = ["history.jsonl", "history.txt", "trace.jsonl"];
 
-/** Renders the details that identify this run. */
-export function renderRunFacts(result: RunResult, isReportOnly: boolean): Markup {
+/** Renders the details that identify this run. A report on the site has no files next to it. */
+export function renderRunFacts(
+  result: RunResult,
+  isReportOnly: boolean,
+  hasFiles: boolean,
+): Markup {
   const files = [...(isReportOnly ? [] : eventFiles), "results.json", "config.json"];
   const nextStep = isReportOnly
     ? markup`<code>npx quorate replay FOLDER --write-files</code> adds the history and the trace.`
@@ -110,7 +114,7 @@ export function renderRunFacts(result: RunResult, isReportOnly: boolean): Markup
   ];
   return markup`<section id="run"><h2>This run</h2>
 <dl class="facts">${rows.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
-<p class="small soft source">Files in the same folder as this page: ${files.map((name, index) => markup`${index > 0 && ", "}<a href="${name}">${name}</a>`)}. ${nextStep}</p>
+${hasFiles && markup`<p class="small soft source">Files in the same folder as this page: ${files.map((name, index) => markup`${index > 0 && ", "}<a href="${name}">${name}</a>`)}. ${nextStep}</p>`}
 ${result.source !== "" && markup`<p class="small soft source">Source: ${result.source}.</p>`}</section>
 `;
 }

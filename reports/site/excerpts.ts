@@ -5,6 +5,7 @@ import { selectLeadCases } from "../../properties/lead.ts";
 import { describeOutcome } from "../../properties/outcome/outcome.ts";
 import type { RunRecording } from "../../properties/result.ts";
 import { createCaseView } from "../case-view.ts";
+import { renderScorecard } from "../comparison/scorecard-table.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
 import { chooseBestAnimation, renderAnimation } from "../film/film-section.ts";
 import { renderLeadSection } from "../lead/lead-section.ts";
@@ -34,7 +35,7 @@ export const createComparisonExcerpt = (
   name,
   question: comparison.question,
   replay,
-  scorecard: markup``,
+  scorecard: renderScorecard(comparison),
 });
 
 function renderPicture({ result, cases }: RunRecording, name: string): Markup | undefined {

@@ -1,7 +1,6 @@
 /** Builds a site from real runs, and uses its front page, tour and search in Chromium. */
 
 import { rmSync } from "node:fs";
-import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import test, { type ExecutionContext } from "ava";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
@@ -40,6 +39,9 @@ async function openSite(
   return { page, problems };
 }
 
+const readText = async (page: Page, selector: string): Promise<string> =>
+  (await page.locator(selector).textContent()) ?? "";
+
 const getBottom = async (page: Page, selector: string): Promise<number> => {
   const { y, height } = (await page.locator(selector).first().boundingBox())!;
   return y + height;
@@ -52,11 +54,11 @@ test.serial("the front page opens with a working animation [needs chromium]", as
   t.is(await getBottom(page, ".site-nav"), 44);
   t.true((await getBottom(page, ".film-play")) <= 930);
   await page.locator(".film-play").click();
-  t.regex(await page.locator(".film-play").innerText(), /Pause/);
-  t.regex(await page.locator("#comparison table").innerText(), /dynamodb.*cassandra.*mongodb/is);
+  t.regex(await readText(page, ".film-play"), /Pause/);
+  t.regex(await readText(page, "#comparison table"), /dynamodb.*cassandra.*mongodb/is);
   await page.getByRole("link", { name: "Read the full comparison" }).click();
   t.is(page.url(), `${root}compare-leader-crash.html`);
-  t.is(await page.locator(".site-nav [aria-current]").innerText(), "Scenarios");
+  t.is(await readText(page, ".site-nav [aria-current]"), "Scenarios");
   t.deepEqual(problems, []);
 });
 
@@ -69,7 +71,7 @@ test.serial(
     for (const [index, { id, scenario }] of tourStops.entries()) {
       const stop = page.locator(".stop:target");
       t.is(await stop.getAttribute("id"), id);
-      t.is(await stop.locator(".command").innerText(), `npx quorate run ${scenario} --seed 1`);
+      t.is(await readText(page, ".stop:target .command"), `npx quorate run ${scenario} --seed 1`);
       const pictures = await stop.locator(".picture svg:visible").count();
       t.is(pictures > 0, builtStops.includes(scenario), id);
       if (index < tourStops.length - 1) await stop.locator("[rel=next]").click();
@@ -77,15 +79,14 @@ test.serial(
     await page.locator(".stop:target [rel=prev]").click();
     t.is(page.url(), `${root}tour.html#gsi-lag`);
     const { out } = await type("run", "leader-crash", "--seed", "1", "--no-report", "--quiet");
-    const answer = await page.locator("#leader-election .run-answer b").innerText();
+    const answer = await readText(page, "#leader-election .run-answer b");
     t.true(/\d/.test(answer) && out.includes(answer), answer);
 
     const scripted = await openSite(t, browser);
     await scripted.page.goto(`${root}tour.html#leader-election`);
-    const readCaptions = () => scripted.page.locator(".film-caption").allInnerTexts();
+    const readCaptions = () => scripted.page.locator(".film-caption").allTextContents();
     const before = await readCaptions();
-    await scripted.page.locator("#leader-election .film-back").click();
-    await scripted.page.locator("#leader-election .film-strip a").nth(0).click();
+    await scripted.page.locator("#leader-election .film-strip a").nth(1).click();
     const after = await readCaptions();
     t.deepEqual([after[0] === before[0], after[1] === before[1]], [true, false]);
     t.is(scripted.page.url(), `${root}tour.html#leader-election`);
@@ -116,14 +117,14 @@ test.serial("search works by keyboard, and its query stays text [needs chromium]
     t.is(new URL(page.url()).searchParams.get("q"), query);
   }
   await page.locator("#query").fill("casandra");
-  t.regex(await page.locator("#found").innerText(), /^\d+ results for words similar to/);
+  t.regex(await readText(page, "#found"), /^\d+ results for words similar to/);
   const shown = (await listResults()).length;
   await page.getByRole("button", { name: "Show more results" }).click();
   t.true((await listResults()).length > shown);
 
   const text = '<img src="zqzq.png"> & "</script>';
   await page.goto(`${root}search.html?q=${encodeURIComponent(text)}`);
-  t.true((await page.locator("#found").innerText()).startsWith(`Nothing matches “${text}”.`));
+  t.true((await readText(page, "#found")).startsWith(`Nothing matches “${text}”.`));
   t.is(await page.locator("img, #matches li").count(), 0);
   await page.goto(`${root}search.html?q=%E0${"x".repeat(5_000)}`);
   t.is((await page.locator("#query").inputValue()).length, 200);

@@ -1,0 +1,67 @@
+/** Renders the scorecard of a comparison as a standalone SVG file. */
+
+import type { Comparison } from "../../properties/comparison-result.ts";
+import { createScorecard, type ScorecardRow } from "../comparison/scorecard.ts";
+import { type Markup, markup } from "../escape.ts";
+import { drawParagraph, pictureTop, pictureWidth, renderPictureFile } from "./picture-file.ts";
+
+const style = `
+.none,.unknown{--tint:var(--raised);--tone:var(--soft)}.good{--tint:var(--ok-tint);--tone:var(--ok)}
+.degraded{--tint:var(--unknown-tint);--tone:var(--unknown-ink)}.bad{--tint:var(--failed-tint);--tone:var(--failed)}
+.cell rect{fill:var(--tint)}.cell .strong{fill:var(--tone)}
+`;
+
+const nameWidth = 156;
+const gap = 3;
+const padding = 8;
+
+export function renderScorecardFile(comparison: Comparison): string {
+  const { headline, columns, rows, notes } = createScorecard(comparison);
+  const width = (pictureWidth - nameWidth) / columns.length;
+  const summary = drawParagraph(headline, { y: pictureTop });
+  const headings = columns.map((text, index) =>
+    drawParagraph(text, {
+      x: nameWidth + index * width + padding,
+      y: summary.bottom + 12,
+      width: width - 2 * padding,
+      style: "strong soft",
+    }),
+  );
+  let y = Math.max(...headings.map(({ bottom }) => bottom)) + 4;
+  const drawnRows = rows.map((row) => {
+    const { body, bottom } = drawRow(row, y, width);
+    y = bottom + gap;
+    return body;
+  });
+  const footnotes = drawParagraph(notes.join(" "), { y: y + 8, style: "soft" });
+  return renderPictureFile({
+    title: comparison.question,
+    about: headline,
+    style,
+    bottom: footnotes.bottom - 4,
+    body: [summary.body, headings.map(({ body }) => body), drawnRows, footnotes.body],
+  });
+}
+
+function drawRow(
+  { database, settings, cells }: ScorecardRow,
+  y: number,
+  width: number,
+): { readonly body: Markup; readonly bottom: number } {
+  const drawText = (text: string, detail: string, x: number, maxWidth: number) => {
+    const first = drawParagraph(text, { x, y: y + 5, width: maxWidth, style: "strong" });
+    const second = drawParagraph(detail, { x, y: first.bottom, width: maxWidth, style: "soft" });
+    return { body: [first.body, second.body], bottom: second.bottom + 5 };
+  };
+  const name = drawText(database, settings, 0, nameWidth - padding);
+  const texts = cells.map((cell, index) => {
+    const x = nameWidth + index * width + padding;
+    return drawText(cell?.text ?? "–", cell?.detail ?? "", x, width - padding - gap);
+  });
+  const bottom = Math.max(name.bottom, ...texts.map((text) => text.bottom));
+  const drawnCells = texts.map(
+    ({ body }, index) =>
+      markup`<g class="cell ${cells[index]?.tone ?? "none"}"><rect x="${nameWidth + index * width}" y="${y}" width="${width - gap}" height="${bottom - y}" rx="3"/>${body}</g>`,
+  );
+  return { body: markup`${name.body}${drawnCells}\n`, bottom };
+}

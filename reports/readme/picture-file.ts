@@ -4,7 +4,7 @@ import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { theme } from "../style/theme.ts";
 
 /** With its margins, a picture is about as wide as a README on GitHub, so text keeps its size. */
-export const pictureWidth = 840;
+export const pictureWidth = 880;
 const margin = 20;
 
 const baseStyle = `
@@ -39,22 +39,27 @@ export const lineHeight = 18;
 /** The mean width of a character at 13 px, in the widest common font. */
 export const characterWidth = 7.2;
 
-/** Draws text that is wrapped at spaces to fit `width`. `y` is the top of its first line. */
+/** Draws text that is wrapped at newlines, and at spaces to fit `width`. `y` is the top of its first line. */
 export function drawParagraph(
   text: string,
   { x = 0, y, width = pictureWidth, style = "" }: ParagraphBox,
 ): { readonly body: Markup; readonly bottom: number } {
   const maxLength = width / (characterWidth * (style.includes("strong") ? 1.12 : 1));
+  const lines = text.split("\n").flatMap((line) => wrapLine(line, maxLength));
+  return {
+    body: markup`${lines.map((line, row) => markup`<text class="${style}" x="${x}" y="${y + 13 + row * lineHeight}">${line}</text>`)}`,
+    bottom: y + lines.length * lineHeight,
+  };
+}
+
+function wrapLine(text: string, maxLength: number): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(" ")) {
     const joined = `${lines.at(-1)} ${word}`;
     if (lines.length > 0 && joined.length <= maxLength) lines[lines.length - 1] = joined;
     else lines.push(word);
   }
-  return {
-    body: markup`${lines.map((line, row) => markup`<text class="${style}" x="${x}" y="${y + 13 + row * lineHeight}">${line}</text>`)}`,
-    bottom: y + lines.length * lineHeight,
-  };
+  return lines;
 }
 
 interface ParagraphBox {

@@ -11,7 +11,7 @@ const style = `
 .cell rect{fill:var(--tint)}.cell .strong{fill:var(--tone)}
 `;
 
-const nameWidth = 156;
+const nameWidth = 188;
 const gap = 3;
 const padding = 8;
 
@@ -50,7 +50,8 @@ function drawRow(
 ): { readonly body: Markup; readonly bottom: number } {
   const drawText = (text: string, detail: string, x: number, maxWidth: number) => {
     const first = drawParagraph(text, { x, y: y + 5, width: maxWidth, style: "strong" });
-    const second = drawParagraph(detail, { x, y: first.bottom, width: maxWidth, style: "soft" });
+    const lines = detail.replaceAll(/[,;] /g, "\n");
+    const second = drawParagraph(lines, { x, y: first.bottom, width: maxWidth, style: "soft" });
     return { body: [first.body, second.body], bottom: second.bottom + 5 };
   };
   const name = drawText(database, settings, 0, nameWidth - padding);

@@ -54,8 +54,8 @@ test("each scenario is simulated once, and only the whole site compares by defau
   const stops = tourStops.map(({ scenario }) => scenario);
   t.is(planPages(all, [], false).length, all.length + 1);
   t.deepEqual(
-    new Set(listEmbedded([], false)),
-    new Set(["compare network-partition", "leader-zone-outage", ...stops]),
+    [...listEmbedded([], false)].sort(),
+    ["compare network-partition", "leader-zone-outage", ...stops].sort(),
   );
   const some = ["write-quorum", "network-partition", "index-lag"];
   t.deepEqual(listEmbedded(some, false), ["write-quorum", "index-lag"]);

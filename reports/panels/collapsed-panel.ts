@@ -8,7 +8,8 @@ export const renderDisclosure = (
   content: MarkupPart,
   { isOpen = false } = {},
 ): Markup =>
-  markup`<details class="panel" id="${id}"${isOpen && markup` open`}><summary><h2>${title}</h2><span>${question}</span></summary>${content}</details>
+  markup`<details class="panel" id="${id}"${isOpen && markup` open`}><summary><h2>${title}</h2><span>${question}</span></summary>
+${content}</details>
 `;
 
 /**

@@ -30,10 +30,10 @@ const maxRows = 12;
  */
 function renderMinimalRun(run: MinimalRun): Markup {
   const { requests, faults, settings, isLeast, before, runs, property } = run;
-  const necessary = isLeast ? "✔ yes" : "? unknown";
+  const necessary = isLeast ? "yes" : "unknown";
   const rows: readonly (readonly [necessary: string, kind: string, what: string])[] = [
     ...settings.map(
-      ({ text, isNecessary }) => [isNecessary ? "✔ yes" : "– no", "setting", text] as const,
+      ({ text, isNecessary }) => [isNecessary ? "yes" : "no", "setting", text] as const,
     ),
     ...faults.map((text) => [necessary, "fault", text] as const),
     ...requests.map((text) => [necessary, "request", text] as const),

@@ -6,6 +6,8 @@
 import type { Operation } from "../sim/client/history.ts";
 import type { Bills, Usage } from "./bills.ts";
 import type { CapacityAnswer } from "./capacity-answer.ts";
+import type { ClientImpact } from "./client-impact.ts";
+import type { LagDistribution } from "./lag-distribution.ts";
 import type { StatusInterval, Window } from "./diagram-data.ts";
 import type { Film } from "./film.ts";
 import type { SkippedCheck } from "./guarantee.ts";
@@ -184,6 +186,8 @@ export interface CaseRecording {
   readonly turningPoints?: readonly TurningPoint[];
   /** Absent if no table has a GSI. */
   readonly indexes?: IndexTimeline;
+  readonly impact?: ClientImpact;
+  readonly lags?: readonly LagDistribution[];
   /** The progress of each stream consumer. Absent if there are none. */
   readonly consumers?: readonly ConsumerProgress[];
   /** The token bucket levels of admission control. Absent if the system has none. */

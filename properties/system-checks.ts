@@ -16,6 +16,7 @@ import type { Placement } from "../sim/kernel/topology.ts";
 import type { Value } from "../sim/parts/condition.ts";
 import type { Usage } from "./bills.ts";
 import type { Guarantee, SettingValues } from "./guarantee.ts";
+import type { LagDistribution } from "./lag-distribution.ts";
 import type { Invariant, Measures } from "./property.ts";
 import type {
   CaseRecording,
@@ -202,6 +203,9 @@ export interface Recorder {
   curves?(): readonly StalenessCurve[];
   /** How far secondary indexes lagged behind their tables. */
   indexes?(): IndexTimeline | undefined;
+  lags?(): readonly LagDistribution[];
+  /** The times at which writes were acknowledged that the system later rolled back. */
+  rolledBackWrites?(): readonly number[];
 }
 
 /** The parts of a finished run that a recorder may inspect. */

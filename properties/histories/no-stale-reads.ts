@@ -1,4 +1,4 @@
-import type { Operation } from "../../sim/client/history.ts";
+import type { History, Operation } from "../../sim/client/history.ts";
 import { toMs } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
@@ -8,6 +8,7 @@ import {
   indexAcknowledgedWrites,
 } from "../staleness/acknowledged-writes.ts";
 import { classifyFreshness } from "../staleness/freshness-by-value.ts";
+import { splitHistoryByItem } from "./by-item.ts";
 import { findItemsWithoutPositions } from "./positions.ts";
 import { groupWritesByItem } from "./possible-writes.ts";
 import { splitTransactions } from "./single-item-operations.ts";
@@ -49,6 +50,18 @@ export const noStaleReads: HistoryProperty = {
 
 const isCheckedRead = ({ kind, outcome, phase }: Operation): boolean =>
   kind === "get" && outcome === "ok" && phase === "load";
+
+/** Lists the request numbers of the reads that violate `noStaleReads`. */
+export function listStaleReads(history: History): number[] {
+  const stale: number[] = [];
+  for (const { operations } of splitHistoryByItem(history)) {
+    if (!operations.some(isCheckedRead)) continue;
+    const classify = createFreshnessClassifier(operations);
+    for (const read of operations)
+      if (isCheckedRead(read) && classify(read) === "stale") stale.push(read.request);
+  }
+  return stale;
+}
 
 /** Finds the reads whose freshness depends on an order of writes that the responses do not give. */
 export function findUndecidedReads(operations: readonly Operation[]): ReadonlySet<Operation> {

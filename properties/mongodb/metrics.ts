@@ -17,21 +17,24 @@ import { type EntryName, getEntryName, toOpTime } from "./entry-times.ts";
  */
 export function recordMongodb(): Recorder {
   const acknowledged = readAcknowledged();
-  const acknowledgedWrites = new Set<EntryName>();
-  const rolledBackWrites = new Set<EntryName>();
+  const acknowledgedAt = new Map<EntryName, number>();
+  const rolledBack = new Set<EntryName>();
+  const rolledBackWrites = (): number[] =>
+ [...rolledBack].flatMap((entry) => acknowledgedAt.get(entry) ?? []);
   return {
+    rolledBackWrites,
     observer: {
-      onStep(step) {
+      onStep(step, { now }) {
         const move = step.by(member);
         if (move === undefined) return;
         const { state } = move.who;
         for (const { at, isWrite } of acknowledged(step))
-          if (isWrite) acknowledgedWrites.add(getEntryName(state, at));
+          if (isWrite) acknowledgedAt.set(getEntryName(state, at), now);
         const { event } = move;
         // An "undone" record lists the oplog entries that the member has rolled back.
         if (event?.kind !== "persisted" || event.record.kind !== "undone") return;
         for (const entry of event.record.entries) {
-          if (entry.changes.length > 0) rolledBackWrites.add(getEntryName(state, toOpTime(entry)));
+          if (entry.changes.length > 0) rolledBack.add(getEntryName(state, toOpTime(entry)));
         }
       },
     },
@@ -39,9 +42,9 @@ export function recordMongodb(): Recorder {
       const toCount = (value: number): Measure => ({ value, unit: "count" });
       return {
         elections: toCount(marks.get("election-won") ?? 0),
-        rolledBack: toCount(rolledBackWrites.size),
+        rolledBack: toCount(rolledBack.size),
         acknowledgedRolledBack: toCount(
-          [...rolledBackWrites].filter((time) => acknowledgedWrites.has(time)).length,
+          rolledBackWrites().length,
         ),
         ...measureShardQueries(history, marks.get("shard-queried") ?? 0),
       };

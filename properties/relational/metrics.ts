@@ -21,14 +21,17 @@ import { toWalPosition } from "./log-positions.ts";
 export function recordRelational(): Recorder {
   const acknowledged = readAcknowledged();
   const lockWaits = trackLockWaits();
-  const acknowledgedPositions = new Set<number>();
+  const acknowledgedAt = new Map<number, number>();
   const lost = new Set<number>();
+  const rolledBackWrites = (): number[] =>
+ [...lost].flatMap((commit) => acknowledgedAt.get(commit) ?? []);
   return {
+    rolledBackWrites,
     observer: {
-      onStep(step) {
+      onStep(step, { now }) {
         const move = step.by(server);
         if (move === undefined) return;
-        for (const { position } of acknowledged(step)) acknowledgedPositions.add(position);
+        for (const { position } of acknowledged(step)) acknowledgedAt.set(position, now);
         lockWaits.after(move);
         const { event } = move;
         if (event?.kind !== "persisted" || event.record.kind !== "rewound") return;
@@ -44,7 +47,7 @@ export function recordRelational(): Recorder {
         promotions: countMark("promoted"),
         commitsThrownAway: toCount(lost.size),
         acknowledgedThrownAway: toCount(
-          [...lost].filter((commit) => acknowledgedPositions.has(commit)).length,
+          rolledBackWrites().length,
         ),
         lockWaits: countMark("lock-waited-for"),
         deadlocks: countMark("deadlock"),

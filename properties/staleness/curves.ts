@@ -1,4 +1,5 @@
 import type { Operation } from "../../sim/client/history.ts";
+import { CountedValues } from "../../sim/parts/counted-values.ts";
 import {
   getReadType,
   listReturnedItems,
@@ -34,6 +35,8 @@ export function computeStalenessCurves(
 export function computeStaleness(operations: readonly Operation[]): {
   readonly metrics: Record<string, Measure>;
   readonly curves: readonly StalenessCurve[];
+  /** How long before each stale eventual read the write that it missed was acknowledged. */
+  readonly ages: CountedValues;
 } {
   const isWeak = (type: ReadType | undefined): boolean => type === "eventual" || type === "index";
   const hasWeakReads = operations.some((operation) => isWeak(getReadType(operation)));
@@ -42,10 +45,12 @@ export function computeStaleness(operations: readonly Operation[]): {
     eventual: createStalenessTally("eventual"),
     index: createStalenessTally("index"),
   };
-  const metrics = measureStaleness(operations, (part, index) => {
+  const ages = new CountedValues();
+  const onPart = (part: readonly Operation[], index: WriteIndex): void => {
     if (hasWeakReads) recordReads(tallies, part, index);
-  });
-  return { metrics, curves: readTypes.flatMap((type) => tallies[type].curve() ?? []) };
+  };
+  const metrics = measureStaleness(operations, onPart, ages);
+  return { metrics, ages, curves: readTypes.flatMap((type) => tallies[type].curve() ?? []) };
 }
 
 function recordReads(

@@ -19,12 +19,15 @@ export function computeStalenessMetrics(operations: readonly Operation[]): Recor
   return measureStaleness(operations, () => {});
 }
 
-/** Like `computeStalenessMetrics`, but also passes each indexed part of the history to `onPart`. */
+/**
+ * Like `computeStalenessMetrics`, but also passes each indexed part of the history to `onPart`, and
+ * adds the age of each stale read to `ages`.
+ */
 export function measureStaleness(
   operations: readonly Operation[],
   onPart: (operations: readonly Operation[], index: WriteIndex) => void,
+  ages = new CountedValues(),
 ): Record<string, Measure> {
-  const ages = new CountedValues();
   let reads = 0;
   for (const part of splitHistoryByItem({ operations })) {
     const index = createWriteIndex(part.operations);

@@ -6,6 +6,7 @@
 
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import { type LagDistribution, summarizeLags } from "../../lag-distribution.ts";
 import type { Measures } from "../../property.ts";
 import type { IndexTimeline } from "../../result.ts";
 import { gaugeArrivalOrder } from "./arrival-order.ts";
@@ -20,6 +21,7 @@ export interface GroupMetricsRecorder {
   measures(): Measures;
   /** How far GSIs lagged behind their tables, or undefined if there are no GSIs. */
   indexes(): IndexTimeline | undefined;
+  lags(): readonly LagDistribution[];
 }
 
 export function recordGroupMetrics(): GroupMetricsRecorder {
@@ -50,6 +52,10 @@ export function recordGroupMetrics(): GroupMetricsRecorder {
       },
     },
     indexes: () => indexes.course(replicaLag.lags),
+    lags: () => [
+      ...summarizeLags({ kind: "index" }, indexes.lags),
+      ...summarizeLags({ kind: "replica" }, replicaLag.lags),
+    ],
     measures: () => Object.assign({}, ...gauges.map((gauge) => gauge.measures())) as Measures,
   };
 }

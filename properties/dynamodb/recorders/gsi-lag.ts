@@ -3,6 +3,7 @@
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import { CountedValues } from "../../../sim/parts/counted-values.ts";
 import { indexTable } from "../../../sim/systems/dynamodb/tables.ts";
+import { sampleLags } from "../../lag-distribution.ts";
 import type { Measure, Measures } from "../../property.ts";
 import type { IndexTimeline } from "../../result.ts";
 import { trackEntries } from "../indexes/entry-tracker.ts";
@@ -11,6 +12,7 @@ import type { Gauge } from "./gauge.ts";
 
 /** A gauge that also provides data for charts. */
 export interface IndexGauge extends Gauge {
+  readonly lags: CountedValues;
   /**
    * Returns the queue lengths over time and samples of the lags. Returns undefined if no table has
    * a GSI or no update was ever sent to one.
@@ -37,15 +39,6 @@ function recordLength(steps: Steps, now: number, entries: number): void {
   else steps.push([now, entries]);
 }
 
-/** The maximum number of samples to draw. */
-const maxSamples = 400;
-
-function sampleLags(lags: CountedValues): readonly number[] {
-  const length = Math.min(lags.size, maxSamples);
-  const step = lags.size <= maxSamples ? 1 : (lags.size - 1) / (maxSamples - 1);
-  return Array.from({ length }, (_, position) => lags.atPlace(Math.round(position * step)));
-}
-
 /**
  * Reports `indexLagP50`, `indexLagP99` and `indexLagMax`: the ms from a write's commit in the table
  * until the commit of each index entry that it changes. `indexBacklogMax` is the longest queue from
@@ -64,6 +57,7 @@ export function createIndexGauge(): IndexGauge {
     recordLength(steps, instant, entries);
   });
   return {
+    lags,
     after({ who: { state } }, _group, now: SimTime) {
       instant = now;
       for (const { since } of tracker.after(state, now)) {

@@ -6,7 +6,8 @@ import type { SimTime } from "../../../sim/kernel/time.ts";
 import type { Version } from "../../../sim/systems/dynamodb/global-tables/versions.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
-import { quantile } from "../../metrics/quantile.ts";
+import { type LagDistribution, summarizeLags } from "../../lag-distribution.ts";
+import { CountedValues } from "../../../sim/parts/counted-values.ts";
 import type { Measure, Measures } from "../../property.ts";
 import type { StalenessCurve } from "../../result.ts";
 import { isLater } from "../rules/last-writer.ts";
@@ -19,6 +20,7 @@ export interface ReplicationRecorder {
   measures(): Measures;
   /** How soon reads return writes made in other Regions. Empty if there were no such reads. */
   curves(): readonly StalenessCurve[];
+  lags(): readonly LagDistribution[];
 }
 
 /** A write to a global table, as committed in its source Region. */
@@ -40,7 +42,7 @@ interface ReplicationState {
   /**
    * The µs from the commit at the source to the commit at the destination, by destination Region.
    */
-  readonly lags: Map<string, number[]>;
+  readonly lags: Map<string, CountedValues>;
   /** The number of changes that were merged into a later change of the same item. */
   merged: number;
   readonly reads: RegionReads;
@@ -65,6 +67,10 @@ export function recordReplication(loadEnds: SimTime): ReplicationRecorder {
   };
   return {
     curves: () => [tracked.reads.curve() ?? []].flat(),
+    lags: () =>
+      [...tracked.lags]
+        .sort(byName)
+        .flatMap(([region, lags]) => summarizeLags({ kind: "region", region }, lags)),
     observer: {
       watches: [replica],
       onStep(step, { now }) {
@@ -115,9 +121,9 @@ function recordLag(
   now: SimTime,
 ): void {
   if (made === undefined) return;
-  const regionLags = lags.get(region);
-  if (regionLags === undefined) lags.set(region, [now - made.committed]);
-  else regionLags.push(now - made.committed);
+  const regionLags = lags.get(region) ?? new CountedValues();
+  lags.set(region, regionLags);
+  regionLags.add(now - made.committed);
 }
 
 function computeMetrics(tracked: ReplicationState, loadEnds: SimTime): Measures {
@@ -129,9 +135,8 @@ function computeMetrics(tracked: ReplicationState, loadEnds: SimTime): Measures 
     metrics[`${region}.writesMissing`] = { value: count, unit: "count" };
   }
   for (const [region, lags] of [...tracked.lags].sort(byName)) {
-    const sorted = [...lags].sort((left, right) => left - right);
     const percentile = (share: number): Measure => ({
-      value: quantile(sorted, share) / 1_000,
+      value: lags.quantile(share) / 1_000,
       unit: "ms",
     });
     metrics[`${region}.replicationLagP50`] = percentile(0.5);

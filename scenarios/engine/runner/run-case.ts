@@ -1,6 +1,7 @@
 /** Runs one case of a scenario, checks it, and optionally records it. */
 
 import { recordCoverage } from "../../../properties/coverage/coverage-recorder.ts";
+import { summarizeLags } from "../../../properties/lag-distribution.ts";
 import { listWorkloadOperations } from "../../../properties/metrics/workload-operations.ts";
 import type { Measures } from "../../../properties/property.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
@@ -19,6 +20,7 @@ import type { Case } from "../scenario.ts";
 import { type Assembled, releaseInitialState } from "./assemble.ts";
 import { type CaseFingerprint, recordFingerprint } from "./case-fingerprint.ts";
 import { type CaseVerdict, evaluateCase, runFinalChecks } from "./case-verdict.ts";
+import { collectClientImpact } from "./client-impact.ts";
 import { describeClientSettings } from "./client-settings.ts";
 import { planCloseUps, recordMidpoint } from "./close-ups.ts";
 import { toFaultBands } from "./fault-bands.ts";
@@ -203,6 +205,7 @@ export function runCase(
   const turningPoints = findTurningPoints(statuses.marks, checks.headline?.marks);
   // Faults may leave the chosen interval without any activity.
   const animation = film?.film();
+  const rolledBack = recorders.flatMap((recorder) => recorder.rolledBackWrites?.() ?? []);
   const recording: CaseRecording = {
     result,
     operations,
@@ -215,6 +218,11 @@ export function runCase(
     loadEnds: phases.loadEnds,
     ...(turningPoints.length === 0 ? {} : { turningPoints: turningPoints }),
     ...(indexes === undefined ? {} : { indexes }),
+    impact: collectClientImpact(assembled, outcome.history, result, rolledBack),
+    lags: [
+      ...recorders.flatMap((recorder) => recorder.lags?.() ?? []),
+      ...summarizeLags({ kind: "stale" }, staleness.ages),
+    ],
     ...systemCharts,
     ...(checks.headline && { headings: toPlainHeadings(checks.headline) }),
     ...billed,

@@ -1,0 +1,218 @@
+/** The "lag" picture: the distribution of each replication lag, on one logarithmic axis. */
+
+import { scaleLog } from "d3-scale";
+import type { LagDistribution } from "../../properties/lag-distribution.ts";
+import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
+import type { CaseRecording, StalenessCurve } from "../../properties/result.ts";
+import { findEnclosingDecades } from "../drawing/axis.ts";
+import { type Markup, markup } from "../escape.ts";
+import { computeVisibilityPoints, findVisibilityTime, type VisiblePoint } from "../visibility.ts";
+import { getPaneWidth, type LeadRenderer, renderLeadPanes } from "./lead-picture.ts";
+import { chooseWording, measureLabel, type PlotScale, renderPlot, timeAxisHeight } from "./plot.ts";
+
+/** One row of the picture: a histogram of lags, or the share of reads that return a write. */
+type Series = {
+  /** Identifies the row across cases. */
+  readonly key: string;
+  readonly wordings: readonly string[];
+  /** Matches the names of the metrics that the row explains. */
+  readonly metrics: RegExp;
+} & ({ readonly lag: LagDistribution } | { readonly points: readonly VisiblePoint[] });
+
+const title = "How long a write takes to become visible";
+const [rowsHeight, maxRowHeight, maxRows] = [390, 210, 4];
+
+export const renderLagLead: LeadRenderer = (input) => {
+  const { shown, result } = input;
+  const series = shown.map(({ recording }) => listSeries(recording));
+  const keys = selectRows(series.flat(), result.lead?.metrics ?? result.figures ?? []);
+  if (keys.length === 0) return undefined;
+  const [low, high] = findEnclosingDecades(
+    series.flat().flatMap((each) => (keys.includes(each.key) ? listExtremes(each) : [])),
+  );
+  const [left, right] = [44, getPaneWidth(shown.length) - 26];
+  const scale = { left, right, x: scaleLog([low, high], [left, right]).clamp(true) };
+  const x = (micros: number): number => scale.x(Math.max(micros, low));
+  const height = Math.min(rowsHeight / keys.length, maxRowHeight);
+  return renderLeadPanes(input, {
+    title,
+    draw(view, width) {
+      const own = keys.map((key) => series[shown.indexOf(view)]!.find((each) => each.key === key));
+      const rows = own.map((each, row) => {
+        const heading = each?.wordings ?? describeMissing(keys[row]!, series.flat(), view.recording);
+        const top = row * height;
+        const box = { ...scale, x, top: top + 24, bottom: top + height - 8 };
+        return markup`${each && drawGrid(box, low, high)}<text class="label ${each === undefined && "quiet"}" x="0" y="${top + 15}">${chooseWording(heading, width)}</text>${each && ("lag" in each ? drawHistogram(each.lag, box) : drawVisibility(each.points, box))}`;
+      });
+      return renderPlot({
+        id: `lead-lag-${view.number}`,
+        title: `${title}: ${view.recording.result.name}`,
+        about: `${own.flatMap((each) => each?.wordings[0] ?? []).join(". ")}.`,
+        width,
+        height: keys.length * height + timeAxisHeight,
+        body: [rows, drawLogAxis(scale, low, high, keys.length * height - 8)],
+      });
+    },
+  });
+};
+
+function listSeries({ lags = [], result }: CaseRecording): readonly Series[] {
+  const curves = (result.staleness ?? []).filter(({ reads }) => reads !== "strong");
+  const staleShare = shareText(result.measures.staleShare?.value ?? 0);
+  return [
+    ...lags.map((lag): Series => {
+      const [name, route, metrics] = lagNames[lag.kind];
+      const detail =
+        lag.kind === "stale"
+          ? `${countOf(lag.count, "read")}, ${staleShare} of eventual reads`
+          : route.replace("@", () => lag.region ?? "");
+      const wordings = [`${name}: ${detail}`, name];
+      return { key: `${lag.kind} ${lag.region ?? ""}`, wordings, metrics, lag };
+    }),
+    ...curves.map((curve): Series => {
+      const [subject, metrics] = curveNames[curve.reads];
+      const wordings = [`Share of ${subject} that return the write`];
+      return { key: `${curve.reads} reads`, wordings, metrics, points: computeVisibilityPoints(curve) };
+    }),
+  ];
+}
+
+const lagNames: Readonly<Record<LagDistribution["kind"], readonly [string, string, RegExp]>> = {
+  index: ["GSI lag", "table leader to GSI", /^indexLag/],
+  region: ["Cross-Region lag", "to Region @", /replicationLag/],
+  replica: ["Replica lag", "leader to the slowest follower", /^(replicaLag|stale)/],
+  stale: ["Age of stale reads", "", /^staleness/],
+};
+
+const curveNames: Readonly<Record<StalenessCurve["reads"], readonly [string, RegExp]>> = {
+  strong: ["strong reads", /^strong(Unlike|BackInTime)/],
+  eventual: ["eventual reads", /^(stale(Share|Reads)|eventual(Unlike|BackInTime))/],
+  index: ["GSI reads", /^index(Unlike|BackInTime)/],
+  region: ["reads in another Region", /replicationLag/],
+};
+
+/** Selects the rows that explain the scenario's key metrics, or all rows if none does. */
+function selectRows(series: readonly Series[], metrics: readonly string[]): readonly string[] {
+  const wanted = series.filter((each) => metrics.some((name) => each.metrics.test(name)));
+  return [...new Set((wanted.length > 0 ? wanted : series).map(({ key }) => key))].slice(0, maxRows);
+}
+
+/** Names a row that only the other case has. */
+function describeMissing(key: string, all: readonly Series[], { result }: CaseRecording): string[] {
+  if (key.startsWith("stale") && result.measures.staleShare?.value === 0)
+    return ["No eventual read was stale"];
+  const other = all.find((each) => each.key === key)!;
+  return [`${"lag" in other ? other.wordings.at(-1) : `${key[0]!.toUpperCase()}${key.slice(1)}`}: none in this case`];
+}
+
+/** The first interval of a visibility curve starts at 0, and ends at this time in µs. */
+const firstIntervalEnd = 100;
+
+/** Returns the times that the axis must include. A curve is flat after its last stale read. */
+function listExtremes(series: Series): readonly number[] {
+  if ("lag" in series) return [series.lag.samples.find((lag) => lag > 0) ?? 1_000, series.lag.max || 1_000];
+  const lastStale = series.points.findLast(({ share }) => share < 1);
+  return [firstIntervalEnd, (lastStale?.until ?? 0) + 1_000];
+}
+
+interface Box extends PlotScale {
+  readonly top: number;
+  readonly bottom: number;
+}
+
+function listDecades(low: number, high: number): readonly number[] {
+  const decades = [];
+  for (let decade = low; decade <= high; decade *= 10) decades.push(decade);
+  return decades;
+}
+
+const drawGrid = ({ x, left, right, top, bottom }: Box, low: number, high: number): Markup =>
+  markup`<path class="grid" d="${listDecades(low, high).map((decade) => markup`M${x(decade)} ${top}V${bottom}`)}"/><path class="rule" d="M${left} ${bottom}H${right}"/>`;
+
+function drawLogAxis({ x, left, right }: PlotScale, low: number, high: number, top: number): Markup {
+  const decades = listDecades(low, high);
+  const stride = Math.ceil((decades.length * 56) / (right - left));
+  const ticks = decades
+    .filter((_, index) => index % stride === 0)
+    .map(
+      (decade) =>
+        markup`<text class="tick" x="${x(decade)}" y="${top + 18}" text-anchor="middle">${lengthText(decade).replace(/\.0+/, "")}</text>`,
+    );
+  return markup`${ticks}<text class="tick" x="${(left + right) / 2}" y="${top + 36}" text-anchor="middle">time after the write (logarithmic scale)</text>`;
+}
+
+const barWidth = 8;
+
+/** Each histogram is scaled to its own highest bar, because only its shape matters. */
+function drawHistogram({ kind, samples, p50, p99, max }: LagDistribution, box: Box): Markup {
+  const { x, left, right, top, bottom } = box;
+  const lastBar = Math.floor((right - left) / barWidth) - 1;
+  const counts = new Map<number, number>();
+  for (const lag of samples) {
+    const bar = Math.min(Math.floor((x(lag) - left) / barWidth), lastBar);
+    counts.set(bar, (counts.get(bar) ?? 0) + 1);
+  }
+  const unit = (bottom - top - 22) / Math.max(...counts.values());
+  const bars = [...counts].map(
+    ([bar, count]) =>
+      markup`M${left + bar * barWidth} ${bottom}v${-Math.max(count * unit, 2)}h${barWidth - 1}V${bottom}z`,
+  );
+  const marks = [
+    { text: `median ${lengthText(p50)}`, at: x(p50) },
+    { text: `p99 ${lengthText(p99)}`, at: x(p99) },
+    { text: `max ${lengthText(max)}`, at: x(max) },
+  ];
+  return markup`<path class="lag-${kind}" d="${bars}"/><text class="tick" transform="translate(${left - 12} ${(top + bottom) / 2}) rotate(-90)" text-anchor="middle">${kind === "stale" ? "reads" : "writes"}</text>${drawMarks(marks, box)}`;
+}
+
+/** Draws labels in one line at the top of a row, moved apart as needed, with a line to each value. */
+function drawMarks(
+  marks: readonly { readonly text: string; readonly at: number }[],
+  { left, right, top, bottom }: Box,
+): readonly Markup[] {
+  const widths = marks.map(({ text }) => measureLabel(text) + 10);
+  const starts = marks.map(({ at }, index) => at - widths[index]! / 2);
+  let edge = left;
+  for (const index of starts.keys()) {
+    starts[index] = Math.max(starts[index]!, edge);
+    edge = starts[index] + widths[index]!;
+  }
+  edge = right + 26;
+  for (const index of [...starts.keys()].reverse()) {
+    starts[index] = Math.min(starts[index]!, edge - widths[index]!);
+    edge = starts[index];
+  }
+  return marks.map(({ text, at }, index) => {
+    const middle = starts[index]! + widths[index]! / 2;
+    return markup`<path class="quantile" d="M${middle} ${top + 14}L${at} ${top + 22}V${bottom}"/><text class="label" x="${middle}" y="${top + 10}" text-anchor="middle">${text}</text>`;
+  });
+}
+
+function drawVisibility(points: readonly VisiblePoint[], box: Box): Markup {
+  const { x, left, top, bottom } = box;
+  const y = (share: number): number => bottom - share * (bottom - top - 22);
+  const outline = points.map(
+    ({ from, until, share }) => markup`L${x(from)} ${y(share)}H${x(until)}`,
+  );
+  const [first, last] = [points[0]!, points.at(-1)!];
+  const area = markup`M${x(first.from)} ${bottom}${outline}V${bottom}z`;
+  const missed = markup`M${x(first.from)} ${y(1)}H${x(last.until)}V${bottom}H${x(first.from)}z`;
+  const all = findVisibilityTime(points, 1);
+  const half = findVisibilityTime(points, 0.5);
+  const marks =
+    all === first.from
+      ? [{ text: "no read missed the write", at: x(all) }]
+      : [
+          ...(half === undefined || half === first.from || half === all
+            ? []
+            : [{ text: `half after ${lengthText(half)}`, at: x(half) }]),
+          all === undefined
+            ? { text: `some still stale after ${lengthText(last.from)}`, at: x(last.from) }
+            : { text: `all after ${lengthText(all)}`, at: x(all) },
+        ];
+  const ticks = [0, 1].map(
+    (share) =>
+      markup`<text class="tick" x="${left - 4}" y="${y(share) + 2}" text-anchor="end">${shareText(share)}</text>`,
+  );
+  return markup`<path class="missed-write" d="${missed}"/><path class="requests-served" d="${area}"/>${ticks}${drawMarks(marks, box)}`;
+}

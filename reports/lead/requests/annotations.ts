@@ -1,0 +1,157 @@
+/** Draws faults, turning points, the outage and lost writes on a time axis. */
+
+import { countOf, lengthText } from "../../../properties/number-text.ts";
+import { describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
+import type { CaseView } from "../../case-view.ts";
+import { formatFaultTitle } from "../../drawing/fault-bands.ts";
+import { join, type Markup, markup } from "../../escape.ts";
+import { getFaultFamily } from "../../fault-descriptions.ts";
+import { chooseWording, drawLabel, measureLabel, type PlotScale } from "../plot.ts";
+import { groupFaults, listTurningPoints } from "./events.ts";
+
+/** A row of a picture, which is as high in every pane as it is in the fullest one. */
+export interface Row {
+  readonly height: number;
+  /** `bottom` is the position of the time axis. */
+  draw(top: number, bottom: number): Markup;
+}
+
+export const emptyRow: Row = { height: 0, draw: () => markup`` };
+
+const faultLaneHeight = 24;
+/** More tinted bands than this would cover the plot. */
+const maxTintedFaults = 12;
+
+export function createFaultRow(view: CaseView, scale: PlotScale, maxLanes: number): Row {
+  const { left, right, x } = scale;
+  const groups = groupFaults(view.recording, maxLanes);
+  const { result, loadEnds } = view.recording;
+  return {
+    height: groups.length * faultLaneHeight,
+    draw: (top, bottom) =>
+      join(
+        groups.map(({ faults, wordings }, lane) => {
+          const y = top + lane * faultLaneHeight + 16;
+          const bands = faults.map((fault) => {
+            const [start, width] = [x(fault.from), Math.max(x(fault.until) - x(fault.from), 2)];
+            const isTinted =
+              result.faults.length <= maxTintedFaults && fault.until - fault.from < loadEnds;
+            return markup`<g class="fault ${getFaultFamily(fault)}"><title>${formatFaultTitle(fault)}</title><rect class="band" x="${start}" y="${y}" width="${width}" height="6"/>${isTinted && markup`<rect class="tint" x="${start}" y="${y}" width="${width}" height="${bottom - y}"/>`}</g>`;
+          });
+          const start = faults.reduce((min, { from }) => Math.min(min, x(from)), right);
+          return markup`${bands}${drawLabel(chooseWording(wordings, right - left), start, y - 4, right)}`;
+        }),
+      ),
+  };
+}
+
+const lineHeight = 16;
+/** With more turning points of one kind than this, only their markers are drawn. */
+const maxTurningLines = 6;
+
+/** Each kind of turning point has one label, next to its first occurrence. */
+export function createTurningPointRow(view: CaseView, { x, right }: PlotScale): Row {
+  const points = listTurningPoints(view.recording);
+  const kinds = [...new Set(points.map(({ text }) => text))];
+  return {
+    height: kinds.length * lineHeight,
+    draw: (top, bottom) =>
+      join(
+        kinds.map((kind, line) => {
+          const positions = points.filter(({ text }) => text === kind).map(({ at }) => x(at));
+          const distinct = [...new Set(positions.map(Math.round))];
+          const text = positions.length === 1 ? kind : `${kind} (${positions.length} times)`;
+          const y = top + line * lineHeight;
+          const end = distinct.length > maxTurningLines ? y + lineHeight + 4 : bottom;
+          const lines = distinct.map((at) => markup`M${at} ${y + 3}V${end}`);
+          const [first, last] = [distinct[0]!, distinct.at(-1)!];
+          const fitsAfter = last + 5 + measureLabel(text) <= right;
+          const label =
+            !fitsAfter && first - 5 >= measureLabel(text)
+              ? drawLabel(text, first, y + 13, first - 5)
+              : drawLabel(text, (fitsAfter ? last : first) + 5, y + 13, right);
+          return markup`<path class="turning-point" d="${lines}"/>${label}`;
+        }),
+      ),
+  };
+}
+
+/**
+ * Marks the longest interval without an acknowledged write. A brief one is marked only for
+ * comparison with another case.
+ */
+export function createOutageRow(view: CaseView, scale: PlotScale, isCompared: boolean): Row {
+  const { longestOutage, outageBegins } = view.recording.result.measures;
+  const begins = (outageBegins?.value ?? 0) * 1_000_000;
+  const length = isCompared ? (longestOutage?.value ?? 0) * 1_000 : 0;
+  const { from, until } = view.summary.outage ?? { from: begins, until: begins + length };
+  if (until === from) return emptyRow;
+  const isOutage = view.summary.outage !== undefined;
+  const text = `${isOutage ? "no write succeeded for" : "longest gap in writes:"} ${lengthText(until - from)}`;
+  const [start, end] = [scale.x(from), scale.x(until)];
+  const style = isOutage ? "harm" : "quiet";
+  return {
+    height: 26,
+    draw: (top) =>
+      markup`<path class="outage ${style}" d="M${start} ${top + 25}v-7H${end}v7"/>${drawLabel(text, start, top + 13, scale.right, style)}`,
+  };
+}
+
+/** Events of one kind, each drawn as a tick at its time. */
+export interface MarkedEvents {
+  readonly text: string;
+  readonly style: "harm" | "stale" | "quiet";
+  readonly times: readonly number[];
+}
+
+export function listLostWrites({ recording }: CaseView): readonly MarkedEvents[] {
+  const { lostWrites = [], undoneDeletes = [] } = recording.impact ?? {};
+  const events: MarkedEvents[] = [
+    {
+      text: `${countOf(lostWrites.length, "acknowledged write")} later lost`,
+      style: "harm",
+      times: lostWrites,
+    },
+    {
+      text: `${countOf(undoneDeletes.length, "acknowledged delete")} later undone`,
+      style: "harm",
+      times: undoneDeletes,
+    },
+  ];
+  return events.filter(({ times }) => times.length > 0);
+}
+
+/** Says that nothing was lost, but only if the run checked it. */
+export const listSurvival = ({ recording }: CaseView): readonly MarkedEvents[] =>
+  describeCaseOutcome(recording.result).loss?.tone === "good"
+    ? [{ text: "no acknowledged write lost", style: "quiet", times: [] }]
+    : [];
+
+const markLaneHeight = 32;
+
+export function createMarkRow(events: readonly MarkedEvents[], scale: PlotScale): Row {
+  return {
+    height: events.length * markLaneHeight,
+    draw: (top) =>
+      join(
+        events.map(({ text, style, times }, lane) => {
+          const y = top + lane * markLaneHeight + 16;
+          const positions = [...new Set(times.map((time) => Math.round(scale.x(time))))];
+          const ticks = positions.map((at) => markup`M${at} ${y + 4}v11`);
+          const start = positions.length === 0 ? scale.left : Math.min(...positions);
+          return markup`<path class="marks ${style}" d="${ticks}"/>${drawLabel(text, start, y, scale.right, style)}`;
+        }),
+      ),
+  };
+}
+
+/** Returns the height of each row in the pane where it is highest. */
+export const alignRows = (panes: readonly (readonly Row[])[]): readonly number[] =>
+  panes[0]!.map((_, index) => Math.max(...panes.map((rows) => rows[index]!.height)));
+
+/** Draws rows from the top down. */
+export const drawRows = (rows: readonly Row[], heights: readonly number[]): readonly Markup[] =>
+  rows.map((row, index) => row.draw(sumHeights(heights.slice(0, index)), sumHeights(heights)));
+
+export const sumHeights = (heights: readonly number[]): number =>
+  heights.reduce((sum, height) => sum + height, 0);

@@ -1,0 +1,109 @@
+/** Describes a run's faults and turning points in plain words. */
+
+import { countOf, countText } from "../../../properties/number-text.ts";
+import type {
+  CaseRecording,
+  FaultBand,
+  StatusInterval,
+  TurningPoint,
+} from "../../../properties/result.ts";
+
+const isLeading = ({ look, epoch }: StatusInterval): boolean =>
+  look === "serving" && epoch !== undefined;
+
+/** A replica in a fleet is named "partition@machine". */
+const getMachine = (role: string): string => role.slice(role.indexOf("@") + 1);
+const getGroup = (role: string): string => role.slice(0, role.indexOf("@") + 1);
+
+/** Returns the system's word for a leader if one of the machines hosted one just before `at`. */
+export const findLeaderTitle = (
+  { postures }: CaseRecording,
+  machines: readonly string[],
+  at: number,
+): string | undefined =>
+  postures.find(
+    (status) =>
+      isLeading(status) &&
+      status.from < at &&
+      at <= status.until &&
+      machines.includes(getMachine(status.role)),
+  )?.as;
+
+/** Lists the recorded turning points, and each time that another replica took over as leader. */
+export function listTurningPoints(recording: CaseRecording): readonly TurningPoint[] {
+  const leaders = new Map<string, StatusInterval>();
+  const takeovers: TurningPoint[] = [];
+  for (const status of recording.postures.filter(isLeading).sort((a, b) => a.from - b.from)) {
+    const before = leaders.get(getGroup(status.role));
+    if (before !== undefined && status.ballot <= before.ballot) continue;
+    leaders.set(getGroup(status.role), status);
+    if (before !== undefined && before.role !== status.role)
+      takeovers.push({ at: status.from, text: `new ${status.as}` });
+  }
+  return [...takeovers, ...(recording.turningPoints ?? [])]
+    .filter(({ at }) => at < recording.loadEnds)
+    .sort((one, other) => one.at - other.at);
+}
+
+/** The wording of one fault, where `@` stands for its target, and the plural for several. */
+const faultWordings = new Map<string, readonly [one: string, several: string]>([
+  ["crash", ["@ crashed", "crashes"]],
+  ["restart", ["@ restarted", "restarts"]],
+  ["wipe", ["@ lost its disk", "lost disks"]],
+  ["zone-outage", ["zone @ down", "zone outages"]],
+  ["pause", ["@ paused", "pauses"]],
+  ["cut", ["network partition: @", "network partitions"]],
+  ["one-way-cut", ["messages lost from @", "one-way network partitions"]],
+  ["bridge", ["partial network partition: @", "partial network partitions"]],
+  ["packet-loss", ["packet loss: @", "periods of packet loss"]],
+  ["duplication", ["duplicated messages: @", "periods of duplicated messages"]],
+  ["reordering", ["reordered messages: @", "periods of reordered messages"]],
+  ["clog", ["messages held back: @", "periods of held-back messages"]],
+  ["slow-link", ["slow link: @", "slow links"]],
+  ["priorities", ["delayed messages to @", "periods of delayed messages"]],
+  ["slow-disk", ["slow disk on @", "slow disks"]],
+  ["lost-unsynced-writes", ["@ loses unflushed writes", "disks that lose unflushed writes"]],
+  ["torn-write", ["torn write on @", "torn writes"]],
+  ["clock-drift", ["clock drift on @", "drifting clocks"]],
+  ["clock-offset", ["wrong clock on @", "wrong clocks"]],
+  ["clock-jump", ["clock jump on @", "clock jumps"]],
+]);
+
+export interface FaultGroup {
+  readonly faults: readonly FaultBand[];
+  /** From the most specific wording to the shortest. */
+  readonly wordings: readonly string[];
+}
+
+/** Groups faults by kind. If there are more than `maxGroups` kinds, the last group has the rest. */
+export function groupFaults(recording: CaseRecording, maxGroups: number): readonly FaultGroup[] {
+  const { faults } = recording.result;
+  const kinds = [...new Set(faults.toSorted((a, b) => a.from - b.from).map(({ name }) => name))];
+  const named = kinds.length <= maxGroups ? kinds : kinds.slice(0, maxGroups - 1);
+  const groups = named.map((kind) => {
+    const members = faults.filter(({ name }) => name === kind);
+    return { faults: members, wordings: describeFaults(members, recording) };
+  });
+  const others = faults.filter(({ name }) => !named.includes(name));
+  if (others.length === 0) return groups;
+  return [...groups, { faults: others, wordings: [countOf(others.length, "other fault")] }];
+}
+
+function describeFaults(faults: readonly FaultBand[], recording: CaseRecording): readonly string[] {
+  const { name, about, from } = faults[0]!;
+  const [one, several] = faultWordings.get(name) ?? [`${name}: @`, `${name} faults`];
+  const fill = (target: string): string => one.replace("@", () => target);
+  if (faults.length > 1) {
+    const count = `${countText(faults.length)} ${several}`;
+    const targets = [...new Set(faults.map((fault) => fault.about))];
+    const areMachines = targets.every((target) => !target.includes(" "));
+    return areMachines ? [`${count}: ${targets.join(", ")}`, count] : [count];
+  }
+  const title = findLeaderTitle(recording, [about], from);
+  const target = about
+    .replaceAll(" | ", " cut off from ")
+    .replace(" > ", " to ")
+    .replace(" - ", " to ");
+  const short = one.includes(": @") ? one.replace(": @", "") : name.replaceAll("-", " ");
+  return [fill(title === undefined ? target : `${title} ${target}`), short];
+}

@@ -1,0 +1,73 @@
+/** Draws the latency of successful writes over time, or of reads if there are no writes. */
+
+import { scaleLog } from "d3-scale";
+import { lengthText } from "../../../properties/number-text.ts";
+import { isWrite } from "../../../sim/client/history.ts";
+import { findEnclosingDecades } from "../../drawing/axis.ts";
+import { markup } from "../../escape.ts";
+import { computeQuantiles, type Quantiles } from "../../quantile.ts";
+import { drawGridLine, type PlotScale } from "../plot.ts";
+import { emptyRow, type Row } from "./annotations.ts";
+import type { ClientRequest } from "./request-outcomes.ts";
+
+export interface LatencySeries {
+  readonly subject: string;
+  /** By the index of the time bin. */
+  readonly bins: ReadonlyMap<number, Quantiles>;
+}
+
+export function computeLatencySeries(
+  requests: readonly ClientRequest[],
+  binWidth: number,
+): LatencySeries {
+  const succeeded = requests.filter(({ last }) => last.outcome === "ok");
+  const writes = succeeded.filter(({ last }) => isWrite(last));
+  const latencies = new Map<number, number[]>();
+  for (const { invoked, latency } of writes.length > 0 ? writes : succeeded) {
+    const index = Math.floor(invoked / binWidth);
+    if (!latencies.has(index)) latencies.set(index, []);
+    latencies.get(index)!.push(latency);
+  }
+  return {
+    subject: writes.length > 0 ? "Write" : "Request",
+    bins: new Map([...latencies].map(([index, values]) => [index, computeQuantiles(values)!])),
+  };
+}
+
+/** Returns the powers of ten that enclose the latencies of all series. */
+export const findLatencyRange = (all: readonly LatencySeries[]): readonly [number, number] =>
+  findEnclosingDecades(
+    all.flatMap(({ bins }) => [...bins.values()].flatMap(({ p50, max }) => [p50, max])),
+  );
+
+const [headingHeight, plotHeight] = [28, 60];
+
+export function createLatencyRow(
+  { subject, bins }: LatencySeries,
+  [low, high]: readonly [number, number],
+  binWidth: number,
+  scale: PlotScale,
+): Row {
+  if (bins.size === 0) return emptyRow;
+  const [slowestBin, { max: slowest }] = [...bins].reduce((a, b) => (b[1].max > a[1].max ? b : a));
+  const getMiddle = (index: number): number => scale.x((index + 0.5) * binWidth);
+  return {
+    height: headingHeight + plotHeight + 4,
+    draw(top) {
+      const bottom = top + headingHeight + plotHeight;
+      const y = scaleLog([low, high], [bottom, top + headingHeight]).clamp(true);
+      const decades = Math.round(Math.log10(high / low));
+      const grid = [];
+      for (let value = low; value <= high; value *= decades > 4 ? 100 : 10)
+        grid.push(drawGridLine(scale, y(value), lengthText(value).replace(/\.0+/, "")));
+      const spreads = [...bins].map(
+        ([index, { p50, max }]) => markup`M${getMiddle(index)} ${y(p50)}V${y(max)}`,
+      );
+      const medians = [...bins].map(
+        ([index, { p50 }]) =>
+          markup`M${scale.x(index * binWidth)} ${y(p50)}H${scale.x((index + 1) * binWidth)}`,
+      );
+      return markup`${grid}<path class="latency-spread" d="${spreads}"/><path class="latency-median" d="${medians}"/><circle cx="${getMiddle(slowestBin)}" cy="${y(slowest)}" r="3.5"/><text class="label quiet" x="0" y="${top + 17}">${subject} latency, median to slowest</text><text class="label" x="${scale.right}" y="${top + 17}" text-anchor="end">● slowest: ${lengthText(slowest)}</text>`;
+    },
+  };
+}

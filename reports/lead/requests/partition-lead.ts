@@ -1,0 +1,186 @@
+/** The "partition" picture: what the clients on each side of a network partition were served. */
+
+import type { NetworkSide } from "../../../properties/client-impact.ts";
+import { countOf, shareText } from "../../../properties/number-text.ts";
+import type { CaseView } from "../../case-view.ts";
+import { type Markup, markup } from "../../escape.ts";
+import { getPaneWidth, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
+import {
+  chooseWording,
+  createPlotScale,
+  drawPlotTimeAxis,
+  type PlotScale,
+  renderPlot,
+  timeAxisHeight,
+} from "../plot.ts";
+import {
+  alignRows,
+  createFaultRow,
+  createMarkRow,
+  createOutageRow,
+  createTurningPointRow,
+  drawRows,
+  emptyRow,
+  listLostWrites,
+  listSurvival,
+  type Row,
+  sumHeights,
+} from "./annotations.ts";
+import { renderAvailabilityLead } from "./availability-lead.ts";
+import {
+  describeServed,
+  describeStaleReads,
+  drawOutcomeBars,
+  getWorkloadEnd,
+  prepareRequestChart,
+  type RequestChart,
+  renderOutcomeLegend,
+} from "./request-chart.ts";
+import { type ClientRequest, changesData, countOutcomes } from "./request-outcomes.ts";
+import { countDuringPartitions, describeSide, listSides } from "./sides.ts";
+
+const title = "Share of requests served on each side of the network partition";
+
+const rowsHeight = 390;
+const headingHeight = 22;
+const [minStripHeight, maxStripHeight] = [18, 64];
+/** The width of the column that holds each strip's totals. */
+const totalsWidth = 112;
+
+interface Strip {
+  readonly name: string;
+  readonly requests: readonly ClientRequest[];
+}
+
+interface SideStrips {
+  readonly side: NetworkSide;
+  readonly strips: readonly Strip[];
+}
+
+/** Falls back to the availability picture if there are no sides, or too many to draw. */
+export const renderPartitionLead: LeadRenderer = (input) => {
+  const { shown } = input;
+  const chart = prepareRequestChart(shown, 60);
+  if (chart === undefined) return undefined;
+  const width = getPaneWidth(shown.length);
+  const scale = createPlotScale(chart.until, 48, width - totalsWidth);
+  const sides = shown.map((view) => splitBySide(view, chart.requests.get(view)!));
+  if (sides.some(({ length }) => length === 0)) return renderAvailabilityLead(input);
+  const hasLoss = shown.some((view) => listLostWrites(view).length > 0);
+  const wholeWidth = { ...scale, right: width };
+  const createRows = (view: CaseView, sideRow: Row): readonly Row[] => [
+    createFaultRow(view, wholeWidth, 2),
+    createTurningPointRow(view, scale),
+    createOutageRow(view, scale, false),
+    sideRow,
+    createMarkRow([...listLostWrites(view), ...(hasLoss ? listSurvival(view) : [])], scale),
+  ];
+  const totals = shown.map((view) => {
+    const requests = chart.requests.get(view)!;
+    return [describeServed(view, requests), describeStaleReads(requests) ?? []].flat();
+  });
+  const totalsHeight = Math.max(...totals.map(({ length }) => length)) * 17;
+  const annotations = sumHeights(alignRows(shown.map((view) => createRows(view, emptyRow))));
+  const stripHeight = Math.min(
+    ...sides.map((list) => fitStrips(list, rowsHeight - annotations - totalsHeight)),
+  );
+  if (stripHeight < minStripHeight) return renderAvailabilityLead(input);
+  const panes = shown.map((view, index) =>
+    createRows(view, createSideRow(view, sides[index]!, { chart, scale, stripHeight, width })),
+  );
+  const heights = alignRows(panes);
+  const bottom = sumHeights(heights);
+  return renderLeadPanes(input, {
+    title,
+    legend: renderOutcomeLegend(chart),
+    draw(view) {
+      const index = shown.indexOf(view);
+      const lines = totals[index]!.map(
+        (text, line) =>
+          markup`<text class="label ${line > 0 && "stale"}" x="0" y="${bottom + timeAxisHeight + 13 + line * 17}">${line === 0 && "Whole run: "}${text}</text>`,
+      );
+      return renderPlot({
+        id: `lead-partition-${view.number}`,
+        title: `${title}: ${view.recording.result.name}`,
+        about: `${totals[index]!.join(". ")}.`,
+        width,
+        height: bottom + timeAxisHeight + totalsHeight,
+        body: [drawRows(panes[index]!, heights), drawPlotTimeAxis(scale, chart.until, bottom), lines],
+      });
+    },
+  });
+};
+
+function splitBySide(view: CaseView, requests: readonly ClientRequest[]): readonly SideStrips[] {
+  return listSides(view.recording).map((side) => {
+    const clients = new Set(side.clients);
+    const own = requests.filter(({ last }) => clients.has(last.process));
+    const strips = [
+      { name: "writes", requests: own.filter(changesData) },
+      { name: "reads", requests: own.filter((request) => !changesData(request)) },
+    ];
+    // An empty strip would look like an outage.
+    return { side, strips: strips.filter((strip) => strip.requests.length > 0) };
+  });
+}
+
+/** The heading of the totals column has two lines, and the first is above the first side. */
+const columnHeadingHeight = 10;
+
+function fitStrips(sides: readonly SideStrips[], height: number): number {
+  const strips = sides.reduce((sum, side) => sum + side.strips.length, 0);
+  const free = height - columnHeadingHeight - sides.length * headingHeight;
+  return Math.min(Math.floor(free / Math.max(strips, 1)), maxStripHeight);
+}
+
+interface StripLayout {
+  readonly chart: RequestChart;
+  readonly scale: PlotScale;
+  readonly stripHeight: number;
+  readonly width: number;
+}
+
+function createSideRow(view: CaseView, sides: readonly SideStrips[], layout: StripLayout): Row {
+  const { scale, stripHeight, width } = layout;
+  const heights = sides.map(({ strips }) => headingHeight + strips.length * stripHeight);
+  const firstWithClients = sides.findIndex(({ strips }) => strips.length > 0);
+  return {
+    height: columnHeadingHeight + sumHeights(heights),
+    draw: (rowTop) =>
+      markup`${sides.map(({ side, strips }, index) => {
+        const top = rowTop + columnHeadingHeight + sumHeights(heights.slice(0, index));
+        const room = index > firstWithClients ? width : scale.right;
+        const heading = chooseWording(describeSide(side, view.recording), room);
+        const column =
+          index === firstWithClients &&
+          markup`<text class="tick" x="${scale.right + 10}" y="${top + 3}">during the</text><text class="tick" x="${scale.right + 10}" y="${top + 17}">partition:</text>`;
+        const drawn = strips.map((strip, row) =>
+          drawStrip(view, side, strip, top + headingHeight + row * stripHeight, layout),
+        );
+        return markup`<text class="label" x="0" y="${top + 16}">${heading}</text>${column}${drawn}`;
+      })}`,
+  };
+}
+
+function drawStrip(
+  view: CaseView,
+  side: NetworkSide,
+  { name, requests }: Strip,
+  top: number,
+  { chart, scale, stripHeight }: StripLayout,
+): Markup {
+  const height = stripHeight - 4;
+  const bins = countOutcomes(requests, chart, getWorkloadEnd(view));
+  const { sent, served, stale } = countDuringPartitions(requests, side, chart.slowLatency);
+  const style = served < sent / 2 ? "harm" : "";
+  const lines = [
+    { text: sent === 0 ? "none sent" : `${shareText(served / sent)} served`, style },
+    ...(stale > 0 && height >= 26 ? [{ text: countOf(stale, "stale", "stale"), style: "stale" }] : []),
+  ];
+  const middle = top + height / 2 + 4;
+  const totals = lines.map(
+    (line, index) =>
+      markup`<text class="label ${line.style}" x="${scale.right + 10}" y="${middle + (index - (lines.length - 1) / 2) * 15}">${line.text}</text>`,
+  );
+  return markup`${drawOutcomeBars(bins, scale, top + height, () => height)}<text class="tick" x="${scale.left - 6}" y="${middle}" text-anchor="end">${name}</text>${totals}`;
+}

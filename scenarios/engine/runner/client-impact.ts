@@ -1,0 +1,58 @@
+/** Records which reads were stale, which writes were lost, and the sides of network partitions. */
+
+import type { ClientImpact } from "../../../properties/client-impact.ts";
+import { summarizeLostWrites } from "../../../properties/histories/acknowledged-writes-survive.ts";
+import { listStaleReads } from "../../../properties/histories/no-stale-reads.ts";
+import type { CaseResult } from "../../../properties/result.ts";
+import type { History } from "../../../sim/client/history.ts";
+import type { Assembled } from "./assemble.ts";
+import { findNetworkSides } from "./network-sides.ts";
+
+/** @param rolledBack the acknowledgment times of the writes that the system rolled back */
+export function collectClientImpact(
+  { schedule, deployment, clientGroups, phases }: Assembled,
+  history: History,
+  result: CaseResult,
+  rolledBack: readonly number[],
+): ClientImpact {
+  const clients = clientGroups.flatMap((group) => group.clients);
+  return {
+    staleReads: mayHaveStaleReads(result) ? listStaleReads(history) : [],
+    ...findLosses(history, result, rolledBack),
+    sides: findNetworkSides(schedule, deployment.machines, clients, phases.loadEnds),
+  };
+}
+
+/** Spares a pass over the history if the checks and metrics have already ruled out stale reads. */
+function mayHaveStaleReads({ measures, properties }: CaseResult): boolean {
+  if (measures.staleReads !== undefined) return measures.staleReads.value > 0;
+  const hasPassed = (check: string): boolean =>
+    properties.some(({ name, verdict }) => name === check && verdict === "holds");
+  if (hasPassed("no-stale-reads")) return false;
+  const hasEventualReads = (measures.eventualReadOk?.value ?? 0) > 0;
+  return !hasPassed("linearizable") || (hasEventualReads && measures.staleShare?.value !== 0);
+}
+
+/**
+ * Uses the same source as the run's headline. Final reads miss a lost write that was overwritten,
+ * whereas a rollback counts every write that it removes.
+ */
+function findLosses(
+  history: History,
+  { measures }: CaseResult,
+  rolledBack: readonly number[],
+): Pick<ClientImpact, "lostWrites" | "undoneDeletes"> {
+  // A server-side job changes rows without appearing in the history, which looks like a loss.
+  const missing = (measures.rowsDeletedByJobs?.value ?? 0) > 0 ? 0 : (measures.lost?.value ?? 0);
+  if (missing === 0 || rolledBack.length > missing)
+    return { lostWrites: rolledBack, undoneDeletes: [] };
+  const lost = summarizeLostWrites(history);
+  const listTimes = (areDeletes: boolean): number[] =>
+    lost
+      .filter(({ kind }) => (kind === "delete") === areDeletes)
+      .map(({ invoked, completed = invoked }) => completed);
+  // The final value of a counter does not show which updates it lacks, but a rollback does.
+  if (rolledBack.length === missing && lost.every(({ kind }) => kind !== "delete"))
+    return { lostWrites: rolledBack, undoneDeletes: [] };
+  return { lostWrites: listTimes(false), undoneDeletes: listTimes(true) };
+}

@@ -12,6 +12,7 @@ import { chartStyle } from "./style/chart-style.ts";
 import { outcomeStyle } from "./style/outcome-style.ts";
 import { pageStyle } from "./style/page-style.ts";
 import { panelStyle } from "./style/panel-style.ts";
+import { plotStyle } from "./style/plot-style.ts";
 import { theme } from "./style/theme.ts";
 
 /**
@@ -31,7 +32,7 @@ const renderDocument = (
   content: Markup,
 ): Markup => markup`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy} ${scripts}"><title>${title}</title>
-<style>${trusted(theme + pageStyle + panelStyle + outcomeStyle + chartStyle + capacityStyle)}</style></head><body>
+<style>${trusted(theme + pageStyle + panelStyle + outcomeStyle + chartStyle + capacityStyle + plotStyle)}</style></head><body>
 ${content}</body></html>
 `;
 

@@ -20,7 +20,7 @@ export function recordMongodb(): Recorder {
   const acknowledgedAt = new Map<EntryName, number>();
   const rolledBack = new Set<EntryName>();
   const rolledBackWrites = (): number[] =>
- [...rolledBack].flatMap((entry) => acknowledgedAt.get(entry) ?? []);
+    [...rolledBack].flatMap((entry) => acknowledgedAt.get(entry) ?? []);
   return {
     rolledBackWrites,
     observer: {
@@ -43,9 +43,7 @@ export function recordMongodb(): Recorder {
       return {
         elections: toCount(marks.get("election-won") ?? 0),
         rolledBack: toCount(rolledBack.size),
-        acknowledgedRolledBack: toCount(
-          rolledBackWrites().length,
-        ),
+        acknowledgedRolledBack: toCount(rolledBackWrites().length),
         ...measureShardQueries(history, marks.get("shard-queried") ?? 0),
       };
     },

@@ -24,7 +24,7 @@ export function recordRelational(): Recorder {
   const acknowledgedAt = new Map<number, number>();
   const lost = new Set<number>();
   const rolledBackWrites = (): number[] =>
- [...lost].flatMap((commit) => acknowledgedAt.get(commit) ?? []);
+    [...lost].flatMap((commit) => acknowledgedAt.get(commit) ?? []);
   return {
     rolledBackWrites,
     observer: {
@@ -46,9 +46,7 @@ export function recordRelational(): Recorder {
       return {
         promotions: countMark("promoted"),
         commitsThrownAway: toCount(lost.size),
-        acknowledgedThrownAway: toCount(
-          rolledBackWrites().length,
-        ),
+        acknowledgedThrownAway: toCount(rolledBackWrites().length),
         lockWaits: countMark("lock-waited-for"),
         deadlocks: countMark("deadlock"),
         lockTimeouts: countMark("lock-time-out"),

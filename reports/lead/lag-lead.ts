@@ -39,7 +39,8 @@ export const renderLagLead: LeadRenderer = (input) => {
     draw(view, width) {
       const own = keys.map((key) => series[shown.indexOf(view)]!.find((each) => each.key === key));
       const rows = own.map((each, row) => {
-        const heading = each?.wordings ?? describeMissing(keys[row]!, series.flat(), view.recording);
+        const heading =
+          each?.wordings ?? describeMissing(keys[row]!, series.flat(), view.recording);
         const top = row * height;
         const box = { ...scale, x, top: top + 24, bottom: top + height - 8 };
         return markup`${each && drawGrid(box, low, high)}<text class="label ${each === undefined && "quiet"}" x="0" y="${top + 15}">${chooseWording(heading, width)}</text>${each && ("lag" in each ? drawHistogram(each.lag, box) : drawVisibility(each.points, box))}`;
@@ -72,7 +73,12 @@ function listSeries({ lags = [], result }: CaseRecording): readonly Series[] {
     ...curves.map((curve): Series => {
       const [subject, metrics] = curveNames[curve.reads];
       const wordings = [`Share of ${subject} that return the write`];
-      return { key: `${curve.reads} reads`, wordings, metrics, points: computeVisibilityPoints(curve) };
+      return {
+        key: `${curve.reads} reads`,
+        wordings,
+        metrics,
+        points: computeVisibilityPoints(curve),
+      };
     }),
   ];
 }
@@ -94,7 +100,10 @@ const curveNames: Readonly<Record<StalenessCurve["reads"], readonly [string, Reg
 /** Selects the rows that explain the scenario's key metrics, or all rows if none does. */
 function selectRows(series: readonly Series[], metrics: readonly string[]): readonly string[] {
   const wanted = series.filter((each) => metrics.some((name) => each.metrics.test(name)));
-  return [...new Set((wanted.length > 0 ? wanted : series).map(({ key }) => key))].slice(0, maxRows);
+  return [...new Set((wanted.length > 0 ? wanted : series).map(({ key }) => key))].slice(
+    0,
+    maxRows,
+  );
 }
 
 /** Names a row that only the other case has. */
@@ -102,7 +111,9 @@ function describeMissing(key: string, all: readonly Series[], { result }: CaseRe
   if (key.startsWith("stale") && result.measures.staleShare?.value === 0)
     return ["No eventual read was stale"];
   const other = all.find((each) => each.key === key)!;
-  return [`${"lag" in other ? other.wordings.at(-1) : `${key[0]!.toUpperCase()}${key.slice(1)}`}: none in this case`];
+  return [
+    `${"lag" in other ? other.wordings.at(-1) : `${key[0]!.toUpperCase()}${key.slice(1)}`}: none in this case`,
+  ];
 }
 
 /** The first interval of a visibility curve starts at 0, and ends at this time in µs. */
@@ -110,7 +121,8 @@ const firstIntervalEnd = 100;
 
 /** Returns the times that the axis must include. A curve is flat after its last stale read. */
 function listExtremes(series: Series): readonly number[] {
-  if ("lag" in series) return [series.lag.samples.find((lag) => lag > 0) ?? 1_000, series.lag.max || 1_000];
+  if ("lag" in series)
+    return [series.lag.samples.find((lag) => lag > 0) ?? 1_000, series.lag.max || 1_000];
   const lastStale = series.points.findLast(({ share }) => share < 1);
   return [firstIntervalEnd, (lastStale?.until ?? 0) + 1_000];
 }
@@ -129,7 +141,12 @@ function listDecades(low: number, high: number): readonly number[] {
 const drawGrid = ({ x, left, right, top, bottom }: Box, low: number, high: number): Markup =>
   markup`<path class="grid" d="${listDecades(low, high).map((decade) => markup`M${x(decade)} ${top}V${bottom}`)}"/><path class="rule" d="M${left} ${bottom}H${right}"/>`;
 
-function drawLogAxis({ x, left, right }: PlotScale, low: number, high: number, top: number): Markup {
+function drawLogAxis(
+  { x, left, right }: PlotScale,
+  low: number,
+  high: number,
+  top: number,
+): Markup {
   const decades = listDecades(low, high);
   const stride = Math.ceil((decades.length * 56) / (right - left));
   const ticks = decades

@@ -5,10 +5,16 @@ import type { RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import type { Markup } from "../escape.ts";
 import { chooseBestAnimation, renderAnimationSection } from "../film/film-section.ts";
+import { renderLagLead } from "./lag-lead.ts";
 import type { LeadRenderer } from "./lead-picture.ts";
 import { renderMetricsLead } from "./metrics-lead.ts";
+import { renderAvailabilityLead } from "./requests/availability-lead.ts";
+import { renderPartitionLead } from "./requests/partition-lead.ts";
 
 const renderers: Partial<Record<LeadPicture, LeadRenderer>> = {
+  availability: renderAvailabilityLead,
+  partition: renderPartitionLead,
+  lag: renderLagLead,
   metrics: renderMetricsLead,
   animation: ({ cases }) => {
     const film = chooseBestAnimation(cases.map(({ recording }) => recording));

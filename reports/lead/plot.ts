@@ -42,7 +42,11 @@ const timeUnits = [
 export const timeAxisHeight = 36;
 
 /** Draws an axis from 0 to `until` (µs) below `top`. */
-export function drawPlotTimeAxis({ left, right, x }: PlotScale, until: number, top: number): Markup {
+export function drawPlotTimeAxis(
+  { left, right, x }: PlotScale,
+  until: number,
+  top: number,
+): Markup {
   const unit = timeUnits.find(({ from }) => until >= from)!;
   const ticks = scaleLinear([0, until / unit.micros], [0, 1])
     .ticks(Math.floor((right - left) / 70))
@@ -54,7 +58,11 @@ export function drawPlotTimeAxis({ left, right, x }: PlotScale, until: number, t
 }
 
 /** Draws a grid line and its value, which is to the left of the plot. */
-export const drawGridLine = ({ left, right }: PlotScale, y: number, value: number | string): Markup =>
+export const drawGridLine = (
+  { left, right }: PlotScale,
+  y: number,
+  value: number | string,
+): Markup =>
   markup`<path class="grid" d="M${left} ${y}H${right}"/><text class="tick" x="${left - 6}" y="${y + 4}" text-anchor="end">${typeof value === "number" ? plainText(value) : value}</text>`;
 
 interface PlotFrame {

@@ -3,11 +3,11 @@
 import type { Invoked } from "../../../sim/client/facts.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
+import { CountedValues } from "../../../sim/parts/counted-values.ts";
 import type { Version } from "../../../sim/systems/dynamodb/global-tables/versions.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import { type LagDistribution, summarizeLags } from "../../lag-distribution.ts";
-import { CountedValues } from "../../../sim/parts/counted-values.ts";
 import type { Measure, Measures } from "../../property.ts";
 import type { StalenessCurve } from "../../result.ts";
 import { isLater } from "../rules/last-writer.ts";

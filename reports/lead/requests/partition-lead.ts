@@ -105,7 +105,11 @@ export const renderPartitionLead: LeadRenderer = (input) => {
         about: `${totals[index]!.join(". ")}.`,
         width,
         height: bottom + timeAxisHeight + totalsHeight,
-        body: [drawRows(panes[index]!, heights), drawPlotTimeAxis(scale, chart.until, bottom), lines],
+        body: [
+          drawRows(panes[index]!, heights),
+          drawPlotTimeAxis(scale, chart.until, bottom),
+          lines,
+        ],
       });
     },
   });
@@ -175,7 +179,9 @@ function drawStrip(
   const style = served < sent / 2 ? "harm" : "";
   const lines = [
     { text: sent === 0 ? "none sent" : `${shareText(served / sent)} served`, style },
-    ...(stale > 0 && height >= 26 ? [{ text: countOf(stale, "stale", "stale"), style: "stale" }] : []),
+    ...(stale > 0 && height >= 26
+      ? [{ text: countOf(stale, "stale", "stale"), style: "stale" }]
+      : []),
   ];
   const middle = top + height / 2 + 4;
   const totals = lines.map(

@@ -71,7 +71,10 @@ export function renderOutcomeLegend({ requests, slowLatency }: RequestChart): Ma
   return renderLegend(
     requestOutcomes
       .filter((outcome) => present.has(outcome))
-      .map((outcome) => ({ shape: drawArea(outcome, markup`M1 2h24v12H1z`), text: texts[outcome] })),
+      .map((outcome) => ({
+        shape: drawArea(outcome, markup`M1 2h24v12H1z`),
+        text: texts[outcome],
+      })),
   );
 }
 

@@ -1,9 +1,9 @@
 /** Classifies each request by how it ended for its caller, and counts the outcomes over time. */
 
-import { computeQuantiles } from "../../quantile.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
 import { groupAttemptsByRequest } from "../../../sim/client/request-latency.ts";
+import { computeQuantiles } from "../../quantile.ts";
 import { filterWorkloadOperations } from "../../summary.ts";
 
 /** In stacking order. The first three count as served. */
@@ -20,7 +20,10 @@ export interface ClientRequest {
   readonly isStale: boolean;
 }
 
-export function listClientRequests({ operations, impact }: CaseRecording): readonly ClientRequest[] {
+export function listClientRequests({
+  operations,
+  impact,
+}: CaseRecording): readonly ClientRequest[] {
   const stale = new Set(impact?.staleReads);
   return groupAttemptsByRequest(filterWorkloadOperations(operations)).map((request) => {
     const { invoked, completed = invoked, attempts } = request;
@@ -88,7 +91,16 @@ export function countOutcomes(
     const index = Math.min(Math.floor(request.invoked / width), lastIndex);
     const from = index * width;
     const until = index === lastIndex ? Math.max(loadEnds, from + 1) : from + width;
-    bins[index] ??= { from, until, total: 0, served: 0, stale: 0, slow: 0, throttled: 0, failed: 0 };
+    bins[index] ??= {
+      from,
+      until,
+      total: 0,
+      served: 0,
+      stale: 0,
+      slow: 0,
+      throttled: 0,
+      failed: 0,
+    };
     bins[index].total += 1;
     bins[index][classifyOutcome(request, slowLatency)] += 1;
   }

@@ -31,14 +31,17 @@ export function describeSide(side: NetworkSide, recording: CaseRecording): reado
   const position = positions.size === 1 ? positionNames[partitions[0]!.position] : undefined;
   if (nodes.length === 0 && position === positionNames.outside)
     return ["Clients that reach both sides"];
-  const zoneList = zones.length === 0 ? [] : `zone${zones.length > 1 ? "s" : ""} ${zones.join(", ")}`;
+  const zoneList =
+    zones.length === 0 ? [] : `zone${zones.length > 1 ? "s" : ""} ${zones.join(", ")}`;
   const places = [zoneList, otherNodes].flat().join(", ") || countOf(clients.length, "client");
   const minorities = partitions.filter((each) => each.position === "minority").length;
   const title = position && findLeaderTitle(recording, nodes, partitions[0]!.from);
   const size = `${nodes.length} of ${countOf(allNodes, "node")}`;
   const notes = [
     ...(title === undefined ? [] : [`had the ${title}`]),
-    ...(position === undefined ? [`minority in ${minorities} of ${partitions.length} partitions`] : []),
+    ...(position === undefined
+      ? [`minority in ${minorities} of ${partitions.length} partitions`]
+      : []),
     ...(clients.length === 0 ? ["no clients"] : []),
   ];
   const name = position === undefined ? capitalize(places) : `${position}: ${places}`;

@@ -37,6 +37,7 @@ export default scenario({
     `At ONE, Cassandra served both sides (${figure("requestsServed", "ONE")} of requests), but ${figure("staleReads", "ONE")} of reads were stale. At QUORUM, it served ${figure("requestsServed", "QUORUM")} of requests.`,
     "A single replica can respond on either side, but only one side has a quorum.",
   ],
+  lead: { picture: "partition", cases: ["ONE", "QUORUM"] },
   source:
     "Cassandra's manual, Dynamo page; Gilbert and Lynch 2002 (CAP); DynamoDB's paper (ATC '22), §3",
   claims: ["F4"],

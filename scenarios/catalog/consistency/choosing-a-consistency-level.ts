@@ -59,6 +59,11 @@ export default scenario({
     `A read took ${figure("eventualReadLatencyP50", "ONE")} at ONE and ${figure("eventualReadLatencyP50", "QUORUM")} at QUORUM. On a hot key, ${figure("staleReads", "ONE, hot key")} of reads were stale at ONE and none at QUORUM.`,
     "Any two quorums share a replica, but a single replica may not have the newest write yet.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["ONE, hot key", "QUORUM, hot key"],
+    metrics: ["eventualReadLatencyP50", "writeLatencyP50", "staleReads"],
+  },
   source: "Cassandra's manual, consistency levels; developer guide, read consistency (in contrast)",
   claims: ["W7"],
   figures: { W7: ["eventualReadLatencyP50", "writeLatencyP50", "staleReads"] },

@@ -33,6 +33,14 @@ export default scenario({
     `A clock that ran 1 % slow did no harm. At 15 % slow, two replicas acted as leader for ${figure("servingOverlap", "15 % slow, beyond it")}, and strong reads returned stale values.`,
     "The old leader measures its lease with its own clock, so it keeps serving after the other replicas consider the lease expired.",
   ],
+  lead: {
+    picture: "partition",
+    cases: ["1 % slow, within the bound", "15 % slow, beyond it"],
+    labels: {
+      "1 % slow, within the bound": "leader's clock 1 % slow",
+      "15 % slow, beyond it": "leader's clock 15 % slow",
+    },
+  },
   source:
     "DynamoDB's paper (ATC '22), §6.2 (leader lease); Ongaro 2014, §6.4.1 (leases need bounded clock drift)",
   claims: ["R3", "W3"],

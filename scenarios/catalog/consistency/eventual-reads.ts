@@ -31,6 +31,7 @@ export default scenario({
     `In this workload, ${figure("staleShare")} of eventually consistent reads were stale, by a median of ${figure("stalenessP50")}. Each cost ${figure("eventualReadUnitsEach")} RCU, half the cost of a strong read.`,
     "Two out of three reads go to a follower, which applies a write shortly after the leader.",
   ],
+  lead: { picture: "lag", cases: ["eventual"] },
   source: "DynamoDB's paper (ATC '22), §3 (any storage replica); developer guide, read consistency",
   claims: ["R1"],
   figures: { R1: ["staleShare", "stalenessP50", "stalenessP99", "eventualReadUnitsEach"] },

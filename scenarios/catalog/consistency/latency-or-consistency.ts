@@ -48,6 +48,11 @@ export default scenario({
     `In Dynamo, a write to one replica took ${figure("writeLatencyP50", "R = W = 1")}, compared with ${figure("writeLatencyP50", "R = W = 2")} for a quorum. In exchange, reads could be stale.`,
     "The single replica that responds to a read may not have the newest write.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["R = W = 1", "R = W = 2"],
+    metrics: ["writeLatencyP50", "eventualReadLatencyP50", "no-stale-reads"],
+  },
   source:
     "Abadi, IEEE Computer, February 2012 (PACELC); DynamoDB's paper (ATC '22), §3; DeCandia et al. 2007, §6",
   claims: ["F6"],

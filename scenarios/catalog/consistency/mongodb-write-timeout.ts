@@ -25,6 +25,7 @@ export default scenario({
     `Not necessarily. After a short network partition, all ${figure("writeUnknown")} timed-out writes survived. After a long one, ${figure("rolledBack", "cut off for 26 s")} were rolled back.`,
     "The primary has already logged the writes, and the secondaries replicate them unless they have elected a new primary.",
   ],
+  lead: { picture: "partition", cases: ["cut off for 4 s", "cut off for 26 s"] },
   source: "MongoDB's manual, write concern, wtimeout",
   claims: [],
   figures: { "–": ["writeUnknown", "acknowledged", "rolledBack"] },

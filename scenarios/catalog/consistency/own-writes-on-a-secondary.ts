@@ -28,6 +28,11 @@ export default scenario({
     `Not always. In a causally consistent session it can, but the read took ${figure("eventualReadLatencyP50", "reads from secondaries, in sessions")} instead of ${figure("eventualReadLatencyP50", "reads from secondaries")}.`,
     "The write is acknowledged once a majority has logged it, and a secondary applies it slightly later.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["reads from secondaries", "reads from secondaries, in sessions"],
+    metrics: ["staleShare", "eventual-reads-never-go-back", "eventualReadLatencyP50"],
+  },
   source: "MongoDB's manual, write concern, and causal consistency and read and write concerns",
   claims: [],
   figures: { "–": ["staleShare", "eventualReadLatencyP50"] },

@@ -62,6 +62,15 @@ export default scenario({
     `A read is either strong (${figure("strongReadUnitsEach")} RCU) or eventual (${figure("eventualReadUnitsEach")} RCU). In a zone outage, a write quorum of one lost ${counted("lost", "write", "the leader's zone lost, if W were 1")}, and a quorum of three blocked writes for ${figure("longestOutage", "the leader's zone lost, if W were 3")}.`,
     "DynamoDB avoids both problems because every write waits for two of three replicas.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["the leader's zone lost, if W were 1", "the leader's zone lost, if W were 3"],
+    labels: {
+      "the leader's zone lost": "zone outage, write quorum of two (DynamoDB)",
+      "the leader's zone lost, if W were 1": "zone outage, write quorum of one",
+      "the leader's zone lost, if W were 3": "zone outage, write quorum of three",
+    },
+  },
   source: "developer guide, read consistency; DeCandia et al. 2007, §4.5 (N, R, W, in contrast)",
   claims: ["W7"],
   figures: {

@@ -30,6 +30,11 @@ export default scenario({
     `Median replica lag was ${figure("replicaLagP50", "an ordinary day")} under normal conditions and ${figure("replicaLagP50", "a slow link to one zone")} with a slow link to one zone.`,
     "The leader commits as soon as the faster follower responds, and the other follower catches up as fast as its link allows.",
   ],
+  lead: {
+    picture: "lag",
+    cases: ["an ordinary day", "a slow link to one zone"],
+    labels: { "an ordinary day": "normal conditions" },
+  },
   source:
     "DynamoDB's paper (ATC '22), §3; developer guide: consistent everywhere within a second or less",
   claims: ["R2"],

@@ -46,6 +46,12 @@ export default scenario({
     "Each eventual read may go to a different replica, and a GSI lags even further behind.",
   ],
   source,
+  lead: {
+    picture: "metrics",
+    cases: ["a slow link to one zone", "an ordinary day"],
+    metrics: ["strongBackInTime", "eventualBackInTime", "indexUnlikeOwnWrites"],
+    labels: { "an ordinary day": "no faults" },
+  },
   claims: ["U4"],
   figures: {
     U4: [

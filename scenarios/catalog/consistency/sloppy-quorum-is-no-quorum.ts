@@ -37,6 +37,7 @@ export default scenario({
     `Yes. Both sides accepted writes, and ${figure("staleReads", "sloppy quorum")} of reads were stale. With a strict quorum, no read was stale, but only ${figure("writesServed", "strict quorum")} of writes succeeded.`,
     "Fallback nodes substitute for unreachable replicas, so two quorums may have no node in common.",
   ],
+  lead: { picture: "partition", cases: ["sloppy quorum", "strict quorum"] },
   source: "DeCandia et al., SOSP 2007, §4.6; DynamoDB's paper (ATC '22), §3",
   claims: ["D1", "F4"],
   figures: {

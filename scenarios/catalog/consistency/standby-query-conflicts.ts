@@ -38,6 +38,11 @@ export default scenario({
     "The standby cannot replay the removal of old row versions while a query is still reading them.",
   ],
   source,
+  lead: {
+    picture: "metrics",
+    cases: ["the standby waits for 1 s", "the standby waits for 30 s"],
+    metrics: ["scansCanceled", "staleShare", "stalenessP50"],
+  },
   claims: [],
   figures: { "–": ["scansCanceled", "staleShare", "stalenessP50"] },
 

@@ -35,6 +35,11 @@ export default scenario({
     `Yes. All ${figure("strongReadOk")} strong reads were linearizable. Without a lease, some returned stale values.`,
     "A leader serves reads only while it holds its lease, with a safety margin for clock drift.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["inside the lease", "without a lease"],
+    labels: { "inside the lease": "with a lease" },
+  },
   source:
     "DynamoDB's paper (ATC '22), §3 (only the leader serves consistent reads), §6.2; Herlihy and Wing 1990",
   claims: ["R3"],

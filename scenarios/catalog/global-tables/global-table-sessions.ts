@@ -77,6 +77,7 @@ export default scenario({
     `Not with eventual consistency, where a write took ${figure("eu.replicationLagP50")} to reach the other Region. With strong consistency it does, but a read took ${figure("roaming-eu.readLatencyP50", "strongly consistent")}.`,
     "Each Region of an eventually consistent table serves reads from the writes that it has received so far.",
   ],
+  lead: { picture: "lag", cases: ["eventually consistent"] },
   source: "developer guide, global tables; Terry et al., PDIS 1994 (session guarantees)",
   claims: [],
   figures: {

@@ -70,6 +70,11 @@ export default scenario({
     `A strongly consistent write took ${figure("us.writeLatencyP50")} instead of ${figure("us.writeLatencyP50", "eventually consistent")}, and none was lost. The eventually consistent table was missing ${counted("eu.writesMissing", "write", "eventually consistent")} from the failed Region.`,
     "Each strongly consistent write waits until a second Region has stored it.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["strongly consistent", "eventually consistent"],
+    metrics: ["us.writeLatencyP50", "us.readLatencyP50", "eu.writesMissing"],
+  },
   source: "developer guide, global tables (multi-Region strong and eventual consistency)",
   claims: [],
   figures: {

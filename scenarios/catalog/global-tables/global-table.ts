@@ -62,6 +62,7 @@ export default scenario({
     `Yes, but conflict resolution overwrote ${counted("overwrittenUpdates", "update")}.`,
     "Each Region keeps the write with the later timestamp and silently discards the other.",
   ],
+  lead: { picture: "partition", cases: ["the last writer wins"] },
   source: "developer guide, global tables (asynchronous, the last writer wins)",
   claims: [],
   figures: {

@@ -51,6 +51,14 @@ export default scenario({
     "Changes are queued before they are sent to the GSI, where they are then committed like any other write.",
   ],
   source,
+  lead: {
+    picture: "lag",
+    cases: ["an ordinary day"],
+    labels: {
+      "an ordinary day": "normal conditions",
+      "a propagator that never waits": "GSI updates sent without queueing",
+    },
+  },
   claims: ["K4"],
   figures: {
     K4: ["indexLagP50", "indexLagP99", "indexLagMax", "replicaLagP50", "replicaLagP99"],

@@ -51,6 +51,16 @@ export default scenario({
     `They do after an outage longer than gc_grace_seconds: ${figure("lost", "back when deletes are forgotten")} of the deleted rows came back.`,
     "The returning node still has the old rows, and the other nodes have already purged their tombstones.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["back when deletes are forgotten", "back while its writes are kept"],
+    labels: {
+      "back while its writes are kept": "Cassandra, back within the hint window",
+      "back after that": "Cassandra, back after the hint window",
+      "back after that, and repaired": "Cassandra, back after the hint window and repaired",
+      "back when deletes are forgotten": "Cassandra, back after gc_grace_seconds",
+    },
+  },
   source: "Cassandra's manual, hints, tombstones and repair",
   claims: [],
   figures: { "–": ["hintsKept", "hintsDropped", "readRepairs", "lost"] },

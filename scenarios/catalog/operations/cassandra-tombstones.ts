@@ -56,6 +56,14 @@ export default scenario({
     `Queries started to fail once too many tombstones had accumulated. Overall, ${figure("requestsServed")} of requests succeeded.`,
     "A query scans the tombstone of every deleted job until Cassandra purges it.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["deletes remembered for ten days", "for two seconds"],
+    labels: {
+      "deletes remembered for ten days": "tombstones kept for ten days",
+      "for two seconds": "tombstones kept for two seconds",
+    },
+  },
   source: "Cassandra's manual, tombstones; cassandra.yaml, tombstone_failure_threshold",
   claims: [],
   figures: { "–": ["requestsServed", "queryLatencyP50"] },

@@ -59,6 +59,15 @@ export default scenario({
     `One delayed enactor left the Region's DNS record empty for ${figure("emptyRecord")}, and ${figure("lookUpsFailed")} of DNS lookups failed.`,
     "The delayed enactor overwrote a newer plan with an old one, and another enactor's cleanup then deleted that plan as outdated.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["as in 2025", "compare-and-set"],
+    labels: {
+      "compare-and-set": "plans applied with compare-and-set",
+      "clean-up keeps what is referenced": "cleanup keeps the active plan",
+      both: "both fixes",
+    },
+  },
   source:
     "AWS, Summary of the Amazon DynamoDB Service Disruption in the Northern Virginia Region, 19 and 20 October 2025 (PES25)",
   claims: ["O4"],

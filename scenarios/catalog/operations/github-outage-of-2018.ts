@@ -53,6 +53,15 @@ export default scenario({
     "The West Coast replica was promoted without those writes, and East Coast applications then had to write across the country.",
   ],
   source,
+  lead: {
+    picture: "availability",
+    cases: ["promoted across the country", "never promoted across the country"],
+    labels: {
+      "promoted across the country": "failover to the West Coast",
+      "never promoted across the country": "no cross-country failover",
+      "promoted, and the old primary fenced": "failover with the old primary fenced",
+    },
+  },
   claims: [],
   figures: {
     "–": [

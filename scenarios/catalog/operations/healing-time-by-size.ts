@@ -110,6 +110,11 @@ export default scenario({
     "A log replica, which stores only recent log records, joins quickly and fills in until the data is copied.",
   ],
   source,
+  lead: {
+    picture: "metrics",
+    cases: ["10 GB", "1 TB, no log replicas"],
+    metrics: ["slackRestoredAfter", "fullyReplicatedAfter"],
+  },
   claims: ["F5"],
   figures: { F5: ["slackRestoredAfter", "fullyReplicatedAfter"] },
 

@@ -94,6 +94,19 @@ export default scenario({
     `No. Lookups per request were ${figure("lookUpsEach", "warm")} with warm caches and ${figure("lookUpsEach", "cold")} with cold caches. With lookups only on a cache miss, they jumped from ${figure("lookUpsEach", "warm, refreshed on a miss")} to ${figure("lookUpsEach", "cold, refreshed on a miss")}.`,
     "Routers query the metadata service on every request, even on a cache hit, so its load is constant.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["cold", "cold, refreshed on a miss"],
+    metrics: ["lookUpsEach", "strongReadLatencyP50"],
+    labels: {
+      warm: "warm caches, lookup on every request",
+      cold: "cold caches, lookup on every request",
+      "warm, refreshed on a miss": "warm caches, lookup on a miss",
+      "cold, refreshed on a miss": "cold caches, lookup on a miss",
+      "cold, refreshed on a miss, service sized for eighty times the warm load":
+        "cold caches, lookup on a miss, service sized for 80 times the warm load",
+    },
+  },
   source:
     "DynamoDB's paper (ATC '22), §6.6 (hit rate of 99.75 %, MemDS); AWS, re:Invent 2025, DAT436",
   claims: ["O2"],

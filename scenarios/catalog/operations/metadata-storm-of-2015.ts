@@ -42,6 +42,7 @@ export default scenario({
     `No. After a two-second network disruption it never recovered, and only ${figure("requestsServed")} of requests succeeded. With a constant-work design, ${figure("requestsServed", "constant work")} succeeded.`,
     "Storage servers retry membership requests that time out, and the retries alone exceed the service's capacity.",
   ],
+  lead: { picture: "availability", cases: ["as in 2015", "constant work"] },
   source:
     "AWS, Summary of the Amazon DynamoDB Service Disruption, 20 September 2015 (PES15); DynamoDB's paper (ATC '22), §6.6",
   claims: ["O3"],

@@ -33,6 +33,15 @@ export default scenario({
     "Documents are copied while they are in use, and writes block only while the final changes are transferred.",
   ],
   source,
+  lead: {
+    picture: "availability",
+    cases: ["the balancer at work"],
+    labels: {
+      "the balancer at work": "normal migration",
+      "the last changes forgotten": "bug: final changes not transferred",
+      "old maps accepted": "bug: stale routing tables accepted",
+    },
+  },
   claims: [],
   figures: { "–": ["writeLatencyP50", "writeLatencyP99", "writeLatencyMax"] },
 

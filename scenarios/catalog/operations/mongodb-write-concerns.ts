@@ -51,6 +51,16 @@ export default scenario({
     `MongoDB lost ${figure("lost", "the primary acknowledges")} writes when only the primary had to acknowledge, and ${figure("lost", "two members acknowledge")} when two of five members had to. With majority write concern, it lost ${figure("lost", "a majority acknowledges")}.`,
     "The old primary is on the minority side and rolls back the writes that the majority never received.",
   ],
+  lead: {
+    picture: "partition",
+    cases: ["the primary acknowledges", "a majority acknowledges"],
+    labels: {
+      "nobody acknowledges": "no acknowledgment (w: 0)",
+      "the primary acknowledges": "the primary acknowledges (w: 1)",
+      "two members acknowledge": "two members acknowledge (w: 2)",
+      "a majority acknowledges": "a majority acknowledges (w: majority)",
+    },
+  },
   source: "K. Kingsbury, Call me maybe: MongoDB, 2013",
   claims: [],
   figures: { "–": ["acknowledged", "lost", "acknowledgedRolledBack"] },

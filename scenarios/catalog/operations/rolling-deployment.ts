@@ -28,6 +28,11 @@ export default scenario({
     `With handover, the longest write outage was ${figure("longestOutage", "handing over")}. When leaders were killed instead, it was ${figure("longestOutage", "killed")}.`,
     "The successor of a killed leader must wait for the old lease to expire.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["handing over", "killed"],
+    labels: { "handing over": "leaders hand over", killed: "leaders are killed" },
+  },
   source:
     "DynamoDB's paper (ATC '22), §6.4 (leader replicas relinquish leadership before an update)",
   claims: ["O1", "F2"],

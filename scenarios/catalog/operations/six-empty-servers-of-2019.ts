@@ -86,6 +86,7 @@ export default scenario({
     "Two of a row's three replicas can be new and empty, and a quorum read may use only those two.",
   ],
   source,
+  lead: { picture: "availability", cases: ["six empty servers", "data copied first"] },
   claims: [],
   figures: { "–": ["staleReads", "keysMostlyMissing", "requestsServed", "lost"] },
 

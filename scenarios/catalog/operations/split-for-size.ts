@@ -47,6 +47,11 @@ export default scenario({
     `It split in time. The slowest write took ${figure("writeLatencyMax")}, compared with ${figure("writeLatencyMax", "splitting off")} without a split.`,
     "Data is copied while the partition keeps serving, and writes block only during the cutover to the two new partitions.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["dynamodb", "splitting off"],
+    labels: { dynamodb: "with a split", "splitting off": "splitting disabled" },
+  },
   source: "DynamoDB's paper (ATC '22), §3, §4; developer guide (quotas)",
   claims: ["W5"],
   figures: { W5: ["writeLatencyMax", "requestsServed", "lost"] },

@@ -32,6 +32,7 @@ export default scenario({
     "If transaction IDs wrapped around, old rows would appear to come from the future and become invisible.",
   ],
   source,
+  lead: { picture: "availability", cases: ["VACUUM takes 7 s", "VACUUM takes 1 s"] },
   claims: [],
   figures: { "–": ["longestOutage", "refusedOutOfTransactionNumbers", "writesServed"] },
 

@@ -51,6 +51,11 @@ export default scenario({
     `The slowest write took ${figure("writeLatencyMax", "handing over")} when leaders handed over, and ${figure("writeLatencyMax", "killed")} when they were killed.`,
     "The successor of a killed leader must wait for the old lease to expire.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["handing over", "killed"],
+    labels: { "handing over": "leaders hand over", killed: "leaders are killed" },
+  },
   source:
     "DynamoDB's paper (ATC '22), §6.4 (leader replicas relinquish leadership before an update)",
   claims: ["O1"],

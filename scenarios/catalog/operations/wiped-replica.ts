@@ -23,6 +23,14 @@ export default scenario({
     `Yes, if it first recovers its Paxos promises from its peers. All ${figure("acknowledged")} acknowledged writes survived.`,
     "A replica that has forgotten a promise could help elect a second leader.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["asking what it promised", "taking part at once"],
+    labels: {
+      "asking what it promised": "recovers its promises first",
+      "taking part at once": "rejoins immediately",
+    },
+  },
   source: "Liskov and Cowling 2012, §4.3 (recovery); DynamoDB's paper (ATC '22), §5.1 (healing)",
   claims: ["F5"],
   figures: { F5: ["longestOutage", "lost"] },

@@ -34,6 +34,7 @@ export default scenario({
     `The majority side resumed writes after ${figure("longestOutage")} when the leader was on the minority side. The minority side could not commit writes, and the history is linearizable.`,
     "A single replica cannot commit a write, and its lease expires before the new leader starts serving.",
   ],
+  lead: { picture: "partition", cases: ["leader in the minority", "leader in the majority"] },
   source: "Gilbert and Lynch 2002 (CAP); DynamoDB's paper (ATC '22), §3 (quorum of two of three)",
   claims: ["F4", "W3"],
   figures: {

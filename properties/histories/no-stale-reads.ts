@@ -51,14 +51,17 @@ export const noStaleReads: HistoryProperty = {
 const isCheckedRead = ({ kind, outcome, phase }: Operation): boolean =>
   kind === "get" && outcome === "ok" && phase === "load";
 
-/** Lists the request numbers of the reads that violate `noStaleReads`. */
-export function listStaleReads(history: History): number[] {
+/** Lists the request numbers of the selected reads that violate `noStaleReads`. */
+export function listStaleReads(
+  history: History,
+  isSelected: (read: Operation) => boolean,
+): number[] {
   const stale: number[] = [];
   for (const { operations } of splitHistoryByItem(history)) {
-    if (!operations.some(isCheckedRead)) continue;
+    const reads = operations.filter((each) => isCheckedRead(each) && isSelected(each));
+    if (reads.length === 0) continue;
     const classify = createFreshnessClassifier(operations);
-    for (const read of operations)
-      if (isCheckedRead(read) && classify(read) === "stale") stale.push(read.request);
+    for (const read of reads) if (classify(read) === "stale") stale.push(read.request);
   }
   return stale;
 }

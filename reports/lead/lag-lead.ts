@@ -5,6 +5,7 @@ import type { LagDistribution } from "../../properties/lag-distribution.ts";
 import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
 import type { CaseRecording, StalenessCurve } from "../../properties/result.ts";
 import { findEnclosingDecades } from "../drawing/axis.ts";
+import { renderLegend } from "../drawing/legend.ts";
 import { type Markup, markup } from "../escape.ts";
 import { computeVisibilityPoints, findVisibilityTime, type VisiblePoint } from "../visibility.ts";
 import { getPaneWidth, type LeadRenderer, renderLeadPanes } from "./lead-picture.ts";
@@ -20,7 +21,7 @@ type Series = {
 } & ({ readonly lag: LagDistribution } | { readonly points: readonly VisiblePoint[] });
 
 const title = "How long a write takes to become visible";
-const [rowsHeight, maxRowHeight, maxRows] = [390, 210, 4];
+const [rowsHeight, maxRowHeight, maxRows] = [410, 300, 4];
 
 export const renderLagLead: LeadRenderer = (input) => {
   const { shown, result } = input;
@@ -36,6 +37,7 @@ export const renderLagLead: LeadRenderer = (input) => {
   const height = Math.min(rowsHeight / keys.length, maxRowHeight);
   return renderLeadPanes(input, {
     title,
+    legend: keys.some((key) => key.endsWith(" reads")) && visibilityLegend,
     draw(view, width) {
       const own = keys.map((key) => series[shown.indexOf(view)]!.find((each) => each.key === key));
       const rows = own.map((each, row) => {
@@ -56,6 +58,14 @@ export const renderLagLead: LeadRenderer = (input) => {
     },
   });
 };
+
+const visibilityLegend = renderLegend([
+  {
+    shape: markup`<path class="requests-served" d="M1 2h24v12H1z"/>`,
+    text: "reads that return the write",
+  },
+  { shape: markup`<path class="missed-write" d="M1 2h24v12H1z"/>`, text: "reads that miss it" },
+]);
 
 function listSeries({ lags = [], result }: CaseRecording): readonly Series[] {
   const curves = (result.staleness ?? []).filter(({ reads }) => reads !== "strong");

@@ -46,31 +46,49 @@ export function createFaultRow(view: CaseView, scale: PlotScale, maxLanes: numbe
 }
 
 const lineHeight = 16;
-/** With more turning points of one kind than this, only their markers are drawn. */
-const maxTurningLines = 6;
+/** With more turning points than this, lines would cover the plot. */
+const maxTurningLines = 12;
 
-/** Each kind of turning point has one label, next to its first occurrence. */
+/** Continues the markers of `createTurningPointRow` across a plot. */
+export function drawTurningLines(
+  view: CaseView,
+  { x }: PlotScale,
+  top: number,
+  bottom: number,
+): Markup {
+  const points = listTurningPoints(view.recording);
+  if (points.length === 0 || points.length > maxTurningLines) return markup``;
+  return markup`<path class="turning-point" d="${points.map(({ at }) => markup`M${x(at)} ${top}V${bottom}`)}"/>`;
+}
+
+/** Each kind of turning point has a line of markers and one label, placed where there is room. */
 export function createTurningPointRow(view: CaseView, { x, right }: PlotScale): Row {
   const points = listTurningPoints(view.recording);
   const kinds = [...new Set(points.map(({ text }) => text))];
+  const lines = kinds.map((kind) => {
+    const times = points.filter(({ text }) => text === kind).map(({ at }) => at);
+    const positions = [...new Set(times.map((at) => Math.round(x(at))))];
+    const text = times.length === 1 ? kind : `${kind} (${times.length} times)`;
+    const width = measureLabel(text) + 16;
+    const ends = [...positions.slice(1), right];
+    const gap = positions.find((at, index) => ends[index]! - at >= width);
+    const start = gap ?? (positions[0]! >= width ? positions[0]! - width : undefined);
+    // Without a gap, the label goes on a line of its own.
+    return { positions, text, start, height: lineHeight * (start === undefined ? 2 : 1) };
+  });
+  const heights = lines.map(({ height }) => height);
   return {
-    height: kinds.length * lineHeight,
-    draw: (top, bottom) =>
+    height: sumHeights(heights),
+    draw: (top) =>
       join(
-        kinds.map((kind, line) => {
-          const positions = points.filter(({ text }) => text === kind).map(({ at }) => x(at));
-          const distinct = [...new Set(positions.map(Math.round))];
-          const text = positions.length === 1 ? kind : `${kind} (${positions.length} times)`;
-          const y = top + line * lineHeight;
-          const end = distinct.length > maxTurningLines ? y + lineHeight + 4 : bottom;
-          const lines = distinct.map((at) => markup`M${at} ${y + 3}V${end}`);
-          const [first, last] = [distinct[0]!, distinct.at(-1)!];
-          const fitsAfter = last + 5 + measureLabel(text) <= right;
-          const label =
-            !fitsAfter && first - 5 >= measureLabel(text)
-              ? drawLabel(text, first, y + 13, first - 5)
-              : drawLabel(text, (fitsAfter ? last : first) + 5, y + 13, right);
-          return markup`<path class="turning-point" d="${lines}"/>${label}`;
+        lines.map(({ positions, text, start, height }, index) => {
+          const y = top + sumHeights(heights.slice(0, index));
+          const markers = positions.map((at) => markup`M${at} ${y + height}l-5 -9h10z`);
+          const isBefore = start !== undefined && start < positions[0]!;
+          const label = isBefore
+            ? drawLabel(text, right, y + 14, positions[0]! - 8)
+            : drawLabel(text, (start ?? positions[0]!) + 8, y + 14, right);
+          return markup`<path d="${markers}"/>${label}`;
         }),
       ),
   };

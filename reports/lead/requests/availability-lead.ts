@@ -19,6 +19,7 @@ import {
   createOutageRow,
   createTurningPointRow,
   drawRows,
+  drawTurningLines,
   listLostWrites,
   listSurvival,
   type MarkedEvents,
@@ -39,7 +40,7 @@ import { type ClientRequest, countOutcomes, type OutcomeBin } from "./request-ou
 const title = "Requests over time, by outcome";
 
 /** The height of all rows above the time axis, and the least of it that the request rate gets. */
-const [rowsHeight, minRateHeight] = [390, 130];
+const [rowsHeight, minRateHeight] = [410, 130];
 
 const getRate = ({ from, until, total }: OutcomeBin): number => (total * 1e6) / (until - from);
 
@@ -55,7 +56,7 @@ export const renderAvailabilityLead: LeadRenderer = (input) => {
       requests,
       served: describeServed(view, requests),
       bins: countOutcomes(requests, chart, getWorkloadEnd(view)),
-      latency: computeLatencySeries(requests, chart.width),
+      latency: computeLatencySeries(requests, chart.width, view.recording.result.measures),
     };
   });
   const maxRate = Math.max(...cases.flatMap(({ bins }) => bins.map(getRate)));
@@ -65,8 +66,8 @@ export const renderAvailabilityLead: LeadRenderer = (input) => {
   const annotated = cases.map(({ view, requests, latency }) => ({
     above: [
       createFaultRow(view, scale, 3),
-      createTurningPointRow(view, scale),
       createOutageRow(view, scale, hasOutage),
+      createTurningPointRow(view, scale),
     ],
     marks: createMarkRow(listMarkedEvents(view, requests, hasLoss), scale),
     latency: createLatencyRow(latency, latencyRange, chart.width, scale),
@@ -118,7 +119,11 @@ function listMarkedEvents(
 }
 
 function createRateRow(
-  { bins, served }: { readonly bins: readonly OutcomeBin[]; readonly served: string },
+  {
+    view,
+    bins,
+    served,
+  }: { readonly view: CaseView; readonly bins: readonly OutcomeBin[]; readonly served: string },
   maxRate: number,
   height: number,
   scale: PlotScale,
@@ -130,7 +135,7 @@ function createRateRow(
       const y = scaleLinear([0, maxRate], [base, top + 8]);
       const grid = y.ticks(height > 180 ? 4 : 3).map((rate) => drawGridLine(scale, y(rate), rate));
       const bars = drawOutcomeBars(bins, scale, base, (bin) => base - y(getRate(bin)));
-      return markup`${grid}${bars}<text class="tick" transform="translate(11 ${(top + base) / 2 + 4}) rotate(-90)" text-anchor="middle">${height > 160 && "requests "}per second</text><text class="label" x="${scale.left}" y="${base + 17}">${served}</text>`;
+      return markup`${grid}${bars}${drawTurningLines(view, scale, top, base)}<text class="tick" transform="translate(11 ${(top + base) / 2 + 4}) rotate(-90)" text-anchor="middle">${height > 160 && "requests "}per second</text><text class="label" x="${scale.left}" y="${base + 17}">${served}</text>`;
     },
   };
 }

@@ -100,7 +100,11 @@ function describeFaults(faults: readonly FaultBand[], recording: CaseRecording):
     return areMachines ? [`${count}: ${targets.join(", ")}`, count] : [count];
   }
   const title = findLeaderTitle(recording, [about], from);
-  const target = about
+  const zones = recording.impact?.sides.flatMap((side) => side.zones) ?? [];
+  // Zone "a" would otherwise read as an article.
+  const target = (
+    about.includes(" ") && zones.includes(about.split(" ")[0]!) ? `zone ${about}` : about
+  )
     .replaceAll(" | ", " cut off from ")
     .replace(" > ", " to ")
     .replace(" - ", " to ");

@@ -2,6 +2,7 @@
 
 import { scaleLog } from "d3-scale";
 import { lengthText } from "../../../properties/number-text.ts";
+import type { CaseResult } from "../../../properties/result.ts";
 import { isWrite } from "../../../sim/client/history.ts";
 import { findEnclosingDecades } from "../../drawing/axis.ts";
 import { markup } from "../../escape.ts";
@@ -14,11 +15,17 @@ export interface LatencySeries {
   readonly subject: string;
   /** By the index of the time bin. */
   readonly bins: ReadonlyMap<number, Quantiles>;
+  /** The median before and after the faults, in µs, if they changed it for good. */
+  readonly change: readonly [before: number, after: number] | undefined;
 }
 
 export function computeLatencySeries(
   requests: readonly ClientRequest[],
   binWidth: number,
+  {
+    writeLatencyBeforeFaultsP50: before,
+    writeLatencyAfterFaultsP50: after,
+  }: CaseResult["measures"],
 ): LatencySeries {
   const succeeded = requests.filter(({ last }) => last.outcome === "ok");
   const writes = succeeded.filter(({ last }) => isWrite(last));
@@ -28,7 +35,9 @@ export function computeLatencySeries(
     if (!latencies.has(index)) latencies.set(index, []);
     latencies.get(index)!.push(latency);
   }
+  const isChanged = before && after && after.value > 3 * before.value;
   return {
+    change: isChanged ? [before.value * 1_000, after.value * 1_000] : undefined,
     subject: writes.length > 0 ? "Write" : "Request",
     bins: new Map([...latencies].map(([index, values]) => [index, computeQuantiles(values)!])),
   };
@@ -40,10 +49,10 @@ export const findLatencyRange = (all: readonly LatencySeries[]): readonly [numbe
     all.flatMap(({ bins }) => [...bins.values()].flatMap(({ p50, max }) => [p50, max])),
   );
 
-const [headingHeight, plotHeight] = [28, 60];
+const [headingHeight, plotHeight] = [28, 76];
 
 export function createLatencyRow(
-  { subject, bins }: LatencySeries,
+  { subject, bins, change }: LatencySeries,
   [low, high]: readonly [number, number],
   binWidth: number,
   scale: PlotScale,
@@ -67,7 +76,10 @@ export function createLatencyRow(
         ([index, { p50 }]) =>
           markup`M${scale.x(index * binWidth)} ${y(p50)}H${scale.x((index + 1) * binWidth)}`,
       );
-      return markup`${grid}<path class="latency-spread" d="${spreads}"/><path class="latency-median" d="${medians}"/><circle cx="${getMiddle(slowestBin)}" cy="${y(slowest)}" r="3.5"/><text class="label quiet" x="0" y="${top + 17}">${subject} latency, median to slowest</text><text class="label" x="${scale.right}" y="${top + 17}" text-anchor="end">● slowest: ${lengthText(slowest)}</text>`;
+      const levels =
+        change &&
+        markup`<text class="label" x="${scale.left + 4}" y="${Math.max(y(change[0]) - 9, top + headingHeight + 10)}">median ${lengthText(change[0])}</text><text class="label" x="${scale.right}" y="${Math.min(y(change[1]) + 17, bottom)}" text-anchor="end">median ${lengthText(change[1])}</text>`;
+      return markup`${grid}<path class="latency-spread" d="${spreads}"/><path class="latency-median" d="${medians}"/><circle cx="${getMiddle(slowestBin)}" cy="${y(slowest)}" r="3.5"/>${levels}<text class="label quiet" x="0" y="${top + 17}">${subject} latency, median to slowest</text><text class="label" x="${scale.right}" y="${top + 17}" text-anchor="end">● slowest: ${lengthText(slowest)}</text>`;
     },
   };
 }

@@ -1,7 +1,7 @@
 /** The "partition" picture: what the clients on each side of a network partition were served. */
 
 import type { NetworkSide } from "../../../properties/client-impact.ts";
-import { countOf, shareText } from "../../../properties/number-text.ts";
+import { countText, shareText } from "../../../properties/number-text.ts";
 import type { CaseView } from "../../case-view.ts";
 import { type Markup, markup } from "../../escape.ts";
 import { getPaneWidth, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
@@ -20,6 +20,7 @@ import {
   createOutageRow,
   createTurningPointRow,
   drawRows,
+  drawTurningLines,
   emptyRow,
   listLostWrites,
   listSurvival,
@@ -36,12 +37,17 @@ import {
   type RequestChart,
   renderOutcomeLegend,
 } from "./request-chart.ts";
-import { type ClientRequest, changesData, countOutcomes } from "./request-outcomes.ts";
+import {
+  type ClientRequest,
+  changesData,
+  countOutcomes,
+  type OutcomeBin,
+} from "./request-outcomes.ts";
 import { countDuringPartitions, describeSide, listSides } from "./sides.ts";
 
 const title = "Share of requests served on each side of the network partition";
 
-const rowsHeight = 390;
+const rowsHeight = 410;
 const headingHeight = 22;
 const [minStripHeight, maxStripHeight] = [18, 64];
 /** The width of the column that holds each strip's totals. */
@@ -70,8 +76,8 @@ export const renderPartitionLead: LeadRenderer = (input) => {
   const wholeWidth = { ...scale, right: width };
   const createRows = (view: CaseView, sideRow: Row): readonly Row[] => [
     createFaultRow(view, wholeWidth, 2),
-    createTurningPointRow(view, scale),
     createOutageRow(view, scale, false),
+    createTurningPointRow(view, scale),
     sideRow,
     createMarkRow([...listLostWrites(view), ...(hasLoss ? listSurvival(view) : [])], scale),
   ];
@@ -88,11 +94,18 @@ export const renderPartitionLead: LeadRenderer = (input) => {
   const panes = shown.map((view, index) =>
     createRows(view, createSideRow(view, sides[index]!, { chart, scale, stripHeight, width })),
   );
+  const hasGaps = shown.some((view, index) =>
+    sides[index]!.some(({ strips }) =>
+      strips.some(({ requests }) =>
+        hasGap(countOutcomes(requests, chart, getWorkloadEnd(view)), view),
+      ),
+    ),
+  );
   const heights = alignRows(panes);
   const bottom = sumHeights(heights);
   return renderLeadPanes(input, {
     title,
-    legend: renderOutcomeLegend(chart),
+    legend: renderOutcomeLegend(chart, hasGaps ? [noRequestsKey] : []),
     draw(view) {
       const index = shown.indexOf(view);
       const lines = totals[index]!.map(
@@ -114,6 +127,14 @@ export const renderPartitionLead: LeadRenderer = (input) => {
     },
   });
 };
+
+const noRequestsKey = {
+  shape: markup`<path class="no-requests" d="M1 8h24"/>`,
+  text: "no requests sent",
+};
+
+const hasGap = (bins: readonly OutcomeBin[], view: CaseView): boolean =>
+  bins.reduce((sum, { from, until }) => sum + until - from, 0) < getWorkloadEnd(view);
 
 function splitBySide(view: CaseView, requests: readonly ClientRequest[]): readonly SideStrips[] {
   return listSides(view.recording).map((side) => {
@@ -179,14 +200,12 @@ function drawStrip(
   const style = served < sent / 2 ? "harm" : "";
   const lines = [
     { text: sent === 0 ? "none sent" : `${shareText(served / sent)} served`, style },
-    ...(stale > 0 && height >= 26
-      ? [{ text: countOf(stale, "stale", "stale"), style: "stale" }]
-      : []),
+    ...(stale > 0 && height >= 26 ? [{ text: `${countText(stale)} stale`, style: "stale" }] : []),
   ];
   const middle = top + height / 2 + 4;
   const totals = lines.map(
     (line, index) =>
       markup`<text class="label ${line.style}" x="${scale.right + 10}" y="${middle + (index - (lines.length - 1) / 2) * 15}">${line.text}</text>`,
   );
-  return markup`${drawOutcomeBars(bins, scale, top + height, () => height)}<text class="tick" x="${scale.left - 6}" y="${middle}" text-anchor="end">${name}</text>${totals}`;
+  return markup`<path class="no-requests" d="M${scale.left} ${top + height / 2}H${scale.x(getWorkloadEnd(view))}"/>${drawOutcomeBars(bins, scale, top + height, () => height)}${drawTurningLines(view, scale, top, top + height)}<text class="tick" x="${scale.left - 6}" y="${middle}" text-anchor="end">${name}</text>${totals}`;
 }

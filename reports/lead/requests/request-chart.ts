@@ -57,7 +57,10 @@ const drawArea = (outcome: RequestOutcome, path: Markup): Markup =>
   markup`<path class="requests-${outcome}" d="${path}"/>${patterns[outcome] && markup`<path class="${patterns[outcome]} faded" d="${path}"/>`}`;
 
 /** Lists only the outcomes that occur. */
-export function renderOutcomeLegend({ requests, slowLatency }: RequestChart): Markup {
+export function renderOutcomeLegend(
+  { requests, slowLatency }: RequestChart,
+  otherKeys: Parameters<typeof renderLegend>[0] = [],
+): Markup {
   const present = new Set<RequestOutcome>();
   for (const list of requests.values())
     for (const request of list) present.add(classifyOutcome(request, slowLatency));
@@ -68,14 +71,10 @@ export function renderOutcomeLegend({ requests, slowLatency }: RequestChart): Ma
     throttled: "throttled",
     failed: "failed or timed out",
   };
-  return renderLegend(
-    requestOutcomes
-      .filter((outcome) => present.has(outcome))
-      .map((outcome) => ({
-        shape: drawArea(outcome, markup`M1 2h24v12H1z`),
-        text: texts[outcome],
-      })),
-  );
+  const keys = requestOutcomes
+    .filter((outcome) => present.has(outcome))
+    .map((outcome) => ({ shape: drawArea(outcome, markup`M1 2h24v12H1z`), text: texts[outcome] }));
+  return renderLegend([...keys, ...otherKeys]);
 }
 
 /** An outcome that occurs is at least this high, so that one failure among many is visible. */

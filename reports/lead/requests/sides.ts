@@ -17,7 +17,7 @@ export function listSides({ impact }: CaseRecording): readonly NetworkSide[] {
 const positionNames: Readonly<Record<SideInPartition["position"], string>> = {
   majority: "Majority side",
   minority: "Minority side",
-  half: "One half",
+  half: "Half of the nodes",
   sender: "Cannot send",
   receiver: "Cannot receive",
   outside: "Reaches both sides",
@@ -26,7 +26,7 @@ const positionNames: Readonly<Record<SideInPartition["position"], string>> = {
 /** Returns wordings from the most specific to the shortest. */
 export function describeSide(side: NetworkSide, recording: CaseRecording): readonly string[] {
   const { zones, nodes, otherNodes, clients, partitions } = side;
-  const allNodes = (recording.impact?.sides ?? []).flatMap((each) => each.nodes).length;
+  const allNodes = (recording.impact?.sides ?? []).flatMap((each) => each.nodes);
   const positions = new Set(partitions.map(({ position }) => position));
   const position = positions.size === 1 ? positionNames[partitions[0]!.position] : undefined;
   if (nodes.length === 0 && position === positionNames.outside)
@@ -35,8 +35,12 @@ export function describeSide(side: NetworkSide, recording: CaseRecording): reado
     zones.length === 0 ? [] : `zone${zones.length > 1 ? "s" : ""} ${zones.join(", ")}`;
   const places = [zoneList, otherNodes].flat().join(", ") || countOf(clients.length, "client");
   const minorities = partitions.filter((each) => each.position === "minority").length;
-  const title = position && findLeaderTitle(recording, nodes, partitions[0]!.from);
-  const size = `${nodes.length} of ${countOf(allNodes, "node")}`;
+  const { from } = partitions[0]!;
+  const otherSides = allNodes.filter((node) => !nodes.includes(node));
+  // With several replication groups, every side may have leaders.
+  const hasAllLeaders = findLeaderTitle(recording, otherSides, from) === undefined;
+  const title = position && hasAllLeaders ? findLeaderTitle(recording, nodes, from) : undefined;
+  const size = `${nodes.length} of ${countOf(allNodes.length, "node")}`;
   const notes = [
     ...(title === undefined ? [] : [`had the ${title}`]),
     ...(position === undefined

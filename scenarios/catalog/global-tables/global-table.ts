@@ -62,7 +62,17 @@ export default scenario({
     `Yes, but conflict resolution overwrote ${counted("overwrittenUpdates", "update")}.`,
     "Each Region keeps the write with the later timestamp and silently discards the other.",
   ],
-  lead: { picture: "partition", cases: ["the last writer wins"] },
+  lead: {
+    picture: "metrics",
+    cases: ["the last writer wins", "the last arrival wins"],
+    metrics: ["regions-converge", "overwrittenUpdates", "eu.replicationLagP50"],
+    labels: {
+      "the last writer wins": "the later timestamp wins (DynamoDB)",
+      "the last arrival wins": "the write that arrives last wins",
+      "regions-converge": "Regions end with the same data",
+      "eu.replicationLagP50": "median lag between Regions",
+    },
+  },
   source: "developer guide, global tables (asynchronous, the last writer wins)",
   claims: [],
   figures: {

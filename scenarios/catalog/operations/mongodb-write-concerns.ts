@@ -52,7 +52,7 @@ export default scenario({
     "The old primary is on the minority side and rolls back the writes that the majority never received.",
   ],
   lead: {
-    picture: "partition",
+    picture: "availability",
     cases: ["the primary acknowledges", "a majority acknowledges"],
     labels: {
       "nobody acknowledges": "no acknowledgment (w: 0)",

@@ -4,7 +4,7 @@ import type { ClientImpact } from "../../../properties/client-impact.ts";
 import { summarizeLostWrites } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import { listStaleReads } from "../../../properties/histories/no-stale-reads.ts";
 import type { CaseResult } from "../../../properties/result.ts";
-import type { History } from "../../../sim/client/history.ts";
+import { type History, isWeak } from "../../../sim/client/history.ts";
 import type { Assembled } from "./assemble.ts";
 import { findNetworkSides } from "./network-sides.ts";
 
@@ -17,20 +17,25 @@ export function collectClientImpact(
 ): ClientImpact {
   const clients = clientGroups.flatMap((group) => group.clients);
   return {
-    staleReads: mayHaveStaleReads(result) ? listStaleReads(history) : [],
+    staleReads: findStaleReads(history, result),
     ...findLosses(history, result, rolledBack),
     sides: findNetworkSides(schedule, deployment.machines, clients, phases.loadEnds),
   };
 }
 
-/** Spares a pass over the history if the checks and metrics have already ruled out stale reads. */
-function mayHaveStaleReads({ measures, properties }: CaseResult): boolean {
-  if (measures.staleReads !== undefined) return measures.staleReads.value > 0;
-  const hasPassed = (check: string): boolean =>
-    properties.some(({ name, verdict }) => name === check && verdict === "holds");
-  if (hasPassed("no-stale-reads")) return false;
-  const hasEventualReads = (measures.eventualReadOk?.value ?? 0) > 0;
-  return !hasPassed("linearizable") || (hasEventualReads && measures.staleShare?.value !== 0);
+/**
+ * Lists only reads that the run's metrics or checks have found stale. The others may reflect writes
+ * that the item's history lacks, such as those from another Region.
+ */
+function findStaleReads(history: History, { measures, properties }: CaseResult): number[] {
+  const hasFailed = (check: string): boolean =>
+    properties.some(({ name, verdict }) => name === check && verdict === "broken");
+  if ((measures.staleReads?.value ?? 0) > 0 || hasFailed("no-stale-reads"))
+    return listStaleReads(history, () => true);
+  const weak = (measures.staleShare?.value ?? 0) > 0;
+  const strong = hasFailed("linearizable");
+  if (!weak && !strong) return [];
+  return listStaleReads(history, (read) => (isWeak(read) ? weak : strong));
 }
 
 /**

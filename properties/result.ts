@@ -15,6 +15,7 @@ import type { Lead } from "./lead.ts";
 import type { MinimalRun } from "./minimal-run.ts";
 import type { Measure, Verdict } from "./property.ts";
 
+export type { NetworkSide, SideInPartition } from "./client-impact.ts";
 export type {
   DrawnMark,
   DrawnMessage,
@@ -31,6 +32,7 @@ export type {
   PartitionInterval,
   ReplicaValueChange,
 } from "./film.ts";
+export type { LagDistribution } from "./lag-distribution.ts";
 export type { DivergentEvent, MinimalRun, NearestPass } from "./minimal-run.ts";
 export type { Measure } from "./property.ts";
 

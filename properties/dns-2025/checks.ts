@@ -8,6 +8,15 @@ import * as pictures from "./visualization.ts";
 export const dns2025Checks: SystemChecks = {
   invariants: [activePlanExists],
   ...pictures,
+  headline: {
+    usual: [],
+    names: {},
+    marks: {
+      "regional-record-empty": "DNS record empty",
+      "regional-record-back": "DNS record restored",
+    },
+    sentence: () => [],
+  },
   recorders: () => [
     { measures: computeCapacityMetrics, isOfHistory: true },
     { measures: ({ world }) => computeDnsMetrics(world) },

@@ -42,6 +42,7 @@ export const mongodbChecks: SystemChecks = {
   copies: describeMongodbCopies,
   headline: {
     usual: ["elections"],
+    marks: { "range-moved": "range migrated" },
     names: {
       rolledBack: "writes rolled back",
       countedTwice: "documents counted twice",

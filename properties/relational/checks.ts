@@ -38,6 +38,7 @@ export const relationalChecks: SystemChecks = {
   copies: describeRelationalCopies,
   headline: {
     usual: ["promotions"],
+    marks: { "out-of-transaction-numbers": "out of transaction IDs" },
     names: {
       commitsThrownAway: "commits rolled back",
       acknowledgedThrownAway: "acknowledged commits rolled back",

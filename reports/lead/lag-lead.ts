@@ -1,9 +1,8 @@
 /** The "lag" picture: the distribution of each replication lag, on one logarithmic axis. */
 
 import { scaleLog } from "d3-scale";
-import type { LagDistribution } from "../../properties/lag-distribution.ts";
 import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
-import type { CaseRecording, StalenessCurve } from "../../properties/result.ts";
+import type { CaseRecording, LagDistribution, StalenessCurve } from "../../properties/result.ts";
 import { findEnclosingDecades } from "../drawing/axis.ts";
 import { renderLegend } from "../drawing/legend.ts";
 import { type Markup, markup } from "../escape.ts";
@@ -163,7 +162,7 @@ function drawLogAxis(
     .filter((_, index) => index % stride === 0)
     .map(
       (decade) =>
-        markup`<text class="tick" x="${x(decade)}" y="${top + 18}" text-anchor="middle">${lengthText(decade).replace(/\.0+/, "")}</text>`,
+        markup`<text class="tick" x="${x(decade)}" y="${top + 18}" text-anchor="middle">${lengthText(decade)}</text>`,
     );
   return markup`${ticks}<text class="tick" x="${(left + right) / 2}" y="${top + 36}" text-anchor="middle">time after the write (logarithmic scale)</text>`;
 }

@@ -2,6 +2,7 @@
 
 import { countOf, lengthText } from "../../../properties/number-text.ts";
 import { describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
+import type { FaultBand } from "../../../properties/result.ts";
 import type { CaseView } from "../../case-view.ts";
 import { formatFaultTitle } from "../../drawing/fault-bands.ts";
 import { join, type Markup, markup } from "../../escape.ts";
@@ -26,20 +27,32 @@ export function createFaultRow(view: CaseView, scale: PlotScale, maxLanes: numbe
   const { left, right, x } = scale;
   const groups = groupFaults(view.recording, maxLanes);
   const { result, loadEnds } = view.recording;
+  // A fault that lasts for most of the run would hide the briefer ones.
+  const isTinted = (fault: FaultBand): boolean =>
+    result.faults.length === 1 ||
+    (result.faults.length <= maxTintedFaults && fault.until - fault.from < 0.7 * loadEnds);
   return {
     height: groups.length * faultLaneHeight,
     draw: (top, bottom) =>
       join(
         groups.map(({ faults, wordings }, lane) => {
           const y = top + lane * faultLaneHeight + 16;
-          const bands = faults.map((fault) => {
-            const [start, width] = [x(fault.from), Math.max(x(fault.until) - x(fault.from), 2)];
-            const isTinted =
-              result.faults.length <= maxTintedFaults && fault.until - fault.from < loadEnds;
-            return markup`<g class="fault ${getFaultFamily(fault)}"><title>${formatFaultTitle(fault)}</title><rect class="band" x="${start}" y="${y}" width="${width}" height="6"/>${isTinted && markup`<rect class="tint" x="${start}" y="${y}" width="${width}" height="${bottom - y}"/>`}</g>`;
-          });
+          const spans = faults.map((fault) => ({
+            fault,
+            start: x(fault.from),
+            width: Math.max(x(fault.until) - x(fault.from), 2),
+          }));
+          const bands = spans.map(
+            ({ fault, start, width }) =>
+              markup`<g class="fault ${getFaultFamily(fault)}"><title>${formatFaultTitle(fault)}</title><rect class="band" x="${start}" y="${y}" width="${width}" height="6"/></g>`,
+          );
+          // One path keeps overlapping faults from darkening the tint.
+          const tinted = spans.filter(({ fault }) => isTinted(fault));
+          const tint =
+            tinted.length > 0 &&
+            markup`<g class="fault ${getFaultFamily(faults[0]!)}"><path class="tint" d="${tinted.map(({ start, width }) => markup`M${start} ${y}h${width}V${bottom}h${-width}z`)}"/></g>`;
           const start = faults.reduce((min, { from }) => Math.min(min, x(from)), right);
-          return markup`${bands}${drawLabel(chooseWording(wordings, right - left), start, y - 4, right)}`;
+          return markup`${tint}${bands}${drawLabel(chooseWording(wordings, right - left), start, y - 4, right)}`;
         }),
       ),
   };

@@ -68,7 +68,7 @@ export function createLatencyRow(
       const decades = Math.round(Math.log10(high / low));
       const grid = [];
       for (let value = low; value <= high; value *= decades > 4 ? 100 : 10)
-        grid.push(drawGridLine(scale, y(value), lengthText(value).replace(/\.0+/, "")));
+        grid.push(drawGridLine(scale, y(value), lengthText(value)));
       const spreads = [...bins].map(
         ([index, { p50, max }]) => markup`M${getMiddle(index)} ${y(p50)}V${y(max)}`,
       );

@@ -1,7 +1,7 @@
 /** The "partition" picture: what the clients on each side of a network partition were served. */
 
-import type { NetworkSide } from "../../../properties/client-impact.ts";
 import { countText, shareText } from "../../../properties/number-text.ts";
+import type { NetworkSide } from "../../../properties/result.ts";
 import type { CaseView } from "../../case-view.ts";
 import { type Markup, markup } from "../../escape.ts";
 import { getPaneWidth, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
@@ -51,7 +51,7 @@ const rowsHeight = 410;
 const headingHeight = 22;
 const [minStripHeight, maxStripHeight] = [18, 64];
 /** The width of the column that holds each strip's totals. */
-const totalsWidth = 112;
+const totalsWidth = 120;
 
 interface Strip {
   readonly name: string;

@@ -1,9 +1,9 @@
 /** Classifies each request by how it ended for its caller, and counts the outcomes over time. */
 
+import { quantile } from "../../../properties/metrics/quantile.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
 import { groupAttemptsByRequest } from "../../../sim/client/request-latency.ts";
-import { computeQuantiles } from "../../quantile.ts";
 import { filterWorkloadOperations } from "../../summary.ts";
 
 /** In stacking order. The first three count as served. */
@@ -45,13 +45,14 @@ export const changesData = ({ last }: ClientRequest): boolean =>
  * slow requests, which would otherwise look like normal service.
  */
 export function chooseSlowLatency(cases: readonly (readonly ClientRequest[])[]): number {
-  const medians = cases.flatMap((requests) =>
+  const usualLatencies = cases.flatMap((requests) =>
     [true, false].map((areWrites) => {
       const served = requests.filter((each) => isServed(each) && changesData(each) === areWrites);
-      return computeQuantiles(served.map(({ latency }) => latency))?.p50 ?? 0;
+      // A long outage can delay most requests, so the median is not the usual latency.
+      return quantile(Float64Array.from(served, ({ latency }) => latency).sort(), 0.1);
     }),
   );
-  const min = 3 * Math.max(0, ...medians);
+  const min = 3 * Math.max(0, ...usualLatencies);
   for (let decade = 100_000; ; decade *= 10) {
     const step = [2, 5, 10].find((each) => each * decade >= min);
     if (step !== undefined) return step * decade;

@@ -1,8 +1,7 @@
 /** Names the sides of a network partition and totals what their clients were served. */
 
-import type { NetworkSide, SideInPartition } from "../../../properties/client-impact.ts";
 import { countOf } from "../../../properties/number-text.ts";
-import type { CaseRecording } from "../../../properties/result.ts";
+import type { CaseRecording, NetworkSide, SideInPartition } from "../../../properties/result.ts";
 import { findLeaderTitle } from "./events.ts";
 import { type ClientRequest, isServed } from "./request-outcomes.ts";
 

@@ -35,7 +35,7 @@ export default scenario({
     "Does Cassandra serve both sides of a network partition at ONE and at QUORUM, and are reads consistent?",
   answer: ({ figure }) => [
     `At ONE, Cassandra served both sides (${figure("requestsServed", "ONE")} of requests), but ${figure("staleReads", "ONE")} of reads were stale. At QUORUM, it served ${figure("requestsServed", "QUORUM")} of requests.`,
-    "A single replica can respond on either side, but only one side has a quorum.",
+    "A single replica can respond on either side, but only one side has a quorum. Clock skew makes a few reads stale even at QUORUM.",
   ],
   lead: { picture: "partition", cases: ["ONE", "QUORUM"] },
   source:

@@ -61,8 +61,9 @@ export default scenario({
   ],
   lead: {
     picture: "metrics",
-    cases: ["ONE, hot key", "QUORUM, hot key"],
+    cases: ["ONE", "QUORUM"],
     metrics: ["eventualReadLatencyP50", "writeLatencyP50", "staleReads"],
+    labels: { eventualReadLatencyP50: "median read latency" },
   },
   source: "Cassandra's manual, consistency levels; developer guide, read consistency (in contrast)",
   claims: ["W7"],

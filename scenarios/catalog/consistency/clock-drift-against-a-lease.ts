@@ -30,12 +30,12 @@ export default scenario({
   topic: "consistency",
   question: "How much clock drift can a leader lease tolerate before strong reads become stale?",
   answer: ({ figure }) => [
-    `A clock that ran 1 % slow did no harm. At 15 % slow, two replicas acted as leader for ${figure("servingOverlap", "15 % slow, beyond it")}, and strong reads returned stale values.`,
+    `With the leader's clock 15 % slow, two replicas acted as leader for ${figure("servingOverlap", "15 % slow, beyond it")}, and strong reads returned stale values. At 1 % slow, no read was stale.`,
     "The old leader measures its lease with its own clock, so it keeps serving after the other replicas consider the lease expired.",
   ],
   lead: {
     picture: "partition",
-    cases: ["1 % slow, within the bound", "15 % slow, beyond it"],
+    cases: ["15 % slow, beyond it", "1 % slow, within the bound"],
     labels: {
       "1 % slow, within the bound": "leader's clock 1 % slow",
       "15 % slow, beyond it": "leader's clock 15 % slow",

@@ -51,7 +51,11 @@ export default scenario({
   lead: {
     picture: "metrics",
     cases: ["R = W = 1", "R = W = 2"],
-    metrics: ["writeLatencyP50", "eventualReadLatencyP50", "no-stale-reads"],
+    metrics: ["writeLatencyP50", "staleReads"],
+    labels: {
+      "R = W = 1": "Dynamo, one replica responds (R = W = 1)",
+      "R = W = 2": "Dynamo, a quorum responds (R = W = 2)",
+    },
   },
   source:
     "Abadi, IEEE Computer, February 2012 (PACELC); DynamoDB's paper (ATC '22), §3; DeCandia et al. 2007, §6",

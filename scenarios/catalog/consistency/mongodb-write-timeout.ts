@@ -25,7 +25,17 @@ export default scenario({
     `Not necessarily. After a short network partition, all ${figure("writeUnknown")} timed-out writes survived. After a long one, ${figure("rolledBack", "cut off for 26 s")} were rolled back.`,
     "The primary has already logged the writes, and the secondaries replicate them unless they have elected a new primary.",
   ],
-  lead: { picture: "partition", cases: ["cut off for 4 s", "cut off for 26 s"] },
+  lead: {
+    picture: "metrics",
+    cases: ["cut off for 4 s", "cut off for 26 s"],
+    metrics: ["writeUnknown", "rolledBack"],
+    labels: {
+      "cut off for 4 s": "primary cut off for 4 s",
+      "cut off for 26 s": "primary cut off for 26 s",
+      writeUnknown: "writes that timed out",
+      rolledBack: "writes rolled back (timed out or still waiting)",
+    },
+  },
   source: "MongoDB's manual, write concern, wtimeout",
   claims: [],
   figures: { "–": ["writeUnknown", "acknowledged", "rolledBack"] },

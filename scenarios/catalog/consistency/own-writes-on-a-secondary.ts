@@ -31,7 +31,13 @@ export default scenario({
   lead: {
     picture: "metrics",
     cases: ["reads from secondaries", "reads from secondaries, in sessions"],
-    metrics: ["staleShare", "eventual-reads-never-go-back", "eventualReadLatencyP50"],
+    metrics: ["eventualUnlikeOwnWrites", "eventualReadLatencyP50"],
+    labels: {
+      "reads from secondaries, in sessions":
+        "reads from secondaries, in causally consistent sessions",
+      eventualUnlikeOwnWrites: "reads that missed the client's own write",
+      eventualReadLatencyP50: "median read latency",
+    },
   },
   source: "MongoDB's manual, write concern, and causal consistency and read and write concerns",
   claims: [],

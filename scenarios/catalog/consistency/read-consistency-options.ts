@@ -63,9 +63,11 @@ export default scenario({
     "DynamoDB avoids both problems because every write waits for two of three replicas.",
   ],
   lead: {
-    picture: "availability",
-    cases: ["the leader's zone lost, if W were 1", "the leader's zone lost, if W were 3"],
+    picture: "metrics",
+    cases: ["strong and eventual reads", "the leader's zone lost, if W were 1"],
+    metrics: ["lost", "longestOutage"],
     labels: {
+      "strong and eventual reads": "no faults, write quorum of two (DynamoDB)",
       "the leader's zone lost": "zone outage, write quorum of two (DynamoDB)",
       "the leader's zone lost, if W were 1": "zone outage, write quorum of one",
       "the leader's zone lost, if W were 3": "zone outage, write quorum of three",

@@ -74,6 +74,11 @@ export default scenario({
     picture: "metrics",
     cases: ["strongly consistent", "eventually consistent"],
     metrics: ["us.writeLatencyP50", "us.readLatencyP50", "eu.writesMissing"],
+    labels: {
+      "us.writeLatencyP50": "median write latency",
+      "us.readLatencyP50": "median read latency",
+      "eu.writesMissing": "writes missing after the Region outage",
+    },
   },
   source: "developer guide, global tables (multi-Region strong and eventual consistency)",
   claims: [],

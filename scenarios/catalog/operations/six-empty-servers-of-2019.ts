@@ -86,7 +86,20 @@ export default scenario({
     "Two of a row's three replicas can be new and empty, and a quorum read may use only those two.",
   ],
   source,
-  lead: { picture: "availability", cases: ["six empty servers", "data copied first"] },
+  lead: {
+    picture: "metrics",
+    cases: ["six empty servers", "data copied first"],
+    metrics: ["staleReads", "lost"],
+    labels: {
+      staleReads: "reads that missed their row",
+      "six empty servers": "six empty servers join",
+      "six empty servers, read repair": "six empty servers join, with read repair",
+      "removed, their data handed over": "they leave again and hand over their data",
+      "removed at once": "they leave again without a handover",
+      "one empty server": "one empty server joins",
+      "data copied first": "six servers join after copying their data",
+    },
+  },
   claims: [],
   figures: { "–": ["staleReads", "keysMostlyMissing", "requestsServed", "lost"] },
 

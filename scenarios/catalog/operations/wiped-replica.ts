@@ -24,11 +24,13 @@ export default scenario({
     "A replica that has forgotten a promise could help elect a second leader.",
   ],
   lead: {
-    picture: "availability",
+    picture: "metrics",
     cases: ["asking what it promised", "taking part at once"],
+    metrics: ["promises-are-kept", "lost", "longestOutage"],
     labels: {
-      "asking what it promised": "recovers its promises first",
-      "taking part at once": "rejoins immediately",
+      "asking what it promised": "the replica recovers its promises first",
+      "taking part at once": "the replica rejoins immediately",
+      "promises-are-kept": "election promises are kept",
     },
   },
   source: "Liskov and Cowling 2012, §4.3 (recovery); DynamoDB's paper (ATC '22), §5.1 (healing)",

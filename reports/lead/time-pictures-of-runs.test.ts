@@ -1,0 +1,125 @@
+/** The availability, partition and lag pictures must agree with the metrics of real runs. */
+
+import test from "ava";
+import type { LeadPicture } from "../../properties/lead.ts";
+import { countText, lengthText, shareText } from "../../properties/number-text.ts";
+import type { RunRecording } from "../../properties/result.ts";
+import cassandraPartition from "../../scenarios/catalog/consistency/cassandra-network-partition.ts";
+import eventualReads from "../../scenarios/catalog/consistency/eventual-reads.ts";
+import strongReads from "../../scenarios/catalog/consistency/strong-reads-through-failover.ts";
+import globalTable from "../../scenarios/catalog/global-tables/global-table.ts";
+import indexLag from "../../scenarios/catalog/indexes/index-lag.ts";
+import githubOutage from "../../scenarios/catalog/operations/github-outage-of-2018.ts";
+import writeConcerns from "../../scenarios/catalog/operations/mongodb-write-concerns.ts";
+import { runScenario } from "../../scenarios/engine/run.ts";
+import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
+import { createCaseView } from "../case-view.ts";
+import { findLabelProblems } from "../label-check.test-helper.ts";
+import { renderReport } from "../page.ts";
+import { renderLeadSection } from "./lead-section.ts";
+
+const recordings = new Map<Scenario, RunRecording>();
+
+/** Runs the first two cases with a seed that the catalog's pages do not use. */
+function record(scenario: Scenario, picture: LeadPicture, cases: [number, number?]): RunRecording {
+  const { answer: _, lead: __, ...rest } = scenario;
+  const options = { seed: 2, changes: {}, mode: "fast", record: true } as const;
+  const recording =
+    recordings.get(scenario) ??
+    runScenario({ ...rest, cases: scenario.cases.slice(0, 2) }, options).recording;
+  recordings.set(scenario, recording);
+  return {
+    ...recording,
+    result: { ...recording.result, verdict: "holds", lead: { picture, cases } },
+  };
+}
+
+function draw(scenario: Scenario, picture: LeadPicture, index = 0) {
+  const { result, cases } = record(scenario, picture, [index]);
+  const views = cases.map((each, position) => createCaseView(each, position + 1));
+  const { markup } = renderLeadSection(result, views)!.content;
+  return {
+    // Only the picture's own labels, because the pane's heading repeats the headline.
+    text: [...markup.matchAll(/<text[^>]*>([^<]*)/g)].map(([, label]) => label).join("\n"),
+    metric: (name: string): number => result.cases[index]!.measures[name]!.value,
+    impact: cases[index]!.impact!,
+  };
+}
+
+test("rolled-back writes are marked inside the network partition [long]", (t) => {
+  for (const [scenario, name] of [
+    [githubOutage, "acknowledgedThrownAway"],
+    [writeConcerns, "acknowledgedRolledBack"],
+  ] as const) {
+    const { text, metric, impact } = draw(scenario, "availability");
+    t.true(metric(name) > 100);
+    t.true(text.includes(`${countText(metric(name))} acknowledged writes later lost`), text);
+    t.true(text.includes(`slowest: ${lengthText(metric("writeLatencyMax") * 1_000)}`), text);
+    t.true(text.includes("new primary"));
+    const { from, until } = impact.sides[0]!.partitions[0]!;
+    // Replication is asynchronous, so the writes just before the partition can be lost too.
+    t.true(impact.lostWrites.every((at) => at > from - 1_000_000 && at < until + 1_000_000));
+  }
+});
+
+test("the partition picture agrees with the served and stale shares [long]", (t) => {
+  for (const index of [0, 1]) {
+    const { text, metric } = draw(cassandraPartition, "partition", index);
+    const served = `${shareText(metric("requestsServed"))} of ${countText(metric("requests"))} requests served`;
+    t.true(text.includes(served), text);
+    t.true(text.includes(`(${shareText(metric("staleReads"))} of reads)`), text);
+    t.is(/Minority side: zone a \(2 of 6 nodes\)\n(.*\n){3}0\s% served/.test(text), index === 1);
+  }
+});
+
+test("stale strong reads and the outage agree with the checks and metrics [long]", (t) => {
+  t.deepEqual(draw(strongReads, "availability").impact.staleReads, []);
+  const { text, metric, impact } = draw(strongReads, "availability", 1);
+  const { properties } = recordings.get(strongReads)!.cases[1]!.result;
+  const { reason } = properties.find(({ name }) => name === "no-stale-reads")!;
+  t.true(impact.staleReads.length > 0 && reason.startsWith(`${impact.staleReads.length} of `));
+  t.true(text.includes(`no write succeeded for ${lengthText(metric("longestOutage") * 1_000)}`));
+});
+
+test("the lag picture agrees with the lag metrics [long]", (t) => {
+  for (const [scenario, names] of [
+    [indexLag, ["indexLag", "replicaLag"]],
+    [globalTable, ["eu.replicationLag", "us.replicationLag"]],
+    [eventualReads, ["staleness"]],
+  ] as const) {
+    const { text, metric } = draw(scenario, "lag");
+    for (const name of names) {
+      const [median, p99] = ["P50", "P99"].map((each) => lengthText(metric(name + each) * 1_000));
+      t.true(text.includes(`median ${median}\np99 ${p99}\n`), `${name} in ${text}`);
+    }
+  }
+  const { text, metric } = draw(eventualReads, "availability");
+  t.true(text.includes(`(${shareText(metric("staleShare"))} of reads)`), text);
+  // A strong read that finds an item deleted by another Region is not stale.
+  t.deepEqual(draw(globalTable, "availability").impact.staleReads, []);
+});
+
+test("every label is readable and the pictures fit the first screen [long] [needs chromium]", async (t) => {
+  t.timeout(180_000);
+  const browser = await openBrowser(t);
+  for (const [scenario, picture] of [
+    [githubOutage, "availability"],
+    [strongReads, "availability"],
+    [strongReads, "partition"],
+    [writeConcerns, "partition"],
+    [globalTable, "partition"],
+    [globalTable, "lag"],
+    [eventualReads, "lag"],
+  ] as const) {
+    const html = String(renderReport(record(scenario, picture, [0, 1])));
+    const { page } = await openPage(t, browser, html);
+    const name = `${scenario.name}, ${picture}`;
+    t.deepEqual(await findLabelProblems(page), [], name);
+    t.true((await page.locator("#lead").boundingBox())!.height <= 580, name);
+    await page.setViewportSize({ width: 390, height: 800 });
+    t.deepEqual(await findLabelProblems(page), [], name);
+    if (scenario === githubOutage) t.deepEqual(await findAccessibilityViolations(page), []);
+    await page.close();
+  }
+});

@@ -17,7 +17,7 @@ export interface Film {
     | "old value"
     | "refusal"
     | "requests";
-  /** A title such as "How storage-c took over from storage-a". */
+  /** A title such as "How a follower took over after the leader crashed". */
   readonly title: string;
   readonly steps: readonly FilmStep[];
   /** The participating roles, in placement order. */
@@ -43,10 +43,14 @@ export interface FilmRole {
    * "between" is any other role that is not a client, such as a router.
    */
   readonly part: "keeper" | "between" | "client";
+  /** What the role is, such as "request router". Absent for replicas, which have a status. */
+  readonly label?: string;
+  /** What a replica stores, such as "table" or "GSI". Absent if all replicas store the same. */
+  readonly stores?: string;
 }
 
 export interface FilmStep {
-  /** A name of one or two words, such as "asking". */
+  /** A name of a few words, such as "leader crashes". It is unique in the animation. */
   readonly name: string;
   /** A description of the step in one or two sentences. */
   readonly text: string;
@@ -57,6 +61,8 @@ export interface FilmStep {
   readonly requests: readonly number[];
   /** Set if the step shows the violation. */
   readonly isWrong?: true;
+  /** Set on the step that best explains the result. The animation opens with it. */
+  readonly isKey?: true;
 }
 
 export interface ReplicaValueChange {

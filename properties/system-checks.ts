@@ -102,6 +102,8 @@ export interface SystemChecks {
    * copies.
    */
   copyAt?(world: World, role: Address, item: ItemKey): string | undefined;
+  /** What a replica stores, such as "table" or "GSI". Omitted if all replicas store the same. */
+  stores?(placement: Placement): string | undefined;
   /**
    * If the message propagates a write of the item to an index or another Region, returns the ID of
    * the write request. Omitted if the system does not propagate writes.

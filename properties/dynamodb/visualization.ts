@@ -5,6 +5,7 @@
 
 import { type ItemKey, itemName } from "../../sim/client/item-key.ts";
 import type { Address, AnyMessage, AnyRole } from "../../sim/kernel/role.ts";
+import type { Placement } from "../../sim/kernel/topology.ts";
 import { formatBallot } from "../../sim/parts/ballot.ts";
 import { lookUp } from "../../sim/parts/ordered-map.ts";
 import { itemKey } from "../../sim/parts/primary-key.ts";
@@ -61,6 +62,12 @@ export function copyAt(world: World, at: Address, item: ItemKey): string | undef
   const key = item.table === undefined ? itemName(item) : itemKey(item.key, item.sort);
   if (range === undefined || setup?.table !== item.table || !owns(range, key)) return undefined;
   return String((items && lookUp(items, key)?.value) ?? "nothing");
+}
+
+/** The partitions of a GSI belong to a table named "table/index". */
+export function stores({ role, setup }: Placement): string | undefined {
+  if (role !== replica) return undefined;
+  return (setup as ReplicaState["setup"]).table?.includes("/") === true ? "GSI" : "table";
 }
 
 /**

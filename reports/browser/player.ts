@@ -28,6 +28,8 @@ function createPlayer(section: HTMLElement): void {
   // Only a page's own animation has an ID, and only that one uses the URL.
   const usesUrl = section.id === "film";
   let seconds = 0;
+  /** The animation opens on its key step, but plays from the start. */
+  let isAtOpeningFrame = false;
   /** The pending animation frame, or 0 while paused. */
   let frame = 0;
   let previousFrameTime: number | undefined;
@@ -35,6 +37,7 @@ function createPlayer(section: HTMLElement): void {
   const findStep = (): number => starts.findLastIndex((start) => start <= seconds);
   const isAtEnd = (): boolean => seconds >= length - 0.02;
   function seek(target: number): void {
+    isAtOpeningFrame = false;
     seconds = Math.min(Math.max(target, 0), length - 0.01);
     // A negative delay on a paused CSS animation selects a frame, even while the element is hidden.
     findControl("stage").style.setProperty("--film-delay", `${-seconds}s`);
@@ -63,7 +66,7 @@ function createPlayer(section: HTMLElement): void {
   }
   function toggle(): void {
     if (frame) return pause();
-    if (isAtEnd()) seek(0);
+    if (isAtEnd() || isAtOpeningFrame) seek(0);
     previousFrameTime = undefined;
     playButton.textContent = "❚❚ Pause";
     frame = requestAnimationFrame(onFrame);
@@ -108,7 +111,9 @@ function createPlayer(section: HTMLElement): void {
     action();
   });
   if (usesUrl) addEventListener("hashchange", followLink);
-  if (!followLink()) seek(0);
+  if (followLink()) return;
+  seek(ends[Number(section.dataset.key)]!);
+  isAtOpeningFrame = true;
 }
 
 function startNewPlayers(): void {

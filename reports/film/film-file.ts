@@ -8,9 +8,10 @@ import type { Film } from "../../properties/result.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
 import { theme } from "../style/theme.ts";
 import type { AnimationSheet } from "./animation-sheet.ts";
+import { measureLabel } from "./film-labels.ts";
 import { drawAnimationStage } from "./film-stage.ts";
 import { filmPictureStyle } from "./film-style.ts";
-import { computeAnimationTimes, type FilmTimes } from "./film-times.ts";
+import { computeAnimationTimes, type FilmTimes, findKeyStep } from "./film-times.ts";
 
 const style = `
 :root{--sans:system-ui,-apple-system,"Segoe UI",Roboto,Arial,sans-serif}
@@ -24,8 +25,7 @@ const [margin, top] = [20, 52];
 
 export function renderAnimationFile(film: Film): string {
   const times = computeAnimationTimes(film);
-  // The still frame shows the last step once all of its events have happened.
-  const still = times.steps.at(-1)!.settled;
+  const still = times.steps[findKeyStep(film)]!.frame;
   const { body, layout, sheet } = drawAnimationStage({ film, times, id: "f", still });
   const below = top + layout.height;
   const captions = drawCaptions(film, times, sheet, below + 30);
@@ -39,7 +39,7 @@ ${captions}${steps}</svg>
 `.markup;
 }
 
-const maxLineLength = 112;
+const maxLineLength = 104;
 
 function drawCaptions(
   { steps }: Film,
@@ -73,10 +73,15 @@ function drawStepRow(
   sheet: AnimationSheet,
   { y, width }: { readonly y: number; readonly width: number },
 ): readonly Markup[] {
-  const stepWidth = (width + 8) / steps.length;
+  const labels = steps.map(({ name }, index) => `${index + 1}. ${name}`);
+  const needs = labels.map((label) => measureLabel(label, 13, true));
+  const spare = (width + 8 - needs.reduce((sum, need) => sum + need, 0)) / steps.length;
+  let right = 0;
   return steps.map((step, index) => {
     const { from, until } = times.steps[index]!;
-    const box = markup`x="${index * stepWidth}" y="${y}" width="${stepWidth - 8}" height="46" rx="4"`;
-    return markup`<rect class="step" ${box}/><rect class="now ${sheet.shown(from, until)}" ${box}/><text class="step-name" x="${index * stepWidth + 10}" y="${y + 19}">${index + 1}. ${step.name}</text><text class="step-time" x="${index * stepWidth + 10}" y="${y + 37}">${instantText(step.from)}</text>`;
+    const left = right;
+    right += needs[index]! + spare;
+    const box = markup`x="${left}" y="${y}" width="${right - left - 8}" height="46" rx="4"`;
+    return markup`<rect class="step" ${box}/><rect class="now ${sheet.shown(from, until)}" ${box}/><text class="step-name" x="${left + 10}" y="${y + 19}">${labels[index]}</text><text class="step-time" x="${left + 10}" y="${y + 37}">${instantText(step.from)}</text>`;
   });
 }

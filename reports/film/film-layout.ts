@@ -1,17 +1,20 @@
 /**
  * The positions of roles in an animation (a `Film`). Each zone is a column. A role's `part` selects
- * its row: storage roles ("keeper") at the top, intermediaries such as routers ("between") in the
- * middle, and clients at the bottom.
+ * its row: replicas ("keeper") at the top, intermediaries such as routers ("between") in the middle,
+ * and clients at the bottom. Replicas stay in place. The other roles appear only in the steps in
+ * which they take part, which leaves room for full labels.
  */
 
 import type { Film, FilmRole } from "../../properties/result.ts";
-import { shortenNames } from "../drawing/short-names.ts";
+import { listRolePeriods, measureLabel } from "./film-labels.ts";
 
 export interface FilmLayout {
+  /** Exceeds `stageWidth` only if the labels do not fit otherwise. */
   readonly width: number;
   readonly height: number;
   readonly zones: readonly ZoneColumn[];
-  readonly places: ReadonlyMap<string, RolePosition>;
+  /** The positions of the roles in each step. */
+  readonly steps: readonly ReadonlyMap<string, RolePosition>[];
 }
 
 export interface ZoneColumn {
@@ -22,83 +25,114 @@ export interface ZoneColumn {
 }
 
 export interface RolePosition {
+  readonly role: FilmRole;
   readonly x: number;
   readonly y: number;
-  /** The distance from the center to where messages start and end. */
-  readonly radius: number;
-  readonly part: FilmRole["part"];
-  /** The role's name, shortened to fit. */
-  readonly name: string;
+  /** The width of the role with its labels. */
+  readonly width: number;
+  /** The machine name of a replica, or the lines in the box of any other role. */
+  readonly lines: readonly string[];
 }
 
-const gap = 20;
-const rows = {
-  keeper: { y: 86, radius: 37 },
-  between: { y: 284, radius: 15 },
-  client: { y: 352, radius: 14 },
-} as const;
-/**
- * Every other column draws its storage roles lower by this much, so that messages between its
- * neighbors pass freely.
- */
-const staggerOffset = 50;
-
-export function layOutAnimation({ roles }: Film, width = 1120): FilmLayout {
-  const zones = [...new Set(roles.map(({ zone }) => zone))].sort((one, other) =>
-    one < other ? -1 : 1,
-  );
-  const columnWidth = (width - gap * (zones.length - 1)) / Math.max(zones.length, 1);
-  const columns = zones.map((zone, index): ZoneColumn => {
-    const inside = roles.filter((role) => role.zone === zone).map(({ role }) => role);
-    return { zone, left: index * (columnWidth + gap), width: columnWidth, roles: inside };
-  });
-  const names = new Map(parts.flatMap((part) => [...shortenRowNames(part, columns, roles)]));
-  const places = columns.flatMap((column, index) =>
-    positionRoles(column, index % 2 === 1, roles, names),
-  );
-  return { width, height: 402, zones: columns, places: new Map(places) };
-}
-
+export const stageWidth = 1120;
+export const zoneHeight = 296;
+export const replicaRadius = 29;
+const rowCenters = { keeper: 100, between: 216, client: 274 } as const;
 const parts = ["keeper", "between", "client"] as const;
+const [zoneGap, roleGap] = [12, 8];
 
-/**
- * Shortens the names of one row together, removing shared words first, to fit the narrowest slot.
- */
-function shortenRowNames(
-  part: FilmRole["part"],
-  columns: readonly ZoneColumn[],
-  roles: readonly FilmRole[],
-): ReadonlyMap<string, string> {
-  const rowRoles = roles.filter((role) => role.part === part);
-  const slotWidths = columns.map(
-    ({ zone, width }) => width / Math.max(rowRoles.filter((role) => role.zone === zone).length, 1),
-  );
-  return shortenNames(
-    rowRoles.map(({ role }) => role),
-    // Allow for bold text with an outline.
-    (Math.min(...slotWidths) - 28) * 0.85,
-  );
+export function layOutAnimation(film: Film): FilmLayout {
+  const full = layOut(film, false);
+  return full.width <= stageWidth ? full : layOut(film, true);
 }
 
-function positionRoles(
-  { zone, left, width }: ZoneColumn,
-  isLow: boolean,
-  roles: readonly FilmRole[],
-  names: ReadonlyMap<string, string>,
-) {
-  return parts.flatMap((part) => {
-    const inside = roles.filter((role) => role.zone === zone && role.part === part);
-    const step = width / Math.max(inside.length, 1);
-    const { y, radius } = rows[part];
-    return inside.map(({ role }, index): readonly [string, RolePosition] => [
-      role,
-      {
-        x: left + step * (index + 0.5),
-        y: part === "keeper" && isLow ? y + staggerOffset : y,
-        radius: Math.min(radius, step / 2 - 4),
-        part,
-        name: names.get(role) ?? role,
-      },
-    ]);
+/** A compact layout leaves machine names to the tooltips. */
+function layOut(film: Film, isCompact: boolean): FilmLayout {
+  const sized = film.roles.map((role) => measureRole(role, film, isCompact));
+  const rowsByStep = listActiveRoles(film).map((active) => (zone: string) =>
+    parts.map((part) =>
+      sized.filter(
+        ({ role }) =>
+          role.zone === zone && role.part === part && (part === "keeper" || active.has(role.role)),
+      ),
+    ),
+  );
+  const measureRow = (row: readonly { readonly width: number }[]): number =>
+    row.reduce((sum, { width }) => sum + width + roleGap, 0);
+  const names = [...new Set(film.roles.map(({ zone }) => zone))].sort();
+  const needs = names.map((zone) =>
+    Math.max(
+      measureLabel(`zone ${zone}`, 13, true) + 16,
+      ...rowsByStep.flatMap((getRows) => getRows(zone).map(measureRow)),
+    ),
+  );
+  const widths = fillColumns(needs, stageWidth - zoneGap * (names.length - 1));
+  let right = -zoneGap;
+  const zones = names.map((zone, index): ZoneColumn => {
+    const [left, width] = [right + zoneGap, widths[index]!];
+    right = left + width;
+    return { zone, left, width, roles: film.roles.flatMap((each) => (each.zone === zone ? [each.role] : [])) };
   });
+  const steps = rowsByStep.map((getRows) => {
+    const places = zones.flatMap(({ zone, left, width }) =>
+      getRows(zone).flatMap((row) => {
+        const spare = (width - measureRow(row)) / row.length;
+        return row.map((each, index) => {
+          const x = left + measureRow(row.slice(0, index)) + spare * (index + 0.5) + (each.width + roleGap) / 2;
+          return [each.role.role, { ...each, x, y: rowCenters[each.role.part] }] as const;
+        });
+      }),
+    );
+    return new Map(places);
+  });
+  return { width: Math.max(Math.round(right), stageWidth), height: zoneHeight + 20, zones, steps };
 }
+
+/** Makes the columns equally wide, except for those that need more than their share. */
+function fillColumns(needs: readonly number[], total: number): readonly number[] {
+  let [rest, count] = [total, needs.length];
+  for (const need of needs.toSorted((one, other) => other - one)) {
+    if (need <= rest / count) break;
+    rest -= need;
+    count -= 1;
+  }
+  return needs.map((need) => (count === 0 ? need : Math.max(need, rest / count)));
+}
+
+/** A step without a request keeps the clients and intermediaries of the step before it. */
+function listActiveRoles({ steps, roles }: Film): readonly ReadonlySet<string>[] {
+  const others = new Set(roles.flatMap(({ role, part }) => (part === "keeper" ? [] : [role])));
+  const own = steps.map(({ messages }) =>
+    messages.flatMap(({ from, to }) => [from, to]).filter((role) => others.has(role)),
+  );
+  const hasAny = (active: readonly string[]): boolean => active.length > 0;
+  return own.map((_, index) => new Set(own.slice(0, index + 1).findLast(hasAny) ?? own.find(hasAny)));
+}
+
+function measureRole(role: FilmRole, film: Film, isCompact: boolean): Omit<RolePosition, "x" | "y"> {
+  if (role.part !== "keeper") {
+    const lines = listBoxLines(role, isCompact);
+    const widths = lines.map((line, index) => measureLabel(line, 12, index === 0));
+    return { role, lines, width: Math.max(...widths) + 16 };
+  }
+  const lines = isCompact ? [] : [role.label === undefined ? role.machine : role.role];
+  const periods = film.steps.flatMap((step) => listRolePeriods(role, film, step));
+  const hasLease = film.leases.some((lease) => lease.role === role.role);
+  const width = Math.max(
+    replicaRadius * 2 + 14,
+    ...lines.map((line) => measureLabel(line)),
+    ...periods.flatMap(({ title, note }) => [measureLabel(title, 13, true), measureLabel(note)]),
+    hasLease ? measureLabel("lease: 000 ms left") : 0,
+  );
+  return { role, lines, width };
+}
+
+function listBoxLines({ role, part, label }: FilmRole, isCompact: boolean): readonly string[] {
+  if (part === "client") return [isCompact ? "client" : role];
+  if (label === undefined) return [role];
+  return isCompact ? label.replace(" ", "\n").split("\n") : [label, role];
+}
+
+/** Returns half the height of a role's circle or box. */
+export const getHalfHeight = ({ role, lines }: RolePosition): number =>
+  role.part === "keeper" ? replicaRadius : 5 + lines.length * 7;

@@ -1,36 +1,145 @@
 /** The paths and labels of messages in an animation. */
 
-import type { DrawnMessage } from "../../properties/result.ts";
+import type { DrawnMessage, Film, FilmStep } from "../../properties/result.ts";
+import { type Box, createLabelSpace } from "../drawing/label-space.ts";
+import { type Markup, markup } from "../escape.ts";
 import type { Point } from "./animation-sheet.ts";
-import type { RolePosition } from "./film-layout.ts";
+import { getRemainingLease, listRolePeriods, measureLabel } from "./film-labels.ts";
+import { getHalfHeight, type RolePosition, replicaRadius, zoneHeight } from "./film-layout.ts";
+import { baselines } from "./film-roles.ts";
+
+export interface MessageArrow {
+  readonly message: DrawnMessage;
+  /** Points along the path, from the sender to the receiver. */
+  readonly points: readonly Point[];
+  /** The line with its head, or with a cross if the message is dropped. */
+  readonly line: Markup;
+  /** Absent if there is no room for it, or if it would repeat another label. */
+  readonly label: Markup | undefined;
+}
+
+type Places = ReadonlyMap<string, RolePosition>;
+
+/** Draws the messages of a step, with labels that overlap neither a role nor each other. */
+export function drawMessageArrows(
+  film: Film,
+  step: FilmStep,
+  places: Places,
+  width: number,
+): readonly MessageArrow[] {
+  const space = createLabelSpace();
+  const obstacles = [...places.values()].flatMap((place) => listRoleBoxes(place, film, step));
+  const labeled = new Set<string>();
+  return step.messages.flatMap((message) => {
+    const curve = computeCurve(message, places);
+    if (curve === undefined) return [];
+    const text = formatMessageLabel(message);
+    const key = JSON.stringify([message.from, message.to, text]);
+    const half = measureLabel(text) / 2 + 3;
+    const boxes = [0, 9, 18]
+      .flatMap((shift) => [0.5, 0.35, 0.65, 0.2, 0.8].map((along) => placeLabel(curve, along, half, shift)))
+      .filter((box) => box.left > 0 && box.right < width && box.bottom < zoneHeight)
+      .filter((box) => !obstacles.some((other) => intersects(box, other)));
+    const box = labeled.has(key) ? undefined : boxes[space.claim(boxes) ?? -1];
+    labeled.add(key);
+    const label = box && markup`<text class="film-word" x="${box.left + half}" y="${box.bottom - 3}">${text}</text>`;
+    const points = (curve.isStraight ? [0, 1] : [0, 0.25, 0.5, 0.75, 1]).map(curve.at);
+    return [{ message, points, line: drawLine(curve, message.fate === "dropped"), label }];
+  });
+}
+
+const intersects = (one: Box, other: Box): boolean =>
+  one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;
+
+function listRoleBoxes(place: RolePosition, film: Film, step: FilmStep): readonly Box[] {
+  const { x, y, width, role } = place;
+  const around = (half: number, top: number, bottom: number): Box => ({ left: x - half, right: x + half, top: y + top, bottom: y + bottom });
+  if (role.part !== "keeper") return [around(width / 2, -getHalfHeight(place), getHalfHeight(place))];
+  const hasNote = listRolePeriods(role, film, step).some(({ note }) => note !== "");
+  const lines = Number(hasNote) + Number(getRemainingLease(film, role.role, step.from) > 0);
+  const ring = replicaRadius + 8;
+  return [
+    around(width / 2, -y, baselines.machine + 4),
+    around(ring, -ring, ring),
+    ...(lines === 0 ? [] : [around(width / 2, ring, baselines.note - 11 + lines * 15)]),
+  ];
+}
+
+interface Curve {
+  readonly isStraight: boolean;
+  /** Returns the point at a fraction of the way. */
+  at(along: number): Point;
+}
+
+/** Returns the box of a label to the right of the direction of travel. */
+function placeLabel(curve: Curve, along: number, half: number, shift: number): Box {
+  const [x, y] = curve.at(along);
+  const [ux, uy] = getDirection(curve.at(along - 0.05), curve.at(along + 0.05));
+  const [centerX, centerY] = [x - uy * (half * Math.abs(uy) + 3 + shift), y + ux * (10 + shift)];
+  return { left: centerX - half, right: centerX + half, top: centerY - 7, bottom: centerY + 7 };
+}
+
+function getDirection([x, y]: Point, [endX, endY]: Point): Point {
+  const [dx, dy] = [endX - x, endY - y];
+  const length = Math.sqrt(dx * dx + dy * dy) || 1;
+  return [dx / length, dy / length];
+}
+
+/** A path is this far to the right of the line between two roles, so that a response does not overlap its request. */
+const pathOffset = 7;
 
 /**
- * Paths are offset to the right of the line between two roles, so that a response does not overlap
- * its request.
+ * Returns undefined if either role is not drawn. A path bends around other roles in the same row.
+ * The path of a dropped message ends 62% of the way there.
  */
-const pathOffset = 9;
-
-/**
- * Returns the path from the sender's edge to the receiver's edge, or undefined if either role is
- * not drawn. The path of a dropped message ends 62% of the way there.
- */
-export function computeMessagePath(
-  { from, to, fate }: DrawnMessage,
-  places: ReadonlyMap<string, RolePosition>,
-): readonly [Point, Point] | undefined {
+function computeCurve({ from, to, fate }: DrawnMessage, places: Places): Curve | undefined {
   const [sender, receiver] = [places.get(from), places.get(to)];
   if (sender === undefined || receiver === undefined || sender === receiver) return undefined;
-  const [dx, dy] = [receiver.x - sender.x, receiver.y - sender.y];
-  const length = Math.sqrt(dx * dx + dy * dy);
-  const [ux, uy] = [dx / length, dy / length];
-  const at = ({ x, y }: RolePosition, along: number): Point => [
-    x + ux * along - uy * pathOffset,
-    y + uy * along + ux * pathOffset,
-  ];
-  const start = at(sender, sender.radius + 4);
-  const end = at(receiver, -receiver.radius - 6);
-  if (fate !== "dropped") return [start, end];
-  return [start, [start[0] + (end[0] - start[0]) * 0.62, start[1] + (end[1] - start[1]) * 0.62]];
+  const isStraight =
+    sender.y !== receiver.y ||
+    ![...places.values()].some(({ x, y }) => y === sender.y && (x - sender.x) * (x - receiver.x) < 0);
+  const middle: Point = [(sender.x + receiver.x) / 2, (sender.y + receiver.y) / 2];
+  const side = Math.sign(receiver.x - sender.x);
+  const bend = (sender.role.part === "keeper" ? 140 : 60) + side * 14;
+  const control: Point = isStraight ? middle : [middle[0], middle[1] + bend];
+  const [start, end] = [findEdge(sender, control, 1), findEdge(receiver, control, -1)];
+  const share = fate === "dropped" ? 0.62 : 1;
+  const at = (along: number): Point => {
+    const t = along * share;
+    const mix = (axis: 0 | 1): number =>
+      isStraight
+        ? start[axis] + (end[axis] - start[axis]) * t
+        : (1 - t) * (1 - t) * start[axis] + 2 * t * (1 - t) * control[axis] + t * t * end[axis];
+    return [mix(0), mix(1)];
+  };
+  return { isStraight, at };
+}
+
+/** Returns the point just outside a role in the direction of `target`, moved to one side. */
+function findEdge(place: RolePosition, target: Point, side: number): Point {
+  const { x, y, width, role } = place;
+  const [ux, uy] = getDirection([x, y], target);
+  const distance =
+    role.part === "keeper"
+      ? replicaRadius + 8
+      : Math.min((width / 2 + 3) / Math.abs(ux), (getHalfHeight(place) + 3) / Math.abs(uy));
+  const offset = pathOffset * side;
+  // A box has a flat edge, so the offset runs along it.
+  if (role.part !== "keeper" && uy !== 0)
+    return [x + ux * distance - Math.sign(uy) * offset, y + uy * distance];
+  return [x + ux * distance - uy * offset, y + uy * distance + ux * offset];
+}
+
+function drawLine(curve: Curve, isDropped: boolean): Markup {
+  const [[x, y], [middleX, middleY], [endX, endY]] = [curve.at(0), curve.at(0.5), curve.at(1)];
+  const [ux, uy] = getDirection(curve.at(0.97), [endX, endY]);
+  const way = curve.isStraight
+    ? markup`L`
+    : markup`Q${2 * middleX - (x + endX) / 2} ${2 * middleY - (y + endY) / 2} `;
+  const end = isDropped
+    ? markup`<path class="film-lost" d="M${endX - 7} ${endY - 7}l14 14m0 -14l-14 14"/>`
+    : markup`<path class="film-head" d="M${endX} ${endY}l${-ux * 9 - uy * 4} ${-uy * 9 + ux * 4}l${uy * 8} ${-ux * 8}z"/>`;
+  return markup`<path class="film-way" d="M${x} ${y}${way}${endX} ${endY}"/>${end}`;
 }
 
 const maxLabelLength = 26;
@@ -39,7 +148,7 @@ const maxLabelLength = 26;
  * Returns the message text up to the first comma, without request numbers. Falls back to the
  * message kind if the text is long or mostly log positions.
  */
-export function formatMessageLabel({ text, kind, group }: DrawnMessage): string {
+function formatMessageLabel({ text, kind, group }: DrawnMessage): string {
   if (group === "replication" || group === "background") return kind.replaceAll("-", " ");
   const label = text
     .replace(/,.*$/s, "")

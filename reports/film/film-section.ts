@@ -1,18 +1,19 @@
 import { instantText } from "../../properties/number-text.ts";
 import type { CaseRecording, Film } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
-import { type Markup, markup, trusted } from "../escape.ts";
+import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { playerScript } from "../page-scripts.generated.ts";
+import { stageWidth } from "./film-layout.ts";
 import { drawOperationOrder } from "./film-operations.ts";
 import { drawAnimationStage, drawNodeTargets } from "./film-stage.ts";
 import { drawAnimationStill } from "./film-still.ts";
 import { filmPageStyle, filmPictureStyle } from "./film-style.ts";
-import { computeAnimationTimes } from "./film-times.ts";
+import { computeAnimationTimes, findKeyStep } from "./film-times.ts";
 
 export interface AnimationInput {
   /** The recorded animation. */
   readonly film: Film;
-  /** All operations of the run. Those that the animation covers are drawn below it. */
+  /** All operations of the run. Those that show a violation are drawn below the animation. */
   readonly operations: readonly Operation[];
   /** Missing if the run has only one case. */
   readonly caseName?: string;
@@ -58,46 +59,44 @@ export interface AnimationOptions {
   readonly id: string;
   /** Replaces the animation's own title. */
   readonly title?: string;
+  /** Content between the player and the collapsed list of requests. */
+  readonly below?: MarkupPart;
 }
 
 /** Renders one of any number of animations on a page. The page must contain `animationScript`. */
 export function renderAnimation(
   { film, operations, caseName }: AnimationInput,
-  { id, title = film.title }: AnimationOptions,
+  { id, title = film.title, below }: AnimationOptions,
 ): Markup {
   const requestIds = new Set(film.steps.flatMap(({ requests }) => requests));
   const violating = new Set(film.steps.flatMap((step) => (step.isWrong ? step.requests : [])));
   const drawn = operations.filter(({ request }) => requestIds.has(request));
   const times = computeAnimationTimes(film);
-  const stillFrameTime = times.steps.at(-1)!.settled;
+  const stillFrameTime = times.steps[findKeyStep(film)]!.frame;
   const { body, layout, sheet } = drawAnimationStage({
     film,
     times,
     id: id === "film" ? "f" : `${id}-`,
     still: stillFrameTime,
   });
-  // For each step, list its start time and the time to which a jump seeks. A jump shows the step's
-  // final state, except that a step without messages shows the wait.
-  const seconds = times.steps.map(({ from, settled, instants }, index) => {
-    const isWaitStep = film.steps[index]!.messages.length === 0;
-    return `${from.toFixed(2)} ${((isWaitStep ? instants[0]![1] : settled) + 0.3).toFixed(2)}`;
-  });
+  const seconds = times.steps.map(({ from, frame }) => `${from.toFixed(2)} ${frame.toFixed(2)}`);
   const clock = times.steps.flatMap(({ from, instants }) =>
     instants.map(([at, second], index) => `${(index === 0 ? from : second).toFixed(2)}:${at}`),
   );
-  return markup`<section class="film" id="${id}" data-clock="${clock.join(" ")}" data-steps="${seconds.join(" ")}" data-length="${times.length.toFixed(2)}">
+  const steps = film.steps.map(
+    (step, index) =>
+      markup`<li id="${id}=${String(index + 1)}"${step.isWrong && markup` class="is-wrong"`}><h3><a href="#${id}=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.from)}</time></a></h3>${drawAnimationStill(film, index, layout)}<p>${step.text}</p></li>
+`,
+  );
+  // A violation is often a matter of which request ended before another began.
+  const order = violating.size > 0 && drawOperationOrder(drawn, violating);
+  return markup`<section class="film" id="${id}" data-clock="${clock.join(" ")}" data-steps="${seconds.join(" ")}" data-key="${String(findKeyStep(film))}" data-length="${times.length.toFixed(2)}">
 <h2>${title}${caseName !== undefined && markup` <span class="soft">· ${caseName}</span>`}</h2>
 <style>${trusted(filmPictureStyle + filmPageStyle)}${sheet.style()}</style>
-<div class="film-player"><svg class="film-stage" viewBox="0 0 ${layout.width} ${layout.height}" role="img" aria-label="${film.title}" tabindex="0">${body}${drawNodeTargets(film, layout)}</svg>
-<p class="film-caption" aria-live="polite"></p>
-<input class="film-seek" type="range" min="0" max="${times.length.toFixed(2)}" step="0.01" value="0" aria-label="Position in the animation">
-</div>
-<ol class="film-strip">${film.steps.map(
-    (step, index) =>
-      markup`<li id="${id}=${String(index + 1)}"><h3><a href="#${id}=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.from)}</time></a></h3>${drawAnimationStill(film, step)}<p>${step.text}</p></li>
-`,
-  )}</ol>
-<div class="film-player"><div class="film-controls"><button type="button" class="film-back">◀ Step</button><button type="button" class="film-play">▶ Play</button><button type="button" class="film-on">Step ▶</button><label>speed <select class="film-speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="2">2×</option><option value="4">4×</option></select></label><span class="soft">Press Space to play and ← or → to step.</span></div></div>
-${drawOperationOrder(drawn, violating)}
+<div class="film-player"><div class="film-scroll"><svg class="film-stage" style="min-width:${layout.width > stageWidth ? layout.width : 860}px" viewBox="0 0 ${layout.width} ${layout.height}" role="img" aria-label="${title}" tabindex="0">${body}${drawNodeTargets(layout)}</svg></div>
+<p class="film-caption" aria-live="polite"></p></div>
+<ol class="film-strip">${steps}</ol>
+<div class="film-player"><div class="film-controls"><button type="button" class="film-play" title="Space">▶ Play</button><button type="button" class="film-back" title="Left arrow">◀ Step</button><button type="button" class="film-on" title="Right arrow">Step ▶</button><input class="film-seek" type="range" min="0" max="${times.length.toFixed(2)}" step="0.01" value="0" aria-label="Position in the animation"><label>speed <select class="film-speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="2">2×</option><option value="4">4×</option></select></label></div></div>
+${below}${order && markup`<details class="film-requests"><summary>These requests in order</summary>${order}</details>`}
 <i class="film-end"></i></section>`;
 }

@@ -9,16 +9,10 @@ import type { Film, FilmStep } from "../../properties/result.ts";
 import { listBallots } from "../drawing/status-strip.ts";
 import { type Markup, markup } from "../escape.ts";
 import { type AnimationSheet, createAnimationSheet } from "./animation-sheet.ts";
-import { type FilmLayout, layOutAnimation } from "./film-layout.ts";
-import { computeMessagePath, formatMessageLabel } from "./film-messages.ts";
-import {
-  drawLeaseRing,
-  drawRole,
-  getLeaseRingLength,
-  getLongestLease,
-  getRemainingLease,
-  listRolePeriods,
-} from "./film-roles.ts";
+import { getRemainingLease, listRolePeriods, measureLabel } from "./film-labels.ts";
+import { type FilmLayout, layOutAnimation, type RolePosition, replicaRadius, zoneHeight } from "./film-layout.ts";
+import { drawMessageArrows } from "./film-messages.ts";
+import { drawBox, drawLeaseRing, drawReplica, getLongestLease, leaseRingLength } from "./film-roles.ts";
 import type { FilmTimes, StepTimes } from "./film-times.ts";
 
 export interface FilmPicture {
@@ -47,19 +41,29 @@ export function drawAnimationStage(picture: FilmPicture): {
   const layout = layOutAnimation(film);
   const sheet = createAnimationSheet(id, times.length, still);
   const drawing = { ...picture, layout, sheet, ballots: listBallots(film.statuses) };
-  const body = markup`${drawZones(layout)}${drawNetworkPartitions(drawing)}${film.steps.map((step, index) => drawStep(step, times.steps[index]!, drawing))}`;
+  const body = markup`${drawZones(layout)}${drawNetworkPartitions(drawing)}${drawLegend(film, layout)}${film.steps.map((step, index) => drawStep(step, index, drawing))}`;
   return { body, layout, sheet };
 }
 
-/** Draws an invisible shape over each role, which a page can make clickable. */
-export const drawNodeTargets = ({ roles }: Film, { places }: FilmLayout): readonly Markup[] =>
-  roles.map(({ role, machine, zone, part }) => {
-    const { x, y, radius } = places.get(role)!;
-    return markup`<circle class="film-node" data-role="${role}" data-machine="${machine}" data-zone="${zone}" data-part="${part}" cx="${x}" cy="${y}" r="${radius + 4}"><title>${role}${machine !== role && ` on ${machine}`}</title></circle>`;
-  });
+/** Draws an invisible shape over each replica, which a page can make clickable. */
+export const drawNodeTargets = ({ steps: [places] }: FilmLayout): readonly Markup[] =>
+  [...(places?.values() ?? [])].flatMap(({ x, y, role: { role, machine, zone, part } }) =>
+    part === "keeper"
+      ? markup`<circle class="film-node" data-role="${role}" data-machine="${machine}" data-zone="${zone}" data-part="${part}" cx="${x}" cy="${y}" r="${replicaRadius + 4}"><title>${role}${!role.endsWith(machine) && ` on ${machine}`}</title></circle>`
+      : [],
+  );
 
-export const drawZones = ({ zones, height }: FilmLayout): Markup =>
-  markup`${zones.map(({ zone, left, width }) => markup`<rect class="film-zone" data-zone="${zone}" x="${left}" y="0" width="${width}" height="${height}" rx="8"/><text class="film-zone-name" x="${left + 14}" y="24">zone ${zone}</text>`)}`;
+export const drawZones = ({ zones }: FilmLayout): Markup =>
+  markup`${zones.map(({ zone, left, width }) => markup`<rect class="film-zone" data-zone="${zone}" x="${left}" y="0" width="${width}" height="${zoneHeight}" rx="8"/><text class="film-zone-name" x="${left + 10}" y="20">zone ${zone}</text>`)}`;
+
+function drawLegend({ item, copies, leases }: Film, { height }: FilmLayout): Markup {
+  const name = item !== undefined && measureLabel(item) < 200 ? item : "the item";
+  const sentences = [
+    item !== undefined && copies.length > 0 && `Each circle shows that replica's value of ${name}. `,
+    leases.length > 0 && "An amber ring is the time left on a leader's lease.",
+  ];
+  return markup`<text class="film-legend" x="0" y="${height - 4}">${sentences}</text>`;
+}
 
 /** Draws a line between adjacent zones that a network partition separates. */
 function drawNetworkPartitions({ film, layout, sheet, times }: DrawingContext): readonly Markup[] {
@@ -69,13 +73,13 @@ function drawNetworkPartitions({ film, layout, sheet, times }: DrawingContext): 
       const { from, until, second } = times.steps[index]!;
       if (partition.from > step.until || partition.until <= step.from) return [];
       const shown = sheet.shown(partition.from <= step.from ? from : second(partition.from), until);
-      return lines.map((x) => markup`<g class="${shown}">${drawPartitionLine(x, layout)}</g>`);
+      return lines.map((x) => markup`<g class="${shown}">${drawPartitionLine(x)}</g>`);
     });
   });
 }
 
-export const drawPartitionLine = (x: number, { height }: FilmLayout): Markup =>
-  markup`<path class="film-cut" d="M${x} 0V${height}"/>`;
+export const drawPartitionLine = (x: number): Markup =>
+  markup`<path class="film-cut" d="M${x} 0V${zoneHeight}"/>`;
 
 /**
  * Returns the x coordinate between each pair of adjacent zones that are in different groups of a
@@ -95,76 +99,51 @@ export function findPartitionLinePositions(
   });
 }
 
-function drawStep(step: FilmStep, times: StepTimes, drawing: DrawingContext): Markup {
+function drawStep(step: FilmStep, index: number, drawing: DrawingContext): Markup {
   const { film, layout, sheet, ballots } = drawing;
-  const roles = [...layout.places].flatMap(([role, position]) =>
-    listRolePeriods(role, film, step.from, step.until).map((period, index, all) => {
-      const from = index === 0 ? times.from : times.second(period.from);
-      const until = index === all.length - 1 ? times.until : times.second(period.until);
-      return markup`<g class="${sheet.shown(from, until)}">${drawRole(position, period, ballots)}</g>`;
-    }),
-  );
-  const paths = step.messages.map((message) => drawMessagePath(message, times, drawing));
-  const messages = step.messages.map((message) => drawMessage(message, times, drawing));
-  return markup`${paths}${drawLeases(step, times, drawing)}${roles}${messages}${drawClock(times, drawing)}
+  const [times, places] = [drawing.times.steps[index]!, layout.steps[index]!];
+  const replicas = [...places.values()].filter(({ role }) => role.part === "keeper");
+  const boxes = [...places.values()].filter(({ role }) => role.part !== "keeper").map(drawBox);
+  const circles = replicas.flatMap((position) => {
+    const hasLease = getRemainingLease(film, position.role.role, step.from) > 0;
+    return listRolePeriods(position.role, film, step).map((period, at, all) => {
+      const from = at === 0 ? times.from : times.second(period.from);
+      const until = at === all.length - 1 ? times.until : times.second(period.until);
+      return markup`<g class="${sheet.shown(from, until)}">${drawReplica(position, period, { ballots, hasLease })}</g>`;
+    });
+  });
+  const arrows = drawMessageArrows(film, step, places, layout.width).map((arrow) => {
+    const { sentAt, arrivedAt, group = "" } = arrow.message;
+    const [from, until] = [times.second(sentAt), times.second(arrivedAt)];
+    const shown = sheet.shown(from, times.until);
+    const dot = markup`<circle class="film-message ${group} ${sheet.moved(from, until, arrow.points)}" r="6"/>`;
+    return {
+      back: markup`<g class="film-arrow ${group} ${shown}">${arrow.line}</g>`,
+      front: markup`${dot}${arrow.label && markup`<g class="${shown}">${arrow.label}</g>`}`,
+    };
+  });
+  const leases = replicas.map((position) => drawLease(position, step, times, drawing));
+  return markup`${arrows.map(({ back }) => back)}<g class="${sheet.shown(times.from, times.until)}">${boxes}</g>${leases}${circles}${arrows.map(({ front }) => front)}${drawClock(times, drawing)}
 `;
 }
 
-/**
- * Draws a shrinking ring for each replica ("keeper") that holds a lease at the start of the step.
- */
-function drawLeases(
+/** Draws a shrinking ring if the replica holds a lease at the start of the step. */
+function drawLease(
+  position: RolePosition,
   step: FilmStep,
   times: StepTimes,
-  { film, layout, sheet }: DrawingContext,
-): readonly Markup[] {
-  const longestLease = getLongestLease(film);
-  return [...layout.places].flatMap(([role, position]) => {
-    const [remainingAtStart, remainingAtEnd] = [
-      getRemainingLease(film, role, step.from),
-      getRemainingLease(film, role, step.until),
-    ];
-    if (remainingAtStart === 0 || position.part !== "keeper") return [];
-    const expiresAt = times.second(step.from + remainingAtStart);
-    const moving = sheet.drawn(
-      times.second(step.from),
-      expiresAt,
-      [remainingAtStart / longestLease, remainingAtEnd / longestLease],
-      getLeaseRingLength(position),
-    );
-    const shown = sheet.shown(times.from, remainingAtEnd === 0 ? expiresAt : times.until);
-    const ring = drawLeaseRing(position, remainingAtStart, markup` class="film-lease ${moving}"`);
-    return [markup`<g class="${shown}">${ring}</g>`];
-  });
-}
-
-type Message = FilmStep["messages"][number];
-
-function drawMessagePath(
-  message: Message,
-  times: StepTimes,
-  { layout, sheet }: DrawingContext,
-): Markup {
-  const path = computeMessagePath(message, layout.places);
-  if (path === undefined) return markup``;
-  const [[x, y], [endX, endY]] = path;
-  const shown = sheet.shown(times.second(message.sentAt), times.until);
-  return markup`<path class="film-way ${message.group ?? ""} ${shown}" d="M${x} ${y}L${endX} ${endY}"/>`;
-}
-
-function drawMessage(
-  message: Message,
-  times: StepTimes,
-  { layout, sheet }: DrawingContext,
-): Markup {
-  const path = computeMessagePath(message, layout.places);
-  if (path === undefined) return markup``;
-  const [, [endX, endY]] = path;
-  const [from, until] = [times.second(message.sentAt), times.second(message.arrivedAt)];
-  const lost =
-    message.fate === "dropped" &&
-    markup`<path class="film-lost ${sheet.shown(until, times.until)}" d="M${endX - 8} ${endY - 8}l16 16m0 -16l-16 16"/>`;
-  return markup`${lost}<g class="film-message ${message.group ?? ""} ${sheet.moved(from, until, path)}"><circle r="7"/><text y="-13">${formatMessageLabel(message)}</text></g>`;
+  { film, sheet }: DrawingContext,
+): Markup | undefined {
+  const atStart = getRemainingLease(film, position.role.role, step.from);
+  const atEnd = getRemainingLease(film, position.role.role, step.until);
+  if (atStart === 0) return undefined;
+  const longest = getLongestLease(film);
+  const expiresAt = times.second(step.from + atStart);
+  const shares = [atStart / longest, atEnd / longest] as const;
+  const moving = sheet.drawn(times.second(step.from), expiresAt, shares, leaseRingLength);
+  const shown = sheet.shown(times.from, atEnd === 0 ? expiresAt : times.until);
+  const ring = drawLeaseRing(position, atStart, markup` class="film-lease ${moving}"`);
+  return markup`<g class="${shown}">${ring}</g>`;
 }
 
 /** Shows the simulated time at each event. */
@@ -174,6 +153,6 @@ function drawClock(
 ): readonly Markup[] {
   return instants.map(([at, second], index) => {
     const shown = sheet.shown(index === 0 ? from : second, instants[index + 1]?.[1] ?? until);
-    return markup`<text class="film-clock ${shown}" x="${layout.width - 14}" y="24">${instantText(at, 6)}</text>`;
+    return markup`<text class="film-clock ${shown}" x="${layout.width}" y="${layout.height - 4}">simulated time ${instantText(at, 6)}</text>`;
   });
 }

@@ -18,6 +18,8 @@ export interface StepTimes {
   readonly until: number;
   /** The playback time by which all events of the step have happened. */
   readonly settled: number;
+  /** The playback time of the frame that represents the step. */
+  readonly frame: number;
   /**
    * Pairs of a simulated time in µs at which something changes, and its playback time in seconds.
    */
@@ -28,6 +30,16 @@ export interface StepTimes {
 
 /** Pauses in seconds for reading a step's caption and looking at its result. */
 const pause = { before: 0.6, after: 1.5 };
+
+/** A wait is represented by its start, because its end belongs to the next step. */
+export const isWait = ({ from, until, messages, requests }: FilmStep): boolean =>
+  until - from > 20_000 && requests.length === 0 && messages.length === 0;
+
+/** Returns the index of the step that best explains the result. */
+export function findKeyStep({ steps }: Film): number {
+  const index = steps.findIndex(({ isKey }) => isKey);
+  return index < 0 ? steps.length - 1 : index;
+}
 
 export function computeAnimationTimes(film: Film): FilmTimes {
   let from = 0;
@@ -50,6 +62,7 @@ function computeStepTimes(film: Film, step: FilmStep, from: number): StepTimes {
   return {
     from,
     settled: second,
+    frame: isWait(step) ? instants[0]![1] + 0.03 : second + 0.4,
     until: second + pause.after,
     instants,
     second: (at) => interpolatePlaybackTime(instants, at),

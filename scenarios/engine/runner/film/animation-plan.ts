@@ -21,10 +21,12 @@ import type {
   PropertyResult,
   ReplicaValueChange,
 } from "../../../../properties/result.ts";
+import { getSystemChecks } from "../../../../properties/system-checks.ts";
 import { describeFault } from "../../../../sim/faults/describe-fault.ts";
 import type { TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
 import type { Assembled } from "../assemble.ts";
 import { toFaultBands } from "../fault-bands.ts";
+import { mergeHosts, selectAnimatedRoles } from "./animated-roles.ts";
 import { planFailoverStoryline } from "./failover-storyline.ts";
 import { planRoutineStoryline } from "./routine-storyline.ts";
 import type { DescribedFault, ObservedRun, PlannedStep, Storyline } from "./storyline.ts";
@@ -48,19 +50,24 @@ const maxPropagationWait = 1_000_000;
 
 /** Returns undefined if the run has nothing to animate. */
 export function planAnimation(
-  seen: Omit<ObservedRun, "faults">,
+  seen: Omit<ObservedRun, "faults" | "getMachine">,
   properties: readonly PropertyResult[],
   assembled: Assembled,
 ): AnimationPlan | undefined {
-  const run = { ...seen, faults: listDescribedFaults(assembled) };
+  const machines = new Map<string, string>(
+    assembled.placements.map(({ address, machine }) => [address, machine]),
+  );
+  const getMachine = (role: string): string => machines.get(role) ?? role;
+  const run = { ...seen, faults: listDescribedFaults(assembled), getMachine };
+  const violationAt = properties.find(({ verdict, at }) => verdict === "broken" && at)?.at;
   const storyline =
     planViolationStoryline(run, properties) ??
-    planFailoverStoryline(run) ??
+    planFailoverStoryline(run, violationAt) ??
     planRoutineStoryline(run);
   if (storyline === undefined) return undefined;
   const { steps, item } = storyline;
   const from = Math.min(...steps.map((step) => step.from)) - leadTime;
-  const writeSentAt = storyline.about === "requests" ? steps[0]!.from : undefined;
+  const writeSentAt = storyline.about === "requests" ? findFirstRequest(steps).from : undefined;
   const last = Math.max(...steps.map((step) => step.until)) + maxReplicaDelay;
   const until = writeSentAt === undefined ? last : Math.max(last, writeSentAt + maxPropagationWait);
   const messages = new Set(steps.flatMap((step) => step.messages.map(getMessageKey)));
@@ -75,15 +82,19 @@ export function planAnimation(
   return { recorder, until, film: () => buildAnimation(storyline, recorder, run, assembled) };
 }
 
+const findFirstRequest = (steps: readonly PlannedStep[]): PlannedStep =>
+  steps.find(({ requests }) => requests.length > 0) ?? steps[0]!;
+
 const getMessageKey = ({ event, time, peer = "", role = "", label }: TraceRecord): string =>
   getMessageId(event, time, peer, role, label);
 
 function buildAnimation(
-  { about, title, steps, item }: Storyline,
+  { about, title, steps: unsorted, item }: Storyline,
   { copies, leases, messages, carried }: AnimationRecorder,
   { statuses }: ObservedRun,
   assembled: Assembled,
 ): Film {
+  const steps = unsorted.toSorted((one, other) => one.from - other.from);
   const planned = steps.map(
     ({ messages: wanted, ...step }: PlannedStep, index): FilmStep => ({
       ...step,
@@ -91,10 +102,10 @@ function buildAnimation(
       messages: wanted.flatMap((each) => messages.get(getMessageKey(each)) ?? []),
     }),
   );
-  const drawn = [...planned, ...buildPropagationStep(planned[0]!, carried)].sort(
-    (one, other) => one.from - other.from,
-  );
-  const roles = selectAnimatedRoles(drawn, { copies, statuses }, assembled);
+  const propagation = buildPropagationStep(findFirstRequest(steps).from, carried, assembled);
+  const all = [...planned, ...propagation].sort((one, other) => one.from - other.from);
+  const participants = selectAnimatedRoles(all, { copies, statuses }, assembled);
+  const { steps: drawn, roles } = mergeHosts(numberRepeatedNames(all), participants);
   const names = new Set(roles.map(({ role }) => role));
   const [first, last] = [drawn[0]!.from, drawn.at(-1)!.until];
   return {
@@ -103,8 +114,10 @@ function buildAnimation(
     steps: drawn,
     roles,
     ...(item && { item: item.key }),
-    statuses: statuses.filter(
-      ({ role, from, until }) => names.has(role) && from <= last && until >= first,
+    statuses: keepStatuses(
+      statuses.filter(({ role }) => names.has(role)),
+      first,
+      last,
     ),
     copies: keepSamplesInSteps(copies, drawn),
     leases: keepSamplesInSteps(leases, drawn),
@@ -112,15 +125,40 @@ function buildAnimation(
   };
 }
 
+/** Also keeps each role's last settled status before the animation, which names a role that is down. */
+function keepStatuses(statuses: Film["statuses"], first: number, last: number): Film["statuses"] {
+  const settled = statuses.filter(
+    ({ until, look }) => until < first && (look === "serving" || look === "standby"),
+  );
+  return [
+    ...new Map(settled.map((status) => [status.role, status])).values(),
+    ...statuses.filter(({ from, until }) => from <= last && until >= first),
+  ];
+}
+
+/** Turns "read, read" into "first read, second read". */
+function numberRepeatedNames(steps: readonly FilmStep[]): readonly FilmStep[] {
+  return steps.map((step) => {
+    const same = steps.filter(({ name }) => name === step.name);
+    const ordinal = ["first", "second", "third", "fourth"][same.indexOf(step)] ?? "next";
+    if (same.length === 1) return step;
+    return { ...step, name: `${ordinal} ${step.name}` };
+  });
+}
+
 /** Builds the step that shows how a write propagates after it is acknowledged. */
 function buildPropagationStep(
-  { from: sentAt }: FilmStep,
+  sentAt: number,
   messages: AnimationRecorder["carried"],
+  { placements, system }: Assembled,
 ): readonly FilmStep[] {
   const last = messages.at(-1);
   if (last === undefined) return [];
-  const text = `The write propagates to ${last.to}, which receives it ${lengthText(last.arrivedAt - sentAt)} after the client sent it.`;
-  const name = messages[0]!.kind.replaceAll("-", " ");
+  const target = placements.find(({ address }) => address === last.to);
+  const stores = (target && getSystemChecks(system).stores?.(target)) ?? "table";
+  const destination = stores === "table" ? "another Region" : `the ${stores}`;
+  const name = `write reaches ${destination}`;
+  const text = `The write propagates to ${destination}. ${target?.machine ?? last.to} receives it ${lengthText(last.arrivedAt - sentAt)} after the client sent it.`;
   return [{ name, text, from: messages[0]!.sentAt, until: last.arrivedAt, messages, requests: [] }];
 }
 
@@ -161,57 +199,6 @@ function extendToReplicaUpdates(
 ): number {
   const end = Math.min(next ?? Number.POSITIVE_INFINITY, until + maxReplicaDelay);
   return Math.max(until, ...copies.flatMap(({ at }) => (at > until && at < end ? [at] : [])));
-}
-
-/** If more roles than this have a status, those without a replica of the item are omitted. */
-const maxRolesWithStatus = 6;
-const maxReplicas = 9;
-
-function listReplicaRoles(
-  copies: readonly ReplicaValueChange[],
-  rolesWithStatus: ReadonlySet<string>,
-): ReadonlySet<string> {
-  return new Set([
-    ...copies.map(({ role }) => role),
-    ...(rolesWithStatus.size > maxRolesWithStatus ? [] : rolesWithStatus),
-  ]);
-}
-
-function selectAnimatedRoles(
-  steps: readonly FilmStep[],
-  { copies, statuses }: Pick<Film, "copies" | "statuses">,
-  { placements, deployment, clientGroups }: Assembled,
-): readonly FilmRole[] {
-  const messageRoles = steps.flatMap(({ messages }) =>
-    messages.flatMap(({ from, to }) => [from, to]),
-  );
-  const rolesWithStatus = new Set(statuses.map(({ role }) => role));
-  const all = listReplicaRoles(copies, rolesWithStatus);
-  const holdingItem = new Set(
-    copies.flatMap(({ role, text }) => (text === "nothing" ? [] : [role])),
-  );
-  // If there are too many, keep only the roles that hold the item or take part in a message.
-  const replicas =
-    all.size <= maxReplicas
-      ? all
-      : new Set([...all].filter((role) => holdingItem.has(role) || messageRoles.includes(role)));
-  const participants = new Set([...replicas, ...messageRoles]);
-  const zones = new Map(deployment.machines.map(({ name, zone }) => [name, zone]));
-  const clients = new Set(
-    clientGroups.flatMap((group) => group.clients.map(({ address }) => address as string)),
-  );
-  return placements
-    .filter(({ address }) => participants.has(address))
-    .map(({ address, machine }) => ({
-      role: address,
-      machine,
-      zone: zones.get(machine) ?? "",
-      part: clients.has(address)
-        ? "client"
-        : replicas.has(address) || rolesWithStatus.has(address)
-          ? "keeper"
-          : "between",
-    }));
 }
 
 /**

@@ -19,33 +19,69 @@ import {
   targetsItem,
 } from "./storyline.ts";
 
-/** Returns undefined if there was no failover. */
-export function planFailoverStoryline(run: ObservedRun): Storyline | undefined {
-  const leaderChange = findLeaderChange(run);
+/**
+ * Shows the last failover before `violationAt`, or else the first one. Returns undefined if there
+ * was no failover.
+ */
+export function planFailoverStoryline(run: ObservedRun, violationAt = 0): Storyline | undefined {
+  const leaderChange = findLeaderChange(
+    run,
+    (successors) => successors.findLast(({ from }) => from <= violationAt) ?? successors[0],
+  );
   if (leaderChange === undefined) return undefined;
-  const { former, successor } = leaderChange;
-  const resumedWrite = findFirstWriteAfter(run, successor);
+  const resumedWrite = findFirstWriteAfter(run, leaderChange.successor);
   const before = findLastWriteBefore(run, leaderChange, resumedWrite?.operation);
   const item = getOperationItem((resumedWrite ?? before)?.operation);
-  const from = former === undefined || former.role === successor.role ? "" : ` from ${former.role}`;
+  const outage = [...buildFaultSteps(run, leaderChange), ...buildElectionSteps(run, leaderChange)];
+  // The new leader's last state explains the outage if it is a large part of it. Otherwise the
+  // time went into detecting the fault.
+  const [first, last] = [outage[0], outage.at(-1)];
+  const isWaitLong = last && first && (last.until - last.from) * 10 > last.until - first.from;
+  const key = isWaitLong ? last : first;
   return {
     about: "fail-over",
-    title: `How ${successor.role} took over${from}`,
+    title: formatTitle(run, leaderChange),
     ...(item && { item }),
     steps: [
       ...(before === undefined ? [] : [createStepFromPath(before.operation, before)]),
-      ...buildFaultSteps(run, leaderChange),
-      ...buildElectionSteps(run, leaderChange),
-      ...(resumedWrite === undefined
-        ? []
-        : [
-            createStepFromPath(resumedWrite.operation, resumedWrite, {
-              name: "writes resume",
-              text: describeTimeSinceFault(leaderChange, resumedWrite),
-            }),
-          ]),
+      ...outage.map((step) => (step === key ? { ...step, isKey: true as const } : step)),
+      ...(resumedWrite === undefined ? [] : [buildResumeStep(leaderChange, resumedWrite)]),
     ],
   };
+}
+
+function formatTitle(run: ObservedRun, { former, fault, successor }: LeaderChange): string {
+  const { role, as: leader } = successor;
+  const before = run.statuses.findLast(
+    ({ role: other, from, look }) =>
+      other === role && from < successor.from && (look === "standby" || look === "serving"),
+  );
+  const isSameNode = former?.role === role || before?.look === "serving";
+  const subject = isSameNode ? `the ${leader} resumed` : `a ${before?.as ?? "replica"} took over`;
+  const isLeaderHit = former !== undefined && fault?.about === run.getMachine(former.role);
+  const cause =
+    isLeaderHit && fault.name === "crash" && !isSameNode
+      ? `the ${leader} crashed`
+      : faultNouns.get(fault?.name ?? "");
+  return `How ${subject} after ${cause ?? "a fault"}`;
+}
+
+const faultNouns = new Map([
+  ["crash", "a crash"],
+  ["restart", "a restart"],
+  ["wipe", "the loss of a disk"],
+  ["pause", "a pause"],
+  ["zone-outage", "a zone outage"],
+  ["cut", "a network partition"],
+  ["one-way-cut", "a one-way partition"],
+]);
+
+/** A write that waited for the new leader is shown only from the end of its wait. */
+function buildResumeStep(leaderChange: LeaderChange, write: TracedWrite): PlannedStep {
+  const text = describeTimeSinceFault(leaderChange, write);
+  const step = createStepFromPath(write.operation, write, { name: "writes resume", text });
+  const from = Math.max(step.from, leaderChange.successor.from);
+  return { ...step, from, messages: step.messages.filter(({ time }) => time >= from) };
 }
 
 interface TracedWrite extends RequestPath {
@@ -112,14 +148,15 @@ function buildFaultSteps(
 ): readonly PlannedStep[] {
   if (fault === undefined) return [];
   const end = standing[0]?.from ?? successor.from;
+  const step = createFaultStep(fault, run);
+  const delay = ` No node tries to take over for ${lengthText(end - fault.from)}.`;
   const duringOutage = run.load.filter(({ invoked }) => invoked >= fault.from && invoked < end);
   for (const operation of duringOutage.slice(0, maxCandidates)) {
     if (operation.outcome === "ok") continue;
     const path = traceLostRequestPath(operation, run);
     if (path?.messages.some(({ kind }) => kind === "dropped") !== true) continue;
-    const step = createFaultStep(fault);
-    const text = `${step.text} ${operation.process} sends a request for ${operation.key} and gets no response.`;
+    const text = `${step.text} ${operation.process} sends a request for ${operation.key} and gets no response.${delay}`;
     return [{ ...step, ...path, text, requests: [operation.request] }];
   }
-  return [createFaultStep(fault)];
+  return [{ ...step, text: `${step.text}${delay}` }];
 }

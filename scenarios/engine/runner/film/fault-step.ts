@@ -1,33 +1,69 @@
-import type { DescribedFault, PlannedStep } from "./storyline.ts";
+import type { DescribedFault, ObservedRun, PlannedStep } from "./storyline.ts";
 
 /** Creates the animation step for the start of a fault. */
-export const createFaultStep = (fault: DescribedFault): PlannedStep => ({
-  name: formatFaultName(fault),
-  text: describeFaultStart(fault),
+export const createFaultStep = (fault: DescribedFault, run: ObservedRun): PlannedStep => ({
+  ...describeFaultStart(fault, findTargetRole(fault, run)),
   from: fault.from,
   until: fault.from + 1,
   messages: [],
   requests: [],
 });
 
-const formatFaultName = ({ name }: DescribedFault): string => name.replaceAll("-", " ");
+/** Returns the last two faults that are active at this time. */
+export const listActiveFaults = ({ faults }: ObservedRun, at: number): readonly DescribedFault[] =>
+  faults.filter(({ from, until }) => from <= at && until > at).slice(-2);
 
-/**
- * Returns a sentence about the start of a fault. `about` is the fault's target, and `words` is its
- * full description.
- */
-function describeFaultStart({ name, about, words }: DescribedFault): string {
+/** Returns a word such as "leader", if the fault hits a machine that has exactly one replica. */
+function findTargetRole(
+  { about, from: at }: DescribedFault,
+  { statuses, getMachine }: ObservedRun,
+): string | undefined {
+  const [status, ...others] = statuses.filter(
+    ({ role, from, until }) => from < at && until >= at && getMachine(role) === about,
+  );
+  if (status === undefined || others.length > 0) return undefined;
+  const isLeader = status.look === "serving" && status.ballot > 0;
+  return isLeader || status.look === "standby" ? status.as : undefined;
+}
+
+/** `about` is the fault's target, and `words` is its full description. */
+function describeFaultStart(
+  { name, about, words }: DescribedFault,
+  role: string | undefined,
+): Pick<PlannedStep, "name" | "text"> {
+  const subject = role === undefined ? about : `The ${role} ${about}`;
+  const noun = role ?? "node";
   switch (name) {
     case "crash":
     case "restart":
-      return `${about} crashes.`;
-    case "zone-outage":
-      return `Zone ${about} has an outage: all of its machines are down.`;
+      return { name: `${noun} crashes`, text: `${subject} crashes.` };
+    case "wipe":
+      return { name: `${noun} loses disk`, text: `${subject} crashes and loses its disk.` };
     case "pause":
-      return `${about} is paused.`;
+      return { name: `${noun} pauses`, text: `${subject} is paused.` };
+    case "zone-outage":
+      return {
+        name: "zone outage",
+        text: `Zone ${about} has an outage: all of its machines are down.`,
+      };
     case "cut":
-      return `A network partition separates ${about.replaceAll(" | ", " and ")}.`;
+      return {
+        name: "network partition",
+        text: `A network partition separates ${about.split(" | ").map(formatSide).join(" from ")}.`,
+      };
+    case "one-way-cut":
+      return {
+        name: "one-way partition",
+        text: `Messages from ${about.replace(" > ", " to ")} are dropped.`,
+      };
     default:
-      return `${words[0]?.toUpperCase()}${words.slice(1)}.`;
+      return {
+        name: name.replaceAll("-", " "),
+        text: `${words[0]?.toUpperCase()}${words.slice(1)}.`,
+      };
   }
 }
+
+/** A single letter is not recognizable as the name of a zone. */
+const formatSide = (side: string): string =>
+  /^\w(, \w)*$/.test(side) ? `${side.length > 1 ? "zones" : "zone"} ${side}` : side;

@@ -17,16 +17,22 @@ export interface LeaderChange {
 }
 
 /**
- * Finds the first change of leader after a fault. Returns undefined if there was none. A status's
- * `look` is the style in which it is drawn, `as` is its name, and `does` is its description.
+ * Finds a change of leader after a fault, by default the first. Returns undefined if there was none.
+ * A status's `look` is the style in which it is drawn, `as` is its name, and `does` is its description.
  */
-export function findLeaderChange({ statuses, faults }: ObservedRun): LeaderChange | undefined {
+export function findLeaderChange(
+  { statuses, faults }: ObservedRun,
+  choose = (successors: readonly StatusInterval[]): StatusInterval | undefined => successors[0],
+): LeaderChange | undefined {
   const leading = statuses.filter(({ look, ballot }) => look === "serving" && ballot > 0);
   const firstFaultAt = faults[0]?.from ?? Number.POSITIVE_INFINITY;
-  const successor = leading.find(
-    ({ from, ballot }) =>
-      from > firstFaultAt && !leading.some((other) => other.from < from && other.ballot >= ballot),
-  );
+  const successors: StatusInterval[] = [];
+  let maxBallot = 0;
+  for (const status of leading.toSorted((one, other) => one.from - other.from)) {
+    if (status.from > firstFaultAt && status.ballot > maxBallot) successors.push(status);
+    maxBallot = Math.max(maxBallot, status.ballot);
+  }
+  const successor = choose(successors);
   if (successor === undefined) return undefined;
   const standing: StatusInterval[] = [];
   const successorStatuses = statuses.filter(({ role }) => role === successor.role);
@@ -55,11 +61,11 @@ export function buildElectionSteps(
 ): readonly PlannedStep[] {
   return standing.map((status, index) => {
     const next = standing[index + 1] ?? successor;
-    const text = `${status.role} ${status.does ?? `is ${status.as}`}.`;
+    const text = `${run.getMachine(status.role)} ${status.does ?? `is ${status.as}`}.`;
     // Mention the duration if the last state takes more than 20 ms.
     const isSlow = next === successor && next.from - status.from > 20_000;
     return {
-      name: status.as,
+      name: nameElectionStep(status, successor),
       text: isSlow ? `${text} This takes ${lengthText(next.from - status.from)}.` : text,
       from: status.from,
       until: next.from,
@@ -67,6 +73,12 @@ export function buildElectionSteps(
       requests: [],
     };
   });
+}
+
+function nameElectionStep({ look, as }: StatusInterval, successor: StatusInterval): string {
+  if (look === "dashed") return `${successor.as} suspected`;
+  if (look === "electing") return "election";
+  return as === "being promoted" ? "promotion" : `new ${successor.as} ${as}`;
 }
 
 /**

@@ -12,7 +12,7 @@ import type { ObservedRun, PlannedStep } from "./storyline.ts";
 export function buildRequestStep(
   operation: Operation,
   run: ObservedRun,
-  overrides: Partial<Pick<PlannedStep, "name" | "isWrong">> & { readonly text?: string } = {},
+  overrides: Partial<Pick<PlannedStep, "name" | "isWrong" | "isKey">> & { readonly text?: string } = {},
 ): PlannedStep | undefined {
   const path = traceRequestPath(operation, run) ?? traceLostRequestPath(operation, run);
   return path && createStepFromPath(operation, path, overrides);
@@ -22,9 +22,10 @@ export const createStepFromPath = (
   operation: Operation,
   { messages, until }: RequestPath,
   {
-    name = describeOperationKind(operation),
+    name = nameRequestStep(operation),
     text = "",
     isWrong,
+    isKey,
   }: Parameters<typeof buildRequestStep>[2] = {},
 ): PlannedStep => ({
   name,
@@ -34,6 +35,7 @@ export const createStepFromPath = (
   messages,
   requests: [operation.request],
   ...(isWrong && { isWrong }),
+  ...(isKey && { isKey }),
 });
 
 export const describeOperationKind = (operation: Operation): string => {
@@ -41,6 +43,24 @@ export const describeOperationKind = (operation: Operation): string => {
   if (operation.kind === "query" || operation.kind === "scan") return `a ${operation.kind}`;
   return isWrite(operation) ? "a write" : "a read";
 };
+
+function nameRequestStep(operation: Operation): string {
+  const kind = describeOperationKind(operation).slice("a ".length);
+  if (operation.outcome === "ok") return kind;
+  if (operation.outcome === "info") return `${kind} times out`;
+  return `${kind} ${operation.error === "throttled" ? "throttled" : "rejected"}`;
+}
+
+/** Error codes are lowercase words joined by hyphens. */
+export const formatError = ({ error = "time-out" }: Operation): string =>
+  error === "time-out" ? "timeout" : error.replaceAll("-", " ");
+
+/** A list that grows with each write would fill the caption. */
+export function formatValue(value: unknown): string {
+  const text = String(value);
+  if (text.length <= 32) return text;
+  return text.includes(" ") ? `a list of ${text.split(" ").length} items` : "a long value";
+}
 
 function describeRequest({
   kind,
@@ -52,7 +72,7 @@ function describeRequest({
 }: Operation): string {
   switch (kind) {
     case "put":
-      return `writes ${argument} to ${key}`;
+      return `writes ${formatValue(argument)} to ${key}`;
     case "update":
       return `adds ${argument} to ${key}`;
     case "delete":
@@ -68,13 +88,16 @@ function describeRequest({
 }
 
 function describeOutcome(operation: Operation): string {
-  const { outcome, error, invoked, completed, result, siblings, page } = operation;
+  const { outcome, invoked, completed, result, siblings, page } = operation;
   if (completed === undefined) return ", and gets no response.";
   const latency = lengthText(completed - invoked);
   if (outcome === "info")
     return `, and gives up after ${latency} without knowing whether it succeeded.`;
-  if (outcome === "fail") return `, and the request is rejected after ${latency}: ${error}.`;
+  if (outcome === "fail") return `, and the request is rejected after ${latency}: ${formatError(operation)}.`;
   if (page !== undefined) return `, and gets ${countOf(page.items.length, "item")}.`;
   if (operation.kind !== "get") return `, and receives an acknowledgment after ${latency}.`;
-  return `, and gets ${siblings?.join(" and ") ?? result ?? "nothing"}.`;
+  if (siblings !== undefined && siblings.length > 2)
+    return `, and gets ${siblings.length} conflicting versions.`;
+  const values = siblings ?? (result === undefined ? [] : [result]);
+  return `, and gets ${values.map(formatValue).join(" and ") || "no item"}.`;
 }

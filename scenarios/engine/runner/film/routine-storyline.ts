@@ -4,7 +4,8 @@
  */
 
 import { isStrong, isWrite, type Operation } from "../../../../sim/client/history.ts";
-import { buildRequestStep, describeOperationKind } from "./request-step.ts";
+import { createFaultStep, listActiveFaults } from "./fault-step.ts";
+import { buildRequestStep, describeOperationKind, formatError } from "./request-step.ts";
 import {
   getOperationItem,
   type ObservedRun,
@@ -15,20 +16,24 @@ import {
 
 type StorySelection = Pick<Storyline, "about" | "title"> & {
   readonly operations: readonly Operation[];
+  /** The operation that the animation is about. */
+  readonly key: Operation;
 };
 
 /** A read this many requests after a write is not animated, because the run would be repeated up to it. */
 const maxRequestsBetween = 20_000;
 
 export function planRoutineStoryline(run: ObservedRun): Storyline | undefined {
-  const chosen = findStaleRead(run.load) ?? findRejection(run.load) ?? findWriteAndRead(run.load);
+  const chosen = findStaleRead(run.load) ?? findRejection(run.load) ?? findWriteAndRead(run);
   if (chosen === undefined) return undefined;
-  const { operations, ...rest } = chosen;
-  const steps = operations.flatMap((operation): readonly PlannedStep[] => {
-    const step = buildRequestStep(operation, run);
-    return step === undefined ? [] : [step];
-  });
-  if (steps.length === 0) return undefined;
+  const { operations, key, ...rest } = chosen;
+  const keyStep = { isKey: true, ...(rest.about === "old value" && { name: "stale read" }) } as const;
+  const requests = operations.flatMap(
+    (operation) => buildRequestStep(operation, run, operation === key ? keyStep : {}) ?? [],
+  );
+  if (requests.length === 0) return undefined;
+  const faults = listActiveFaults(run, key.invoked).map((fault) => createFaultStep(fault, run));
+  const steps: readonly PlannedStep[] = [...faults, ...requests];
   const item = operations.flatMap((operation) => getOperationItem(operation) ?? [])[0];
   return { ...rest, ...(item && { item }), steps };
 }
@@ -63,8 +68,9 @@ function findStaleRead(load: readonly Operation[]): StorySelection | undefined {
     const operations = [write, read, ...(freshRead === undefined ? [] : [freshRead])];
     return {
       about: "old value",
-      title: `A stale read that misses ${write.argument ?? "a write"}`,
+      title: "How a read missed an acknowledged write",
       operations,
+      key: read,
     };
   }
   return undefined;
@@ -112,18 +118,31 @@ function findRejection(load: readonly Operation[]): StorySelection | undefined {
   const operations = [...(before === undefined ? [] : [before]), rejected];
   return {
     about: "refusal",
-    title: `Why ${describeOperationKind(rejected)} is rejected: ${rejected.error}`,
+    title: `Why ${describeOperationKind(rejected)} is rejected: ${formatError(rejected)}`,
     operations,
+    key: rejected,
   };
 }
 
 /** The run is repeated up to the animated requests, so a long run animates early ones. */
 const maxSkippedRequests = 2_000;
 
-/** Finds a write after the start of the run and the next read of the same item. */
-function findWriteAndRead(load: readonly Operation[]): StorySelection | undefined {
+/**
+ * Finds a write and the next read of the same item. It prefers a write that times out during the
+ * first fault, and then any write after that fault.
+ */
+function findWriteAndRead({ load, faults: [fault] }: ObservedRun): StorySelection | undefined {
+  const isDuringFault = ({ invoked }: Operation, index: number): boolean =>
+    index < maxRequestsBetween && fault !== undefined && invoked >= fault.from && invoked < fault.until;
+  const stuck = load.find(
+    (each, index) => isDuringFault(each, index) && isWrite(each) && each.outcome === "info",
+  );
+  if (stuck !== undefined)
+    return { about: "refusal", title: "Why a write times out", operations: [stuck], key: stuck };
   const done = load.filter(({ outcome, attempt }) => outcome === "ok" && attempt === 0);
-  const skipped = Math.min(Math.floor(done.length / 2), maxSkippedRequests);
+  const firstAffected = done.findIndex(isDuringFault);
+  const skipped =
+    firstAffected >= 0 ? firstAffected : Math.min(Math.floor(done.length / 2), maxSkippedRequests);
   const later = done.filter((_, index) => index >= skipped);
   const write = later.find(isWrite) ?? later[0];
   if (write === undefined) return undefined;
@@ -137,7 +156,8 @@ function findWriteAndRead(load: readonly Operation[]): StorySelection | undefine
   const operations = [write, ...(read === undefined ? [] : [read])];
   return {
     about: "requests",
-    title: `The path of ${operations.map(describeOperationKind).join(" and ")}`,
+    title: `The path of ${operations.map(describeOperationKind).join(" and ")}${firstAffected >= 0 ? " during a fault" : ""}`,
     operations,
+    key: write,
   };
 }

@@ -15,6 +15,8 @@ export interface ObservedRun {
   /** The workload's operations, in order of invocation. */
   readonly load: readonly Operation[];
   readonly system: System;
+  /** Returns the name of a role's machine, which is shorter than a replica's address. */
+  getMachine(role: string): string;
 }
 
 export interface DescribedFault extends FaultBand {
@@ -38,6 +40,8 @@ export interface PlannedStep {
   readonly requests: readonly number[];
   /** Set on the step that shows the violation. */
   readonly isWrong?: true;
+  /** Set on the step that best explains the result. */
+  readonly isKey?: true;
 }
 
 /** Returns the item of a single-item operation, or undefined for any other operation. */

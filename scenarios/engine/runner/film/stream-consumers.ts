@@ -32,6 +32,7 @@ export function withConsumers(
         machine,
         zone: zones.get(machine) ?? "",
         part: "keeper" as const,
+        label: "stream consumer",
       })),
     ],
     statuses: [...film.statuses, ...inOrder.map(({ status }) => status)],

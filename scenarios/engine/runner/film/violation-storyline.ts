@@ -8,7 +8,8 @@ import type { PropertyResult } from "../../../../properties/result.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep } from "./fault-step.ts";
 import { buildElectionSteps, findLeaderChange } from "./leader-change.ts";
-import { buildRequestStep } from "./request-step.ts";
+import { planLostWriteSteps } from "./lost-write-storyline.ts";
+import { buildRequestStep, formatValue } from "./request-step.ts";
 import { findMissedWrite } from "./routine-storyline.ts";
 import {
   getOperationItem,
@@ -19,6 +20,25 @@ import {
 
 /** More operations would be hard to follow, and more steps would not fit on one line. */
 const limits = { operations: 4, steps: 8 };
+
+/** Titles by the name of the check. For any other check, the last step quotes its statement. */
+const titles = new Map([
+  ["acknowledged-writes-survive", "How an acknowledged write was lost"],
+  ["linearizable", "How clients saw results that fit no single order"],
+  ["linearizable-in-the-log", "How the log came to disagree with what clients saw"],
+  ["no-stale-reads", "How a read missed an acknowledged write"],
+  ["no-stale-rows-in-queries", "How an index query returned an outdated item"],
+  ["eventual-reads-never-go-back", "How a client read an older value than it had already seen"],
+  ["index-reads-never-go-back", "How a client read an older index entry than it had already seen"],
+  ["eventual-reads-are-causal", "How a client saw an effect without its cause"],
+  ["removed-things-stay-out", "How a removed item came back"],
+  ["added-things-stay-in", "How an added item disappeared"],
+  ["transactions-serializable", "How transactions produced a result that no serial order explains"],
+  ["sums-are-constant", "How a read saw only part of a transfer"],
+  ["unanswered-writes-vanish", "How a write took effect without an acknowledgment"],
+  ["timed-out-writes-do-nothing", "How a write that timed out took effect"],
+  ["all-served", "Why a request was not served"],
+]);
 
 /**
  * Prefers an unexpected failure to an expected one. Returns undefined if no failed check names any
@@ -35,6 +55,13 @@ export function planViolationStoryline(
   if (chosen === undefined) return undefined;
   const byRequest = new Map(run.load.map((operation) => [operation.request as number, operation]));
   const namedOperations = chosen.operations.flatMap((request) => byRequest.get(request) ?? []);
+  const about = chosen.expected === "holds" ? "violation" : "expected violation";
+  const title = titles.get(chosen.name) ?? "The requests that made a check fail";
+  const [first] = namedOperations;
+  const lostWrite =
+    chosen.name === "acknowledged-writes-survive" && first && planLostWriteSteps(first, run);
+  if (lostWrite) return { about, title, ...lostWrite };
+  const rule = titles.has(chosen.name) ? "" : ` Expected: ${chosen.statement}`;
   const shown = withMissedWrite(namedOperations, run)
     .sort((one, other) => one.invoked - other.invoked)
     .slice(-limits.operations);
@@ -44,15 +71,17 @@ export function planViolationStoryline(
       buildRequestStep(
         operation,
         run,
-        operation === last ? { isWrong: true, text: describeMissedWrite(operation, run) } : {},
+        operation === last
+          ? { isWrong: true, isKey: true, text: describeMissedWrite(operation, run) || rule }
+          : {},
       ) ?? [],
   );
   if (last === undefined || steps.length === 0) return undefined;
   const item = getOperationItem(last) ?? shown.flatMap((each) => getOperationItem(each) ?? [])[0];
   const context = buildContextSteps(run, last).slice(steps.length - limits.steps);
   return {
-    about: chosen.expected === "holds" ? "violation" : "expected violation",
-    title: `How the check “${chosen.name}” fails`,
+    about,
+    title,
     ...(item && { item }),
     steps: [...context, ...steps].sort((one, other) => one.from - other.from),
   };
@@ -62,7 +91,7 @@ function describeMissedWrite(read: Operation, { load }: ObservedRun): string {
   const missed = read.kind === "get" ? findMissedWrite(read, load) : undefined;
   return missed === undefined
     ? ""
-    : ` The read misses ${missed.argument ?? "a write"}, which was acknowledged ${lengthText(read.invoked - missed.completed!)} before the read started.`;
+    : ` The read misses ${formatValue(missed.argument ?? "a write")}, which was acknowledged ${lengthText(read.invoked - missed.completed!)} before the read started.`;
 }
 
 /** If the check names only reads, shows the first read and the write that it missed. */
@@ -86,13 +115,13 @@ function buildContextSteps(run: ObservedRun, last: Operation): readonly PlannedS
     statuses: run.statuses.filter(({ from }) => from < before),
   };
   const activeFaults = past.faults.filter(({ until }) => until > last.invoked).slice(-2);
-  const leaderChange = findLeaderChange(past);
+  const leaderChange = findLeaderChange(past, (successors) => successors.at(-1));
   const faults = new Set([
     ...activeFaults,
     ...(leaderChange?.fault === undefined ? [] : [leaderChange.fault]),
   ]);
   return [
-    ...[...faults].map(createFaultStep),
+    ...[...faults].map((fault) => createFaultStep(fault, run)),
     ...(leaderChange === undefined ? [] : buildElectionSteps(run, leaderChange)),
   ];
 }

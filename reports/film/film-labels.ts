@@ -1,0 +1,124 @@
+/** The text on each role of an animation, and its width. */
+
+import type { Film, FilmRole, FilmStep, StatusInterval } from "../../properties/result.ts";
+
+/** A role's state during an interval in which it does not change. */
+export interface RolePeriod {
+  readonly from: number;
+  readonly until: number;
+  readonly status: StatusInterval | undefined;
+  /** The role's function, such as "GSI leader". */
+  readonly title: string;
+  /** The lines inside the circle. They show or summarize the role's copy of the item. */
+  readonly value: readonly string[];
+  /** The role's temporary state, or a value that does not fit into the circle. */
+  readonly note: string;
+}
+
+/** Estimates a width in pixels for DejaVu Sans, the widest of the usual system fonts. */
+export function measureLabel(text: string, size = 12, isBold = false): number {
+  const measure = (letter: string): number => {
+    if (/[ilj.,:;|' ]/.test(letter)) return 0.32;
+    if (/[ftrI()/-]/.test(letter)) return 0.41;
+    if (/[mwMW@%]/.test(letter) || letter > "\u2000") return 1;
+    return /[A-Z]/.test(letter) ? 0.76 : 0.64;
+  };
+  return [...text].reduce((sum, letter) => sum + measure(letter), 0) * size * (isBold ? 1.13 : 1);
+}
+
+/** Splits a step into the periods between changes to the role's state. */
+export function listRolePeriods(role: FilmRole, film: Film, step: FilmStep): readonly RolePeriod[] {
+  const { from, until } = step;
+  const statuses = film.statuses.filter((status) => status.role === role.role);
+  const copies = film.copies.filter((copy) => copy.role === role.role);
+  const instants = [...statuses.map((status) => status.from), ...copies.map(({ at }) => at)];
+  const boundaries = [
+    ...new Set([from, ...instants.filter((at) => at > from && at <= until)]),
+  ].sort((one, other) => one - other);
+  return boundaries.map((start, index) => {
+    const status = statuses.findLast((each) => each.from <= start && each.until >= start);
+    const copy = (copies.findLast(({ at }) => at <= start) ?? copies[0])?.text ?? "";
+    const { title, note } = nameReplica(role, status, statuses, { film, step });
+    const { value, fullValue } = summarizeValue(copy);
+    return {
+      from: start,
+      until: boundaries[index + 1] ?? until,
+      status,
+      title: role.stores === undefined ? title : title.replace(/^(new |old )?/, `$1${role.stores} `),
+      value,
+      note: note || fullValue,
+    };
+  });
+}
+
+const isSettled = ({ look }: StatusInterval): boolean => look === "serving" || look === "standby";
+
+function nameReplica(
+  { role, label }: FilmRole,
+  status: StatusInterval | undefined,
+  statuses: readonly StatusInterval[],
+  { film, step }: { readonly film: Film; readonly step: FilmStep },
+): Pick<RolePeriod, "title" | "note"> {
+  if (label !== undefined) return { title: label, note: status?.as ?? "" };
+  if (status === undefined) {
+    const hasLease = getRemainingLease(film, role, step.from) > 0;
+    return { title: hasLease ? "leader" : "replica", note: "" };
+  }
+  const settled = statuses.filter(isSettled);
+  const last = settled.findLast(({ from }) => from <= status.from);
+  const note = isSettled(status) ? "" : status.as;
+  // In a leaderless system, all nodes have the same status.
+  if (last?.as === "serving") {
+    const holdsItem = film.item === undefined || film.copies.some((copy) => copy.role === role);
+    const otherTitle = holdsItem ? "replica" : "node";
+    return { title: findCoordinator(film, step) === role ? "coordinator" : otherTitle, note };
+  }
+  const next = settled.find(({ from }) => from > status.from);
+  if (status.look === "electing") return { title: status.as, note: "" };
+  if (status.look === "striped" && next?.look === "serving")
+    return { title: `new ${next.as}`, note };
+  const isReplaced =
+    last?.look === "serving" &&
+    film.statuses.some(
+      ({ look, ballot, from }) =>
+        (look === "serving" || look === "striped") &&
+        ballot > last.ballot &&
+        from > last.from &&
+        from <= step.until,
+    );
+  // With several replication groups, a higher ballot may belong to another group.
+  const isOld = isReplaced && (note !== "" || film.roles.every((each) => each.role === each.machine));
+  const title = last?.as ?? "replica";
+  return { title: isOld ? `old ${title}` : title, note: note === "lease over" ? "lease expired" : note };
+}
+
+/** Returns the node that contacts the most other nodes for the step's request. */
+function findCoordinator({ roles }: Film, { messages, requests }: FilmStep): string | undefined {
+  if (requests.length === 0) return undefined;
+  const nodes = new Set(roles.flatMap(({ role, part }) => (part === "keeper" ? [role] : [])));
+  const countPeers = (node: string): number =>
+    new Set(messages.flatMap(({ from, to }) => (from === node && nodes.has(to) ? [to] : []))).size;
+  const contacted = messages.flatMap(({ to, fate }) => (nodes.has(to) && fate !== "dropped" ? [to] : []));
+  return contacted.sort((one, other) => countPeers(other) - countPeers(one))[0];
+}
+
+/** The width of the text that fits into a circle, and of a note below it, in pixels. */
+const maxWidth = { circle: 53, note: 170 };
+
+/** Siblings are separated by " | ", and the members of a list by spaces. */
+function summarizeValue(copy: string): { readonly value: readonly string[]; readonly fullValue: string } {
+  const text = copy === "nothing" ? "no item" : copy.replaceAll("nothing", "deleted");
+  const fits = (line: string): boolean => measureLabel(line, 12, true) <= maxWidth.circle;
+  const [versions, words] = [text.split(" | "), text.split(" ")];
+  if (versions.length === 1 && fits(text)) return { value: [text], fullValue: "" };
+  if (words.length === 2 && words.every(fits)) return { value: words, fullValue: "" };
+  const fullValue = measureLabel(text) <= maxWidth.note ? text : "";
+  if (versions.length > 1) return { value: [String(versions.length), "values"], fullValue };
+  return { value: words.length > 1 ? [String(words.length), "items"] : ["long", "value"], fullValue };
+}
+
+/** Returns the remaining time of a role's lease in µs, or 0 if it has no valid lease. */
+export function getRemainingLease({ leases }: Film, role: string, at: number): number {
+  const held = leases.findLast((lease) => lease.role === role && lease.at <= at);
+  return held === undefined ? 0 : Math.max(0, held.until - at);
+}

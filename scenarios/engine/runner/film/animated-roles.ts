@@ -1,0 +1,98 @@
+/** Chooses the roles that an animation draws, and names them. */
+
+import type {
+  Film,
+  FilmRole,
+  FilmStep,
+  ReplicaValueChange,
+} from "../../../../properties/result.ts";
+import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import type { Assembled } from "../assemble.ts";
+
+/** If more roles than this have a status, those without a replica of the item are omitted. */
+const maxRolesWithStatus = 6;
+const maxReplicas = 9;
+
+function listReplicaRoles(
+  copies: readonly ReplicaValueChange[],
+  rolesWithStatus: ReadonlySet<string>,
+): ReadonlySet<string> {
+  return new Set([
+    ...copies.map(({ role }) => role),
+    ...(rolesWithStatus.size > maxRolesWithStatus ? [] : rolesWithStatus),
+  ]);
+}
+
+export function selectAnimatedRoles(
+  steps: readonly FilmStep[],
+  { copies, statuses }: Pick<Film, "copies" | "statuses">,
+  { placements, deployment, clientGroups, system }: Assembled,
+): readonly FilmRole[] {
+  const messageRoles = steps.flatMap(({ messages }) =>
+    messages.flatMap(({ from, to }) => [from, to]),
+  );
+  const rolesWithStatus = new Set(statuses.map(({ role }) => role));
+  const all = listReplicaRoles(copies, rolesWithStatus);
+  const holdingItem = new Set(
+    copies.flatMap(({ role, text }) => (text === "nothing" ? [] : [role])),
+  );
+  // If there are too many, keep only the roles that hold the item or take part in a message.
+  const replicas =
+    all.size <= maxReplicas
+      ? all
+      : new Set([...all].filter((role) => holdingItem.has(role) || messageRoles.includes(role)));
+  const participants = new Set([...replicas, ...messageRoles]);
+  const zones = new Map(deployment.machines.map(({ name, zone }) => [name, zone]));
+  const clients = new Set(
+    clientGroups.flatMap((group) => group.clients.map(({ address }) => address as string)),
+  );
+  const { stores } = getSystemChecks(system);
+  const drawn = placements.filter(({ address }) => participants.has(address));
+  const isMixed = new Set(drawn.flatMap((placement) => stores?.(placement) ?? [])).size > 1;
+  return drawn.map((placement): FilmRole => {
+    const { address: role, machine } = placement;
+    const place = { role, machine, zone: zones.get(machine) ?? "" };
+    if (clients.has(role)) return { ...place, part: "client" };
+    const stored = stores?.(placement);
+    if (stored === undefined && !replicas.has(role) && !rolesWithStatus.has(role))
+      return { ...place, part: "between", label: placement.role.name.replaceAll("-", " ") };
+    return { ...place, part: "keeper", ...(isMixed && stored !== undefined && { stores: stored }) };
+  });
+}
+
+/**
+ * A storage node hands each message to a replica on its own machine. The two are drawn as one, so
+ * that a request visibly goes to the leader.
+ */
+export function mergeHosts(
+  steps: readonly FilmStep[],
+  roles: readonly FilmRole[],
+): Pick<Film, "steps" | "roles"> {
+  const listHosted = (host: string): readonly string[] =>
+    roles.flatMap(({ role, machine, part }) =>
+      part === "keeper" && machine === host && role !== host ? [role] : [],
+    );
+  const hosts = new Set(
+    roles.flatMap(({ role, part }) => (part === "between" && listHosted(role).length > 0 ? [role] : [])),
+  );
+  const merged = steps.map((step) => {
+    const { messages } = step;
+    const resolve = (role: string, index: number): string => {
+      if (!hosts.has(role)) return role;
+      const hosted = listHosted(role);
+      // The replica is the one that the host talks to nearest to this message.
+      const nearest = messages
+        .map((message, at) => ({ ...message, distance: Math.abs(at - index) }))
+        .sort((one, other) => one.distance - other.distance)
+        .flatMap(({ from, to }) => (from === role ? [to] : to === role ? [from] : []));
+      return nearest.find((peer) => hosted.includes(peer)) ?? hosted[0]!;
+    };
+    return {
+      ...step,
+      messages: messages
+        .map((each, index) => ({ ...each, from: resolve(each.from, index), to: resolve(each.to, index) }))
+        .filter(({ from, to }) => from !== to),
+    };
+  });
+  return { steps: merged, roles: roles.filter(({ role }) => !hosts.has(role)) };
+}

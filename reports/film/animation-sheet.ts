@@ -60,7 +60,10 @@ export function createAnimationSheet(id: string, length: number, still: number):
       const at = ([x, y]: Point): string => `transform:translate(${round(x)}px,${round(y)}px)`;
       const bends = way
         .slice(1, -1)
-        .map((point, index) => `${percent(from + ((until - from) * (index + 1)) / (way.length - 1))}{${at(point)}}`);
+        .map(
+          (point, index) =>
+            `${percent(from + ((until - from) * (index + 1)) / (way.length - 1))}{${at(point)}}`,
+        );
       const frames = `0%,${percent(from)}{opacity:0;${at(start)}}${percent(from + 0.05)}{opacity:1}${bends.join("")}${percent(until)}{opacity:1;${at(end)}}${percent(until + 0.25)},to{opacity:0;${at(end)}}`;
       return add("opacity:0", "linear", frames);
     },

@@ -44,9 +44,14 @@ export function listRolePeriods(role: FilmRole, film: Film, step: FilmStep): rea
       from: start,
       until: boundaries[index + 1] ?? until,
       status,
-      title: role.stores === undefined ? title : title.replace(/^(new |old )?/, `$1${role.stores} `),
+      title:
+        role.stores === undefined ? title : title.replace(/^(new |old )?/, `$1${role.stores} `),
       value,
-      note: note || fullValue,
+      // A cross covers the value of a replica that is down.
+      note:
+        status?.look === "down" && /^\S{1,8}$/.test(copy) && copy !== "nothing"
+          ? `${note}, had ${copy}`
+          : note || fullValue,
     };
   });
 }
@@ -77,6 +82,9 @@ function nameReplica(
   if (status.look === "electing") return { title: status.as, note: "" };
   if (status.look === "striped" && next?.look === "serving")
     return { title: `new ${next.as}`, note };
+  const former = settled.findLast(({ look, from }) => look === "serving" && from < status.from);
+  if (status.look === "standby" && former !== undefined)
+    return { title: status.as, note: `was ${former.as}` };
   const isReplaced =
     last?.look === "serving" &&
     film.statuses.some(
@@ -87,9 +95,13 @@ function nameReplica(
         from <= step.until,
     );
   // With several replication groups, a higher ballot may belong to another group.
-  const isOld = isReplaced && (note !== "" || film.roles.every((each) => each.role === each.machine));
+  const isOld =
+    isReplaced && (note !== "" || film.roles.every((each) => each.role === each.machine));
   const title = last?.as ?? "replica";
-  return { title: isOld ? `old ${title}` : title, note: note === "lease over" ? "lease expired" : note };
+  return {
+    title: isOld ? `old ${title}` : title,
+    note: note === "lease over" ? "lease expired" : note,
+  };
 }
 
 /** Returns the node that contacts the most other nodes for the step's request. */
@@ -98,7 +110,9 @@ function findCoordinator({ roles }: Film, { messages, requests }: FilmStep): str
   const nodes = new Set(roles.flatMap(({ role, part }) => (part === "keeper" ? [role] : [])));
   const countPeers = (node: string): number =>
     new Set(messages.flatMap(({ from, to }) => (from === node && nodes.has(to) ? [to] : []))).size;
-  const contacted = messages.flatMap(({ to, fate }) => (nodes.has(to) && fate !== "dropped" ? [to] : []));
+  const contacted = messages.flatMap(({ to, fate }) =>
+    nodes.has(to) && fate !== "dropped" ? [to] : [],
+  );
   return contacted.sort((one, other) => countPeers(other) - countPeers(one))[0];
 }
 
@@ -106,7 +120,10 @@ function findCoordinator({ roles }: Film, { messages, requests }: FilmStep): str
 const maxWidth = { circle: 53, note: 170 };
 
 /** Siblings are separated by " | ", and the members of a list by spaces. */
-function summarizeValue(copy: string): { readonly value: readonly string[]; readonly fullValue: string } {
+function summarizeValue(copy: string): {
+  readonly value: readonly string[];
+  readonly fullValue: string;
+} {
   const text = copy === "nothing" ? "no item" : copy.replaceAll("nothing", "deleted");
   const fits = (line: string): boolean => measureLabel(line, 12, true) <= maxWidth.circle;
   const [versions, words] = [text.split(" | "), text.split(" ")];
@@ -114,7 +131,10 @@ function summarizeValue(copy: string): { readonly value: readonly string[]; read
   if (words.length === 2 && words.every(fits)) return { value: words, fullValue: "" };
   const fullValue = measureLabel(text) <= maxWidth.note ? text : "";
   if (versions.length > 1) return { value: [String(versions.length), "values"], fullValue };
-  return { value: words.length > 1 ? [String(words.length), "items"] : ["long", "value"], fullValue };
+  return {
+    value: words.length > 1 ? [String(words.length), "items"] : ["long", "value"],
+    fullValue,
+  };
 }
 
 /** Returns the remaining time of a role's lease in µs, or 0 if it has no valid lease. */

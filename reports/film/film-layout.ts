@@ -49,13 +49,16 @@ export function layOutAnimation(film: Film): FilmLayout {
 /** A compact layout leaves machine names to the tooltips. */
 function layOut(film: Film, isCompact: boolean): FilmLayout {
   const sized = film.roles.map((role) => measureRole(role, film, isCompact));
-  const rowsByStep = listActiveRoles(film).map((active) => (zone: string) =>
-    parts.map((part) =>
-      sized.filter(
-        ({ role }) =>
-          role.zone === zone && role.part === part && (part === "keeper" || active.has(role.role)),
+  const rowsByStep = listActiveRoles(film).map(
+    (active) => (zone: string) =>
+      parts.map((part) =>
+        sized.filter(
+          ({ role }) =>
+            role.zone === zone &&
+            role.part === part &&
+            (part === "keeper" || active.has(role.role)),
+        ),
       ),
-    ),
   );
   const measureRow = (row: readonly { readonly width: number }[]): number =>
     row.reduce((sum, { width }) => sum + width + roleGap, 0);
@@ -71,14 +74,23 @@ function layOut(film: Film, isCompact: boolean): FilmLayout {
   const zones = names.map((zone, index): ZoneColumn => {
     const [left, width] = [right + zoneGap, widths[index]!];
     right = left + width;
-    return { zone, left, width, roles: film.roles.flatMap((each) => (each.zone === zone ? [each.role] : [])) };
+    return {
+      zone,
+      left,
+      width,
+      roles: film.roles.flatMap((each) => (each.zone === zone ? [each.role] : [])),
+    };
   });
   const steps = rowsByStep.map((getRows) => {
     const places = zones.flatMap(({ zone, left, width }) =>
       getRows(zone).flatMap((row) => {
         const spare = (width - measureRow(row)) / row.length;
         return row.map((each, index) => {
-          const x = left + measureRow(row.slice(0, index)) + spare * (index + 0.5) + (each.width + roleGap) / 2;
+          const x =
+            left +
+            measureRow(row.slice(0, index)) +
+            spare * (index + 0.5) +
+            (each.width + roleGap) / 2;
           return [each.role.role, { ...each, x, y: rowCenters[each.role.part] }] as const;
         });
       }),
@@ -106,10 +118,16 @@ function listActiveRoles({ steps, roles }: Film): readonly ReadonlySet<string>[]
     messages.flatMap(({ from, to }) => [from, to]).filter((role) => others.has(role)),
   );
   const hasAny = (active: readonly string[]): boolean => active.length > 0;
-  return own.map((_, index) => new Set(own.slice(0, index + 1).findLast(hasAny) ?? own.find(hasAny)));
+  return own.map(
+    (_, index) => new Set(own.slice(0, index + 1).findLast(hasAny) ?? own.find(hasAny)),
+  );
 }
 
-function measureRole(role: FilmRole, film: Film, isCompact: boolean): Omit<RolePosition, "x" | "y"> {
+function measureRole(
+  role: FilmRole,
+  film: Film,
+  isCompact: boolean,
+): Omit<RolePosition, "x" | "y"> {
   if (role.part !== "keeper") {
     const lines = listBoxLines(role, isCompact);
     const widths = lines.map((line, index) => measureLabel(line, 12, index === 0));

@@ -37,24 +37,37 @@ export function drawMessageArrows(
     const key = JSON.stringify([message.from, message.to, text]);
     const half = measureLabel(text) / 2 + 3;
     const boxes = [0, 9, 18]
-      .flatMap((shift) => [0.5, 0.35, 0.65, 0.2, 0.8].map((along) => placeLabel(curve, along, half, shift)))
+      .flatMap((shift) =>
+        [0.5, 0.35, 0.65, 0.2, 0.8].map((along) => placeLabel(curve, along, half, shift)),
+      )
       .filter((box) => box.left > 0 && box.right < width && box.bottom < zoneHeight)
       .filter((box) => !obstacles.some((other) => intersects(box, other)));
     const box = labeled.has(key) ? undefined : boxes[space.claim(boxes) ?? -1];
     labeled.add(key);
-    const label = box && markup`<text class="film-word" x="${box.left + half}" y="${box.bottom - 3}">${text}</text>`;
+    const label =
+      box &&
+      markup`<text class="film-word" x="${box.left + half}" y="${box.bottom - 3}">${text}</text>`;
     const points = (curve.isStraight ? [0, 1] : [0, 0.25, 0.5, 0.75, 1]).map(curve.at);
     return [{ message, points, line: drawLine(curve, message.fate === "dropped"), label }];
   });
 }
 
 const intersects = (one: Box, other: Box): boolean =>
-  one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;
+  one.left < other.right &&
+  other.left < one.right &&
+  one.top < other.bottom &&
+  other.top < one.bottom;
 
 function listRoleBoxes(place: RolePosition, film: Film, step: FilmStep): readonly Box[] {
   const { x, y, width, role } = place;
-  const around = (half: number, top: number, bottom: number): Box => ({ left: x - half, right: x + half, top: y + top, bottom: y + bottom });
-  if (role.part !== "keeper") return [around(width / 2, -getHalfHeight(place), getHalfHeight(place))];
+  const around = (half: number, top: number, bottom: number): Box => ({
+    left: x - half,
+    right: x + half,
+    top: y + top,
+    bottom: y + bottom,
+  });
+  if (role.part !== "keeper")
+    return [around(width / 2, -getHalfHeight(place), getHalfHeight(place))];
   const hasNote = listRolePeriods(role, film, step).some(({ note }) => note !== "");
   const lines = Number(hasNote) + Number(getRemainingLease(film, role.role, step.from) > 0);
   const ring = replicaRadius + 8;
@@ -97,7 +110,9 @@ function computeCurve({ from, to, fate }: DrawnMessage, places: Places): Curve |
   if (sender === undefined || receiver === undefined || sender === receiver) return undefined;
   const isStraight =
     sender.y !== receiver.y ||
-    ![...places.values()].some(({ x, y }) => y === sender.y && (x - sender.x) * (x - receiver.x) < 0);
+    ![...places.values()].some(
+      ({ x, y }) => y === sender.y && (x - sender.x) * (x - receiver.x) < 0,
+    );
   const middle: Point = [(sender.x + receiver.x) / 2, (sender.y + receiver.y) / 2];
   const side = Math.sign(receiver.x - sender.x);
   const bend = (sender.role.part === "keeper" ? 140 : 60) + side * 14;
@@ -145,7 +160,7 @@ function drawLine(curve: Curve, isDropped: boolean): Markup {
 const maxLabelLength = 26;
 
 /**
- * Returns the message text up to the first comma, without request numbers. Falls back to the
+ * Returns the message text up to the first comma, without request numbers and keys. Falls back to the
  * message kind if the text is long or mostly log positions.
  */
 function formatMessageLabel({ text, kind, group }: DrawnMessage): string {
@@ -154,6 +169,8 @@ function formatMessageLabel({ text, kind, group }: DrawnMessage): string {
     .replace(/,.*$/s, "")
     .replace(/\br\d+ ?/, "")
     .replace(/ (strong|eventual)$/, "")
+    .replace(/ \S+=/, " ")
+    .replace(/^(get|delete) \S+/, "$1")
     .trim();
   return label !== "" && label.length <= maxLabelLength ? label : kind.replaceAll("-", " ");
 }

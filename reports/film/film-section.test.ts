@@ -1,6 +1,7 @@
 import test from "ava";
 import type { Film } from "../../properties/result.ts";
 import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
+import rollback from "../../scenarios/catalog/failover/mongodb-rollback.ts";
 import indexLag from "../../scenarios/catalog/indexes/index-lag.ts";
 import leaderZoneOutage from "../../scenarios/catalog/partitions/leader-zone-outage.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
@@ -8,7 +9,7 @@ import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { escapeMarkup } from "../escape.ts";
 import { renderAnimationFile } from "./film-file.ts";
 import { renderAnimationSection } from "./film-section.ts";
-import { computeAnimationTimes } from "./film-times.ts";
+import { computeAnimationTimes, findKeyStep } from "./film-times.ts";
 
 function filmOf(scenario: Scenario): Film {
   const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;
@@ -23,8 +24,16 @@ const sectionOf = (film: Film): string => renderAnimationSection({ film, operati
 
 test("a failover animation runs from the last write before it to the first write after it", (t) => {
   const names = crash.steps.map(({ name }) => name);
-  t.deepEqual(names, ["a write", "crash", "asking", "candidate", "waiting", "writes resume"]);
-  t.is(crash.title, "How storage-c took over from storage-a");
+  t.deepEqual(names, [
+    "write",
+    "leader crashes",
+    "leader suspected",
+    "election",
+    "new leader waiting",
+    "writes resume",
+  ]);
+  t.is(crash.title, "How a follower took over after the leader crashed");
+  t.is(names[findKeyStep(crash)], "new leader waiting");
   const [before, lost, , , waiting, again] = crash.steps;
   t.true(lost!.messages.some(({ fate, to }) => fate === "dropped" && to === "storage-a"));
   t.true(before!.until < lost!.from && waiting!.until < again!.from);
@@ -114,11 +123,13 @@ test("a write is followed through every role on its way to the index [long]", (t
   const film = filmOf(indexLag);
   t.deepEqual(
     film.steps.map(({ name }) => name),
-    ["a write", "index write"],
+    ["write", "write reaches the GSI"],
   );
   const [write, carried] = film.steps;
   const { messages } = carried!;
-  t.true(messages.length >= 3);
+  t.true(messages.length >= 1);
+  for (const title of ["table leader", "table follower", "GSI leader", "request router"])
+    t.true(sectionOf(film).includes(`>${title}</text>`), title);
   t.regex(messages.at(-1)!.to, /^orders\/by-customer-/);
   for (const [index, { from }] of messages.entries()) {
     t.is(
@@ -135,4 +146,20 @@ test("a standalone animation is an SVG file that names every step and has no scr
   t.true(svg.startsWith("<svg xmlns="));
   t.false(svg.includes("<script"));
   for (const { name } of crash.steps) t.true(svg.includes(`${name}</text>`), name);
+});
+
+test("a lost write is followed to the new primary, which lacks it [long]", (t) => {
+  const film = filmOf({ ...rollback, cases: rollback.cases.slice(0, 1) });
+  t.is(film.title, "How an acknowledged write was lost");
+  const names = film.steps.map(({ name }) => name);
+  t.deepEqual(
+    [...names.slice(0, 2), names.at(-1)],
+    ["network partition", "write acknowledged", "write lost"],
+  );
+  const { text, from } = film.steps[findKeyStep(film)]!;
+  const [, primary, value] = /^(\S+) has taken over as primary\. The write of (\d+) /.exec(text)!;
+  const copyAt = (role: string) =>
+    film.copies.findLast((copy) => copy.role === role && copy.at <= from)!.text;
+  t.is(copyAt("storage-a-1"), value!);
+  t.not(copyAt(primary!), value!);
 });

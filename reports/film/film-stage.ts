@@ -10,9 +10,21 @@ import { listBallots } from "../drawing/status-strip.ts";
 import { type Markup, markup } from "../escape.ts";
 import { type AnimationSheet, createAnimationSheet } from "./animation-sheet.ts";
 import { getRemainingLease, listRolePeriods, measureLabel } from "./film-labels.ts";
-import { type FilmLayout, layOutAnimation, type RolePosition, replicaRadius, zoneHeight } from "./film-layout.ts";
+import {
+  type FilmLayout,
+  layOutAnimation,
+  type RolePosition,
+  replicaRadius,
+  zoneHeight,
+} from "./film-layout.ts";
 import { drawMessageArrows } from "./film-messages.ts";
-import { drawBox, drawLeaseRing, drawReplica, getLongestLease, leaseRingLength } from "./film-roles.ts";
+import {
+  drawBox,
+  drawLeaseRing,
+  drawReplica,
+  getLongestLease,
+  leaseRingLength,
+} from "./film-roles.ts";
 import type { FilmTimes, StepTimes } from "./film-times.ts";
 
 export interface FilmPicture {
@@ -59,7 +71,9 @@ export const drawZones = ({ zones }: FilmLayout): Markup =>
 function drawLegend({ item, copies, leases }: Film, { height }: FilmLayout): Markup {
   const name = item !== undefined && measureLabel(item) < 200 ? item : "the item";
   const sentences = [
-    item !== undefined && copies.length > 0 && `Each circle shows that replica's value of ${name}. `,
+    item !== undefined &&
+      copies.length > 0 &&
+      `Each circle shows that replica's value of ${name}. `,
     leases.length > 0 && "An amber ring is the time left on a leader's lease.",
   ];
   return markup`<text class="film-legend" x="0" y="${height - 4}">${sentences}</text>`;

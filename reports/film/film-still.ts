@@ -6,7 +6,13 @@ import { type Markup, markup } from "../escape.ts";
 import { getRemainingLease, listRolePeriods } from "./film-labels.ts";
 import { type FilmLayout, zoneHeight } from "./film-layout.ts";
 import { drawMessageArrows } from "./film-messages.ts";
-import { drawBox, drawLeaseRing, drawReplica, getLongestLease, leaseRingLength } from "./film-roles.ts";
+import {
+  drawBox,
+  drawLeaseRing,
+  drawReplica,
+  getLongestLease,
+  leaseRingLength,
+} from "./film-roles.ts";
 import { drawPartitionLine, drawZones, findPartitionLinePositions } from "./film-stage.ts";
 import { isWait } from "./film-times.ts";
 

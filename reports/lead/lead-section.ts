@@ -4,10 +4,11 @@ import { type LeadPicture, selectLeadCases } from "../../properties/lead.ts";
 import type { RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import type { Markup } from "../escape.ts";
-import { chooseBestAnimation, renderAnimationSection } from "../film/film-section.ts";
+import { renderAnimationLead } from "./animation-lead.ts";
 import { renderLagLead } from "./lag-lead.ts";
 import type { LeadRenderer } from "./lead-picture.ts";
 import { renderMetricsLead } from "./metrics-lead.ts";
+import { rankPictures } from "./picture-choice.ts";
 import { renderAvailabilityLead } from "./requests/availability-lead.ts";
 import { renderPartitionLead } from "./requests/partition-lead.ts";
 
@@ -16,10 +17,7 @@ const renderers: Partial<Record<LeadPicture, LeadRenderer>> = {
   partition: renderPartitionLead,
   lag: renderLagLead,
   metrics: renderMetricsLead,
-  animation: ({ cases }) => {
-    const film = chooseBestAnimation(cases.map(({ recording }) => recording));
-    return film && renderAnimationSection(film);
-  },
+  animation: renderAnimationLead,
 };
 
 export interface LeadSection {
@@ -32,8 +30,8 @@ export function renderLeadSection(
   cases: readonly CaseView[],
 ): LeadSection | undefined {
   const input = { result, cases, shown: selectLeadCases(result).map((index) => cases[index]!) };
-  const wanted = result.lead?.picture;
-  for (const picture of [...(wanted === undefined ? [] : [wanted]), "animation" as const]) {
+  const [main] = input.shown;
+  for (const picture of main === undefined ? [] : rankPictures(result, main.recording)) {
     const content = renderers[picture]?.(input);
     if (content !== undefined) return { picture, content };
   }

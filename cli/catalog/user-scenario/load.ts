@@ -4,6 +4,7 @@ import { readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, extname, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { validateLead } from "../../../scenarios/engine/runner/lead.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
 import { type Scenario, scenario } from "../../../scenarios/engine/scenario.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -32,6 +33,7 @@ export function validateUserScenario(
 ): Scenario {
   try {
     const built = build();
+    validateLead(built);
     prepare(built, { seed: built.seeds.first, changes: {} });
     return built;
   } catch (error) {

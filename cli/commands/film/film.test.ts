@@ -9,7 +9,7 @@ test("an animation is written as a standalone page, and its steps are printed", 
   t.is(code, 0);
   t.regex(
     out,
-    /^The path of .*\n1 {2}a write: client-.* writes .*\n(.*\n)*film: all-well-film\.html\n$/,
+    /^The path of .*\n1 {2}write: client-.* writes .*\n(.*\n)*film: all-well-film\.html\n$/,
   );
   const page = readFileSync(join(directory, "all-well-film.html"), "utf8");
   t.regex(page, /<li id="film=1">/);

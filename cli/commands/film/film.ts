@@ -42,8 +42,8 @@ export const filmCommand: CommandFactory = (io, done) =>
       formatExamples({
         type: "npx quorate film leader-crash --seed 7",
         get: [
-          "How storage-c took over from storage-a",
-          "1  a write: …",
+          "How a follower took over after the leader crashed",
+          "1  write: …",
           "…",
           "film: leader-crash-film.html",
         ],

@@ -65,6 +65,11 @@ export default scenario({
     `With a cached route, a request took ${figure("pathMessagesEach")} messages. With leader changes, it took ${figure("pathMessagesEach", "leaders change")} on average.`,
     "A router without a route queries the metadata service. A router with a stale route tries the other replicas.",
   ],
+  lead: {
+    picture: "animation",
+    cases: ["routers know the way"],
+    labels: { "routers know the way": "cached route", "routers begin cold": "empty route cache" },
+  },
   source: "DynamoDB's paper (ATC '22), §3, §6.6",
   claims: ["W1"],
   figures: { W1: ["hopsEach", "pathMessagesEach", "secondHopShare", "cacheHitShare"] },

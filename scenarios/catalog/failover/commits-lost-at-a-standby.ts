@@ -49,6 +49,11 @@ export default scenario({
     `With asynchronous replication, the failover lost the last ${counted("acknowledgedThrownAway", "acknowledged commit", "asynchronous")}. With a synchronous standby, it lost ${figure("acknowledgedThrownAway", "one synchronous standby")}.`,
     "An asynchronous primary acknowledges a commit before any standby has received it.",
   ],
+  lead: {
+    picture: "animation",
+    cases: ["asynchronous", "one synchronous standby"],
+    labels: { asynchronous: "asynchronous replication" },
+  },
   source,
   claims: [],
   figures: { "–": ["acknowledgedThrownAway", "promotions", "longestOutage", "staleShare"] },

@@ -86,6 +86,15 @@ export default scenario({
     `Yes. Across ${counted("elections", "election")}, none of ${figure("acknowledged")} acknowledged writes was lost. A new leader that skipped the catch-up step lost ${figure("lost", "the worst death, not catching up")}.`,
     "A new leader first fetches missing records from a majority, and every committed write is on at least one of those replicas.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["eight deaths", "the worst death, not catching up"],
+    labels: {
+      "eight deaths": "repeated leader failures",
+      "the worst death": "the leader loses its disk",
+      "the worst death, not catching up": "the new leader skips the catch-up",
+    },
+  },
   source:
     "DynamoDB's paper (ATC '22), §3 (Multi-Paxos among the replicas); Lamport 2001, §2.2 (what to propose)",
   claims: ["F1"],

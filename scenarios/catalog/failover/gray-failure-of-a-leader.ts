@@ -33,6 +33,11 @@ export default scenario({
     `Yes. With pre-vote, the replicas started ${counted("electionsStarted", "election")} and the longest write outage was ${figure("longestOutage")}. Without it, they started ${figure("electionsStarted", "asking off")} and the longest outage was ${figure("longestOutage", "asking off")}.`,
     "The follower checks with the other replicas before it starts an election, and they can still reach the leader.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["asking", "asking off"],
+    labels: { asking: "with pre-vote", "asking off": "without pre-vote" },
+  },
   source: "DynamoDB's paper (ATC '22), §6.2 (gray network failures)",
   claims: ["F3"],
   figures: { F3: ["electionsStarted", "electionsDropped", "longestOutage"] },

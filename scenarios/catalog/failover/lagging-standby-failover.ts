@@ -41,6 +41,14 @@ export default scenario({
     `Promoting it lost ${counted("acknowledgedThrownAway", "acknowledged commit")}. Waiting for the primary lost none, but blocked writes for ${figure("longestOutage", "up to 1 kB")}.`,
     "The standby has only the commits that it received. The rest exist only on the old primary.",
   ],
+  lead: {
+    picture: "availability",
+    cases: [defaultLimitCase, "up to 1 kB"],
+    labels: {
+      [defaultLimitCase]: "the lagging standby is promoted",
+      "up to 1 kB": "waiting for the primary",
+    },
+  },
   source,
   claims: [],
   figures: { "–": ["acknowledgedThrownAway", "longestOutage"] },

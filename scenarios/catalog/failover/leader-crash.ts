@@ -23,6 +23,7 @@ export default scenario({
     `A follower took over after a write outage of ${figure("longestOutage")}. It had all ${figure("acknowledged")} acknowledged writes.`,
     "The new leader cannot serve requests until the old leader's lease has expired.",
   ],
+  lead: { picture: "animation" },
   source:
     "DynamoDB's paper (ATC '22), §3 (any replica may start an election), §6.2 (wait for the old lease)",
   claims: ["F1", "F2"],

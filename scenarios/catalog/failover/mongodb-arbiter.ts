@@ -34,6 +34,14 @@ export default scenario({
     `Not with majority write concern if a data-bearing member fails. Writes stopped for ${figure("longestOutage", "an arbiter, and writes wait for a majority")}, compared with ${figure("longestOutage", "three copies")} with three data-bearing members.`,
     "An arbiter votes in elections but stores no data, so it cannot acknowledge a write.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["an arbiter, and writes wait for a majority", "three copies"],
+    labels: {
+      "an arbiter, and writes wait for a majority": "an arbiter, majority write concern",
+      "three copies": "three data-bearing members",
+    },
+  },
   source: "MongoDB's manual, replica set arbiter and primary-secondary-arbiter sets",
   claims: [],
   figures: { "–": ["longestOutage", "writesServed", "elections"] },

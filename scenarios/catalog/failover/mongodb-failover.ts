@@ -36,6 +36,15 @@ export default scenario({
     `Writes stopped for ${figure("longestOutage", "it crashes")} after a crash and for ${figure("longestOutage", "it is told to step down")} after a planned stepdown.`,
     "After a crash, the secondaries wait for the election timeout. A primary that steps down hands over immediately.",
   ],
+  lead: {
+    picture: "animation",
+    cases: ["it crashes", "it is told to step down"],
+    labels: {
+      "it crashes": "crash",
+      "it crashes, and is missed after 2 s": "crash, 2 s election timeout",
+      "it is told to step down": "planned stepdown",
+    },
+  },
   source: "MongoDB's manual, replica set elections and replSetStepDown",
   claims: [],
   figures: { "–": ["longestOutage", "writesServed", "elections"] },

@@ -32,6 +32,11 @@ export default scenario({
     `With write concern w:1, MongoDB rolled back ${counted("acknowledgedRolledBack", "acknowledged write")}. With majority write concern, it rolled back ${figure("acknowledgedRolledBack", "majority")}, but writes stopped for ${figure("longestOutage", "majority")}.`,
     "The other members never received those writes, and the new primary's history prevails.",
   ],
+  lead: {
+    picture: "animation",
+    cases: ["w:1", "majority"],
+    labels: { "w:1": "write concern w:1", majority: "majority write concern" },
+  },
   source: "MongoDB's manual, rollbacks during replica set failover, and write concern",
   claims: [],
   figures: { "–": ["acknowledgedRolledBack", "elections", "longestOutage"] },

@@ -42,6 +42,7 @@ export default scenario({
     `No. Across ${counted("leaderships", "leadership term")}, two replicas never served at the same time. Without waiting for the old lease, two leaders overlapped for ${figure("servingOverlap", "not waiting")}.`,
     "A new leader waits until the old leader's lease has expired.",
   ],
+  lead: { picture: "animation", cases: ["waiting for the old lease", "not waiting"] },
   source:
     "DynamoDB's paper (ATC '22), §3 (leader lease), §6.2 (a new leader waits for the old lease)",
   claims: ["W3"],

@@ -69,6 +69,7 @@ export default scenario({
     `After a leader crash, writes stopped for ${figure("longestOutage", "lease of 2 s")} with a 2 s lease and for ${figure("longestOutage", "lease of 10 s")} with a 10 s lease. A planned handover took ${figure("longestOutage", "planned, handed over")}.`,
     "No replica can serve requests until the failed leader's lease has expired.",
   ],
+  lead: { picture: "animation", cases: ["lease of 2 s", "lease of 10 s"] },
   source:
     "DynamoDB's paper (ATC '22), §6.2 (wait for the old lease), §6.4 (leadership relinquished before updates)",
   claims: ["F2"],

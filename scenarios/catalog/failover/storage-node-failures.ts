@@ -30,6 +30,11 @@ export default scenario({
     `In Dynamo, writes paused for at most ${figure("longestOutage", "dynamo")}, whichever node failed. In DynamoDB, they paused for ${figure("longestOutage", "dynamodb")} when the leader failed.`,
     "All Dynamo nodes are equivalent, while a new DynamoDB leader must wait for the old lease to expire.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["dynamo", "dynamodb"],
+    labels: { dynamo: "Dynamo (leaderless)", dynamodb: "DynamoDB (one leader)" },
+  },
   source: "DeCandia et al., SOSP 2007, §2.3 (symmetry); DynamoDB's paper (ATC '22), §3 (leaders)",
   claims: ["D3", "F2"],
   figures: { D3: ["longestOutage", "elections"], F2: ["longestOutage"] },

@@ -30,9 +30,14 @@ export default scenario({
   question:
     "What happens to a synchronous commit that is canceled while it waits for an unreachable standby?",
   answer: ({ counted }) => [
-    `It still commits on the primary, and the failover then lost ${counted("lost", "write", "PostgreSQL, clients cancel after 500 ms")}. Clients that kept waiting lost no acknowledged writes.`,
+    `It still commits on the primary, and the failover then lost ${counted("acknowledgedThrownAway", "write", "PostgreSQL, clients cancel after 500 ms")}. Clients that kept waiting lost no acknowledged writes.`,
     "Canceling the wait leaves the write committed only on the primary.",
   ],
+  lead: {
+    picture: "availability",
+    cases: ["PostgreSQL, clients cancel after 500 ms", "PostgreSQL"],
+    labels: { PostgreSQL: "PostgreSQL, clients keep waiting" },
+  },
   source,
   claims: [],
   figures: { "–": ["acknowledgedThrownAway", "longestOutage", "writesServed"] },

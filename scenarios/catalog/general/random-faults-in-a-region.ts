@@ -22,6 +22,7 @@ export default scenario({
     `No. All ${figure("acknowledged")} acknowledged writes survived, and all ${figure("strongReadOk")} strong reads were linearizable.`,
     "Every acknowledged write is on two of three replicas, and only the lease holder serves strong reads.",
   ],
+  lead: { picture: "availability" },
   source:
     "swarm testing (Groce et al. 2012); DynamoDB's paper (ATC '22), §5.4, §6 (failure injection)",
   claims: ["W2", "W3", "R3", "F1"],

@@ -21,6 +21,7 @@ export default scenario({
     `No. All ${figure("acknowledged")} acknowledged writes survived.`,
     "A shard releases documents only after a majority of the destination shard's members has them.",
   ],
+  lead: { picture: "availability" },
   source: "MongoDB's manual, range migration procedure; swarm testing (Groce et al. 2012)",
   claims: [],
   figures: { "–": ["acknowledged", "lost", "elections"] },

@@ -26,6 +26,7 @@ export default scenario({
     `Writes were unavailable for ${figure("longestOutage")}. None of the ${figure("acknowledged")} acknowledged writes was lost.`,
     "The other zones have every acknowledged write, and their new leader waits for the old lease to expire.",
   ],
+  lead: { picture: "animation" },
   source:
     "DynamoDB's paper (ATC '22), §6.1 (write quorum across zones), §6.2 (wait for the old lease)",
   claims: ["W2", "F1", "F2"],

@@ -23,6 +23,7 @@ export default scenario({
     `No. Writes stopped for at most ${figure("longestOutage")}. With all replicas in one zone, they stopped for ${figure("longestOutage", "all replicas in one zone")}.`,
     "Whichever zone fails, two of three replicas remain.",
   ],
+  lead: { picture: "availability", cases: ["a replica in each zone", "all replicas in one zone"] },
   source:
     "DynamoDB's paper (ATC '22), §3, §6.1 (three replicas in three zones, two of three to write)",
   claims: ["W2"],

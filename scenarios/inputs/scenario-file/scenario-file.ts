@@ -1,5 +1,6 @@
 /** Builds a scenario from the text of a YAML or JSON file. See docs/scenario-files.md. */
 
+import { type LeadPicture, leadPictures } from "../../../properties/lead.ts";
 import {
   getSettingValues,
   getSystemDriver,
@@ -7,6 +8,7 @@ import {
 } from "../../../properties/system-checks.ts";
 import { withDefaultTable } from "../../../sim/client/workload/workload.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
+import { suggestNearest } from "../../../sim/parts/nearest.ts";
 import { adaptWorkload } from "../../comparison/consistency-level.ts";
 import type { FileColumn } from "../../comparison/contenders.ts";
 import { getComparisonProfile } from "../../comparison/system-profiles.ts";
@@ -95,6 +97,7 @@ export async function parseScenario(
     name,
     question:
       fields.question?.line() ?? "How do the systems in this file handle its workload and faults?",
+    ...(fields.picture && { lead: { picture: readPicture(fields.picture) } }),
     answer: createAnswer(named, duration),
     source: [name, ...notes].join("; "),
     figures: { "–": answerMetrics },
@@ -183,6 +186,14 @@ function describeFailoverLimit(
 }
 
 const orderChecks = ["linearizable", "acknowledged-writes-survive", "no-stale-reads"];
+
+function readPicture(entry: Entry): LeadPicture {
+  const name = entry.string("the name of a picture");
+  return (
+    leadPictures.find((each) => each === name) ??
+    entry.fail(`unknown picture "${name}": ${suggestNearest(name, leadPictures)}`)
+  );
+}
 
 function readSeeds(entry: Entry): Scenario["seeds"] {
   if (typeof entry.value === "number") return { first: 1, count: entry.number(seedCountSchema) };

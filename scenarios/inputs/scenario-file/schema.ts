@@ -3,6 +3,7 @@
  * takes its keys and numeric ranges from these objects, so the two accept the same ones.
  */
 
+import { leadPictures } from "../../../properties/lead.ts";
 import { systemNames } from "../../systems/databases.ts";
 import { requestKinds } from "../workload/request-kinds.ts";
 import { faultDefinitions, faultSchema } from "./fault-schema.ts";
@@ -215,6 +216,10 @@ export const scenarioFileSchema = {
       anyOf: [seedCountSchema, { type: "string", pattern: seedRangePattern, examples: ["1..100"] }],
     },
     question: text("The question that the run answers. It is the heading of the report."),
+    picture: {
+      description: "The picture that opens the report. By default, it is chosen from the run.",
+      enum: leadPictures,
+    },
     $schema: text("The path of this schema, for editors."),
   }),
   required: ["systems"],

@@ -73,7 +73,9 @@ export function mergeHosts(
       part === "keeper" && machine === host && role !== host ? [role] : [],
     );
   const hosts = new Set(
-    roles.flatMap(({ role, part }) => (part === "between" && listHosted(role).length > 0 ? [role] : [])),
+    roles.flatMap(({ role, part }) =>
+      part === "between" && listHosted(role).length > 0 ? [role] : [],
+    ),
   );
   const merged = steps.map((step) => {
     const { messages } = step;
@@ -90,7 +92,11 @@ export function mergeHosts(
     return {
       ...step,
       messages: messages
-        .map((each, index) => ({ ...each, from: resolve(each.from, index), to: resolve(each.to, index) }))
+        .map((each, index) => ({
+          ...each,
+          from: resolve(each.from, index),
+          to: resolve(each.to, index),
+        }))
         .filter(({ from, to }) => from !== to),
     };
   });

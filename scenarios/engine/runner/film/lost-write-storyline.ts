@@ -53,7 +53,8 @@ function describeLoss({ kind, key, argument }: Operation): string {
   const end = "after all faults have healed";
   // A sum does not show which additions it lacks.
   if (kind === "update") return `Acknowledged updates of ${key} are missing ${end}.`;
-  if (kind === "delete") return `The delete of ${key} was acknowledged, but the item exists ${end}.`;
+  if (kind === "delete")
+    return `The delete of ${key} was acknowledged, but the item exists ${end}.`;
   const subject = kind === "put" ? `The write of ${formatValue(argument)} to ${key}` : "The write";
   return `${subject} was acknowledged, but it is missing ${end}.`;
 }

@@ -12,7 +12,9 @@ import type { ObservedRun, PlannedStep } from "./storyline.ts";
 export function buildRequestStep(
   operation: Operation,
   run: ObservedRun,
-  overrides: Partial<Pick<PlannedStep, "name" | "isWrong" | "isKey">> & { readonly text?: string } = {},
+  overrides: Partial<Pick<PlannedStep, "name" | "isWrong" | "isKey">> & {
+    readonly text?: string;
+  } = {},
 ): PlannedStep | undefined {
   const path = traceRequestPath(operation, run) ?? traceLostRequestPath(operation, run);
   return path && createStepFromPath(operation, path, overrides);
@@ -93,7 +95,8 @@ function describeOutcome(operation: Operation): string {
   const latency = lengthText(completed - invoked);
   if (outcome === "info")
     return `, and gives up after ${latency} without knowing whether it succeeded.`;
-  if (outcome === "fail") return `, and the request is rejected after ${latency}: ${formatError(operation)}.`;
+  if (outcome === "fail")
+    return `, and the request is rejected after ${latency}: ${formatError(operation)}.`;
   if (page !== undefined) return `, and gets ${countOf(page.items.length, "item")}.`;
   if (operation.kind !== "get") return `, and receives an acknowledgment after ${latency}.`;
   if (siblings !== undefined && siblings.length > 2)

@@ -27,7 +27,10 @@ export function planRoutineStoryline(run: ObservedRun): Storyline | undefined {
   const chosen = findStaleRead(run.load) ?? findRejection(run.load) ?? findWriteAndRead(run);
   if (chosen === undefined) return undefined;
   const { operations, key, ...rest } = chosen;
-  const keyStep = { isKey: true, ...(rest.about === "old value" && { name: "stale read" }) } as const;
+  const keyStep = {
+    isKey: true,
+    ...(rest.about === "old value" && { name: "stale read" }),
+  } as const;
   const requests = operations.flatMap(
     (operation) => buildRequestStep(operation, run, operation === key ? keyStep : {}) ?? [],
   );
@@ -133,7 +136,10 @@ const maxSkippedRequests = 2_000;
  */
 function findWriteAndRead({ load, faults: [fault] }: ObservedRun): StorySelection | undefined {
   const isDuringFault = ({ invoked }: Operation, index: number): boolean =>
-    index < maxRequestsBetween && fault !== undefined && invoked >= fault.from && invoked < fault.until;
+    index < maxRequestsBetween &&
+    fault !== undefined &&
+    invoked >= fault.from &&
+    invoked < fault.until;
   const stuck = load.find(
     (each, index) => isDuringFault(each, index) && isWrite(each) && each.outcome === "info",
   );

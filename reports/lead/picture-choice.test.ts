@@ -1,0 +1,55 @@
+import test from "ava";
+import type { RunRecording } from "../../properties/result.ts";
+import { runScenario } from "../../scenarios/engine/run.ts";
+import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { createCaseView } from "../case-view.ts";
+import { renderLeadSection } from "./lead-section.ts";
+
+async function run(file: string): Promise<RunRecording> {
+  const scenario = await parseScenario(file);
+  return runScenario(scenario, { seed: 1, changes: {}, mode: "fast", record: true }).recording;
+}
+
+const renderLead = ({ result, cases }: RunRecording) =>
+  renderLeadSection(
+    result,
+    cases.map((each, index) => createCaseView(each, index + 1)),
+  )!;
+
+const workload = "workload: { rate: 20/s }\nduration: 8s\n";
+const crash = `systems: dynamodb\n${workload}faults: [{ at: 3s, crash: leader, for: 4s }]\n`;
+const partition = `${workload}faults: [{ at: 3s, isolate: leader-zone, for: 4s }]\n`;
+
+test("a failover opens with its animation and its outage", async (t) => {
+  const { picture, content } = renderLead(await run(crash));
+  t.is(picture, "animation");
+  t.regex(content.markup, />no writes for \d\.\d+\ss</);
+});
+
+for (const [name, file, picture] of [
+  [
+    "a network partition with clients on both sides",
+    `systems: dynamodb\n${partition}`,
+    "partition",
+  ],
+  ["a crash without a failover", crash.replace("dynamodb", "cassandra:QUORUM"), "availability"],
+  ["a file that names a picture", `${crash}picture: availability`, "availability"],
+  ["a file that names a picture without data", `${crash}picture: versions`, "animation"],
+] as const) {
+  test(`${name} opens with the picture "${picture}" [long]`, async (t) => {
+    t.is(renderLead(await run(file)).picture, picture);
+  });
+}
+
+test("an unexpected violation takes precedence over the chosen picture [long]", async (t) => {
+  const file = `systems: cassandra:ONE\n${partition}picture: metrics\nexpect: { holds: [no-stale-reads] }`;
+  const { picture, content } = renderLead(await run(file));
+  t.is(picture, "animation");
+  t.regex(content.markup, /<h2>How a read missed an acknowledged write/);
+});
+
+test("a wrong picture in a scenario file is rejected with the nearest name", async (t) => {
+  await t.throwsAsync(parseScenario("systems: dynamo\npicture: throtling"), {
+    message: /2:10: unknown picture "throtling": the nearest is "throttling"/,
+  });
+});

@@ -1,0 +1,75 @@
+/** Ranks the pictures that could open a report. The first one that has data is drawn. */
+
+import type { LeadPicture } from "../../properties/lead.ts";
+import type { CaseRecording, RunResult } from "../../properties/result.ts";
+import type { Operation } from "../../sim/client/history.ts";
+
+/** An animation follows one fault, so it would misrepresent a run with more than this many. */
+const maxAnimatedFaults = 3;
+/** During faults, a smaller share of throttled attempts is a side effect. */
+const minThrottledShare = 0.01;
+
+/** `main` is the case that the headline describes. */
+export function rankPictures(result: RunResult, main: CaseRecording): readonly LeadPicture[] {
+  const wanted = result.lead?.picture;
+  return [
+    ...new Set<LeadPicture>([
+      ...listViolationPictures(main, "holds"),
+      ...(wanted === undefined ? [] : [wanted]),
+      ...inferPictures(result, main),
+      "animation",
+      "availability",
+      "metrics",
+    ]),
+  ];
+}
+
+const isTransaction = ({ kind }: Operation): boolean => kind.startsWith("trans");
+const isThrottled = ({ error }: Operation): boolean => error === "throttled";
+
+/** Returns the pictures that show the requests of a failed check with this expected verdict. */
+function listViolationPictures(
+  { result, operations }: CaseRecording,
+  expected: "holds" | "broken",
+): readonly LeadPicture[] {
+  const check = result.properties.find(
+    (each) => each.verdict === "broken" && each.expected === expected && each.operations.length > 0,
+  );
+  if (check === undefined) return [];
+  const requests = new Set(check.operations);
+  const involved = operations.filter(({ request }) => requests.has(request));
+  if (involved.some(isThrottled)) return ["throttling", "animation"];
+  const isAnomaly = check.name !== "acknowledged-writes-survive" && involved.some(isTransaction);
+  return isAnomaly ? ["transactions", "animation"] : ["animation"];
+}
+
+function inferPictures(run: RunResult, main: CaseRecording): readonly LeadPicture[] {
+  const { result, operations, film, impact, lags } = main;
+  const faults = result.faults.length;
+  const throttled = operations.filter(isThrottled).length;
+  const isAboutCapacity =
+    run.capacity !== undefined ||
+    throttled > (faults === 0 ? 0 : operations.length * minThrottledShare);
+  const sidesWithClients = impact?.sides.filter(({ clients }) => clients.length > 0) ?? [];
+  const isBroken = result.verdict === "broken";
+  const hasWeakReads = operations.some(
+    ({ kind, consistency, range }) =>
+      range?.index !== undefined || (kind === "get" && consistency === "eventual"),
+  );
+  const candidates: readonly (readonly [LeadPicture, boolean])[] = [
+    ["transactions", listViolationPictures(main, "broken").includes("transactions")],
+    ["throttling", isAboutCapacity],
+    // A broken invariant names no requests, but its animation shows the failover before it.
+    ["animation", isBroken && film?.about === "fail-over"],
+    ["availability", faults > maxAnimatedFaults],
+    ["partition", sidesWithClients.length > 1],
+    ["animation", film?.about === "fail-over"],
+    ["versions", operations.some(({ siblings = [] }) => siblings.length > 1)],
+    ["animation", film?.about === "expected violation"],
+    ["availability", faults > 0],
+    ["transactions", operations.some(({ kind }) => kind === "transaction")],
+    ["lag", lags !== undefined && (hasWeakReads || main.indexes !== undefined)],
+    ["metrics", run.cases.length > 1],
+  ];
+  return candidates.flatMap(([picture, applies]) => (applies ? [picture] : []));
+}

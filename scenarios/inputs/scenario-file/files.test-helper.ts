@@ -229,6 +229,7 @@ faults:
 /** Uses every key outside `faults`. */
 export const everyKey = `$schema: ./scenario.schema.json
 question: Everything?
+picture: availability
 systems:
   - system: Cassandra
     label: split

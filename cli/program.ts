@@ -56,7 +56,7 @@ async function dispatch(args: readonly string[], io: Io): Promise<ExitCode> {
       "after",
       formatExamples({
         type: "npx quorate leader-crash --seed 7 --quiet",
-        get: ["verdict: holds — …"],
+        get: ["outcome: …", "verdict: holds — …"],
       }),
     );
   const commandLine = await addDefaultCommand(args, io);

@@ -62,7 +62,7 @@ function renderDetails(
       ]),
     result.bill && renderBillSection(result.bill),
     renderDefaults(result.cases),
-    renderRawResults(result),
+    renderRawResults({ ...result, outcome: describeOutcome(result) }),
   ];
   return markup`<section id="details">${renderCaseSwitcher(labels, selectLeadCases(result)[0])}${cases.map((view) => renderCaseSection(view, result))}
 ${cases.length > 1 ? markup`<div class="run-panels"><p class="eyebrow">For all cases</p>${runPanels}</div>` : runPanels}</section>

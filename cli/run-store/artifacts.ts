@@ -1,4 +1,5 @@
 import { encodeHistory } from "../../properties/export/history-lines.ts";
+import { describeOutcome } from "../../properties/outcome/outcome.ts";
 import type { RunRecording } from "../../properties/result.ts";
 import { renderReport } from "../../reports/page.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
@@ -70,10 +71,11 @@ export function createEventArtifacts(
 }
 
 /**
- * Puts the verdict and its summary `sentence` first, because they are what most readers of the file
- * look for.
+ * Puts the verdict and its summary `sentence` first, followed by the outcome, because they are what
+ * most readers of the file look for.
  */
 function formatResults({ result }: RunRecording): string {
   const { verdict, sentence, ...rest } = result;
-  return `${JSON.stringify({ verdict, sentence, ...rest }, undefined, 2)}\n`;
+  const outcome = describeOutcome(result);
+  return `${JSON.stringify({ verdict, sentence, outcome, ...rest }, undefined, 2)}\n`;
 }

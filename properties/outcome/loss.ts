@@ -1,17 +1,43 @@
 /** Whether acknowledged writes survived. */
 
 import { countOf, countText } from "../number-text.ts";
-import { bad, degraded, type Harm, hasPassed, type MeasuredCase, readMetric } from "./findings.ts";
+import {
+  bad,
+  degraded,
+  type Harm,
+  hasPassed,
+  type MeasuredCase,
+  readMetric,
+  summarizeHarms,
+} from "./findings.ts";
 import type { OutcomeEntry } from "./outcome-types.ts";
 import type { Violation } from "./violations.ts";
 
 const survivalCheck = "acknowledged-writes-survive";
 
+/** Final reads cover only some items, but a rollback counts every write that it removes. */
+const countRolledBack = (result: MeasuredCase): number =>
+  Math.max(
+    readMetric(result, "acknowledgedThrownAway"),
+    readMetric(result, "acknowledgedRolledBack"),
+  );
+
+/** Explains the count if it exceeds that of the check, which sees only the final reads. */
+export function summarizeLosses(
+  result: MeasuredCase,
+  losses: readonly Harm[],
+): OutcomeEntry | undefined {
+  const entry = summarizeHarms(losses);
+  const missing = readMetric(result, "lost");
+  if (entry === undefined || countRolledBack(result) <= missing) return entry;
+  const note = `rolled back; the final reads revealed ${missing === 0 ? "none" : countText(missing)}`;
+  return { ...entry, detail: entry.detail === undefined ? note : `${note}; ${entry.detail}` };
+}
+
 /** Lists what was lost, the largest count first. */
 export function listLosses(result: MeasuredCase, violations: readonly Violation[]): Harm[] {
   const read = (name: string): number => readMetric(result, name);
-  // Final reads cover only some items. A rollback counts every write that it removes.
-  const rolledBack = Math.max(read("acknowledgedThrownAway"), read("acknowledgedRolledBack"));
+  const rolledBack = countRolledBack(result);
   const missing = hasUnrecordedWrites(result) ? 0 : read("lost");
   const deletes = rolledBack > missing ? 0 : Math.min(missing, read("lostDeletes"));
   const increments = countsIncrements(result) ? read("lostIncrements") : 0;
@@ -57,7 +83,7 @@ export function describeSurvival(result: MeasuredCase): OutcomeEntry | undefined
   if (readBack === undefined || readBack === 0 || acknowledged === 0) return undefined;
   const detail =
     readBack >= acknowledged
-      ? `${countOf(acknowledged, "write")} checked`
-      : `${countText(readBack)} of ${countOf(acknowledged, "write")} checked`;
+      ? `of ${countOf(acknowledged, "write")}`
+      : `of ${countText(readBack)} read back`;
   return { tone: "good", text: "None lost", detail };
 }

@@ -8,7 +8,7 @@ import type { RunCapacity, RunResult } from "../result.ts";
 import { type AvailabilityFindings, describeAvailability, hasThrottling } from "./availability.ts";
 import { type ConsistencyFindings, describeConsistency, describeLag } from "./consistency.ts";
 import { bad, capitalize, type Harm, type MeasuredCase, summarizeHarms } from "./findings.ts";
-import { describeSurvival, listLosses } from "./loss.ts";
+import { describeSurvival, listLosses, summarizeLosses } from "./loss.ts";
 import type { CaseOutcome, Outcome, OutcomeTone } from "./outcome-types.ts";
 import { listViolations, type Violation } from "./violations.ts";
 
@@ -38,6 +38,8 @@ export function describeOutcome(result: RunResult): Outcome {
   return { label, tone, caseName: mainCase.name, caseLabel: getCaseLabel(result, mainCase), cases };
 }
 
+const serializablePrefix = "serializable, ";
+
 const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 
 /** The answer can be "No" although this run served everything: the load may not last. */
@@ -46,10 +48,9 @@ function labelCapacity(
   { label, tone, availability }: CaseOutcome,
 ): Pick<Outcome, "label" | "tone"> {
   const isHarmed = tone === "bad" || (availability !== undefined && availability.tone !== "good");
-  if (!isYes) return { label: isHarmed ? `No: ${lowerFirst(label)}` : "No", tone: "bad" };
-  return isHarmed
-    ? { label: `Yes, but ${lowerFirst(label)}`, tone }
-    : { label: "Yes", tone: "good" };
+  const harm = lowerFirst(label).replace(serializablePrefix, "");
+  if (!isYes) return { label: isHarmed ? `No: ${harm}` : "No", tone: "bad" };
+  return isHarmed ? { label: `Yes, but ${harm}`, tone } : { label: "Yes", tone: "good" };
 }
 
 /** Returns the availability, consistency and loss of one case, and a short label for them. */
@@ -60,7 +61,7 @@ export function describeCaseOutcome(result: MeasuredCase): CaseOutcome {
   const availability = stop ? undefined : describeAvailability(result, violations);
   const consistency = describeConsistency(result, violations);
   const losses = listLosses(result, violations);
-  const loss = summarizeHarms(losses) ?? (stop ? undefined : describeSurvival(result));
+  const loss = summarizeLosses(result, losses) ?? (stop ? undefined : describeSurvival(result));
   const others = violations.filter(({ aspect }) => aspect === "other");
   const otherViolations = summarizeHarms(others);
   const isConsistencyShown = stop === undefined || consistency.entry?.tone !== "good";
@@ -109,7 +110,7 @@ function findLesserHarm(
   // An outage says more about the application than the internal failure that caused it.
   if (others.length > 0 && availability?.entry.writeOutage === undefined) return others[0];
   const isSerializable = availability?.isContention && entry?.text === "Serializable";
-  return isSerializable ? { ...harm, text: `serializable, ${harm.text}` } : harm;
+  return isSerializable ? { ...harm, text: serializablePrefix + harm.text } : harm;
 }
 
 function labelHarmlessCase(

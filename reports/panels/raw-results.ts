@@ -1,10 +1,13 @@
 import type { Comparison } from "../../properties/comparison-result.ts";
+import type { Outcome } from "../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../properties/result.ts";
 import { escapeScript, type Markup, markup, trusted } from "../escape.ts";
 import { renderDisclosure } from "./collapsed-panel.ts";
 
 /** Embeds the run's result in the page as JSON, for tools and for the download link. */
-export const renderRawResults = (result: RunResult | Comparison): Markup =>
+export const renderRawResults = (
+  result: (RunResult & { readonly outcome?: Outcome }) | Comparison,
+): Markup =>
   renderDisclosure(
     "raw",
     "Raw results",

@@ -1,11 +1,12 @@
 /** Renders an index page that links the stored runs in a folder. */
 
 import { countOf, countText } from "../../properties/number-text.ts";
+import type { Verdict } from "../../properties/property.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";
 import { listScript } from "../page-scripts.generated.ts";
 import { renderHtmlTable } from "../panels/table.ts";
-import { renderVerdictBadge } from "../panels/verdict-badge.ts";
+import { renderOutcomeBadge, renderVerdictBadge } from "../panels/verdict-badge.ts";
 import type { StoredEntry, StoredView } from "./stored-view.ts";
 
 /** Distinguishes a generated index from a user's own file with the same name. */
@@ -20,8 +21,10 @@ const budget = 1_500_000;
  */
 function countEntriesThatFit(entries: readonly StoredEntry[]): number {
   let remaining = budget;
-  const firstOverBudget = entries.findIndex(({ name, options, sentence = "", page = "" }) => {
+  const firstOverBudget = entries.findIndex((entry) => {
+    const { name, options, sentence = "", page = "", outcome } = entry;
     remaining -= 250 + name.length + options.length + sentence.length + page.length;
+    if (outcome !== undefined) remaining -= 150 + JSON.stringify(outcome).length;
     return remaining < 0;
   });
   return firstOverBudget < 0 ? entries.length : firstOverBudget;
@@ -82,8 +85,8 @@ const renderSection = (heading: string, rows: readonly StoredEntry[]): Markup =>
     columns: [
       { head: "Scenario", cell: nameCell },
       { head: "Seed", cell: ({ seeds }) => seeds },
-      { head: "Verdict", cell: ({ verdict }) => verdict && renderVerdictBadge(verdict) },
-      { head: "Result", cell: ({ sentence }) => sentence },
+      { head: "Verdict", cell: ({ verdict }) => verdict && renderVerdict(verdict) },
+      { head: "Result", cell: renderResult },
       ...(rows.some(({ date }) => date !== undefined)
         ? [{ head: "Date in UTC", cell: ({ date }: StoredEntry): MarkupPart => date }]
         : []),
@@ -91,6 +94,15 @@ const renderSection = (heading: string, rows: readonly StoredEntry[]): Markup =>
     rows,
   })}</div></section>
 `;
+
+/** A run that meets its expectations may have lost data, so it gets no check mark. */
+const renderVerdict = (verdict: Verdict): Markup =>
+  verdict === "holds" ? markup`<span class="soft">${verdict}</span>` : renderVerdictBadge(verdict);
+
+const renderResult = ({ outcome, sentence }: StoredEntry): MarkupPart =>
+  outcome === undefined
+    ? sentence
+    : markup`${renderOutcomeBadge(outcome.tone, outcome.label)}${outcome.caseLabel !== undefined && markup` <span class="soft">in the case “${outcome.caseLabel}”</span>`}<div>${sentence}</div>`;
 
 const nameCell = ({ name, page, options }: StoredEntry): Markup =>
   markup`${page === undefined ? name : markup`<a href="${page}">${name}</a>`}${options !== "" && markup`<span class="under">${options}</span>`}`;

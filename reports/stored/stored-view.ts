@@ -1,5 +1,6 @@
 /** The contents of a folder of stored runs, as plain data. */
 
+import type { Outcome } from "../../properties/outcome/outcome.ts";
 import type { Verdict } from "../../properties/property.ts";
 
 export interface StoredEntry {
@@ -13,6 +14,8 @@ export interface StoredEntry {
   /** Missing if the folder does not record a verdict. */
   readonly verdict?: Verdict;
   readonly sentence?: string;
+  /** Missing for sweeps, comparisons, and runs that an earlier version stored. */
+  readonly outcome?: Pick<Outcome, "label" | "tone" | "caseLabel">;
   /** A UTC time such as "2026-12-23 23:10:34". Missing if no date was stored. */
   readonly date?: string;
   /** The URL of the entry's page, relative to the index. Missing if it has no page. */

@@ -50,7 +50,7 @@ export const checkCommand: CommandFactory = (io, done) =>
       formatExamples(
         {
           type: "npx quorate run leader-crash --seed 7 --out crash --quiet",
-          get: ["verdict: holds — …"],
+          get: ["outcome: …", "verdict: holds — …"],
         },
         {
           type: "npx quorate check crash",

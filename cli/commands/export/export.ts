@@ -55,7 +55,7 @@ export const exportCommand: CommandFactory = (io, done) =>
       formatExamples(
         {
           type: "npx quorate run leader-crash --seed 7 --out crash --quiet",
-          get: ["verdict: holds — …"],
+          get: ["outcome: …", "verdict: holds — …"],
         },
         {
           type: "npx quorate export crash --to jepsen-edn --out crash.edn",

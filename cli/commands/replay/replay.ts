@@ -40,7 +40,7 @@ export const replayCommand: CommandFactory = (io, done) =>
       formatExamples(
         {
           type: "npx quorate run leader-crash --seed 7 --out crash --quiet",
-          get: ["verdict: holds — …"],
+          get: ["outcome: …", "verdict: holds — …"],
         },
         {
           type: "npx quorate replay crash/config.json",

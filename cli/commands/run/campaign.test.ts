@@ -7,7 +7,7 @@ test("if all seeds pass, the output gives an upper bound on the failure rate", a
   const { code, out } = await type("run", "all-well", "--seeds", "1..6");
   t.is(code, 0);
   t.true(out.includes("\nseeds     1 to 6\n"));
-  t.regex(out, /\ndynamodb +reached write-acknowledged +holds +6 +0 +0 +✔ holds\n/);
+  t.regex(out, /\ndynamodb +reached write-acknowledged +holds +6 +0 +0 +holds\n/);
   t.true(out.includes("\nwith 95 % confidence, fewer than 50 % of all seeds fail a check\n"));
   t.true(out.endsWith("verdict: holds — no check failed on any of 6 seeds.\n"));
   t.deepEqual(readdirSync(directory), []);

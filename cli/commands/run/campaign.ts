@@ -55,12 +55,19 @@ function renderCheckTable(rows: readonly TallyRow[], paint: Paint, width: number
           { text: countText(row.holds) },
           { text: countText(row.broken) },
           { text: countText(row.unknown) },
-          { text: `${verdictSymbols[verdict]} ${verdict}`, paint: paint.verdict[verdict] },
+          { text: formatVerdict(row), paint: paint.verdict[verdict] },
         ];
       }),
     ],
     width,
   );
+}
+
+/** A row that passes can predict data loss or throttling, so it gets no check mark. */
+function formatVerdict(row: TallyRow): string {
+  const verdict = rowVerdict(row);
+  if (verdict !== "holds") return `${verdictSymbols[verdict]} ${verdict}`;
+  return row.expected === "broken" ? "fails as predicted" : verdict;
 }
 
 /**

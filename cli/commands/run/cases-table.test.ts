@@ -17,7 +17,13 @@ function createResult(names: readonly string[], figures: readonly string[]): Run
     ...result.cases[0]!,
     name,
     verdict: "holds" as const,
-    measures: { refusalsEach: { value: name.length, unit: "count" } },
+    properties: [],
+    measures: {
+      refusalsEach: { value: name.length, unit: "count" },
+      requests: { value: 10, unit: "count" },
+      requestsServed: { value: 1, unit: "share" },
+      lost: { value: name === "hot" ? 2 : 0, unit: "count" },
+    },
   }));
   return { ...result, figures, cases };
 }
@@ -30,7 +36,7 @@ test("each case has a row with the scenario's key metrics", (t) => {
   );
   t.is(
     text,
-    "\ncomparison of cases\n            refusals\n            each\n  ✔ hot     3\n  ✔ colder  6\n",
+    "\ncomparison of cases\n            refusals\n            each\n  ✖ hot     3\n  ● colder  6\n",
   );
 });
 

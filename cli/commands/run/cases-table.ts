@@ -1,11 +1,11 @@
 import { nameText, valueText } from "../../../properties/number-text.ts";
+import { describeCaseOutcome, toneSymbols } from "../../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../../properties/result.ts";
 import {
   type Cell,
   indented,
   type Paint,
   renderColumns,
-  verdictSymbols,
   widestCell,
 } from "../../terminal/terminal.ts";
 
@@ -15,8 +15,9 @@ const columnWidth = (cells: readonly Cell[]): number => {
 };
 
 /**
- * Renders the scenario's key metrics with one row per case, using as many metrics as fit. Returns
- * an empty string if there is only one case or the scenario names no metrics.
+ * Renders the scenario's key metrics with one row per case, using as many metrics as fit. Each row
+ * starts with the symbol of the case's outcome. Returns an empty string if there is only one case or
+ * the scenario names no metrics.
  */
 export function renderCasesTable(
   { cases, figures = [] }: RunResult,
@@ -25,8 +26,8 @@ export function renderCasesTable(
 ): string {
   const measured = figures.filter((name) => cases.some(({ measures }) => name in measures));
   if (cases.length < 2 || measured.length === 0) return "";
-  const names: readonly Cell[] = cases.map(({ name, verdict }) => ({
-    text: `${verdictSymbols[verdict]} ${name}`,
+  const names: readonly Cell[] = cases.map((each) => ({
+    text: `${toneSymbols[describeCaseOutcome(each).tone]} ${each.name}`,
   }));
   const columns = measured.map((name) => ({
     head: nameText(name),

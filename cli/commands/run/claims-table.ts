@@ -57,8 +57,11 @@ function createRow(claim: ClaimResult, paint: Paint, columnWidth: number): reado
   ];
 }
 
+/** A claim that holds can be about data loss or throttling, so it gets no check mark. */
 const formatVerdict = (verdict: ClaimResult["verdict"]): string =>
-  verdict === "not shown" ? verdict : `${verdictSymbols[verdict]} ${verdict}`;
+  verdict === "not shown" || verdict === "holds"
+    ? verdict
+    : `${verdictSymbols[verdict]} ${verdict}`;
 
 const formatMetrics = ({ figures, sentence }: ClaimResult): readonly string[] =>
   figures.length === 0 ? [sentence ?? ""] : figures.map(formatMetric);

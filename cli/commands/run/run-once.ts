@@ -1,4 +1,5 @@
 import { countText, lengthText, plainText } from "../../../properties/number-text.ts";
+import { describeOutcome } from "../../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../../properties/result.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
@@ -17,6 +18,7 @@ import { answerCapacity } from "./capacity-verdict.ts";
 import { renderCasesTable } from "./cases-table.ts";
 import { renderRunHeader } from "./header.ts";
 import { formatRequestedMetrics } from "./metric-lines.ts";
+import { renderOpening, renderOutcomeLine } from "./outcome-lines.ts";
 import { billRun, describeUnscannedBytes, toPlanOptions } from "./run-bill.ts";
 import type { RunRequest } from "./run-request.ts";
 import { runSeed, type SeedRunResult } from "./run-seed.ts";
@@ -61,7 +63,7 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
     computeAdvice({ ...toPlanOptions(request), ...adviceOptions }, request.asked, flags.prices);
   const width = getOutputWidth(io.out);
   if (printsDetails) {
-    if (capacity !== undefined) io.out.write(`${renderAnswerLine(capacity, paint)}\n`);
+    io.out.write(renderOpening(result, paint, width));
     io.out.write(renderWorkloadSummary(request, result, width));
     io.out.write(renderVerdictBlock(result, { paint, width, verbose: flags.verbose === true }));
     io.out.write(renderCasesTable(result, paint, width));
@@ -107,6 +109,7 @@ function formatJson(
 ): string {
   const document = {
     ...result,
+    outcome: describeOutcome(result),
     store: folder === undefined ? null : displayPath(io, folder),
     ...(input === undefined
       ? {}
@@ -131,6 +134,7 @@ function renderSummary(
 ): string {
   const { flags, input } = request;
   const answer = result.capacity === undefined ? "" : renderAnswerLine(result.capacity, paint);
+  const outcome = renderOutcomeLine(result, paint);
   const verdict = answer + verdictLine(result, paint);
   const metrics = [
     ...formatRequestedMetrics(result, flags.figures),
@@ -139,7 +143,7 @@ function renderSummary(
   if (flags.quiet) {
     const metricLines = metrics.length === 0 ? "" : renderFields(metrics, getOutputWidth(io.out));
     const replayLine = result.verdict === "holds" ? "" : `replay   ${printable(replay)}\n`;
-    return `${metricLines}${replayLine}${verdict}`;
+    return `${outcome}${metricLines}${replayLine}${verdict}`;
   }
   const { events, virtualTime, fingerprint, configHash } = result;
   const wallSeconds = milliseconds / 1_000;
@@ -160,5 +164,5 @@ function renderSummary(
       ? []
       : [["report", displayPath(io, `${folder}/report.html`)] as const]),
   ];
-  return `\n${renderFields(lines, getOutputWidth(io.out))}${verdict}replay: ${printable(replay)}\n`;
+  return `\n${renderFields(lines, getOutputWidth(io.out))}${outcome}${verdict}replay: ${printable(replay)}\n`;
 }

@@ -15,7 +15,7 @@ test("a run prints its seed, then its checks, and finally the verdict and replay
   t.is(lines[3], "seed      7");
   t.true(
     lines.some((line) =>
-      /^ {2}reached write-acknowledged +holds +✔ holds +\d+ +reached /.test(line),
+      /^ {2}reached write-acknowledged +holds +reached +\d+ +reached /.test(line),
     ),
   );
   t.true(lines.some((line) => /^ {2}longestOutage +\d/.test(line)));
@@ -29,7 +29,7 @@ test("a run prints its seed, then its checks, and finally the verdict and replay
 test("a bare scenario name runs the scenario", async (t) => {
   const { code, out } = await createTestCli(t).type("all-well", "--seed", "7", "--quiet");
   t.is(code, 0);
-  t.regex(out, /^verdict: holds — [^\n]+\n$/);
+  t.regex(out, /^outcome: [^\n]+\nverdict: holds — [^\n]+\n$/);
 });
 
 const verdicts = [
@@ -90,7 +90,7 @@ test("a random seed is printed first, even with --quiet, and appears in the repl
   t.true(loud.out.includes("\nseed      4242 (drawn)\n"));
   t.true(loud.out.endsWith("replay: npx quorate run all-well --seed 4242\n"));
   const quiet = await type("run", "all-well", "--no-report", "--quiet");
-  t.regex(quiet.out, /^seed 4242\nverdict: holds — .*\n$/);
+  t.regex(quiet.out, /^seed 4242\noutcome: .*\nverdict: holds — .*\n$/);
 });
 
 test("the seed can come from the environment, and the command line takes precedence", async (t) => {
@@ -108,7 +108,10 @@ test("a failing run prints its replay command even with --quiet", async (t) => {
     "--quiet",
     "--no-report",
   );
-  t.regex(out, /^replay {3}npx quorate run goes-wrong --seed 7\nverdict: broken — .*\n$/);
+  t.regex(
+    out,
+    /^outcome: ✖ .*\nreplay {3}npx quorate run goes-wrong --seed 7\nverdict: broken — .*\n$/,
+  );
 });
 
 test("control characters in results are not written to the terminal", async (t) => {

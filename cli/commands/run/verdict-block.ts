@@ -6,6 +6,8 @@ import {
   measureText,
   valueText,
 } from "../../../properties/number-text.ts";
+import { describeCheckStatus, describeVerdict } from "../../../properties/outcome/expectations.ts";
+import { allowsCheckMark, describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
@@ -18,6 +20,7 @@ import {
   widestCell,
 } from "../../terminal/terminal.ts";
 import { selectKeyMetrics } from "./key-metrics.ts";
+import { listOutcomeFields, paintOutcome } from "./outcome-lines.ts";
 
 interface DisplayOptions {
   readonly paint: Paint;
@@ -41,23 +44,28 @@ function renderCase(
 ): string {
   const { paint, width, verbose } = display;
   const { name, verdict, sentence, properties, measures, evidence, warnings = [] } = result;
-  const verdictLabel = paint.verdict[verdict](`${verdictSymbols[verdict]} ${verdict}`);
-  const head = ["check", "expected", "found", "checked", "reason"].map((text) => ({
+  const outcome = describeCaseOutcome(result);
+  const note = `(${describeVerdict({ verdict, cases: [result] }).toLowerCase()})`;
+  const unexpected = verdict === "holds" ? "" : `  ${paint.verdict[verdict](note)}`;
+  const canMark = allowsCheckMark(result);
+  const head = ["check", "expected", "result", "checked", "reason"].map((text) => ({
     text,
     paint: paint.dim,
   }));
   const rows = verbose ? properties : collapseInvariants(properties);
-  const checks = table([head, ...rows.map((each) => checkRow(each, paint))], width - 2);
+  const checks = table([head, ...rows.map((each) => checkRow(each, canMark, paint))], width - 2);
   const shown = verbose ? measures : selectKeyMetrics(measures, keyMetricNames);
   const hiddenCount = Object.keys(measures).filter(
     (each) => !(each in shown) && !faultLatencyMetrics.has(each),
   ).length;
   return [
-    `${paint.bold(printable(name))}  ${verdictLabel}\n`,
+    `${paint.bold(printable(name))}  ${paintOutcome(outcome.tone, outcome.label, paint)}${unexpected}\n`,
     indented(table([[{ text: sentence }]], width - 2)),
     ...warnings.map((text) =>
       indented(table([[{ text: `warning: ${text}`, paint: paint.verdict.unknown }]], width - 2)),
     ),
+    "\n",
+    indented(renderFields(listOutcomeFields(outcome), width - 2)),
     "\n",
     indented(checks),
     evidence === undefined
@@ -74,7 +82,7 @@ function renderCase(
 
 type Row = Pick<
   PropertyResult,
-  "name" | "expected" | "verdict" | "checked" | "reason" | "at" | "operations"
+  "name" | "kind" | "expected" | "verdict" | "checked" | "reason" | "at" | "operations"
 >;
 
 /**
@@ -91,6 +99,7 @@ function collapseInvariants(properties: readonly PropertyResult[]): readonly Row
     ...properties.filter((each) => !passedInvariants.includes(each)),
     {
       name: `${passedInvariants.length} invariants`,
+      kind: "invariant",
       expected: "holds",
       verdict: "holds",
       checked: passedInvariants.reduce((sum, { checked }) => sum + checked, 0),
@@ -151,14 +160,16 @@ function renderFaultLatencies(
   return `\n${table([head.map((text) => ({ text, paint: paint.dim })), ...cells], width)}`;
 }
 
-function checkRow(property: Row, paint: Paint): readonly Cell[] {
-  const { name, expected, verdict, checked } = property;
-  // A control run is expected to fail, so the color shows whether the result was the expected one.
-  const color = verdict === expected ? "holds" : verdict === "holds" ? "broken" : verdict;
+function checkRow(property: Row, canMark: boolean, paint: Paint): readonly Cell[] {
+  const { name, expected, checked } = property;
+  const { symbol, text, color } = describeCheckStatus(property, canMark);
   return [
     { text: name },
     { text: expected },
-    { text: `${verdictSymbols[verdict]} ${verdict}`, paint: paint.verdict[color] },
+    {
+      text: symbol === undefined ? text : `${verdictSymbols[symbol]} ${text}`,
+      ...(color && { paint: paint.verdict[color] }),
+    },
     { text: countText(checked) },
     { text: formatReason(property) },
   ];

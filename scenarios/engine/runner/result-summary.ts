@@ -5,7 +5,7 @@ import type { Measure } from "../../../properties/result.ts";
 import type { Headline } from "../../../properties/system-checks.ts";
 import { formatRoundedDuration } from "../../../sim/kernel/time.ts";
 import type { CaseVerdict } from "./case-verdict.ts";
-import { expectationVerdict } from "./case-verdict.ts";
+import { expectationVerdict, finishesWithinEventLimit } from "./case-verdict.ts";
 
 export function summarizeCase(
   { verdict, properties }: CaseVerdict,
@@ -16,6 +16,9 @@ export function summarizeCase(
     (row) => expectationVerdict(row) === verdict && verdict !== "holds",
   );
   if (unmet !== undefined && verdict === "broken") return `${unmet.name}: ${unmet.reason}.`;
+  if (unmet?.name === finishesWithinEventLimit.name) {
+    return `The run stopped early, so its result is unknown: ${unmet.reason}.`;
+  }
   const expectedFailures = properties.filter(({ expected }) => expected === "broken");
   if (unmet !== undefined) {
     return unmet.expected === "broken"

@@ -94,7 +94,7 @@ test("defaults appear once in a collapsed section, and each case shows its own o
   t.regex(defaults, /^[\s\S]*?<details><summary>[^<]+: 1 setting<\/summary>[\s\S]*?leaseLength/);
 });
 
-test("with several cases, a bar chart compares the scenario's metrics", (t) => {
+test("with several cases, the summary compares the scenario's metrics", (t) => {
   const recording = sampleDrift("broken");
   const page = renderReport({
     ...recording,
@@ -109,7 +109,7 @@ test("with several cases, a bar chart compares the scenario's metrics", (t) => {
   });
   const [, picture = ""] = / id="cases-figures"([\s\S]*?)<\/table>/.exec(page) ?? [];
   t.regex(picture, /two serving leaders[\s\S]*0\sµs[\s\S]*250\sms/);
-  t.is(picture.match(/class="amount"/g)?.length, 1);
+  t.is(picture.match(/<td class="number"/g)?.length, 2);
 });
 
 test("every check of every case has a row", (t) => {
@@ -122,17 +122,17 @@ test("every check of every case has a row", (t) => {
   }
 });
 
-test("the comparison of cases appears before the individual cases", (t) => {
+test("the summary appears before the individual cases", (t) => {
   t.true(drift.indexOf('id="cases"') < drift.indexOf('id="case-1"'));
   t.true(drift.indexOf('id="case-1"') < drift.indexOf('id="case-2"'));
-  t.false(outage.includes('id="cases"'));
+  t.true(outage.includes('id="cases"'), "a single case has a summary too");
 });
 
 test("a control run is shown as an expected failure, and a violation as a violation", (t) => {
-  t.regex(drift, /2 checks were expected to fail, and did/);
+  t.regex(drift, /As the scenario predicts[\s\S]+>control run</);
   t.regex(drift, /Jump to the expected violation/);
   const broken = renderReport(sampleDrift("holds"));
-  t.regex(broken, /✖<\/span>Broken/);
+  t.regex(broken, /<p class="unexpected broken">Unexpected failure/);
   t.regex(broken, /href="#case=2&amp;t=12.430">Jump to the first violation/);
   t.notRegex(broken, /expected to fail/);
   t.regex(
@@ -144,7 +144,7 @@ test("a control run is shown as an expected failure, and a violation as a violat
 
 test("a run in which nothing happened is unknown, and the page explains why", (t) => {
   const page = renderReport(sampleNothing());
-  t.regex(page, /\?<\/span>Unknown/);
+  t.regex(page, /<p class="unexpected unknown">Inconclusive/);
   t.regex(page, /the history is empty/);
   t.regex(page, /No requests were sent in this run/);
 });
@@ -183,7 +183,9 @@ test("the page embeds the results as JSON that parses back to the same value", (
   const json = /<script type="application\/json" id="results">([\s\S]*?)<\/script>/.exec(
     outage,
   )?.[1];
-  t.deepEqual(JSON.parse(json ?? ""), JSON.parse(JSON.stringify(sampleOutage(500).result)));
+  const { result } = sampleOutage(500);
+  const expected = { ...result, outcome: describeOutcome(result) };
+  t.deepEqual(JSON.parse(json ?? ""), JSON.parse(JSON.stringify(expected)));
 });
 
 /** Injects markup everywhere that text from a run can appear. */

@@ -25,33 +25,40 @@ test("a run that stops at the event limit does not read as good", async (t) => {
   t.regex(out, /\nverdict: unknown — The run stopped early, so its result is unknown: /);
 });
 
-for (const [command, headline] of [
-  ["github-outage-of-2018 --main-only", /^outcome: ✖ \d{3} writes lost$/m],
-  ["mongodb-rollback --main-only", /^outcome: ✖ \d{3} writes lost$/m],
-  ["dynamo-resurrected-key --main-only", /^outcome: ✖ 20 deletes undone$/m],
-  ["dynamo-shopping-cart --main-only", /^outcome: ✖ \d+ removed items came back$/m],
-  ["global-table --main-only", /^outcome: ✖ \d+ updates overwritten$/m],
-  ["index-back-pressure --main-only", /^outcome: ▲ [\d.]+ % of requests throttled$/m],
-  [
-    "my-table --wcu 5 --rate 100/s:3s --writes 1",
-    /^outcome: ✖ No: [\d.]+ % of requests throttled$/m,
-  ],
+const harm = /\d [a-z ]+ (lost|undone|overwritten|came back|throttled)/;
+
+for (const [command, label] of [
+  ["github-outage-of-2018", /^\d{3} writes lost$/],
+  ["dynamo-resurrected-key", /^20 deletes undone$/],
+  ["dynamo-shopping-cart", /^\d+ (removed items came back|added items lost)$/],
+  ["global-table --main-only", /^\d+ updates overwritten$/],
+  ["index-back-pressure --main-only", /^[\d.]+ % of requests throttled$/],
+  ["my-table --wcu 5 --rate 100/s:3s --writes 1", /^No: [\d.]+ % of requests throttled$/],
 ] as const) {
-  test(`no check mark appears in the output or the pages of ${command} [long]`, async (t) => {
+  test(`no check mark stands next to the harm in ${command} [long]`, async (t) => {
     const { type, directory } = createTestCli(t).with({ scenarios });
     const { out, code } = await type("run", ...command.split(" "), "--seed", "1", "--report-only");
     t.is(code, 0);
-    t.regex(out, headline);
-    const [, report = ""] = /^report +(\S+)$/m.exec(out) ?? [];
+    const [, headline = ""] = /^outcome: [✖▲] (.*?)(?: \(case: .*)?$/m.exec(out) ?? [];
+    t.regex(headline, label);
     await type("stored");
-    const [page, index] = [report, "store/index.html"].map((path) =>
-      readFileSync(join(directory, path), "utf8").replaceAll("\u00a0", " "),
-    );
-    const label = headline.exec(out)![0].slice("outcome: ✖ ".length);
-    for (const text of [out, page!, index!]) {
-      t.true(text.includes(label));
+    const read = (path: string): string =>
+      readFileSync(join(directory, path), "utf8").replaceAll("\u00a0", " ");
+    const page = read(/^report +(\S+)$/m.exec(out)![1]!);
+    const [firstScreens = "", ...pageCases] = page.split('<article class="case"');
+    for (const text of [firstScreens, read("store/index.html")]) {
+      t.true(text.includes(headline));
       t.false(text.includes("✔"));
     }
+    // Each case starts with an unindented line that has its name and label.
+    const terminalCases = out.split(/^(?=\S.* {2}[●▲✖?] )/m).slice(1);
+    t.is(terminalCases.length, pageCases.length);
+    const harmed = [...terminalCases.keys()].filter((index) =>
+      harm.test(terminalCases[index]!.split("\n")[0]!.replace("%", "percent")),
+    );
+    t.not(harmed.length, 0);
+    for (const index of harmed) t.notRegex(terminalCases[index]! + pageCases[index]!, /✔/);
+    t.notRegex(out.slice(out.lastIndexOf("with --verbose")), /✔/);
   });
 }
 

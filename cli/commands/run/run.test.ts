@@ -252,7 +252,10 @@ test("a request log is replayed, and its invalid lines are counted and identifie
 
   const quiet = (await type(...words, "--no-report", "--quiet")).out;
   t.regex(quiet, /^workload {2}requests.csv: 2 requests, 2 lines rejected\n +line 3: /);
-  t.regex(quiet, /\ncolumns {3}time, operation, key, bytes\n(?:replay .*\n)?verdict: .*\n$/);
+  t.regex(
+    quiet,
+    /\ncolumns {3}time, operation, key, bytes\noutcome: .*\n(?:replay .*\n)?verdict: .*\n$/,
+  );
 });
 
 test("a log may be compressed or in another encoding, but a log that spans months is rejected", async (t) => {

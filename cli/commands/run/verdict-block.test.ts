@@ -105,11 +105,11 @@ test("a failed check shows its time and the operations involved", (t) => {
   t.true(text.includes(`(${broken.operations.map((request) => `r${request}`).join(", ")})`));
 });
 
-test("an expected failure is colored as a success, and an unexpected one as a failure", (t) => {
+test("an expected failure is a failure, and is labeled as predicted", (t) => {
   const red = "\u001b[91m✖ broken\u001b[39m";
-  const blue = "\u001b[94m✖ broken\u001b[39m";
+  const predicted = "\u001b[91m✖ as predicted\u001b[39m";
   const meant = renderVerdictBlock(sampleDrift("broken").result, { ...look(), paint: coloured() });
-  t.true(meant.includes(blue));
+  t.true(meant.includes(predicted));
   t.false(meant.includes(red));
   t.true(
     renderVerdictBlock(sampleDrift("holds").result, { ...look(), paint: coloured() }).includes(red),

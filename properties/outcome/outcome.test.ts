@@ -83,7 +83,7 @@ const examples: readonly (readonly [situation: string, result: CaseResult, label
       refusedNoLeader: 400,
       requestsServed: 0.6,
     }),
-    "degraded: Writes unavailable for 9.00 s, 40 % of requests failed",
+    "degraded: Writes unavailable for 9 s, 40 % of requests failed",
   ],
   [
     "throttling without any acknowledgment for a long time",

@@ -67,7 +67,7 @@ function renderCheckTable(rows: readonly TallyRow[], paint: Paint, width: number
 function formatVerdict(row: TallyRow): string {
   const verdict = rowVerdict(row);
   if (verdict !== "holds") return `${verdictSymbols[verdict]} ${verdict}`;
-  return row.expected === "broken" ? "fails as predicted" : verdict;
+  return row.expected === "broken" ? "as predicted" : verdict;
 }
 
 /**

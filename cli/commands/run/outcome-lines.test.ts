@@ -65,6 +65,6 @@ for (const [command, label] of [
 test("a seed range with predicted data loss gets no check mark [long]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const { out } = await type("run", "dynamo-resurrected-key", "--seeds", "1..2");
-  t.regex(out, /acknowledged-writes-survive +broken .* fails as predicted\n/);
+  t.regex(out, /acknowledged-writes-survive +broken .*\s+as predicted\n/);
   t.false(out.includes("✔"));
 });

@@ -5,6 +5,7 @@ import { selectLeadCases } from "../../properties/lead.ts";
 import { describeOutcome } from "../../properties/outcome/outcome.ts";
 import type { RunRecording } from "../../properties/result.ts";
 import { createCaseView } from "../case-view.ts";
+import { createScorecard } from "../comparison/scorecard.ts";
 import { renderScorecard } from "../comparison/scorecard-table.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
 import { chooseBestAnimation, renderAnimation } from "../film/film-section.ts";
@@ -34,6 +35,7 @@ export const createComparisonExcerpt = (
 ): ComparisonExcerpt => ({
   name,
   question: comparison.question,
+  headline: createScorecard(comparison).headline,
   replay,
   scorecard: renderScorecard(comparison),
 });
@@ -45,7 +47,7 @@ function renderPicture({ result, cases }: RunRecording, name: string): Markup | 
   const lead = renderLeadSection(result, views);
   const stop = tourStops.find(({ scenario }) => scenario === result.scenario);
   if (lead?.picture === "animation" || stop?.isAnimated) {
-    const main = cases[selectLeadCases(result)[0]!]!;
+    const main = cases[stop?.isAnimated ? 0 : selectLeadCases(result)[0]!]!;
     const animation = chooseBestAnimation(main.film === undefined ? cases : [main]);
     return animation && renderAnimation(animation, { id: `${name}-film` });
   }

@@ -17,7 +17,7 @@ import {
 export const waysToStart = [
   {
     title: "If you run on DynamoDB",
-    text: "Find out whether your table serves your traffic, which limit throttles it first, and what it costs. Then test your own AWS SDK code against stale reads and timeouts.",
+    text: "Find out whether your table serves your traffic, and what it costs. Then test your own AWS SDK code against stale reads and timeouts.",
     command: "npx quorate plan --wcu 100..2000 --rate 500/s:8h,3000/s:16h",
     links: [
       ["Plan capacity and cost", "docs/plan.html"],
@@ -26,7 +26,7 @@ export const waysToStart = [
   },
   {
     title: "If you learn or teach",
-    text: "Step through an election message by message. Change the lease or the seed, and run it again. Everybody who types the same command sees the same run.",
+    text: "Step through an election message by message. Change the lease or the seed, and run it again. The same command gives the same run on any machine.",
     command: "npx quorate run leader-crash --seed 7 --set leaderLease=1s",
     links: [
       ["Take the guided tour", "tour.html"],
@@ -61,7 +61,7 @@ function renderShowcase(site: Site): Markup | undefined {
   const page = findPage(site, frontPageScenario) ?? site.pages[0];
   return (
     page &&
-    markup`<div class="showcase">${renderRunAnswer(page)}${page.picture}
+    markup`<div class="showcase">${page.picture}${renderRunAnswer(page)}
 <div class="reproduce">${renderCommand(page.replay)}<a href="${toFileName(page.name)}">Read the full report</a></div></div>
 `
   );
@@ -74,8 +74,8 @@ function renderComparisonSection({ comparison, seed }: Site): Markup {
 <div class="reproduce">${renderCommand(`npx quorate compare ${frontPageComparison} --seed ${seed}`)}<a href="docs/comparison.html">Comparing databases</a></div></section>
 `;
   }
-  const { name, question, scorecard, replay } = comparison;
-  return markup`<section id="comparison">${heading}<p class="lede">${question}</p>${scorecard}
+  const { name, question, headline, scorecard, replay } = comparison;
+  return markup`<section id="comparison">${heading}<p class="lede">${question} <b>${headline}</b></p>${scorecard}
 <div class="reproduce">${renderCommand(replay)}<a href="${getComparisonFileName(name)}">Read the full comparison</a></div></section>
 `;
 }

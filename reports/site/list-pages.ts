@@ -1,6 +1,7 @@
 /** The pages that list the scenarios, the claims and the injected bugs. */
 
 import { countOf } from "../../properties/number-text.ts";
+import { describeVerdict } from "../../properties/outcome/expectations.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { capitalizeFirst } from "../panels/verdict-badge.ts";
 import { renderOutcome, renderPageHead, renderSitePage } from "./layout.ts";
@@ -80,8 +81,7 @@ function renderScenarioCells(page: SitePage): Markup {
 }
 
 const renderWarning = ({ verdict }: SitePage): Markup | false =>
-  verdict !== "holds" &&
-  markup` · <b>${verdict === "broken" ? "not as the scenario predicts" : "not fully checked"}</b>`;
+  verdict !== "holds" && markup` · <b>${describeVerdict({ verdict, cases: [] })}</b>`;
 
 export const renderClaimsPage = (site: Site): string =>
   renderSitePage(site, { title: "Claims", current: "claims" }, [

@@ -31,6 +31,7 @@ export interface SitePage extends RunExcerpt {
 export interface ComparisonExcerpt {
   readonly name: string;
   readonly question: string;
+  readonly headline: string;
   readonly replay: string;
   readonly scorecard: Markup;
 }

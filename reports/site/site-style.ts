@@ -20,10 +20,10 @@ const front = `
 .hero{display:grid;grid-template-columns:minmax(0,1fr) 290px;gap:16px 56px;align-items:center;margin:4px 0 22px}
 .hero h1{font-size:38px;line-height:1.15;font-weight:700;letter-spacing:-.028em}.hero .lede{margin-top:10px;font-size:16px;line-height:1.5}
 .hero .actions{flex-direction:column;align-items:stretch;text-align:center}.hero .actions .button{padding:10px 14px}
-.showcase>section,.stop .picture>section{margin-top:0}
-.front>section{margin-top:72px}.front>section>h2{font-size:26px;letter-spacing:-.016em}.front>section>.lede{margin:6px 0 20px;font-size:16px}
+.showcase{padding-top:18px;border-top:1px solid var(--hair)}.showcase .run-answer{margin-top:16px}.showcase>section,.stop .picture>section{margin-top:0}
+.front>section{margin-top:72px}.front>section>h2{font-size:26px;letter-spacing:-.016em}.front>section>.lede{margin:6px 0 20px;font-size:16px}.lede b{color:var(--ink)}
 .reproduce{display:flex;flex-wrap:wrap;gap:10px 20px;align-items:center;margin-top:16px}.reproduce a{font-weight:600;font-size:14px}
-.run-answer{margin:0 0 14px;padding:10px 16px;background:var(--ok-tint);border-radius:6px}
+.run-answer{margin:0 0 14px;padding:10px 16px;background:var(--raised);border-radius:6px}
 .start .command{margin-top:auto;min-height:calc(3.2em + 22px)}.start .card>.links{display:flex;flex-direction:column;gap:4px;font-size:14px;font-weight:600}
 `;
 
@@ -55,7 +55,7 @@ const docs = `
 `;
 
 const narrow = `
-@media (max-width:900px){.hero,.row,.claim-row .rows .row,.lesson,.docs{grid-template-columns:minmax(0,1fr)}.column-names,.contents{display:none}
+@media (max-width:900px){.hero,.row,.claim-row .rows .row,.lesson,.docs{grid-template-columns:minmax(0,1fr)}.column-names,.contents,.chips span{display:none}
 .hero h1{font-size:30px}.hero .actions{flex-direction:row}.page-head h1,.docs h1{font-size:26px}.front>section>h2,.stop>header h2{font-size:22px}.start .command{min-height:0}}
 `;
 

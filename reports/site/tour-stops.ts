@@ -10,7 +10,7 @@ export interface TourStop {
   readonly question: string;
   /** The scenario whose picture and answer the stop shows. */
   readonly scenario: string;
-  /** Shows the run's animation, even if its report opens with another picture. */
+  /** Shows the animation of the first case, even if the report opens with another picture. */
   readonly isAnimated?: true;
   readonly paragraphs: readonly (readonly [heading: string, text: string])[];
 }
@@ -20,7 +20,7 @@ export const tourStops: readonly TourStop[] = [
     id: "write-path",
     title: "The write path",
     question: "What happens before PutItem returns?",
-    scenario: "healthy-day",
+    scenario: "write-quorum",
     isAnimated: true,
     paragraphs: [
       [

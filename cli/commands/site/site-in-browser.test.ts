@@ -1,6 +1,7 @@
 /** Builds a site from real runs, and uses its front page, tour and search in Chromium. */
 
 import { rmSync } from "node:fs";
+import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import test, { type ExecutionContext } from "ava";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
@@ -14,11 +15,11 @@ const { type, directory } = createPersistentTestCli().with({ scenarios });
 const root = `${pathToFileURL(directory).href}/`;
 test.after.always(() => rmSync(directory, { recursive: true, force: true }));
 
-/** The other stops take too long to simulate. Only leader-crash is compared, for the same reason. */
-const builtStops = ["leader-crash", "healthy-day", "index-lag"];
+/** The other stops take too long to simulate. */
+const builtStops = ["leader-crash", "write-quorum", "index-lag"];
 let built: Promise<unknown> | undefined;
 const buildSite = (): Promise<unknown> =>
-  (built ??= type("site", ...builtStops, "--compare", "--jobs", "1", "--out", "."));
+  (built ??= type("site", ...builtStops, "--jobs", "1", "--out", "."));
 
 async function openSite(
   t: ExecutionContext,
@@ -55,9 +56,14 @@ test.serial("the front page opens with a working animation [needs chromium]", as
   t.true((await getBottom(page, ".film-play")) <= 930);
   await page.locator(".film-play").click();
   t.regex(await readText(page, ".film-play"), /Pause/);
+
+  t.like(await type("site", "healthy-day", "--compare", "--out", "compared"), { code: 0 });
+  t.deepEqual(findLinkProblems(readSitePages(join(directory, "compared"))), []);
+  await page.goto(`${root}compared/index.html`);
+  t.deepEqual(await findAccessibilityViolations(page), []);
   t.regex(await readText(page, "#comparison table"), /dynamodb.*cassandra.*mongodb/is);
   await page.getByRole("link", { name: "Read the full comparison" }).click();
-  t.is(page.url(), `${root}compare-leader-crash.html`);
+  t.is(page.url(), `${root}compared/compare-healthy-day.html`);
   t.is(await readText(page, ".site-nav [aria-current]"), "Scenarios");
   t.deepEqual(problems, []);
 });

@@ -28,8 +28,8 @@ test("every page of a partial site has the navigation, and every link resolves",
   t.is(pages.get("tour.html")!.match(/built without the scenario/g)?.length, 6);
   const [, passing = "", failing = ""] = pages.get("scenarios.html")!.split(' id="scenario-');
   t.regex(passing, /href="all-well.html".*badge outcome/);
-  t.notRegex(passing, /not as the scenario predicts|✔/);
-  t.regex(failing, /not as the scenario predicts/);
+  t.notRegex(passing, /Unexpected failure|✔/);
+  t.regex(failing, /Unexpected failure/);
 });
 
 test("the link check finds missing files, missing fragments and repeated IDs", (t) => {

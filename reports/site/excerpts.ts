@@ -3,12 +3,12 @@
 import type { Comparison } from "../../properties/comparison-result.ts";
 import { selectLeadCases } from "../../properties/lead.ts";
 import { describeOutcome } from "../../properties/outcome/outcome.ts";
-import type { RunRecording } from "../../properties/result.ts";
+import type { RunRecording, RunResult } from "../../properties/result.ts";
 import { createCaseView } from "../case-view.ts";
 import { createScorecard } from "../comparison/scorecard.ts";
 import { renderScorecard } from "../comparison/scorecard-table.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
-import { chooseBestAnimation, renderAnimation } from "../film/film-section.ts";
+import { renderAnimation } from "../film/film-section.ts";
 import { renderLeadSection } from "../lead/lead-section.ts";
 import { type ComparisonExcerpt, type RunExcerpt, toFileName } from "./site-model.ts";
 import { tourStops } from "./tour-stops.ts";
@@ -40,18 +40,28 @@ export const createComparisonExcerpt = (
   scorecard: renderScorecard(comparison),
 });
 
-function renderPicture({ result, cases }: RunRecording, name: string): Markup | undefined {
+function renderPicture(recording: RunRecording, name: string): Markup | undefined {
+  const { cases } = recording;
+  const result = applyTourLead(recording.result);
   const views = cases.map((each, index) =>
     createCaseView(each, index + 1, result.figures, cases.length),
   );
   const lead = renderLeadSection(result, views);
-  const stop = tourStops.find(({ scenario }) => scenario === result.scenario);
-  if (lead?.picture === "animation" || stop?.isAnimated) {
-    const main = cases[stop?.isAnimated ? 0 : selectLeadCases(result)[0]!]!;
-    const animation = chooseBestAnimation(main.film === undefined ? cases : [main]);
-    return animation && renderAnimation(animation, { id: `${name}-film` });
-  }
-  return lead && embedFragment(lead.content, `${name}-`, toFileName(name));
+  if (lead?.picture !== "animation")
+    return lead && embedFragment(lead.content, `${name}-`, toFileName(name));
+  // A report's own animation keeps its step in the URL, and has style rules that cannot be shared.
+  const { film, operations } = cases[selectLeadCases(result)[0]!]!;
+  return film && renderAnimation({ film, operations }, { id: `${name}-film` });
+}
+
+function applyTourLead(result: RunResult): RunResult {
+  const lead = tourStops.find(({ scenario }) => scenario === result.scenario)?.lead;
+  if (lead === undefined) return result;
+  const [main = 0, contrast] = lead.cases.map((wanted) =>
+    result.cases.findIndex(({ name }) => name === wanted),
+  );
+  const cases = contrast === undefined ? ([main] as const) : ([main, contrast] as const);
+  return { ...result, lead: { picture: lead.picture, cases } };
 }
 
 /**

@@ -46,7 +46,7 @@ export const renderOutcome = ({ outcome: { tone, label, caseName } }: SitePage):
   markup`<div>${renderOutcomeBadge(tone, label)}${caseName !== undefined && markup`<span class="under">${caseName}</span>`}</div>`;
 
 export const renderRunAnswer = ({ question, sentence, cause }: SitePage): Markup =>
-  markup`<p class="run-answer">${question} <b>${sentence}</b> <span class="soft">${cause}</span></p>`;
+  markup`<p class="run-answer"><span class="under">${question}</span> <b>${sentence}</b> <span class="soft">${cause}</span></p>`;
 
 export const renderSearchForm = (): Markup =>
   markup`<form class="search-form" role="search" aria-label="Scenarios, documentation and claims" action="search.html"><input type="search" name="q" id="query" maxlength="200" autocomplete="off" placeholder="hot key, write skew, lease…" aria-label="Search scenarios, documentation and claims"><button>Search</button></form>`;

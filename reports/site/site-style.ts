@@ -23,7 +23,7 @@ const front = `
 .showcase{padding-top:18px;border-top:1px solid var(--hair)}.showcase .run-answer{margin-top:16px}.showcase>section,.stop .picture>section{margin-top:0}
 .front>section{margin-top:72px}.front>section>h2{font-size:26px;letter-spacing:-.016em}.front>section>.lede{margin:6px 0 20px;font-size:16px}.lede b{color:var(--ink)}
 .reproduce{display:flex;flex-wrap:wrap;gap:10px 20px;align-items:center;margin-top:16px}.reproduce a{font-weight:600;font-size:14px}
-.run-answer{margin:0 0 14px;padding:10px 16px;background:var(--raised);border-radius:6px}
+.run-answer .under{font-size:13px}.run-answer{margin:0 0 14px;padding:10px 16px;background:var(--raised);border-radius:6px}
 .start .command{margin-top:auto;min-height:calc(3.2em + 22px)}.start .card>.links{display:flex;flex-direction:column;gap:4px;font-size:14px;font-weight:600}
 `;
 

@@ -3,6 +3,8 @@
  * Developer Guide. It contains no simulated figures: those come from each stop's run.
  */
 
+import type { LeadPicture } from "../../properties/lead.ts";
+
 export interface TourStop {
   /** The fragment of the stop's URL. */
   readonly id: string;
@@ -10,8 +12,8 @@ export interface TourStop {
   readonly question: string;
   /** The scenario whose picture and answer the stop shows. */
   readonly scenario: string;
-  /** Shows the animation of the first case, even if the report opens with another picture. */
-  readonly isAnimated?: true;
+  /** Replaces the picture and the cases that open the scenario's report. */
+  readonly lead?: { readonly picture: LeadPicture; readonly cases: readonly string[] };
   readonly paragraphs: readonly (readonly [heading: string, text: string])[];
 }
 
@@ -21,7 +23,7 @@ export const tourStops: readonly TourStop[] = [
     title: "The write path",
     question: "What happens before PutItem returns?",
     scenario: "write-quorum",
-    isAnimated: true,
+    lead: { picture: "animation", cases: ["dynamodb, two of three"] },
     paragraphs: [
       [
         "The key selects a partition.",
@@ -82,6 +84,7 @@ export const tourStops: readonly TourStop[] = [
     title: "CP versus AP",
     question: "Which side of a network partition keeps serving?",
     scenario: "cassandra-network-partition",
+    lead: { picture: "partition", cases: ["dynamodb", "cassandra, ONE"] },
     paragraphs: [
       [
         "A network partition forces a choice.",

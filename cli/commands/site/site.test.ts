@@ -66,6 +66,14 @@ test("each scenario is simulated once, and only the whole site compares by defau
   ]);
 });
 
+test("the tour names scenarios and cases that exist [long]", async (t) => {
+  const all = await readScenarioIndex(memoryIo({ directory: ".", scenarios }));
+  for (const { scenario, lead } of tourStops) {
+    const { cases } = all.find(({ name }) => name === scenario)!;
+    t.deepEqual(lead?.cases.filter((name) => !cases.includes(name)) ?? [], [], scenario);
+  }
+});
+
 test("the commands on the front page work [long]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   for (const { command } of waysToStart) {

@@ -81,13 +81,12 @@ export function createTurningPointRow(view: CaseView, { x, right }: PlotScale): 
   const lines = kinds.map((kind) => {
     const times = points.filter(({ text }) => text === kind).map(({ at }) => at);
     const positions = [...new Set(times.map((at) => Math.round(x(at))))];
-    const text = times.length === 1 ? kind : `${kind} (${times.length} times)`;
-    const width = measureLabel(text) + 16;
+    const width = measureLabel(kind) + 16;
     const ends = [...positions.slice(1), right];
     const gap = positions.find((at, index) => ends[index]! - at >= width);
     const start = gap ?? (positions[0]! >= width ? positions[0]! - width : undefined);
     // Without a gap, the label goes on a line of its own.
-    return { positions, text, start, height: lineHeight * (start === undefined ? 2 : 1) };
+    return { positions, text: kind, start, height: lineHeight * (start === undefined ? 2 : 1) };
   });
   const heights = lines.map(({ height }) => height);
   return {

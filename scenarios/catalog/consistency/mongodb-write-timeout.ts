@@ -33,7 +33,6 @@ export default scenario({
       "cut off for 4 s": "primary cut off for 4 s",
       "cut off for 26 s": "primary cut off for 26 s",
       writeUnknown: "writes that timed out",
-      rolledBack: "writes rolled back (timed out or still waiting)",
     },
   },
   source: "MongoDB's manual, write concern, wtimeout",

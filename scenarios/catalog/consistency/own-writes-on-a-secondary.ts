@@ -31,11 +31,11 @@ export default scenario({
   lead: {
     picture: "metrics",
     cases: ["reads from secondaries", "reads from secondaries, in sessions"],
-    metrics: ["eventualUnlikeOwnWrites", "eventualReadLatencyP50"],
+    metrics: ["eventual-reads-never-go-back", "eventualReadLatencyP50"],
     labels: {
       "reads from secondaries, in sessions":
         "reads from secondaries, in causally consistent sessions",
-      eventualUnlikeOwnWrites: "reads that missed the client's own write",
+      "eventual-reads-never-go-back": "a client always sees what it has written or read",
       eventualReadLatencyP50: "median read latency",
     },
   },

@@ -57,7 +57,7 @@ export default scenario({
   question: "How did a race between DNS enactors cause the DynamoDB outage of October 2025?",
   answer: ({ figure }) => [
     `One delayed enactor left the Region's DNS record empty for ${figure("emptyRecord")}, and ${figure("lookUpsFailed")} of DNS lookups failed.`,
-    "The delayed enactor overwrote a newer plan with an old one, and another enactor's cleanup then deleted that plan as outdated.",
+    "Enactors are the services that apply DNS plans. The delayed one overwrote a newer plan with an old one, and another enactor's cleanup then deleted that plan as outdated.",
   ],
   lead: {
     picture: "availability",

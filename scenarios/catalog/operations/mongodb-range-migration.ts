@@ -29,7 +29,7 @@ export default scenario({
   topic: "operations",
   question: "Do writers notice when the MongoDB balancer migrates documents to new shards?",
   answer: ({ figure }) => [
-    `Barely. The slowest write took ${figure("writeLatencyMax")}, and no write was lost.`,
+    `Barely. The p99 write latency was ${figure("writeLatencyP99")}, and no write was lost.`,
     "Documents are copied while they are in use, and writes block only while the final changes are transferred.",
   ],
   source,

@@ -26,7 +26,7 @@ export default scenario({
   lead: {
     picture: "metrics",
     cases: ["asking what it promised", "taking part at once"],
-    metrics: ["promises-are-kept", "lost", "longestOutage"],
+    metrics: ["promises-are-kept", "lost"],
     labels: {
       "asking what it promised": "the replica recovers its promises first",
       "taking part at once": "the replica rejoins immediately",

@@ -65,9 +65,8 @@ export function createLatencyRow(
     draw(top) {
       const bottom = top + headingHeight + plotHeight;
       const y = scaleLog([low, high], [bottom, top + headingHeight]).clamp(true);
-      const decades = Math.round(Math.log10(high / low));
       const grid = [];
-      for (let value = low; value <= high; value *= decades > 4 ? 100 : 10)
+      for (let value = low; value <= high; value *= high / low > 10_000 ? 100 : 10)
         grid.push(drawGridLine(scale, y(value), lengthText(value)));
       const spreads = [...bins].map(
         ([index, { p50, max }]) => markup`M${getMiddle(index)} ${y(p50)}V${y(max)}`,

@@ -49,7 +49,8 @@ export function chooseSlowLatency(cases: readonly (readonly ClientRequest[])[]):
     [true, false].map((areWrites) => {
       const served = requests.filter((each) => isServed(each) && changesData(each) === areWrites);
       // A long outage can delay most requests, so the median is not the usual latency.
-      return quantile(Float64Array.from(served, ({ latency }) => latency).sort(), 0.1);
+      const latencies = served.map(({ latency }) => latency).sort((one, other) => one - other);
+      return quantile(latencies, 0.1);
     }),
   );
   const min = 3 * Math.max(0, ...usualLatencies);

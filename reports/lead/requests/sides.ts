@@ -43,7 +43,7 @@ export function describeSide(side: NetworkSide, recording: CaseRecording): reado
   const notes = [
     ...(title === undefined ? [] : [`had the ${title}`]),
     ...(position === undefined
-      ? [`minority in ${minorities} of ${partitions.length} partitions`]
+      ? [`minority in ${minorities} of ${countOf(partitions.length, "partition")}`]
       : []),
     ...(clients.length === 0 ? ["no clients"] : []),
   ];

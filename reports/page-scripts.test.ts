@@ -17,7 +17,7 @@ for (const [name, { text, digest }, maxLength] of [
   ["list", listScript, 6_000],
   ["search", searchScript, 30_000],
   ["sweep", sweepScript, 6_000],
-  ["playground", playgroundScript, 6_000],
+  ["playground", playgroundScript, 12_000],
 ] as const) {
   test(`the digest of the ${name} script matches its text`, (t) => {
     t.is(digest, `sha256-${createHash("sha256").update(text).digest("base64")}`);

@@ -13,7 +13,7 @@ export async function bundlePlayground(): Promise<string> {
   );
   const contents = `import { serve } from "./cli/commands/site/playground/worker.ts";
 const scenarios = { ${imports.join(", ")} };
-serve(self, async (name) => (await scenarios[name]()).default);`;
+serve(self, scenarios);`;
   const { outputFiles } = await build({
     stdin: { contents, resolveDir: fileURLToPath(root), loader: "js" },
     bundle: true,

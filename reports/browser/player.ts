@@ -26,7 +26,7 @@ function createPlayer(section: HTMLElement): void {
   // `data-clock` holds pairs of a playback time and the simulated time that is shown from then on.
   const clock = section.dataset.clock!.split(" ").map((pair) => pair.split(":").map(Number));
   // Only a page's own animation has an ID, and only that one uses the URL.
-  const usesUrl = section.id === "film";
+  const usesUrl = section.id === "film" && !section.closest("[data-keeps-url]");
   let seconds = 0;
   /** The animation opens on its key step, but plays from the start. */
   let isAtOpeningFrame = false;

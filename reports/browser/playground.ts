@@ -1,147 +1,252 @@
-/** Sends the playground's inputs to the simulator in a web worker, shows the result, and keeps the inputs in the URL. */
+/** The playground's lab. It sends the state and the user's edits to the worker, and shows the reply. */
 
-import { findEnclosing, getById, readJson, selectAll } from "./dom.ts";
+import { findEnclosing, getById } from "./dom.ts";
+import { linkLimitText, readLabLink, writeLabLink } from "./lab-link.ts";
+import {
+  type LabEdit,
+  type LabRequest,
+  type LabState,
+  type LabView,
+  labLimits,
+} from "./lab-protocol.ts";
+import {
+  getSelectedTime,
+  listActiveFaults,
+  showControls,
+  showTime,
+  showView,
+  timeSlider,
+} from "./lab-view.ts";
 import { enableTabs } from "./playground-tabs.ts";
 import { createWorkerClient } from "./playground-worker-client.ts";
 
-interface WorkerReply {
-  readonly error?: string;
-  readonly verdict: string;
-  readonly sentence: string;
-  readonly fingerprint: string;
-  readonly replay: string;
-  readonly question: string;
-  /** Absent if the scenario's system has no leader lease. */
-  readonly lease?: string;
-  /** The animation, as HTML. */
-  readonly film: string;
+const panel = getById("panel-lab");
+const editor = getById<HTMLTextAreaElement>("lab-text");
+const seedInput = getById<HTMLInputElement>("lab-seed");
+const fileInput = getById<HTMLInputElement>("lab-file");
+const getSelect = (name: string) => getById<HTMLSelectElement>(`lab-${name}`);
+const simulator = createWorkerClient<LabRequest, LabView>("lab");
+const fileReader = createWorkerClient<File, string>("read-scenario");
+const starter = { seed: "7", file: editor.defaultValue };
+
+/** The last good result. */
+let view: LabView | undefined;
+/** The request that is running. A newer request repeats its edits. */
+let pending: LabRequest | undefined;
+
+function showStatus(state: "running" | "done" | "failed", error = ""): void {
+  panel.dataset.state = state;
+  getById("lab-busy").hidden = state !== "running";
+  getById("lab-error").hidden = error === "";
+  getById("lab-error").textContent = error;
+  const isChanged = view !== undefined && state !== "running" && editor.value !== view.state.file;
+  getById("lab-file-note").textContent = isChanged ? error || "These edits have not run yet." : "";
+  if (state === "running") return;
+  pending = undefined;
+  editor.readOnly = false;
+  if (view !== undefined) showControls(view);
 }
 
-const scenario = getById<HTMLSelectElement>("scenario");
-const seed = getById<HTMLInputElement>("seed");
-const leaseSlider = getById<HTMLInputElement>("lease");
-const status = getById("said");
-const stage = getById("place");
-const worker = createWorkerClient<object, WorkerReply>("lab");
-const leaseLengths = ["250ms", "500ms", "1s", "2s", "3s", "4s", "6s", "8s"];
-/** The zones that the reader has partitioned from the network, with the time in microseconds. */
-let partitions: { readonly zone: string; readonly from: number }[] = [];
-/** The selected lease length, or an empty string for the scenario's own lease. */
-let lease = "";
-
-function readUrl(): void {
-  const query = Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
-  if ([...scenario.options].some(({ value }) => value === query.scenario))
-    scenario.value = query.scenario!;
-  if (/^\d{1,15}$/.test(query.seed ?? "")) seed.value = query.seed!;
-  lease = leaseLengths.find((length) => length === query.lease) ?? "";
-  partitions = (query.cuts ?? "")
-    .split(",")
-    .filter(Boolean)
-    .map((text) => {
-      const [zone = "", seconds] = text.split("@");
-      return { zone, from: Math.max(0, Math.round(Number(seconds) * 1e6)) || 0 };
-    });
+/** After an error the last good result stays. If there is none, the starter scenario runs. */
+async function run(
+  request: LabRequest,
+  {
+    time,
+    context = "",
+    error,
+  }: { time?: number | undefined; context?: string; error?: string } = {},
+): Promise<void> {
+  fileReader.cancel();
+  pending = request;
+  // The reply will replace the text, so typing now would be lost.
+  editor.readOnly = request.edits.length > 0;
+  showStatus("running");
+  const reply = await simulator.run(request);
+  if (reply === undefined) return;
+  if (reply.error !== undefined)
+    return error ? showStatus("failed", reply.error) : fail(context + reply.error);
+  view = reply.value;
+  if (request.edits.length > 0 && view.state.file !== undefined) editor.value = view.state.file;
+  showView(view, time);
+  getById("lab-share").textContent = "Copy link";
+  if (error)
+    return showStatus("failed", `${error} The result below is that of the starter scenario.`);
+  writeLabLink(view.state, timeSlider.value);
+  showStatus("done");
 }
 
-function simulate(): void {
-  const query = new URLSearchParams({ scenario: scenario.value, seed: seed.value });
-  if (lease) query.set("lease", lease);
-  if (partitions.length > 0)
-    query.set("cuts", partitions.map(({ zone, from }) => `${zone}@${from / 1e6}`).join(","));
-  if (getById("panel-lab").hidden) query.set("tab", "plan");
-  history.replaceState(null, "", `#${query}`);
-  document.body.dataset.state = "running";
-  status.textContent = "Simulating …";
-  void worker
-    .run({
-      scenario: scenario.value,
-      seed: Number(seed.value),
-      cuts: partitions,
-      ...(lease && { lease }),
-    })
-    .then(
-      (reply) =>
-        reply && showReply(reply.error === undefined ? reply.value : (reply as WorkerReply)),
-    );
+function fail(message: string): void {
+  simulator.cancel();
+  const error = `${message}${/[.?]$/.test(message) ? "" : "."}`;
+  if (view === undefined) void run({ state: starter, edits: [] }, { error });
+  else showStatus("failed", `${error} The result below is that of the last good run.`);
 }
 
-function showPartitions(): void {
-  const buttons = partitions.map(({ zone, from }, index) => {
-    const button = document.createElement("button");
-    button.type = "button";
-    button.textContent = `zone ${zone} cut off at ${(from / 1e6).toFixed(3)} s ✕`;
-    button.title = "Remove this network partition";
-    button.addEventListener("click", () => {
-      partitions.splice(index, 1);
-      simulate();
-    });
-    return button;
-  });
-  getById("cuts").replaceChildren(...buttons);
-}
-
-function showReply(data: WorkerReply): void {
-  showPartitions();
-  if (data.error) {
-    status.textContent = data.error;
-    document.body.dataset.state = "refused";
-    return;
+/** Runs the current state with changes. Edits apply to the text in the editor, so none is lost. */
+function update(change: Partial<LabState>, ...added: readonly LabEdit[]): void {
+  const base = pending ?? { state: view?.state ?? starter, edits: [] };
+  let state: LabState = { ...base.state, ...change };
+  if (state.scenario === undefined) state = { ...state, file: editor.value };
+  else if (added.length > 0) {
+    // The diagram still shows another scenario.
+    if (view?.state.scenario !== state.scenario) return;
+    const { cuts: _, ...rest } = state;
+    state = { ...rest, faults: state.faults ?? view.faultList! };
   }
-  status.textContent = `${data.verdict}: ${data.sentence}`;
-  getById("facts").textContent = `fingerprint ${data.fingerprint} · ${data.replay}`;
-  getById("question").textContent = data.question;
-  getById("lease-part").hidden = data.lease === undefined;
-  if (data.lease !== undefined) {
-    getById("lease-text").textContent = data.lease;
-    leaseSlider.value = String(Math.max(0, leaseLengths.indexOf(data.lease)));
-  }
-  // Insert the animation, whose text the worker has escaped. Browsers do not run a script that
-  // innerHTML inserts, so the player script is added again.
-  stage.innerHTML = data.film;
-  for (const inert of selectAll("script", stage)) inert.remove();
-  const player = document.createElement("script");
-  player.textContent = readJson<string>("film-script");
-  stage.append(player);
-  document.body.dataset.fingerprint = data.fingerprint;
-  document.body.dataset.state = "done";
+  // A double click must not add the same fault twice.
+  const edits = new Map(
+    [...base.edits, ...added].map((edit, index) => [
+      edit.kind === "set" || edit.kind === "levels" ? index : JSON.stringify(edit),
+      edit,
+    ]),
+  );
+  void run({ state, edits: [...edits.values()] });
 }
 
-stage.addEventListener("click", (event) => {
-  const zone = findEnclosing(event, "[data-zone]")?.dataset.zone;
-  if (zone === undefined) return;
-  const clock = selectAll(".film-stage .film-clock", stage).find(
-    (each) => getComputedStyle(each).visibility === "visible",
-  )!;
-  partitions.push({ zone, from: Math.round(Number.parseFloat(clock.textContent) * 1e6) });
-  simulate();
+function followLink(): void {
+  const context = "Cannot open this link: ";
+  const link = readLabLink();
+  if (typeof link === "string") return fail(context + link);
+  // A link to a tab alone leaves the lab as it is.
+  if (view !== undefined && Object.keys(link.state).length === 0)
+    return void writeLabLink(view.state, timeSlider.value);
+  const hasScenario = link.state.scenario !== undefined;
+  if (!hasScenario) editor.value = link.state.file ?? starter.file;
+  const state = { seed: starter.seed, ...link.state, ...(!hasScenario && { file: editor.value }) };
+  void run({ state, edits: [] }, { time: link.time, context });
+}
+
+async function openFile(files: FileList): Promise<void> {
+  const [file, another] = files;
+  if (file === undefined) return;
+  if (another !== undefined) return fail("Cannot open several files: expected one scenario file");
+  if (file.size > labLimits.fileBytes)
+    return fail(`${file.name} is too large for a scenario: expected at most 256 KB of text`);
+  simulator.cancel();
+  showStatus("running");
+  const reply = await fileReader.run(file);
+  if (reply === undefined) return;
+  if (reply.error !== undefined) return fail(reply.error);
+  editor.value = reply.value;
+  await run({ state: { seed: seedInput.value, file: editor.value }, edits: [] });
+  // The user needs the editor to fix an invalid file.
+  if (panel.dataset.state === "failed")
+    for (const id of ["text", "run", "file-note"]) getById(`lab-${id}`).hidden = false;
+}
+
+/** Runs the editor's text, even if a catalog scenario is selected. */
+function runEditor(): void {
+  if (!editor.readOnly)
+    void run({ state: { seed: seedInput.value, file: editor.value }, edits: [] });
+}
+
+function selectTime(): void {
+  if (view === undefined) return;
+  showTime(view);
+  if (panel.dataset.state === "done") writeLabLink(view.state, timeSlider.value);
+}
+
+const onClick = (name: string, listener: (event: MouseEvent) => void): void =>
+  getById(`lab-${name}`).addEventListener("click", listener);
+
+onClick("cluster", (event) => {
+  const action = findEnclosing(event, "[data-action]")?.dataset.action;
+  if (action === undefined) return;
+  const target = findEnclosing(event, "[data-place]")!.dataset.place!;
+  const at = getSelectedTime();
+  if (action !== "heal") return update({}, { kind: "add", action, target, at });
+  const active = listActiveFaults(view!, target);
+  update({}, ...active.map(({ entry }) => ({ kind: "heal" as const, entry, at })));
 });
-leaseSlider.addEventListener("input", () => {
-  getById("lease-text").textContent = leaseLengths[leaseSlider.valueAsNumber]!;
+onClick("faults", (event) => {
+  const entry = findEnclosing(event, "[data-entry]")?.dataset.entry;
+  if (entry !== undefined) update({}, { kind: "remove", entry });
 });
-leaseSlider.addEventListener("change", () => {
-  lease = leaseLengths[leaseSlider.valueAsNumber]!;
-  simulate();
+onClick("lanes", ({ clientX }) => {
+  const { left, width } = panel.querySelector(".lab-axis")!.getBoundingClientRect();
+  timeSlider.value = String((((clientX - left) / width) * view!.duration) / 1e6);
+  selectTime();
 });
-scenario.addEventListener("change", () => {
-  partitions = [];
-  lease = "";
-  simulate();
+timeSlider.addEventListener("input", () => view && showTime(view));
+timeSlider.addEventListener("change", selectTime);
+
+panel.addEventListener("change", (event) => {
+  const select = findEnclosing<HTMLSelectElement>(event, "[data-control]");
+  if (select === null) return;
+  const [control, value] = [select.dataset.control!, select.value];
+  const [reads, writes] = [getSelect("read-level"), getSelect("write-level")];
+  // Until the reply arrives, these still list the levels of the previous database.
+  if (control === "database") for (const level of [reads, writes]) level.disabled = true;
+  if (control === "lease") update({ lease: value });
+  else if (select !== reads && select !== writes) update({}, { kind: "set", control, value });
+  else update({}, { kind: "levels", reads: reads.value, writes: writes.value });
 });
-seed.addEventListener("change", simulate);
-getById("next").addEventListener("click", () => {
-  seed.value = String(Number(seed.value) + 1);
-  simulate();
+getSelect("scenario").addEventListener("change", () => {
+  const scenario = getSelect("scenario").value;
+  const source = scenario === "" ? { file: editor.value } : { scenario };
+  void run({ state: { seed: seedInput.value, ...source }, edits: [] });
 });
-getById("share").addEventListener("click", () => {
-  const showStatus = (text: string) => (): void => {
-    getById("share").textContent = text;
+seedInput.addEventListener("change", () => update({ seed: seedInput.value }));
+onClick("next", () => {
+  seedInput.value = String(Number(seedInput.value) + 1 || 1);
+  update({ seed: seedInput.value });
+});
+onClick("cancel", () => {
+  simulator.cancel();
+  fail("The run was canceled");
+});
+
+editor.addEventListener("input", () => {
+  getById("lab-file-note").textContent = "These edits have not run yet.";
+});
+editor.addEventListener("keydown", ({ key, ctrlKey, metaKey }) => {
+  if (key === "Enter" && (ctrlKey || metaKey)) runEditor();
+});
+onClick("edit", () => editor.focus());
+onClick("run", runEditor);
+onClick("discard", () => {
+  editor.readOnly = false;
+  editor.value = view?.state.file ?? starter.file;
+  runEditor();
+});
+onClick("download", () => {
+  const faultList = view?.faultList;
+  const link = document.createElement("a");
+  link.download = faultList === undefined ? "lab.yaml" : "faults.json";
+  link.href = URL.createObjectURL(new Blob([faultList ?? editor.value]));
+  link.click();
+  URL.revokeObjectURL(link.href);
+});
+onClick("share", () => {
+  if (view === undefined) return;
+  if (!writeLabLink(view.state, timeSlider.value))
+    return fail(`A link may have ${linkLimitText}: download the file to share it`);
+  const show = (text: string) => (): void => {
+    getById("lab-share").textContent = text;
   };
-  navigator.clipboard
-    ?.writeText(location.href)
-    .then(showStatus("Copied"), showStatus("Copy failed"));
+  const showFailure = show("Copy it from the address bar");
+  if (!navigator.clipboard) return showFailure();
+  navigator.clipboard.writeText(location.href).then(show("Copied"), showFailure);
 });
+onClick("open", () => fileInput.click());
+fileInput.addEventListener("change", () => {
+  void openFile(fileInput.files!);
+  fileInput.value = "";
+});
+for (const type of ["dragover", "drop"] as const) {
+  addEventListener(type, (event) => {
+    if (panel.hidden || !event.dataTransfer?.types.includes("Files")) return;
+    event.preventDefault();
+    if (type === "drop") void openFile(event.dataTransfer.files);
+  });
+}
 
-enableTabs();
-readUrl();
-simulate();
+let isLinkRead = false;
+addEventListener("hashchange", () => {
+  isLinkRead = false;
+});
+enableTabs((tab) => {
+  if (tab !== "lab" || isLinkRead) return;
+  isLinkRead = true;
+  followLink();
+});

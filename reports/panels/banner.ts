@@ -15,17 +15,26 @@ import { renderOutcomeBadge } from "./verdict-badge.ts";
  */
 export function renderBanner(result: RunResult, cases: readonly CaseView[]): Markup {
   const { verdict } = result;
-  const { label, tone, caseLabel } = describeOutcome(result);
-  const [answer, cause] = selectSentences(result);
   const link = renderViolationLink(cases);
   const note = markup`${describeVerdict(result)}${link && markup` · ${link}`}`;
   const isExpected = verdict === "holds";
   return markup`<header>
 <div class="topline"><p class="eyebrow">${result.tool} · <b>${result.scenario}</b></p>${isExpected && markup`<p class="eyebrow">${note}</p>`}</div>
 <h1 class="question">${result.question}</h1>
-${isAnnouncedInBanner(result) && renderAnnouncements(result)}<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}"><p class="finding">${renderOutcomeBadge(tone, label)}${caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`}</p>${!isExpected && markup`<p class="unexpected ${verdict}">${note}</p>`}<p class="answer">${answer}</p>${cause !== undefined && markup`<p class="cause">${cause}</p>`}</div>
+${isAnnouncedInBanner(result) && renderAnnouncements(result)}${renderOutcomeHeadline(result, note)}
 </header>
 `;
+}
+
+/** @param note shown if the scenario did not expect the outcome */
+export function renderOutcomeHeadline(
+  result: RunResult,
+  note: Markup | string = describeVerdict(result),
+): Markup {
+  const { verdict } = result;
+  const { label, tone, caseLabel } = describeOutcome(result);
+  const [answer, cause] = selectSentences(result);
+  return markup`<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}"><p class="finding">${renderOutcomeBadge(tone, label)}${caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`}</p>${verdict !== "holds" && markup`<p class="unexpected ${verdict}">${note}</p>`}<p class="answer">${answer}</p>${cause !== undefined && markup`<p class="cause">${cause}</p>`}</div>`;
 }
 
 /** For a user's table, the capacity answer comes first. The label already has its "Yes" or "No". */

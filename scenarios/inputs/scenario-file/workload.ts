@@ -21,6 +21,8 @@ import { workloadSchema } from "./schema.ts";
 export interface FileWorkload {
   readonly workload: DrawnWorkload;
   readonly duration: Duration;
+  /** The expected number of requests. */
+  readonly requests: number;
   readonly reads?: Entry | undefined;
 }
 
@@ -71,7 +73,7 @@ export function readWorkload(
       `the workload has about ${Math.round(requests)} requests: expected at most ${limits.requests}; lower the rate or the duration`,
     );
   }
-  return { workload: workload as DrawnWorkload, duration, reads: fields.reads };
+  return { workload: workload as DrawnWorkload, duration, requests, reads: fields.reads };
 }
 
 function readField(entry: Entry): WorkloadOverrides {

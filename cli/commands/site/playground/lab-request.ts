@@ -1,72 +1,96 @@
-/** Runs the simulator in a browser worker. Each request returns an animation and a verdict. */
+/** Answers a request of the lab: applies its edits, runs the scenario and renders the result. */
 
-import {
-  chooseBestAnimation,
-  renderAnimationSection,
-} from "../../../../reports/film/film-section.ts";
-import { replaceFaults } from "../../../../scenarios/engine/overrides/fault-replacement.ts";
+import { selectLeadCases } from "../../../../properties/lead.ts";
+import { describeOutcome, formatHeadline } from "../../../../properties/outcome/outcome.ts";
+import type { RunRecording } from "../../../../properties/result.ts";
+import type { LabRequest, LabState, LabView } from "../../../../reports/browser/lab-protocol.ts";
+import { createCaseView } from "../../../../reports/case-view.ts";
+import { type Markup, markup } from "../../../../reports/escape.ts";
+import { renderLeadSection } from "../../../../reports/lead/lead-section.ts";
+import { renderOutcomeHeadline } from "../../../../reports/panels/banner.ts";
 import { runScenario } from "../../../../scenarios/engine/run.ts";
+import { prepare } from "../../../../scenarios/engine/runner/prepare.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
-import { cut } from "../../../../sim/faults/cut.ts";
-import { type Duration, seconds } from "../../../../sim/kernel/time.ts";
+import { InputError } from "../../../../scenarios/inputs/parsing.ts";
+import { parseSeed } from "../../../options/seed.ts";
+import { type Catalog, loadCatalogScenario } from "./lab-catalog.ts";
+import { listFaults, listNodes } from "./lab-cluster.ts";
+import { leaseSetting, listCatalogControls, listFileControls } from "./lab-controls.ts";
+import { renderCluster, renderFaultList, renderLanes } from "./lab-diagram.ts";
+import { editScenarioText } from "./lab-edits.ts";
+import { type LabFile, parseLabFile } from "./lab-file.ts";
 
-/** A request from the page. */
-export interface PlaygroundRequest {
-  readonly scenario: string;
-  readonly seed: number;
-  /** The leader lease duration. Defaults to the scenario's value. */
-  readonly lease?: string;
-  /** The zones to isolate, each with the start time of its network partition in microseconds. */
-  readonly cuts: readonly { readonly zone: string; readonly from: number }[];
+interface Subject {
+  readonly scenario: Scenario;
+  readonly state: LabState;
+  readonly entries?: readonly unknown[];
+  readonly file?: LabFile;
 }
 
-export interface PlaygroundResponse {
-  readonly question: string;
-  readonly verdict: string;
-  readonly sentence: string;
-  readonly fingerprint: string;
-  readonly replay: string;
-  /** The value of the leader lease setting, if the system has one. */
-  readonly lease: string | undefined;
-  /** The HTML of the run's animation, or an empty string if there is none. */
-  readonly film: string;
-}
-
-const leaseSetting = "leaderLease";
-/** How long a zone stays isolated after the user clicks it. */
-const partitionDuration = seconds(4);
-
-export function runPlaygroundRequest(
-  scenario: Scenario,
-  { seed, lease, cuts }: PlaygroundRequest,
-): PlaygroundResponse {
-  const changes = lease === undefined ? {} : { [leaseSetting]: lease };
-  const chosen = cuts.length === 0 ? scenario : withPartitions(scenario, cuts);
-  const { recording } = runScenario(chosen, { seed, changes, mode: "fast", record: true });
-  const { question, verdict, sentence, fingerprint, replay, cases } = recording.result;
-  const animation = chooseBestAnimation(recording.cases);
+export async function runLabRequest(request: LabRequest, catalog: Catalog): Promise<LabView> {
+  const seed = parseSeed(request.state.seed, "the seed");
+  const { scenario, state, entries, file }: Subject =
+    request.state.scenario === undefined
+      ? await loadFile(request)
+      : await loadCatalogScenario(catalog, request.state, request.edits);
+  const changes = state.lease === undefined ? {} : { [leaseSetting]: state.lease };
+  const options = { seed, changes, mode: "fast", record: true, hashStates: false } as const;
+  const { recording } = runScenario(scenario, options);
+  const { result } = recording;
+  const index = file ? 0 : (selectLeadCases(result)[0] ?? 0);
+  const { assembled } = prepare(scenario, options)[index]!;
+  const duration = assembled.phases.loadEnds;
+  const nodes = listNodes(assembled, recording.cases[index]!.postures);
+  const written = entries ?? assembled.schedule;
+  const listed = listFaults(assembled, written);
+  const isInTime = (_: unknown, position: number) => listed[position]!.from < duration;
+  const faults = listed.filter(isInTime);
+  const caseNote = `The controls and the cluster show the case “${result.cases[index]!.name}”.`;
+  const notes = [...(result.cases.length > 1 ? [caseNote] : []), ...(file?.notes ?? [])];
   return {
-    question,
-    verdict,
-    sentence,
-    fingerprint,
-    replay,
-    lease: cases[0]!.settings.find(({ name }) => name === leaseSetting)?.value,
-    film: animation === undefined ? "" : renderAnimationSection(animation).markup,
+    state: { ...state, seed: String(seed) },
+    controls: file ? listFileControls(file) : listCatalogControls(result.cases[index]!),
+    duration,
+    nodes,
+    faults,
+    ...(!file && { faultList: JSON.stringify(written.filter(isInTime)) }),
+    fingerprint: result.fingerprint,
+    replay: `${result.replay}${!file && entries ? " --faults faults.json" : ""}`,
+    headline: formatHeadline(describeOutcome(result)),
+    html: {
+      cluster: renderCluster(nodes).markup,
+      lanes: renderLanes(nodes, faults, duration).markup,
+      faults: renderFaultList(faults).markup,
+      result: renderResult(recording, !file, notes).markup,
+    },
   };
 }
 
-/** Adds a temporary network partition around each selected zone to the scenario's faults. */
-function withPartitions(scenario: Scenario, cuts: PlaygroundRequest["cuts"]): Scenario {
-  const zones = scenario.topology.zones.map(({ name }) => name);
-  const partitions = cuts
-    .filter(({ zone }) => zones.length > 1 && zones.includes(zone))
-    .map(({ zone, from }) =>
-      cut({
-        groups: [[zone], zones.filter((each) => each !== zone)],
-        from: from as Duration,
-        until: (from + partitionDuration) as Duration,
-      }),
-    );
-  return replaceFaults(scenario, [...scenario.faults, ...partitions]);
+async function loadFile({ state, edits }: LabRequest): Promise<Subject> {
+  let text = state.file!;
+  let file = await parseLabFile(text);
+  if (edits.length > 0) {
+    try {
+      text = editScenarioText(text, edits);
+      file = await parseLabFile(text);
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      // The position refers to a text that the user does not see.
+      throw new InputError(`cannot apply the change: ${error.message.replace(/^\S+:\d+: /, "")}`);
+    }
+  }
+  const entries = file.data.faults ?? [];
+  return { scenario: file.scenario, state: { ...state, file: text }, entries, file };
+}
+
+function renderResult(
+  { result, cases }: RunRecording,
+  hasQuestion: boolean,
+  notes: readonly string[],
+): Markup {
+  const views = cases.map((each, index) =>
+    createCaseView(each, index + 1, result.figures, cases.length),
+  );
+  const lead = renderLeadSection(result, views);
+  return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderOutcomeHeadline(result)}${lead?.content}${notes.map((note) => markup`<p class="small soft">${note}</p>`)}`;
 }

@@ -1,7 +1,8 @@
 /** The playground's web worker. `reports/browser/playground-worker-client.ts` is its client. */
 
-import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
-import { type PlaygroundRequest, runPlaygroundRequest } from "./lab-request.ts";
+import type { LabRequest } from "../../../../reports/browser/lab-protocol.ts";
+import type { Catalog } from "./lab-catalog.ts";
+import { runLabRequest } from "./lab-request.ts";
 
 interface Port {
   onmessage: (event: { readonly data: { readonly kind: string; readonly request: never } }) => void;
@@ -10,13 +11,10 @@ interface Port {
 
 /**
  * Passes each request of the page to the handler for its kind. An exception becomes an error reply.
- *
- * @param load finds a catalog scenario by name
  */
-export function serve(port: Port, load: (name: string) => Promise<Scenario>): void {
+export function serve(port: Port, catalog: Catalog): void {
   const handlers: Readonly<Record<string, (request: never) => unknown>> = {
-    lab: async (request: PlaygroundRequest) =>
-      runPlaygroundRequest(await load(request.scenario), request),
+    lab: (request: LabRequest) => runLabRequest(request, catalog),
   };
   port.onmessage = async ({ data: { kind, request } }) => {
     try {

@@ -1,0 +1,57 @@
+/** Applies the lab's faults and lease to a scenario of the catalog. */
+
+import type { LabEdit, LabState } from "../../../../reports/browser/lab-protocol.ts";
+import { resolveScenarioAlias } from "../../../../scenarios/catalog/aliases.ts";
+import { replaceFaults } from "../../../../scenarios/engine/overrides/fault-replacement.ts";
+import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
+import { InputError, tryParseJson } from "../../../../scenarios/inputs/parsing.ts";
+import { cut } from "../../../../sim/faults/cut.ts";
+import { readFaults } from "../../../../sim/faults/read-schedule.ts";
+import { type Duration, seconds } from "../../../../sim/kernel/time.ts";
+import { didYouMean } from "../../../../sim/parts/nearest.ts";
+import { editFaultList } from "./lab-edits.ts";
+
+export type Catalog = Readonly<Record<string, () => Promise<{ readonly default: Scenario }>>>;
+
+export interface CatalogChoice {
+  readonly scenario: Scenario;
+  readonly state: LabState;
+  /** The faults that replace the scenario's own, if there are any. */
+  readonly entries?: readonly unknown[];
+}
+
+export async function loadCatalogScenario(
+  catalog: Catalog,
+  given: LabState,
+  edits: readonly LabEdit[],
+): Promise<CatalogChoice> {
+  const name = resolveScenarioAlias(given.scenario!);
+  if (!Object.hasOwn(catalog, name))
+    throw new InputError(`unknown scenario "${name}"${didYouMean(name, Object.keys(catalog))}`);
+  const scenario = (await catalog[name]!()).default;
+  const state = { ...given, scenario: name };
+  if (state.cuts) {
+    const entries = [...scenario.faults, ...parseCuts(state.cuts, scenario)];
+    return { scenario: replaceFaults(scenario, entries), state, entries };
+  }
+  if (state.faults === undefined) return { scenario, state };
+  const faults = edits.length === 0 ? state.faults : editFaultList(state.faults, edits);
+  const entries = tryParseJson(faults);
+  if (!Array.isArray(entries)) throw new InputError("invalid faults: expected a JSON list");
+  const specs = entries.flatMap((entry, index) => readFaults(entry, `Fault ${index + 1}`));
+  return { scenario: replaceFaults(scenario, specs), state: { ...state, faults }, entries };
+}
+
+function parseCuts(text: string, { topology }: Scenario) {
+  const zones = topology.zones.map(({ name }) => name);
+  return text.split(",").map((part) => {
+    const [, zone = "", time] = /^(.+)@(\d{1,9}(?:\.\d+)?)$/.exec(part) ?? [];
+    if (!zones.includes(zone) || zones.length === 1)
+      throw new InputError(
+        `invalid cuts "${part}": expected one of several zones (${zones.join(", ")}) and a time in seconds, such as ${zones[0]}@4.8`,
+      );
+    const from = Math.round(Number(time) * 1e6) as Duration;
+    const groups = [[zone], zones.filter((each) => each !== zone)];
+    return cut({ groups, from, until: (from + seconds(4)) as Duration });
+  });
+}

@@ -1,0 +1,90 @@
+/** The values and choices of the lab's controls. */
+
+import type { CaseResult } from "../../../../properties/result.ts";
+import { getSettingValues, getSystemDriver } from "../../../../properties/system-checks.ts";
+import type { LabControl } from "../../../../reports/browser/lab-protocol.ts";
+import { isObject } from "../../../../scenarios/inputs/parsing.ts";
+import { findListedSystem } from "../../../../scenarios/systems/databases.ts";
+import { formatDuration } from "../../../../sim/parts/duration-text.ts";
+import type { LabFile } from "./lab-file.ts";
+
+type Controls = Readonly<Record<string, LabControl>>;
+
+/** A value from the file that is not among the usual choices becomes another choice. */
+function createControl(value: string, choices: readonly string[], labels = choices): LabControl {
+  const options = choices.map((choice, index) => [choice, labels[index]!] as const);
+  const own = [value, value === "" ? "default" : value] as const;
+  return { value, options: choices.includes(value) ? options : [own, ...options] };
+}
+
+const databaseTitles = {
+  dynamodb: "DynamoDB",
+  dynamo: "Dynamo",
+  cassandra: "Cassandra",
+  mongodb: "MongoDB",
+  postgres: "PostgreSQL",
+  mysql: "MySQL",
+};
+
+export function listFileControls(file: LabFile): Controls {
+  const { systems, workload = {} } = file.data;
+  const [first] = [systems].flat();
+  const [name = ""] = String(isObject(first) ? first.system : first)
+    .toLowerCase()
+    .split(":");
+  const { rate = "50/s", writes = workload.requests ? "" : "50%", keys = 100 } = workload;
+  return {
+    database: createControl(name, Object.keys(databaseTitles), Object.values(databaseTitles)),
+    ...listLevelControls(file, name),
+    rate: createControl(String(rate), ["5/s", "20/s", "50/s", "200/s"]),
+    writes: createControl(String(writes), ["10%", "50%", "90%", "100%"]),
+    keys: createControl(String(keys), ["1", "5", "100", "10000"], ["1", "5", "100", "10,000"]),
+    picture: createControl(
+      file.scenario.lead?.picture ?? "",
+      ["", "partition", "animation", "lag"],
+      ["automatic", "requests", "animation", "lag"],
+    ),
+    duration: createControl(formatDuration(file.scenario.duration), [
+      "30s",
+      "1min",
+      "2min",
+      "5min",
+    ]),
+  };
+}
+
+function listLevelControls({ scenario }: LabFile, name: string): Controls {
+  const { system, column, workload = scenario.workload } = scenario.cases[0]!;
+  if (findListedSystem(name)?.settings !== undefined) {
+    // The quorum sizes are settings of the system, and requests have no level.
+    const { copies, reads, writes } = getSettingValues(system);
+    const sizes = Array.from({ length: Number(copies) }, (_, index) => String(index + 1));
+    const label = (letter: string) => sizes.map((size) => `${letter} = ${size} of ${copies}`);
+    return {
+      "write-level": createControl(String(writes), sizes, label("W")),
+      "read-level": createControl(String(reads), sizes, label("R")),
+    };
+  }
+  const driver = getSystemDriver(system);
+  const readLevels = Object.keys(driver.reads);
+  // Every driver has "strong" and "eventual", which are aliases if it has levels of its own.
+  const ownLevels = readLevels.filter((level) => level !== "strong" && level !== "eventual");
+  const reads = column?.level?.reads ?? workload?.reads;
+  return {
+    ...(driver.writes && {
+      "write-level": createControl(column?.level?.writes ?? "", Object.keys(driver.writes)),
+    }),
+    "read-level": createControl(
+      typeof reads === "string" ? reads : "",
+      ownLevels.length > 0 ? ownLevels : readLevels,
+    ),
+  };
+}
+
+export const leaseSetting = "leaderLease";
+
+export function listCatalogControls({ settings }: CaseResult): Controls {
+  const lease = settings.find(({ name }) => name === leaseSetting)?.value;
+  const lengths = ["250ms", "500ms", "1s", "2s", "3s", "4s", "6s", "8s"];
+  return lease === undefined ? {} : { lease: createControl(lease, lengths) };
+}

@@ -1,0 +1,109 @@
+/** Applies the lab's clicks to the text of a scenario file, keeping its comments and other keys. */
+
+import {
+  type Document,
+  isMap,
+  isScalar,
+  isSeq,
+  parseDocument,
+  stringify,
+  type YAMLMap,
+} from "yaml";
+import type { LabEdit } from "../../../../reports/browser/lab-protocol.ts";
+import { InputError, tryParseJson } from "../../../../scenarios/inputs/parsing.ts";
+import { findListedSystem } from "../../../../scenarios/systems/databases.ts";
+import { readFaults } from "../../../../sim/faults/read-schedule.ts";
+import type { Duration } from "../../../../sim/kernel/time.ts";
+import { formatDuration } from "../../../../sim/parts/duration-text.ts";
+
+/** @param text a scenario file that the reader accepts */
+export function editScenarioText(text: string, edits: readonly LabEdit[]): string {
+  const json = tryParseJson(text);
+  const yaml = json === undefined ? text.replaceAll("\u00a0", " ") : stringify(json);
+  const document = parseDocument(yaml, { merge: true });
+  for (const edit of edits) applyEdit(document, edit);
+  return document.toString({ lineWidth: 0, flowCollectionPadding: false });
+}
+
+/** Edits a JSON list of faults. */
+export const editFaultList = (list: string, edits: readonly LabEdit[]): string =>
+  JSON.stringify(parseDocument(editScenarioText(`{"faults":${list}}`, edits)).toJS().faults ?? []);
+
+function applyEdit(document: Document, edit: LabEdit): void {
+  if (edit.kind === "levels") setLevels(document, edit.reads, edit.writes);
+  else if (edit.kind !== "set") editFaults(document, edit);
+  else if (edit.control === "database") setDatabase(document, edit.value);
+  else if (edit.control === "picture" && edit.value === "") document.delete("picture");
+  else if (["duration", "picture"].includes(edit.control)) document.set(edit.control, edit.value);
+  else setNested(document, document.contents as YAMLMap, "workload", edit.control, edit.value);
+}
+
+const rejectAlias = (key: string): never => {
+  throw new InputError(`${key} is a YAML alias: edit it in the scenario file`);
+};
+
+/** An empty value removes the key, and then the mapping if nothing is left in it. */
+function setNested(document: Document, parent: YAMLMap, key: string, name: string, value: string) {
+  if (!parent.has(key)) parent.set(key, document.createNode({}, { flow: true }));
+  const mapping = parent.get(key);
+  if (!isMap(mapping)) return rejectAlias(key);
+  if (value === "") mapping.delete(name);
+  else mapping.set(name, /^\d+$/.test(value) ? Number(value) : value);
+  if (mapping.items.length === 0) parent.delete(key);
+}
+
+/** Returns the first system in its long form, without a consistency level. */
+function resetFirstSystem(document: Document): { entry: YAMLMap; hasLevelSettings: boolean } {
+  const listed = document.get("systems", true);
+  if (isScalar(listed)) document.set("systems", document.createNode([listed]));
+  const list = document.get("systems");
+  if (!isSeq(list)) return rejectAlias("systems");
+  list.flow = false;
+  if (isScalar(list.items[0])) list.items[0] = document.createNode({ system: list.items[0] });
+  const [entry] = list.items;
+  if (!isMap(entry) || !entry.has("system")) return rejectAlias("the first system");
+  const [name = ""] = String(entry.get("system")).toLowerCase().split(":");
+  entry.set("system", name);
+  entry.delete("consistency");
+  return { entry, hasLevelSettings: findListedSystem(name)?.settings !== undefined };
+}
+
+function setLevels(document: Document, reads: string, writes: string): YAMLMap {
+  const { entry, hasLevelSettings } = resetFirstSystem(document);
+  const key = hasLevelSettings ? "settings" : "consistency";
+  setNested(document, entry, key, "writes", writes);
+  setNested(document, entry, key, "reads", reads);
+  return entry;
+}
+
+/** The new database starts with the strongest of its usual levels. */
+function setDatabase(document: Document, name: string): void {
+  const entry = setLevels(document, "", "");
+  entry.set("system", name);
+  const level = findListedSystem(name)?.levels?.at(-1);
+  if (level !== undefined) entry.set("consistency", level);
+}
+
+const formatTime = (at: number): string => formatDuration(at as Duration);
+
+function editFaults(document: Document, edit: Exclude<LabEdit, { kind: "set" | "levels" }>): void {
+  if (!document.has("faults")) document.set("faults", document.createNode([]));
+  const list = document.get("faults");
+  if (!isSeq(list)) return void rejectAlias("faults");
+  list.flow = false;
+  if (edit.kind === "add") {
+    const entry = { at: formatTime(edit.at), [edit.action]: edit.target };
+    return list.add(document.createNode(entry, { flow: true }));
+  }
+  const entries: readonly unknown[] = list.toJS(document);
+  const index = entries.findIndex((entry) => JSON.stringify(entry) === edit.entry);
+  if (index === -1) throw new InputError("that fault has changed since the last run");
+  const item = list.items[index];
+  if (edit.kind === "remove" || edit.at <= readFaults(entries[index], "the fault")[0]!.from) {
+    list.delete(index);
+    if (list.items.length === 0) document.delete("faults");
+  } else if (isMap(item)) {
+    item.delete("for");
+    item.set("until", formatTime(edit.at));
+  } else rejectAlias("that fault");
+}

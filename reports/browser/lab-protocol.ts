@@ -1,0 +1,75 @@
+/** The data that the playground's lab exchanges with its worker. Times are in microseconds. */
+
+/** The parameters of the URL. A state has a scenario file or a catalog scenario. */
+export interface LabState {
+  readonly seed: string;
+  /** The text of a scenario file. */
+  readonly file?: string;
+  readonly scenario?: string;
+  /** The leader lease of a catalog scenario. */
+  readonly lease?: string;
+  /** A JSON list of faults that replaces those of a catalog scenario. */
+  readonly faults?: string;
+  /** Links of version 0.2 isolate zones of a catalog scenario for 4 s each: "a@4.8,b@10". */
+  readonly cuts?: string;
+}
+
+/** An edit names a fault by its JSON text, because an earlier edit may have changed its index. */
+export type LabEdit =
+  | { readonly kind: "set"; readonly control: string; readonly value: string }
+  | { readonly kind: "levels"; readonly reads: string; readonly writes: string }
+  | { readonly kind: "add"; readonly action: string; readonly target: string; readonly at: number }
+  | { readonly kind: "heal"; readonly entry: string; readonly at: number }
+  | { readonly kind: "remove"; readonly entry: string };
+
+export interface LabRequest {
+  readonly state: LabState;
+  readonly edits: readonly LabEdit[];
+}
+
+export interface LabControl {
+  readonly value: string;
+  readonly options: readonly (readonly [value: string, label: string])[];
+}
+
+export interface LabFault {
+  readonly entry: string;
+  readonly from: number;
+  readonly until: number;
+  /** The machines or zones that it affects, and their condition, such as "crashed". */
+  readonly places: readonly string[];
+  readonly condition: string;
+}
+
+export interface NodeStatus {
+  readonly from: number;
+  readonly text: string;
+  readonly look: string;
+}
+
+export interface LabView {
+  /** The state after the edits. */
+  readonly state: LabState;
+  /** The controls that apply to this state, by name. */
+  readonly controls: Readonly<Record<string, LabControl>>;
+  readonly duration: number;
+  /** The statuses of each node in time order, in the order of the diagram. */
+  readonly nodes: readonly { readonly name: string; readonly statuses: readonly NodeStatus[] }[];
+  readonly faults: readonly LabFault[];
+  /** The faults of a catalog scenario in the form of `LabState.faults`. */
+  readonly faultList?: string;
+  readonly fingerprint: string;
+  readonly replay: string;
+  readonly headline: string;
+  /** Escaped HTML, by the name of the element that shows it. */
+  readonly html: Readonly<Record<"cluster" | "lanes" | "faults" | "result", string>>;
+}
+
+export const labLimits = {
+  /** A scenario file of the maximum length needs this much in UTF-32. */
+  fileBytes: 1_048_576,
+  linkCharacters: 16_000,
+  requests: 100_000,
+  minutes: 30,
+  nodes: 30,
+} as const;

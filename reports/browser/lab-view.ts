@@ -1,0 +1,79 @@
+/** Shows the worker's reply in the lab, and the cluster at the selected time. */
+
+import { getById, selectAll } from "./dom.ts";
+import type { LabFault, LabView } from "./lab-protocol.ts";
+
+export const timeSlider = getById<HTMLInputElement>("lab-time");
+
+/** Returns the selected time in microseconds. */
+export const getSelectedTime = (): number => Math.round(timeSlider.valueAsNumber * 1e6);
+
+export function listActiveFaults({ faults }: LabView, place: string): readonly LabFault[] {
+  const at = getSelectedTime();
+  return faults.filter(
+    ({ places, from, until }) => places.includes(place) && from <= at && at < until,
+  );
+}
+
+export function showControls({ state, controls }: LabView): void {
+  getById<HTMLSelectElement>("lab-scenario").value = state.scenario ?? "";
+  const seed = getById<HTMLInputElement>("lab-seed");
+  if (document.activeElement !== seed) seed.value = state.seed;
+  for (const select of selectAll<HTMLSelectElement>("[data-control]")) {
+    const { value = "", options = [] } = controls[select.dataset.control!] ?? {};
+    select.replaceChildren(...options.map(([option, label]) => new Option(label, option)));
+    select.value = value;
+    select.disabled = false;
+    select.parentElement!.hidden = options.length === 0;
+  }
+  const hasFile = state.file !== undefined;
+  for (const element of selectAll("[data-for-file]")) element.hidden = !hasFile;
+  const download = getById("lab-download");
+  download.hidden = !hasFile && (state.faults ?? state.cuts) === undefined;
+  download.textContent = `Download ${hasFile ? "lab.yaml" : "faults.json"}`;
+}
+
+export function showView(view: LabView, time: number | undefined): void {
+  const focused = document.activeElement;
+  const focusedPlace = focused?.closest<HTMLElement>("[data-place]")?.dataset.place;
+  const wasInFaults = getById("lab-faults").contains(focused);
+  // The worker has escaped all text. Scripts that innerHTML inserts do not run.
+  for (const [name, html] of Object.entries(view.html)) getById(`lab-${name}`).innerHTML = html;
+  // Links to the panels of a report lead nowhere here, and would replace the state in the URL.
+  for (const link of selectAll("#lab-result a[href]"))
+    if (!link.closest(".film-strip")) link.removeAttribute("href");
+  getById("lab-replay").textContent = view.replay;
+  getById("lab-fingerprint").textContent = view.fingerprint;
+  getById("lab-status").textContent = view.headline;
+  const lastTime = Math.ceil(view.duration / 1e5 - 1) / 10;
+  const wanted = time ?? timeSlider.valueAsNumber;
+  timeSlider.max = String(lastTime);
+  timeSlider.value = String(wanted <= lastTime ? wanted : lastTime / 2);
+  showTime(view);
+  const place = selectAll("[data-place]").find(({ dataset }) => dataset.place === focusedPlace);
+  place?.querySelector<HTMLElement>("button:not([hidden])")?.focus({ preventScroll: true });
+  if (wasInFaults) getById("lab-faults").focus({ preventScroll: true });
+}
+
+export function showTime(view: LabView): void {
+  const at = getSelectedTime();
+  const text = `${(at / 1e6).toFixed(1)} s`;
+  getById("lab-clock").textContent = text;
+  getById("lab-at").textContent = text;
+  timeSlider.setAttribute("aria-valuetext", text);
+  getById("lab-lanes").style.setProperty("--time", String(at / view.duration));
+  for (const element of selectAll("[data-place]")) {
+    const place = element.dataset.place!;
+    const active = listActiveFaults(view, place);
+    const isPartitioned = active.some(({ condition }) => condition === "partitioned");
+    element.dataset.partitioned = String(isPartitioned);
+    for (const button of selectAll(":scope > .lab-actions button", element))
+      button.hidden = (button.dataset.action === "heal") === (active.length === 0);
+    const node = view.nodes.find(({ name }) => name === place);
+    const status = node?.statuses.findLast(({ from }) => from <= at);
+    if (status === undefined) continue;
+    element.dataset.look = status.look;
+    element.querySelector(".lab-role")!.textContent =
+      `${status.text}${isPartitioned ? ", isolated" : ""}`;
+  }
+}

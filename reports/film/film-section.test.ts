@@ -6,6 +6,7 @@ import indexLag from "../../scenarios/catalog/indexes/index-lag.ts";
 import leaderZoneOutage from "../../scenarios/catalog/partitions/leader-zone-outage.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { escapeMarkup } from "../escape.ts";
 import { renderAnimationFile } from "./film-file.ts";
 import { renderAnimationSection } from "./film-section.ts";
@@ -162,4 +163,13 @@ test("a lost write is followed to the new primary, which lacks it [long]", (t) =
     film.copies.findLast((copy) => copy.role === role && copy.at <= from)!.text;
   t.is(copyAt("storage-a-1"), value!);
   t.not(copyAt(primary!), value!);
+});
+
+test("a stale read is shown with the write that it missed, in a system without versions [long]", async (t) => {
+  const file =
+    "systems: cassandra:ONE\nduration: 8s\nworkload: { rate: 20/s }\nfaults: [{ at: 3s, isolate: leader-zone, for: 4s }]\nexpect: { violated: no-stale-reads }";
+  const { steps } = filmOf(await parseScenario(file));
+  const [, missed] = / The read misses (\d+), /.exec(steps.at(-1)!.text)!;
+  t.true(steps.some(({ text }) => text.includes(` writes ${missed} to `)));
+  t.false(steps.at(-1)!.text.includes(`gets ${missed}.`));
 });

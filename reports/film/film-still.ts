@@ -29,7 +29,7 @@ export function drawAnimationStill(film: Film, index: number, layout: FilmLayout
   const partitionLines = film.cuts
     .filter(({ from, until }) => from <= step.until && until > step.from)
     .flatMap(({ groups }) => findPartitionLinePositions(layout, groups).map(drawPartitionLine));
-  const arrows = drawMessageArrows(film, step, places, layout.width);
+  const arrows = isWait(step) ? [] : drawMessageArrows(film, step, places, layout.width);
   const lines = arrows.map(
     ({ message, line }) => markup`<g class="film-arrow ${message.group ?? ""}">${line}</g>`,
   );

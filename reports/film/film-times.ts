@@ -31,9 +31,12 @@ export interface StepTimes {
 /** Pauses in seconds for reading a step's caption and looking at its result. */
 const pause = { before: 0.6, after: 1.5 };
 
-/** A wait is represented by its start, because its end belongs to the next step. */
+/**
+ * A wait is a step in which nothing is sent for over 20 ms. It is represented by its start, because
+ * its end belongs to the next step.
+ */
 export const isWait = ({ from, until, messages, requests }: FilmStep): boolean =>
-  until - from > 20_000 && requests.length === 0 && messages.length === 0;
+  requests.length === 0 && Math.min(until, ...messages.map(({ sentAt }) => sentAt)) - from > 20_000;
 
 /** Returns the index of the step that best explains the result. */
 export function findKeyStep({ steps }: Film): number {

@@ -63,8 +63,13 @@ function drawWrites({ recording, summary: { outage } }: CaseView, until: number)
       drawBand("gone", 18, band),
     ),
   ];
-  if (outage === undefined)
-    return markup`<svg height="24" role="img" aria-label="No write outage">${bands}</svg>`;
+  if (outage === undefined) {
+    const gap = acknowledged.length > 0 && recording.result.measures.longestOutage;
+    const note = gap
+      ? `longest gap in writes: ${lengthText(gap.value * 1_000)}`
+      : "no write outage";
+    return markup`<svg height="24" role="img" aria-label="${note}">${bands}${gap && markup`<text x="6" y="15">${note}</text>`}</svg>`;
+  }
   const text = `no writes for ${lengthText(outage.until - outage.from)}`;
   const [from, end] = [percent(outage.from), percent(outage.until)];
   const position =

@@ -74,7 +74,7 @@ export default scenario({
     `No. All ${figure("acknowledged")} acknowledged writes survived ${counted("elections", "election")}.`,
     "The replicas on a failed node are rebuilt from the remaining replicas.",
   ],
-  lead: { picture: "availability" },
+  lead: { picture: "availability", labels: { dynamodb: "nodes with spare capacity" } },
   source: "DynamoDB's paper (ATC '22), §4.3, §4.4, §5, §6.4; swarm testing (Groce et al. 2012)",
   claims: ["F5", "W5", "O1"],
   figures: {

@@ -1,4 +1,5 @@
 import test from "ava";
+import { scenarioFiles } from "../../baselines/scenario-names.test-helper.ts";
 import leaseLength from "../../catalog/failover/outage-by-lease-length.ts";
 import type { Scenario } from "../scenario.ts";
 import { resolveLead, validateLead } from "./lead.ts";
@@ -27,4 +28,12 @@ test("a run that lacks one of the lead's cases keeps the picture", (t) => {
   const cases = ["a", "b"].map((name) => ({ name: `dynamodb, ${name}`, system: "dynamodb" }));
   t.deepEqual(resolveLead(lead, cases), { picture: "lag", cases: [1, 0] });
   t.deepEqual(resolveLead(lead, cases.slice(0, 1)), { picture: "lag" });
+});
+
+// scenarios/golden.test.ts checks the names of metrics, which are known only after a run.
+test("the lead of every catalog scenario names an existing picture and existing cases", async (t) => {
+  for (const [name, file] of scenarioFiles) {
+    const module: { default?: Scenario } = await import(file.href);
+    t.notThrows(() => module.default && validateLead(module.default), name);
+  }
 });

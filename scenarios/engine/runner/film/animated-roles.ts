@@ -7,6 +7,7 @@ import type {
   ReplicaValueChange,
 } from "../../../../properties/result.ts";
 import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import type { Placement } from "../../../../sim/kernel/topology.ts";
 import type { Assembled } from "../assemble.ts";
 
 /** If more roles than this have a status, those without a replica of the item are omitted. */
@@ -47,7 +48,13 @@ export function selectAnimatedRoles(
     clientGroups.flatMap((group) => group.clients.map(({ address }) => address as string)),
   );
   const { stores } = getSystemChecks(system);
-  const drawn = placements.filter(({ address }) => participants.has(address));
+  // Replicas of other partitions would look like empty replicas of the item.
+  const isUnrelated = (placement: Placement): boolean =>
+    copies.length > 0 &&
+    stores?.(placement) !== undefined &&
+    !copies.some(({ role }) => role === placement.address) &&
+    !messageRoles.includes(placement.address);
+  const drawn = placements.filter((each) => participants.has(each.address) && !isUnrelated(each));
   const isMixed = new Set(drawn.flatMap((placement) => stores?.(placement) ?? [])).size > 1;
   return drawn.map((placement): FilmRole => {
     const { address: role, machine } = placement;

@@ -149,7 +149,7 @@ function buildFaultSteps(
   if (fault === undefined) return [];
   const end = standing[0]?.from ?? successor.from;
   const step = createFaultStep(fault, run);
-  const delay = ` No node tries to take over for ${lengthText(end - fault.from)}.`;
+  const delay = ` It takes ${lengthText(end - fault.from)} until ${run.getMachine(successor.role)} starts to take over.`;
   const duringOutage = run.load.filter(({ invoked }) => invoked >= fault.from && invoked < end);
   for (const operation of duringOutage.slice(0, maxCandidates)) {
     if (operation.outcome === "ok") continue;

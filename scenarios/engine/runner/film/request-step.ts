@@ -99,8 +99,8 @@ function describeOutcome(operation: Operation): string {
     return `, and the request is rejected after ${latency}: ${formatError(operation)}.`;
   if (page !== undefined) return `, and gets ${countOf(page.items.length, "item")}.`;
   if (operation.kind !== "get") return `, and receives an acknowledgment after ${latency}.`;
-  if (siblings !== undefined && siblings.length > 2)
-    return `, and gets ${siblings.length} conflicting versions.`;
-  const values = siblings ?? (result === undefined ? [] : [result]);
-  return `, and gets ${values.map(formatValue).join(" and ") || "no item"}.`;
+  if (siblings === undefined || siblings.length < 2)
+    return `, and gets ${formatValue(siblings?.[0] ?? result ?? "no item")}.`;
+  const values = siblings.map((value) => `“${formatValue(value)}”`).join(" and ");
+  return `, and gets ${siblings.length} conflicting versions${siblings.length === 2 ? `: ${values}` : ""}.`;
 }

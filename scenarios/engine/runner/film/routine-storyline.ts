@@ -96,7 +96,25 @@ export function findMissedWrite(
       (each.version ?? 0) > (read.version ?? 0) &&
       isSame(each),
   );
-  return done.sort((one, other) => one.version! - other.version!).at(-1);
+  return (
+    done.sort((one, other) => one.version! - other.version!).at(-1) ??
+    findMissedPut(
+      read,
+      load.filter((each) => isWrite(each) && isSame(each)),
+    )
+  );
+}
+
+/** Without versions, a read misses a put that began after every write of the returned value ended. */
+function findMissedPut(read: Operation, writes: readonly Operation[]): Operation | undefined {
+  const isPlain = writes.every(({ kind, version }) => kind === "put" && version === undefined);
+  if (!isPlain || read.outcome !== "ok" || read.siblings !== undefined) return undefined;
+  const sources = writes.filter(({ argument }) => argument === read.result);
+  const isAfter = (write: Operation, before: Operation): boolean =>
+    before.outcome === "ok" && before.completed! < write.invoked;
+  return writes.findLast(
+    (write) => isAfter(read, write) && sources.every((source) => isAfter(write, source)),
+  );
 }
 
 /** Finds a rejected request, together with the same client's last successful request. */

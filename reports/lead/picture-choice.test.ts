@@ -1,9 +1,11 @@
 import test from "ava";
 import type { RunRecording } from "../../properties/result.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
+import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { createCaseView } from "../case-view.ts";
 import { renderLeadSection } from "./lead-section.ts";
+import { rankPictures } from "./picture-choice.ts";
 
 async function run(file: string): Promise<RunRecording> {
   const scenario = await parseScenario(file);
@@ -53,3 +55,20 @@ test("a wrong picture in a scenario file is rejected with the nearest name", asy
     message: /2:10: unknown picture "throtling": the nearest is "throttling"/,
   });
 });
+
+for (const [folder, name, picture] of [
+  ["transactions", "write-skew", "transactions"],
+  ["consistency", "siblings-without-a-failure", "versions"],
+  ["throttling", "hot-partition", "throttling"],
+  ["indexes", "index-lag", "lag"],
+] as const) {
+  test(`without its lead, ${name} opens with the picture "${picture}" [long]`, async (t) => {
+    const module: { default: Scenario } = await import(
+      `../../scenarios/catalog/${folder}/${name}.ts`
+    );
+    const { lead: _, cases, ...rest } = module.default;
+    const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
+    const { recording } = runScenario({ ...rest, cases: cases.slice(0, 1) }, options);
+    t.is(rankPictures(recording.result, recording.cases[0]!)[0], picture);
+  });
+}

@@ -25,6 +25,8 @@ export interface SequenceDiagram {
   readonly window: MessageWindow;
   readonly statuses: readonly StatusInterval[];
   readonly ballots: readonly number[];
+  /** The events that have an ID on the page. Windows can overlap, and the first one gets the ID. */
+  readonly linkedEvents?: Set<number>;
 }
 
 const top = 44;
@@ -37,9 +39,7 @@ export function drawSequenceDiagram(chart: SequenceDiagram): Markup {
   const lines = layOutLifeLines(window.roles, rows, bottom);
   const names = shortenNames(window.roles, columnWidth(window.roles.length) * 0.9);
   const space = createLabelSpace();
-  const arrows = window.messages.map((message) =>
-    drawMessage(message, lines, chart.caseNumber, space),
-  );
+  const arrows = window.messages.map((message) => drawMessage(message, lines, chart, space));
   return renderChartSvg({
     id,
     title: "Sequence diagram of messages",
@@ -114,7 +114,7 @@ function drawNamedLifeLine(
 function drawMessage(
   message: DrawnMessage,
   lines: ReadonlyMap<string, LifeLine>,
-  caseNumber: number,
+  { caseNumber, linkedEvents }: SequenceDiagram,
   space: LabelSpace,
 ): Markup {
   const { sentAt, arrivedAt, from, to, kind, group = "", text, fate, event } = message;
@@ -130,7 +130,9 @@ function drawMessage(
     end: lost ? "cross" : fate === "in-flight" ? "open" : "head",
     twice: fate === "copy",
   };
-  const id = event !== undefined && markup` id="${eventId(caseNumber, event)}"`;
+  const isLinked = event !== undefined && !linkedEvents?.has(event);
+  if (isLinked) linkedEvents?.add(event);
+  const id = isLinked && markup` id="${eventId(caseNumber, event)}"`;
   const title = `${from} → ${to}: ${text || kind}; sent ${instantText(sentAt, 6)}, ${fate} ${instantText(arrivedAt, 6)} (${lengthText(arrivedAt - sentAt)})${event === undefined ? "" : `, event ${event}`}`;
   return markup`<g class="message ${group} ${fate}${message.isChosen && " chosen"}"${id} data-t="${sentAt}"><title>${title}</title>${drawArrow(shape, space)}</g>
 `;

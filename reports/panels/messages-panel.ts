@@ -21,24 +21,29 @@ import { renderHtmlTable } from "./table.ts";
  */
 const maxWindows = 3;
 
+interface PanelView extends CaseView {
+  readonly linkedEvents: Set<number>;
+}
+
 /** Renders the recorded windows as sequence diagrams. */
 export function renderMessagesPanel(view: CaseView): Markup {
   const { windows } = view.recording;
   const drawn = windows.slice(0, maxWindows);
   const hidden = windows.length - drawn.length;
+  const panel = { ...view, linkedEvents: new Set<number>() };
   return renderCollapsedPanel(
     `case-${view.number}-messages`,
     "Messages",
     "Which messages were sent between roles, and in what order?",
     [
       windows.length === 0 && markup`<p>No messages were recorded in this run.</p>`,
-      drawn.map((window, index) => renderWindow(view, window, index)),
+      drawn.map((window, index) => renderWindow(panel, window, index)),
       hidden > 0 && markup`<p class="small soft">${countOf(hidden, "more window")} not drawn.</p>`,
     ],
   );
 }
 
-function renderWindow(view: CaseView, window: Window, index: number): readonly Markup[] {
+function renderWindow(view: PanelView, window: Window, index: number): readonly Markup[] {
   const { recording, ballots } = view;
   const { main, others } = splitWindowByPartition(window);
   const drawn = selectMessageWindow(
@@ -83,13 +88,18 @@ const scaleLimits = ({ roles, messages, marks }: DiagramLimits, detail: number):
 const listReplicas = ({ recording }: CaseView): ReadonlySet<string> =>
   new Set(recording.postures.map(({ role }) => role));
 
-const drawDiagram = ({ number, recording, ballots }: CaseView, window: MessageWindow, id: string) =>
+const drawDiagram = (
+  { number, recording, ballots, linkedEvents }: PanelView,
+  window: MessageWindow,
+  id: string,
+) =>
   drawSequenceDiagram({
     id: `case-${number}-messages-${id}`,
     caseNumber: number,
     window,
     statuses: recording.postures,
     ballots,
+    linkedEvents,
   });
 
 const maxCollapsed = 2;
@@ -97,7 +107,7 @@ const collapsedLimits = { roles: 6, messages: 24, marks: 16 };
 
 /** Renders another partition's messages from the same interval in a collapsed section. */
 function renderCollapsedPartition(
-  view: CaseView,
+  view: PanelView,
   { name, window }: PartitionWindow,
   id: string,
 ): Markup {

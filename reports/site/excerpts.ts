@@ -49,7 +49,7 @@ function renderPicture(recording: RunRecording, name: string): Markup | undefine
   const lead = renderLeadSection(result, views);
   if (lead?.picture !== "animation")
     return lead && embedFragment(lead.content, `${name}-`, toFileName(name));
-  // A report's own animation keeps its step in the URL, and has style rules that cannot be shared.
+  // The report's own animation keeps its step in the URL, so an embedded one is drawn again.
   const { film, operations } = cases[selectLeadCases(result)[0]!]!;
   return film && renderAnimation({ film, operations }, { id: `${name}-film` });
 }

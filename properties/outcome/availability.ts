@@ -58,6 +58,15 @@ function findWriteOutage(
 /** The share of failed requests from which the label mentions them next to an outage. */
 const notableShare = 0.1;
 
+/** The waits, in ms, from which a request that succeeded is mentioned, and counts as a problem. */
+const [notableWait, harmfulWait] = [1_000, 5_000];
+
+/** Some clients or partitions can stall while others are served, which `longestOutage` misses. */
+const findLongestWait = ({ measures }: MeasuredCase): number =>
+  Object.entries(measures)
+    .filter(([name]) => name.endsWith("WaitServedOrNotMax"))
+    .reduce((max, [, { value }]) => Math.max(max, value), 0);
+
 export interface AvailabilityFindings {
   readonly entry: Availability;
   /** The main problem, worded as a label. Absent if there was none. */
@@ -92,13 +101,17 @@ export function describeAvailability(
   ];
   const unrecovered = failedChecks.find(({ check }) => check.name === "recovers-after-healing");
   const checks = measured.length === 0 ? failedChecks : unrecovered ? [unrecovered] : [];
-  const details = [...checks.map(({ text }) => text), ...measured];
+  const problems = [...checks.map(({ text }) => text), ...measured];
+  const wait = problems.length === 0 ? findLongestWait(result) : 0;
+  const waitText = `requests waited up to ${lengthText(wait * 1_000)}`;
+  const details = wait >= notableWait ? [waitText] : problems;
 
   const [main] = failures;
   const isMainShown = main !== undefined && (outages.length === 0 || main.share >= notableShare);
   const mainText = isMainShown ? [`${shareText(main.share)} of requests ${main.kind}`] : [];
-  const label = [...outages, ...mainText].join(", ") || details[0];
-  const harm = unrecovered ?? (label === undefined ? undefined : degraded(label));
+  const label = [...outages, ...mainText].join(", ") || problems[0];
+  const stall = wait >= harmfulWait ? degraded(waitText) : undefined;
+  const harm = unrecovered ?? (label === undefined ? stall : degraded(label));
   return {
     entry: {
       tone: harm?.tone ?? "good",

@@ -111,6 +111,11 @@ const examples: readonly (readonly [situation: string, result: CaseResult, label
     "degraded: 0.5 % of requests failed",
   ],
   [
+    "a stall of some clients",
+    createCase({ strongReadWaitServedOrNotMax: 12_500 }),
+    "degraded: Requests waited up to 12.5 s",
+  ],
+  [
     "writes that are always slow",
     createCase({ longestOutage: 400, writeLatencyP50: 390, writeLatencyMax: 400 }),
     "good: Available and consistent",

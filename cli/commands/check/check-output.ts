@@ -15,7 +15,9 @@ export function renderCheckedFile(
   width: number,
 ): string {
   const { verdict, sentence } = outcome;
-  const verdictLabel = paint.verdict[verdict](`${verdictSymbols[verdict]} ${verdict}`);
+  const isPlain = verdict === "holds" && "level" in outcome && hasLostUpdate(outcome);
+  const symbol = isPlain ? "" : `${verdictSymbols[verdict]} `;
+  const verdictLabel = paint.verdict[verdict](symbol + verdict);
   const label = of === undefined ? file : `${file}, ${of}`;
   const head = `${verdictLabel}  ${paint.bold(printable(label))}  ${model}: ${printable(sentence)}\n`;
   const details = "level" in outcome ? listTransactionDetails(outcome) : listObjectDetails(outcome);
@@ -28,9 +30,16 @@ function listObjectDetails({ impossible, contradiction = [] }: ObjectVerdict): L
   return [...stuck, ...labelFirst("contradiction", contradiction)];
 }
 
-function listTransactionDetails({ levels, anomalies }: TransactionVerdict): LabeledValues {
+/** Weak isolation levels permit lost updates. They hold then, but get no check mark. */
+const hasLostUpdate = ({ anomalies }: TransactionVerdict): boolean =>
+  anomalies.some(({ name, called }) => name === "lost-update" || called === "lost update");
+
+function listTransactionDetails(outcome: TransactionVerdict): LabeledValues {
+  const { levels, anomalies } = outcome;
   const each = Object.entries(levels).map(([level, verdict]) => {
-    return `${verdictSymbols[verdict]} ${level.replaceAll("-", " ")}`;
+    const name = level.replaceAll("-", " ");
+    if (verdict === "holds" && hasLostUpdate(outcome)) return `${name} holds`;
+    return `${verdictSymbols[verdict]} ${name}`;
   });
   const anomalyLines = anomalies.slice(0, maxAnomalies).map(({ name, called, proof }) => {
     return `${name}${called === undefined ? "" : ` (${called})`}: ${proof}`;

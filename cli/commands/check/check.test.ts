@@ -232,3 +232,15 @@ test("--level is rejected for a register history", async (t) => {
     /--level causal does not apply to holds-cas-register\.edn, which is a cas-register history/,
   );
 });
+
+test("a level that permits a lost update holds without a check mark", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const increment = (process: number): string =>
+    `{:type :invoke :process ${process} :f :txn :value [[:r :x nil] [:w :x ${process}]]}\n` +
+    `{:type :ok :process ${process} :f :txn :value [[:r :x nil] [:w :x ${process}]]}\n`;
+  writeFileSync(join(directory, "lost.edn"), increment(1) + increment(2));
+  const { code, out } = await type("check", "lost.edn", "--level", "read-committed");
+  t.is(code, 0);
+  t.regex(out, /^holds {2}lost\.edn[\s\S]+read committed holds[\s\S]+lost.update/);
+  t.false(out.includes("✔"));
+});

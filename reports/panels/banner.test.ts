@@ -1,0 +1,25 @@
+import test from "ava";
+import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
+import { renderReport } from "../page.ts";
+import { sampleDrift } from "../sample-recording.ts";
+import { renderBanner } from "./banner.ts";
+
+const recording = sampleDrift("broken");
+
+test("a case's name is text in the headline", (t) => {
+  const cases = recording.result.cases.map((each) => ({ ...each, name: "<i>x</i>" }));
+  const { markup } = renderBanner({ ...recording.result, cases }, []);
+  t.true(markup.includes("in the case “&lt;i&gt;x&lt;/i&gt;”"));
+});
+
+test("the headline of a long question leaves room for the picture [long] [needs chromium]", async (t) => {
+  const fill = (length: number): string => "How many writes are lost? ".repeat(9).slice(0, length);
+  const text = { question: fill(150), sentence: fill(220), cause: fill(170) };
+  const report = renderReport({ ...recording, result: { ...recording.result, ...text } });
+  const { page } = await openPage(t, await openBrowser(t), report);
+  const { y, height } = (await page.locator("main > header").boundingBox())!;
+  t.true(y + height <= 286, `the headline ends at ${y + height} px`);
+  await page.setViewportSize({ width: 390, height: 800 });
+  t.is(await page.evaluate("document.documentElement.scrollWidth"), 390);
+  t.deepEqual(await findAccessibilityViolations(page), []);
+});

@@ -8,6 +8,7 @@ import type { Bills, Usage } from "./bills.ts";
 import type { CapacityAnswer } from "./capacity-answer.ts";
 import type { ClientImpact } from "./client-impact.ts";
 import type { StatusInterval, Window } from "./diagram-data.ts";
+import type { Examples } from "./examples/example-data.ts";
 import type { Film } from "./film.ts";
 import type { SkippedCheck } from "./guarantee.ts";
 import type { LagDistribution } from "./lag-distribution.ts";
@@ -194,6 +195,8 @@ export interface CaseRecording {
   readonly consumers?: readonly ConsumerProgress[];
   /** The token bucket levels of admission control. Absent if the system has none. */
   readonly tokens?: TokenTimeline;
+  /** Examples of conflicting transactions and versions. */
+  readonly examples?: Examples;
   /** System-specific metric headings, if any. */
   readonly headings?: Headings;
   /** The billable usage. Absent if no bill was requested or nothing is billable. */

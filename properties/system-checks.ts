@@ -15,6 +15,7 @@ import type { LocalTime, SimTime } from "../sim/kernel/time.ts";
 import type { Placement } from "../sim/kernel/topology.ts";
 import type { Value } from "../sim/parts/condition.ts";
 import type { Usage } from "./bills.ts";
+import type { VersionRecorder } from "./examples/key-history.ts";
 import type { Guarantee, SettingValues } from "./guarantee.ts";
 import type { LagDistribution } from "./lag-distribution.ts";
 import type { Invariant, Measures } from "./property.ts";
@@ -65,6 +66,8 @@ export interface SystemChecks {
   recorders?(loadEnds: SimTime): readonly Recorder[];
   /** Creates the recorders of system-specific report data for one visualized run. */
   drawn?(loadEnds: SimTime): readonly VisualRecorder[];
+  /** Creates a recorder of the timestamps or vector clocks that resolve conflicting writes. */
+  recordVersions?(loadEnds: SimTime): VersionRecorder;
   /**
    * Creates the usage meter for one run whose cost is requested. Omitted if the system is not
    * billed by usage.

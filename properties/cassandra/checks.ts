@@ -17,6 +17,7 @@ import { cassandraUnavailableIsJustified } from "./invariants/cassandra-unavaila
 import { cassandraWritesReachTheirLevel } from "./invariants/cassandra-writes-reach-their-level.ts";
 import { recordCassandra } from "./metrics.ts";
 import { cassandraTiming } from "./timing.ts";
+import { recordCassandraVersions } from "./version-recorder.ts";
 import * as pictures from "./visualization.ts";
 
 /** The checks for Cassandra, which does not guarantee a single order of reads and writes. */
@@ -39,5 +40,6 @@ export const cassandraChecks: SystemChecks = {
   timing: cassandraTiming,
   recorders: () => [recordCassandra(), recordDiskBacklog(node)],
   copies: (world) => describeCassandraCopies(world.playing(node)),
+  recordVersions: recordCassandraVersions,
   ...pictures,
 };

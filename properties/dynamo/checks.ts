@@ -13,6 +13,7 @@ import { dynamoWritesDescendFromWhatWasRead } from "./invariants/dynamo-writes-d
 import { dynamoWritesReachWDisks } from "./invariants/dynamo-writes-reach-w-disks.ts";
 import { recordDynamo } from "./metrics.ts";
 import { dynamoTiming } from "./timing.ts";
+import { recordDynamoVersions } from "./version-recorder.ts";
 import * as pictures from "./visualization.ts";
 
 /** The checks for Dynamo, which does not guarantee a single order of reads and writes. */
@@ -31,5 +32,6 @@ export const dynamoChecks: SystemChecks = {
   timing: dynamoTiming,
   recorders: () => [recordDynamo(), recordDiskBacklog(node)],
   copies: (world) => describeDynamoCopies(world.playing(node)),
+  recordVersions: recordDynamoVersions,
   ...pictures,
 };

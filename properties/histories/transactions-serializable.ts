@@ -12,6 +12,7 @@ import type { HistoryProperty } from "../property.ts";
 import { checkKnownVersions } from "../transactions/known-versions.ts";
 import { checkRegisters } from "../transactions/registers.ts";
 import {
+  type Anomaly,
   type RegisterOperation,
   type Transaction,
   type TransactionReport,
@@ -47,24 +48,14 @@ export const transactionsSerializable: HistoryProperty = {
     if (checked === 0) {
       return { verdict: "unknown", checked, reason: "the history has no multi-item transactions" };
     }
-    const hasPositions = !mergeTokenAttempts(history.operations).some(hasNoPositions);
-    const { models, anomalies } = hasPositions
-      ? checkKnownVersions({ transactions })
-      : checkByValues(transactions);
+    const { models, anomalies, hasPositions } = checkTransactions(history, transactions);
     const verdict = models.serializable;
     if (!hasPositions && verdict === "unknown") {
       const reason =
         "neither the responses nor the values determine the order of each item's writes";
       return { verdict, checked, reason };
     }
-    // `rulesOut` is a consistency model that the anomaly violates. `called` is the anomaly's common
-    // name, such as "write skew".
-    // A cycle that needs real-time or session order violates only a stronger model.
-    const worst = anomalies.find(
-      ({ rulesOut }) =>
-        rulesOut !== undefined &&
-        transactionModels.indexOf(rulesOut) <= transactionModels.indexOf("serializable"),
-    );
+    const worst = anomalies.find(violatesSerializability);
     if (verdict !== "broken" || worst === undefined) {
       const reason = `checked ${counted(checked, "transaction")} and ${counted(transactions.length - checked, "single-item request")}`;
       return { verdict: verdict === "broken" ? "unknown" : verdict, checked, reason };
@@ -77,10 +68,36 @@ export const transactionsSerializable: HistoryProperty = {
       ...(first === undefined || !Number.isFinite(first.completed)
         ? {}
         : { at: first.completed as SimTime }),
-      operations: worst.transactions.map((index) => Number(transactions[index]?.name?.slice(1))),
+      operations: listRequests(worst, transactions),
     };
   },
 };
+
+/** Returns the cycles that violate serializability, with the request ID of each transaction. */
+export function findDependencyCycles(
+  history: History,
+): readonly { readonly anomaly: Anomaly; readonly requests: readonly number[] }[] {
+  const transactions = buildTransactions(history);
+  return checkTransactions(history, transactions)
+    .anomalies.filter((anomaly) => anomaly.cycle.length > 0 && violatesSerializability(anomaly))
+    .map((anomaly) => ({ anomaly, requests: listRequests(anomaly, transactions) }))
+    .filter(({ requests }) => !requests.some(Number.isNaN));
+}
+
+function checkTransactions(history: History, transactions: readonly RegisterTransaction[]) {
+  const hasPositions = !mergeTokenAttempts(history.operations).some(hasNoPositions);
+  const report = hasPositions ? checkKnownVersions({ transactions }) : checkByValues(transactions);
+  return { ...report, hasPositions };
+}
+
+/** A cycle that needs real-time or session order violates only a stronger model. */
+const violatesSerializability = ({ rulesOut }: Anomaly): boolean =>
+  rulesOut !== undefined &&
+  transactionModels.indexOf(rulesOut) <= transactionModels.indexOf("serializable");
+
+/** The initial state, which can be part of an anomaly, has the ID NaN. */
+const listRequests = (anomaly: Anomaly, transactions: readonly RegisterTransaction[]): number[] =>
+  anomaly.transactions.map((index) => Number(transactions[index]?.name?.slice(1)));
 
 /**
  * The value-based check also enforces each client's session order, which is not required here.

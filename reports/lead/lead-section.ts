@@ -5,6 +5,8 @@ import type { RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import type { Markup } from "../escape.ts";
 import { renderAnimationLead } from "./animation-lead.ts";
+import { renderTransactionsLead } from "./conflicts/transactions-lead.ts";
+import { renderVersionsLead } from "./conflicts/versions-lead.ts";
 import { renderLagLead } from "./lag-lead.ts";
 import type { LeadRenderer } from "./lead-picture.ts";
 import { renderMetricsLead } from "./metrics-lead.ts";
@@ -16,6 +18,8 @@ const renderers: Partial<Record<LeadPicture, LeadRenderer>> = {
   availability: renderAvailabilityLead,
   partition: renderPartitionLead,
   lag: renderLagLead,
+  transactions: renderTransactionsLead,
+  versions: renderVersionsLead,
   metrics: renderMetricsLead,
   animation: renderAnimationLead,
 };

@@ -51,6 +51,8 @@ function inferPictures(run: RunResult, main: CaseRecording): readonly LeadPictur
     run.capacity !== undefined ||
     throttled > (faults === 0 ? 0 : operations.length * minThrottledShare);
   const sidesWithClients = impact?.sides.filter(({ clients }) => clients.length > 0) ?? [];
+  const { examples } = main;
+  const hasFailedCheck = result.properties.some(({ verdict }) => verdict === "broken");
   const isBroken = result.verdict === "broken";
   const hasWeakReads = operations.some(
     ({ kind, consistency, range }) =>
@@ -58,6 +60,8 @@ function inferPictures(run: RunResult, main: CaseRecording): readonly LeadPictur
   );
   const candidates: readonly (readonly [LeadPicture, boolean])[] = [
     ["transactions", listViolationPictures(main, "broken").includes("transactions")],
+    ["transactions", hasFailedCheck && examples?.transactions[0]?.isAnomaly === true],
+    ["versions", hasFailedCheck && faults === 0 && examples?.versions?.isAnomaly === true],
     ["throttling", isAboutCapacity],
     // A broken invariant names no requests, but its animation shows the failover before it.
     ["animation", isBroken && film?.about === "fail-over"],

@@ -48,6 +48,15 @@ export default scenario({
   source: "DeCandia et al., SOSP 2007, §4.4; basho/riak_kv #311 and #1813",
   claims: ["D2"],
   figures: { D2: ["acknowledged", "staleReads"] },
+  lead: {
+    picture: "versions",
+    cases: ["versions side by side", "dynamodb"],
+    labels: {
+      "versions side by side": "Dynamo, siblings are kept",
+      "last writer wins": "Dynamo, last writer wins",
+      dynamodb: "DynamoDB",
+    },
+  },
 
   topology: {
     zones: [

@@ -49,6 +49,15 @@ export default scenario({
   source: "DeCandia et al., SOSP 2007, §4.4 and §6; DynamoDB's paper (ATC '22), §3",
   claims: ["D2"],
   figures: { D2: ["siblingReads", "acknowledged"] },
+  lead: {
+    picture: "versions",
+    cases: ["merged by the shop", "last writer wins"],
+    labels: {
+      "merged by the shop": "Dynamo, carts are merged",
+      "last writer wins": "Dynamo, last writer wins",
+      "conditional writes": "DynamoDB, conditional writes",
+    },
+  },
 
   topology: {
     zones: [

@@ -69,12 +69,20 @@ export default scenario({
   topic: "consistency",
   question: "How many writes does last-write-wins lose when five clients add to the same set?",
   answer: ({ figure }) => [
-    `Of ${figure("additions")} additions, last-write-wins lost ${figure("lostAdditions")} on a healthy network. With a network partition it lost ${figure("lostAdditions", "last writer wins, network split")}, while merging the sets lost ${figure("lostAdditions", "sets are merged, network split")}.`,
+    `Last-write-wins lost ${figure("lostAdditions", "last writer wins, network split")} of the additions with a network partition and ${figure("lostAdditions")} without one. Merging the sets lost ${figure("lostAdditions", "sets are merged, network split")}.`,
     "When two clients update the same version of the set, the later write overwrites the earlier one.",
   ],
   source: "K. Kingsbury, Call me maybe: Riak, 2013; DeCandia et al., SOSP 2007, §6",
   claims: ["D2"],
   figures: { D2: ["additions", "lostAdditions", "siblingReads"] },
+  lead: {
+    picture: "versions",
+    cases: ["last writer wins, network split", "sets are merged, network split"],
+    labels: {
+      "last writer wins, network split": "last writer wins, network partition",
+      "sets are merged, network split": "sets are merged, network partition",
+    },
+  },
 
   topology: {
     zones: [

@@ -36,6 +36,15 @@ export default scenario({
     "DynamoDB's paper (ATC '22), §3 (all writes of a key pass the leader, which logs and replicates them)",
   claims: ["U1"],
   figures: { U1: ["writesOrdered", "writesOutOfOrder"] },
+  lead: {
+    picture: "metrics",
+    cases: ["copies ignored", "copies carried out"],
+    metrics: ["writesOrdered", "writesOutOfOrder"],
+    labels: {
+      "copies ignored": "duplicate messages are ignored",
+      "copies carried out": "duplicate messages are executed",
+    },
+  },
 
   topology: {
     zones: [

@@ -36,6 +36,15 @@ export default scenario({
   source: "DeCandia et al., SOSP 2007, §4.4 and §6.3; basho/riak_kv #746; Preguiça et al., 2010",
   claims: ["D2"],
   figures: { D2: ["additions", "lostAdditions", "siblingReads", "mostSiblings"] },
+  lead: {
+    picture: "versions",
+    cases: ["a count for each machine", "writes told apart"],
+    labels: {
+      "a count for each machine": "one counter per node",
+      "writes told apart": "a unique version per write",
+      "writes told apart, clients that seldom read": "a unique version per write, few reads",
+    },
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 2, clients: clients / 3 })),

@@ -30,6 +30,7 @@ export default scenario({
   ],
   source: "Cassandra's source, Cells.java: of two equal timestamps the larger value wins",
   claims: [],
+  lead: { picture: "versions", cases: ["plain writes", "lightweight transactions"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: name === "c" ? 0 : 1 })),

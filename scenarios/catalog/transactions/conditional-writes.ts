@@ -33,6 +33,14 @@ export default scenario({
   source: "developer guide, condition expressions (optimistic locking); Berenson et al. 1995, P4",
   claims: ["U2"],
   figures: { U2: ["acknowledged", "lostIncrements", "conditionsFailed", "writeLatencyP50"] },
+  lead: {
+    picture: "transactions",
+    cases: ["put whatever came between", "put if it is as it was read"],
+    labels: {
+      "put whatever came between": "unconditional puts",
+      "put if it is as it was read": "conditional puts",
+    },
+  },
 
   topology: {
     zones: [

@@ -41,6 +41,11 @@ export default scenario({
   source,
   claims: [],
   figures: { "–": ["rowsDeletedByJobs", "serializationFailures", "lockWaits"] },
+  lead: {
+    picture: "metrics",
+    cases: ["PostgreSQL, read committed", "MySQL, repeatable read"],
+    metrics: ["rowsDeletedByJobs", "serializationFailures"],
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),

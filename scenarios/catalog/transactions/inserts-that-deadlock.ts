@@ -37,6 +37,7 @@ export default scenario({
   source,
   claims: [],
   figures: { "–": ["transactionsPerSecond", "deadlocks", "lockWaits"] },
+  lead: { picture: "transactions", cases: ["MySQL, repeatable read", "MySQL, read committed"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),

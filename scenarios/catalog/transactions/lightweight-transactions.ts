@@ -48,6 +48,15 @@ export default scenario({
   source,
   claims: ["U2"],
   figures: { U2: ["acknowledged", "lostIncrements", "writeLatencyP50", "messagesPerOperation"] },
+  lead: {
+    picture: "versions",
+    cases: ["QUORUM", "lightweight transactions"],
+    labels: {
+      QUORUM: "plain writes at QUORUM",
+      "conditions for every other write": "plain and conditional writes mixed",
+      "counters, answers lost": "counters, responses lost",
+    },
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 4 })),

@@ -85,6 +85,17 @@ export default scenario({
   figures: {
     T4: ["transactionsPerSecond", "lockWaits", "lockWaitP50", "lockWaitMax", "deadlocks"],
   },
+  lead: {
+    picture: "metrics",
+    cases: ["1 s before each step", "1 ms"],
+    metrics: ["transactionsPerSecond", "lockWaitP50", "deadlocks"],
+    labels: {
+      "1 s before each step": "MySQL, 1 s of think time",
+      "100 ms": "MySQL, 100 ms of think time",
+      "1 ms": "MySQL, 1 ms of think time",
+      "all at once, after thinking": "DynamoDB, one request",
+    },
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),

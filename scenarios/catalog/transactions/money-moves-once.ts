@@ -92,6 +92,19 @@ export default scenario({
   source,
   claims: ["U3"],
   figures: { U3: ["transactWrites", "transactWritesDone", "retries"] },
+  lead: {
+    picture: "metrics",
+    cases: ["by a transaction", "by a transaction, sent again without a token"],
+    metrics: ["money-moves-once", "sums-are-constant", "retries"],
+    labels: {
+      "by a transaction": "transaction with a token",
+      "by conditions": "conditional writes",
+      "by unconditional writes": "unconditional writes",
+      "by a transaction, sent again without a token": "transaction without a token",
+      "money-moves-once": "each transfer is applied once",
+      "sums-are-constant": "balances add up",
+    },
+  },
 
   topology: {
     zones: zones.map((name) => ({ name, machines: 2, clients: 2 })),

@@ -36,6 +36,11 @@ export default scenario({
   source,
   claims: [],
   figures: { "–": ["acknowledgedRolledBack", "elections"] },
+  lead: {
+    picture: "partition",
+    cases: ["commits wait for the primary alone", "commits wait for a majority"],
+    labels: { "commits wait for the primary alone": "commits wait only for the primary" },
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),

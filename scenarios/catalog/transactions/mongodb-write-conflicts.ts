@@ -43,6 +43,15 @@ export default scenario({
   source: "MongoDB manual, transactions in production; Jepsen, MongoDB 4.2.6",
   claims: [],
   figures: { "–": ["transactionsPerSecond", "refusedWriteConflict", "deadlocks"] },
+  lead: {
+    picture: "transactions",
+    cases: ["the second fails", "the second waits for a lock"],
+    labels: {
+      "the second fails": "MongoDB",
+      "the second waits for a lock": "MySQL, serializable",
+      "commits wait for the primary alone, which is cut off": "MongoDB, w:1, network partition",
+    },
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 3 })),

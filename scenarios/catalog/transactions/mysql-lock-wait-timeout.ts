@@ -27,6 +27,7 @@ export default scenario({
   source,
   claims: [],
   figures: { "–": ["transactionsPerSecond", "lockTimeouts", "lockWaits", "deadlocks"] },
+  lead: { picture: "transactions", cases: ["MySQL", "MySQL, innodb_rollback_on_timeout"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 3 })),

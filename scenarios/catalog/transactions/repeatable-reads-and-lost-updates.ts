@@ -37,6 +37,7 @@ export default scenario({
   figures: {
     "–": ["transactionsPerSecond", "serializationFailures", "deadlocks", "lockWaits"],
   },
+  lead: { picture: "transactions", cases: ["MySQL", "PostgreSQL"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 3 })),

@@ -64,6 +64,16 @@ export default scenario({
   source: "Cassandra manual, lightweight transactions; Paxos.md; CASSANDRA-12126",
   claims: [],
   figures: { "–": ["acknowledged", "longestOutage"] },
+  lead: {
+    picture: "metrics",
+    cases: ["SERIAL", "LOCAL_SERIAL in three data centres"],
+    metrics: ["linearizable", "acknowledged"],
+    labels: {
+      linearizable: "reads see every acknowledged write",
+      "LOCAL_SERIAL in one data centre": "LOCAL_SERIAL in one data center",
+      "LOCAL_SERIAL in three data centres": "LOCAL_SERIAL in three data centers",
+    },
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 3, clients: 0 })),

@@ -136,6 +136,17 @@ export default scenario({
       "transactWrites",
     ],
   },
+  lead: {
+    picture: "transactions",
+    cases: ["writes alone (A)", "half reads (B)"],
+    labels: {
+      "writes alone, slow (A)": "write transactions, 50 per second",
+      "writes alone (A)": "write transactions, 200 per second",
+      "half reads (B)": "half read transactions",
+      "half reads, in one round": "half read transactions, in one round",
+      "single requests too (C)": "with single-item requests",
+    },
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 2, clients: 2 })),

@@ -88,6 +88,16 @@ export default scenario({
       "strongReadLatencyP50",
     ],
   },
+  lead: {
+    picture: "metrics",
+    cases: ["writes", "reads"],
+    metrics: [
+      "writeLatencyP50",
+      "transactWriteLatencyP50",
+      "strongReadLatencyP50",
+      "transactGetLatencyP50",
+    ],
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 2, clients: 2 })),

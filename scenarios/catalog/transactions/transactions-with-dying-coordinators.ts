@@ -81,6 +81,18 @@ export default scenario({
   figures: {
     T1: ["transactWrites", "transactWritesDone", "transactGetsDone", "cancelledShare"],
   },
+  lead: {
+    picture: "metrics",
+    cases: ["coordinators die", "no recovery"],
+    metrics: ["sums-are-constant", "no-item-is-prepared-forever", "transactWritesDone"],
+    labels: {
+      "coordinators die": "coordinators crash",
+      "commit without prepare": "bug: commit without prepare",
+      "no recovery": "bug: no recovery",
+      "sums-are-constant": "no reader saw half a transfer",
+      "no-item-is-prepared-forever": "every transaction was finished",
+    },
+  },
 
   topology: {
     zones: zones.map((name) => ({ name, machines: 2 })),

@@ -42,6 +42,10 @@ export default scenario({
   figures: {
     "–": ["transactionsPerSecond", "serializationFailures", "deadlocks", "lockWaits"],
   },
+  lead: {
+    picture: "transactions",
+    cases: ["PostgreSQL, repeatable read", "PostgreSQL, serializable"],
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),

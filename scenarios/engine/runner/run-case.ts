@@ -23,6 +23,7 @@ import { type CaseVerdict, evaluateCase, runFinalChecks } from "./case-verdict.t
 import { collectClientImpact } from "./client-impact.ts";
 import { describeClientSettings } from "./client-settings.ts";
 import { planCloseUps, recordMidpoint } from "./close-ups.ts";
+import { recordExamples } from "./examples.ts";
 import { toFaultBands } from "./fault-bands.ts";
 import { planAnimation } from "./film/animation-plan.ts";
 import { withConsumers } from "./film/stream-consumers.ts";
@@ -90,6 +91,7 @@ export function runCase(
   const meter = options.usage ? checks.meter?.(at(phases.loadEnds)) : undefined;
   const chartRecorders = (options.record && checks.drawn?.(at(phases.loadEnds))) || [];
   const midpoint = options.record ? recordMidpoint(assembled) : undefined;
+  const examples = options.record ? recordExamples(assembled) : undefined;
   const hashes = recordFingerprint();
   const lastMarked = new Map<string, number>();
   const simulation = createSimulation({
@@ -108,6 +110,7 @@ export function runCase(
       ...(coverage === undefined ? [] : [coverage.observer]),
       ...(meter === undefined ? [] : [meter.observer]),
       ...chartRecorders.map(({ observer }) => observer),
+      ...(examples?.observers ?? []),
       ...(midpoint === undefined ? [] : [midpoint.observer]),
     ],
     ...(options.maxEvents === undefined ? {} : { maxEvents: options.maxEvents }),
@@ -224,6 +227,7 @@ export function runCase(
       ...summarizeLags({ kind: "stale" }, staleness.ages),
     ],
     ...systemCharts,
+    ...(examples && { examples: examples.examples(outcome.history, caseVerdict.properties) }),
     ...(checks.headline && { headings: toPlainHeadings(checks.headline) }),
     ...billed,
   };

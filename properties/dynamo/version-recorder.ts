@@ -1,0 +1,36 @@
+/** Records the vector clock of each write, or its timestamp if the last writer wins. */
+
+import { node } from "../../sim/systems/dynamo/node.ts";
+import type { VersionStamp } from "../examples/example-data.ts";
+import { maxStamps, type VersionRecorder } from "../examples/key-history.ts";
+
+export function recordDynamoVersions(): VersionRecorder {
+  const stamps = new Map<number, VersionStamp>();
+  return {
+    stamps,
+    observer: {
+      watches: [node],
+      onStep(step) {
+        const move = step.by(node);
+        if (move === undefined || stamps.size >= maxStamps) return;
+        const { coordinated, setup, self } = move.who.state;
+        for (const effect of move.effects) {
+          // A coordinator starts a write by persisting the new version and notifying itself.
+          if (effect.kind !== "persist" || effect.record.kind !== "keep") continue;
+          const { tell } = effect.record;
+          if (tell?.to !== self || tell.message.kind !== "stored") continue;
+          const write = coordinated.get(tell.message.call);
+          const version = write?.written?.[0];
+          if (write === undefined || version === undefined) continue;
+          const clock = version.clock.map((entry) => [entry.node, entry.count] as const);
+          stamps.set(
+            write.request,
+            setup.config.reconciliation === "last-writer-wins"
+              ? { timestamp: version.at }
+              : { node: version.node, clock },
+          );
+        }
+      },
+    },
+  };
+}

@@ -1,0 +1,136 @@
+/** The "transactions" picture: statements side by side in time order, and their dependencies. */
+
+import type { TransactionExample } from "../../../properties/examples/example-data.ts";
+import { instantText, lengthText } from "../../../properties/number-text.ts";
+import { type Markup, type MarkupPart, markup } from "../../escape.ts";
+import { type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
+import { hasOtherViolation } from "./other-violation.ts";
+import {
+  dependencyNames,
+  describeDependency,
+  describeEnd,
+  describeError,
+  describeStatement,
+  explainExample,
+  nameTransaction,
+} from "./transaction-text.ts";
+
+export const renderTransactionsLead: LeadRenderer = (input) => {
+  const main = input.shown[0]?.recording.examples?.transactions[0];
+  if (main === undefined || (!main.isAnomaly && hasOtherViolation(input, "transactions")))
+    return undefined;
+  const isPlain = main.transactions.every(({ form }) => form === "separate-requests");
+  return renderLeadPanes(input, {
+    title: `Concurrent ${isPlain ? "requests" : "transactions"} from this run, statement by statement`,
+    draw: ({ recording }) => {
+      const example = chooseCounterpart(recording.examples?.transactions ?? [], main);
+      return example === undefined
+        ? markup`<p class="soft">No pair of conflicting transactions could be singled out in this case.</p>`
+        : renderTransactionExample(example);
+    },
+  });
+};
+
+/** Prefers the main example's pattern, but never hides an anomaly behind a harmless example. */
+function chooseCounterpart(examples: readonly TransactionExample[], main: TransactionExample) {
+  const anomalies = examples.filter(({ isAnomaly }) => isAnomaly);
+  const choices = anomalies.length > 0 ? anomalies : examples;
+  const find = (pattern: string) => choices.find((each) => each.pattern === pattern);
+  const onOtherRows = main.pattern === "gap deadlock" ? find("no conflict") : undefined;
+  return find(main.pattern) ?? onOtherRows ?? choices[0];
+}
+
+export function renderTransactionExample(example: TransactionExample): Markup {
+  const { transactions, isAnomaly } = example;
+  const rows = listRows(example);
+  const start = Math.min(...transactions.flatMap(({ statements }) => statements[0]?.sent ?? []));
+  const heads = transactions.map(
+    ({ client }, index) =>
+      markup`<th scope="col"><b>${nameTransaction(example, index)}</b> ${client}</th>`,
+  );
+  const body = rows.map(
+    ({ at, column, content, style }) =>
+      markup`<tr><td>${Number.isFinite(at) && `+${((at - start) / 1_000).toFixed(1)}\u00a0ms`}</td>${transactions.map((_, index) => (index === column ? markup`<td class="${style}">${content}</td>` : markup`<td></td>`))}</tr>`,
+  );
+  const [name, explanation] = explainExample(example);
+  return markup`<div class="conflict ${isAnomaly ? "anomaly" : "handled"}"><div class="wide" tabindex="0" role="group" aria-label="Statements in time order"><table class="statements" style="min-width:${80 + 135 * transactions.length}px"><thead><tr><th scope="col">${instantText(start)}</th>${heads}</tr></thead><tbody>${body}</tbody></table></div>${renderDependencies(example)}<p class="conclusion"><b>${name}.</b> ${explanation}</p></div>`;
+}
+
+interface Row {
+  /** The time of the response, or of the request if the row shows no response. */
+  readonly at: number;
+  readonly column: number;
+  readonly content: MarkupPart;
+  readonly style: string;
+}
+
+function listRows(example: TransactionExample): Row[] {
+  const { transactions, dependencies } = example;
+  const rows = transactions.flatMap((transaction, column): Row[] => {
+    const { statements, form, outcome, ended = Number.POSITIVE_INFINITY } = transaction;
+    const own = statements.flatMap((statement, index): Row[] => {
+      const isHere = (end: readonly number[]): boolean => end[0] === column && end[1] === index;
+      const marks = dependencies.flatMap(({ from, to }, number) =>
+        isHere(from) || isHere(to) ? renderMark(number) : [],
+      );
+      const { sent, answered, error } = statement;
+      const hasResult =
+        form === "one-request" ? outcome === "ok" : answered !== undefined && !error;
+      const text = markup`${describeStatement(statement, hasResult)}${marks}`;
+      const style = marks.length > 0 ? "step involved" : "step";
+      // The row that ends the transaction reports the error that aborted it.
+      const isReportedBelow =
+        form === "interactive" && error === transaction.error && index === statements.length - 1;
+      const failure =
+        error !== undefined &&
+        !isReportedBelow &&
+        `${form === "separate-requests" && outcome === "fail" ? "rejected" : "failed"}: ${describeError(error)}`;
+      const waits = dependencies.some(({ kind, from }) => kind === "waits" && isHere(from));
+      if (waits && answered !== undefined) {
+        const waited = lengthText(answered - sent);
+        const content = failure ? `${failure} (${waited})` : `done after waiting ${waited}`;
+        const after = { at: answered, column, content, style: failure ? "step stopped" : "step" };
+        return [
+          { at: sent, column, content: text, style },
+          ...(isReportedBelow && error ? [] : [after]),
+        ];
+      }
+      const result =
+        form === "separate-requests" && statement.kind !== "get" && outcome === "ok"
+          ? "acknowledged"
+          : failure;
+      const at = answered ?? sent;
+      return [
+        { at, column, content: text, style },
+        ...(result
+          ? [{ at, column, content: result, style: failure ? "step stopped" : "step ended" }]
+          : []),
+      ];
+    });
+    if (form === "separate-requests") return own;
+    const style = outcome === "ok" ? "step ended" : "step stopped";
+    return [...own, { at: ended, column, content: describeEnd(transaction), style }];
+  });
+  return rows.sort((one, other) => (one.at === other.at ? 0 : one.at - other.at));
+}
+
+const renderMark = (index: number): Markup => markup` <span class="mark">${index + 1}</span>`;
+
+/** Two transactions face each other. A longer cycle has one row for each arrow. */
+function renderDependencies(example: TransactionExample): MarkupPart {
+  const { transactions, dependencies } = example;
+  if (dependencies.length === 0) return undefined;
+  const isPair = transactions.length === 2;
+  const box = (index: number): Markup =>
+    markup`<b class="box${transactions[index]!.outcome === "fail" && " stopped"}">${nameTransaction(example, index)}</b>`;
+  const arrows = dependencies.map((dependency, index) => {
+    const { from, to, kind } = dependency;
+    const isUndone =
+      kind !== "waits" && kind !== "overlaps" && transactions[to[0]]!.outcome === "fail";
+    const arrow = markup`<p class="edge ${isPair && from[0] === 1 ? "leftward" : "rightward"}${isUndone && " undone"}">${renderMark(index)} ${describeDependency(example, dependency)}${kind.length === 2 && markup` <span class="soft">(${dependencyNames[kind]})</span>`}</p>`;
+    return isPair
+      ? arrow
+      : markup`<div class="cycle">${box(from[0])}<div>${arrow}</div>${box(to[0])}</div>`;
+  });
+  return isPair ? markup`<div class="cycle">${box(0)}<div>${arrows}</div>${box(1)}</div>` : arrows;
+}

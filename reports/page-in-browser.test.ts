@@ -67,16 +67,17 @@ const goToFragment = (page: Page, id: string): Promise<unknown> =>
 
 /** A failed run with a shrunk example, warnings, and 20 cases with long names. */
 function pageWithManyCases(): string {
-  const { result, leastRun } = getViolation();
+  const { result, leastRun, cases: realCases } = getViolation();
   const sample = sampleDrift("holds");
   const warnings = Array.from({ length: 30 }, (_, index) => `index ${index} would be rejected`);
   const cases = Array.from({ length: 20 }, (_, index) => {
-    const one = sample.cases[index % 2]!;
+    // The first case is real, so that the page has a lead picture.
+    const one = index === 0 ? realCases[0]! : sample.cases[index % 2]!;
     const name = `${index}: majority writes and linearizable reads, with the primary on the minority side`;
     return { ...one, result: { ...one.result, name, warnings } };
   });
   return renderReport({
-    result: { ...sample.result, replay: result.replay, cases: cases.map((each) => each.result) },
+    result: { ...result, cases: cases.map((each) => each.result) },
     cases,
     leastRun: leastRun!,
   });
@@ -269,10 +270,11 @@ for (const [what, render] of pages) {
 
       const { page } = await open(t, text);
       const height = await getHeight(page);
+      t.log(`${height} px`);
       t.true(height <= 3_500, `the page is ${height} px high`);
       const answer = await page.locator(".answer").boundingBox();
       t.true(answer !== null && answer.y + answer.height < 930, "the first screen has the answer");
-      if (what === "long words" || what === "20 cases") return;
+      if (what === "long words") return;
       const picture = await page.locator("#lead, #film, #course").first().boundingBox();
       t.true(picture !== null && picture.y < 930 - 60, "and a picture");
     },

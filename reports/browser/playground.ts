@@ -63,8 +63,14 @@ async function run(
   showStatus("running");
   const reply = await simulator.run(request);
   if (reply === undefined) return;
-  if (reply.error !== undefined)
-    return error ? showStatus("failed", reply.error) : fail(context + reply.error);
+  if (reply.error !== undefined) {
+    if (error) return showStatus("failed", reply.error);
+    fail(context + reply.error);
+    // An invalid file needs the editor, even if the last good run was of a catalog scenario.
+    if (request.state.file !== undefined)
+      for (const id of ["text", "run", "discard", "file-note"]) getById(`lab-${id}`).hidden = false;
+    return;
+  }
   view = reply.value;
   if (request.edits.length > 0 && view.state.file !== undefined) editor.value = view.state.file;
   showView(view, time);
@@ -123,15 +129,14 @@ async function openFile(files: FileList): Promise<void> {
   if (file.size > labLimits.fileBytes)
     return fail(`${file.name} is too large for a scenario: expected at most 256 KB of text`);
   simulator.cancel();
+  pending = undefined;
+  editor.readOnly = false;
   showStatus("running");
   const reply = await fileReader.run(file);
   if (reply === undefined) return;
   if (reply.error !== undefined) return fail(reply.error);
   editor.value = reply.value;
-  await run({ state: { seed: seedInput.value, file: editor.value }, edits: [] });
-  // The user needs the editor to fix an invalid file.
-  if (panel.dataset.state === "failed")
-    for (const id of ["text", "run", "file-note"]) getById(`lab-${id}`).hidden = false;
+  runEditor();
 }
 
 /** Runs the editor's text, even if a catalog scenario is selected. */
@@ -192,7 +197,7 @@ onClick("next", () => {
   update({ seed: seedInput.value });
 });
 onClick("cancel", () => {
-  simulator.cancel();
+  fileReader.cancel();
   fail("The run was canceled");
 });
 

@@ -30,7 +30,7 @@ export function renderLanes(
   const lanes = nodes.map(({ name, zone, statuses }) => {
     const segments = statuses.map(({ from, text, look }, index) => {
       const until = statuses[index + 1]?.from ?? duration;
-      const fits = (until - from) / duration > (text.length + 1) * 0.025;
+      const fits = (until - from) / duration > (text.length + 1) * 0.02;
       return markup`<span data-look="${look}" style="${place(from, until)}" title="${text}">${fits && text}</span>`;
     });
     const partitions = faults

@@ -1,0 +1,119 @@
+import test from "ava";
+import type { LabEdit, LabState, LabView } from "../../../../reports/browser/lab-protocol.ts";
+import { editScenarioText } from "./lab-edits.ts";
+import { runLabRequest } from "./lab-request.ts";
+import { renderLabTab } from "./lab-tab.ts";
+import { playgroundPage } from "./page.ts";
+
+const catalog = {
+  "leader-crash": () => import("../../../../scenarios/catalog/failover/leader-crash.ts"),
+};
+const run = (state: Partial<LabState>, ...edits: readonly LabEdit[]): Promise<LabView> =>
+  runLabRequest({ state: { seed: "1", ...state }, edits }, catalog);
+const smallFile = (system: string) => `systems: [${system}]\nworkload: {rate: 2/s}\nduration: 8s\n`;
+const listChoices = ({ controls }: LabView, name: string) =>
+  controls[name]?.options.map(([value]) => value);
+
+test("the page has both tabs and the lab", (t) => {
+  const page = playgroundPage([], "");
+  t.is(page.match(/role="tabpanel"/g)?.length, 2);
+  t.true(page.includes(renderLabTab([]).markup));
+});
+
+test("edits keep comments, other keys and other systems", (t) => {
+  const text = `# Mine
+systems: [cassandra:ONE, mongodb]
+client: {timeout: 5s} # patient
+faults:
+  - {at: 1s, crash: leader, for: 9s} # first
+  - {at: 2s, pause: follower}
+`;
+  const edited = editScenarioText(text, [
+    { kind: "levels", reads: "ONE", writes: "ALL" },
+    { kind: "set", control: "keys", value: "5" },
+    { kind: "heal", entry: '{"at":"1s","crash":"leader","for":"9s"}', at: 4_500_000 },
+    // A fault that is healed at its start has no length.
+    { kind: "heal", entry: '{"at":"2s","pause":"follower"}', at: 2_000_000 },
+    { kind: "add", action: "isolate", target: "b", at: 0 },
+  ]);
+  t.is(
+    edited,
+    `# Mine
+systems:
+  - system: cassandra
+    consistency: {writes: ALL, reads: ONE}
+  - mongodb
+client: {timeout: 5s} # patient
+faults:
+  - {at: 1s, crash: leader, until: 4.5s} # first
+  - {at: 0s, isolate: b}
+workload: {keys: 5}
+`,
+  );
+});
+
+test("an edit converts JSON to YAML, and Dynamo's quorum sizes leave with Dynamo", (t) => {
+  const levels = editScenarioText('{"systems": "dynamo:R1W1"}', [
+    { kind: "levels", reads: "1", writes: "3" },
+  ]);
+  t.is(levels, "systems:\n  - system: dynamo\n    settings: {writes: 3, reads: 1}\n");
+  t.is(
+    editScenarioText(levels, [{ kind: "set", control: "database", value: "cassandra" }]),
+    "systems:\n  - system: cassandra\n    consistency: QUORUM\n",
+  );
+});
+
+test("the cluster has each node's role, and the list names the machine behind a role", async (t) => {
+  const faults = "faults: [{at: 2s, crash: leader, for: 4s}, {at: 7s, pause: [storage-b, storage-c]}]";
+  const view = await run({ file: smallFile("dynamodb") + faults });
+  const listRoles = (at: number) =>
+    view.nodes.map(({ statuses }) => statuses.findLast(({ from }) => from <= at)?.text);
+  t.deepEqual(listRoles(1e6), ["leader", "follower", "follower"]);
+  t.deepEqual(listRoles(2e6), ["down", "follower", "follower"]);
+  t.true(listRoles(5.9e6).includes("leader"));
+  t.deepEqual(listRoles(7e6), ["follower", "paused", "paused"]);
+  t.regex(view.html.faults, /storage-a crashed from 2\.0\ss to 6\.0\ss/);
+  t.regex(view.html.faults, /storage-b, storage-c paused from 7\.0\ss to the end/);
+  t.deepEqual(listChoices(view, "read-level"), ["strong", "eventual"]);
+  t.is(view.controls["write-level"], undefined);
+});
+
+test("the levels are those of each driver [long]", async (t) => {
+  const cassandra = await run({ file: smallFile("cassandra:ALL+ONE") });
+  t.like(cassandra.controls, { "write-level": { value: "ALL" }, "read-level": { value: "ONE" } });
+  t.true(listChoices(cassandra, "write-level")!.includes("ANY"));
+  t.false(listChoices(cassandra, "read-level")!.includes("ANY"));
+  const dynamo = await run({ file: smallFile("dynamo:R1W1") });
+  t.like(dynamo.controls, { "write-level": { value: "1" }, "read-level": { value: "1" } });
+  t.deepEqual(listChoices(dynamo, "read-level"), ["1", "2", "3"]);
+});
+
+const system = "systems: [dynamodb]\n";
+for (const [state, message] of [
+  [{ file: `${system}duration: 31min` }, /^lab\.yaml:2:11: .* at most 30min/],
+  [{ file: `${system}workload: {rate: 1000/s}\nduration: 2min` }, /120,000 requests.* 100,000/],
+  [{ file: "systems: [dynamo, mongodb]\nworkload: {rate: 2000/s}" }, /120,000 requests/],
+  [{ file: `${system}topology: {zones: {a: 20, b: 10, c: 1}}` }, /31 nodes.* at most 30/],
+  [{ file: `${system}#${"x".repeat(262_144)}` }, /at most 256 KB/],
+  [{ file: `${system}faults: faults.json` }, /^lab\.yaml:2:9: faults refers to the file/],
+  [{ file: `${system}workload: {log: day.csv}` }, /refers to the file "day\.csv"/],
+  [{ file: `${system}duraton: 1s` }, /^lab\.yaml:2:1: .*did you mean duration/],
+  [{ file: system, seed: "-1" }, /the seed is "-1"/],
+  [{ scenario: "leader-crush" }, /did you mean leader-crash/],
+  [{ scenario: "constructor" }, /unknown scenario/],
+  [{ scenario: "leader-crash", cuts: "x@1" }, /invalid cuts "x@1"/],
+  [{ scenario: "leader-crash", cuts: "a@soon" }, /invalid cuts "a@soon"/],
+  [{ scenario: "leader-crash", faults: "{" }, /expected a JSON list/],
+  [{ scenario: "leader-crash", lease: "long" }, /leaderLease/],
+] as const) {
+  test(`invalid input is rejected: ${JSON.stringify(state).slice(0, 90)}`, async (t) => {
+    await t.throwsAsync(run(state), { message });
+  });
+}
+
+test("an edit that makes the file invalid is rejected without a position", async (t) => {
+  const file = `${smallFile("dynamodb")}faults: [{at: 5s, crash: storage-a}]`;
+  await t.throwsAsync(run({ file }, { kind: "set", control: "duration", value: "4s" }), {
+    message: /^cannot apply the change: the fault starts at 5s/,
+  });
+});

@@ -5,7 +5,7 @@ import { type LabState, labLimits } from "./lab-protocol.ts";
 const stateKeys = ["scenario", "seed", "lease", "cuts", "faults", "file"] as const;
 const knownKeys = [...stateKeys, "time", "tab"];
 const maxLength = labLimits.linkCharacters;
-export const linkLimitText = `at most ${maxLength.toLocaleString("en-US")} characters`;
+export const linkLimitText = `at most ${maxLength / 1_000},000 characters`;
 
 export interface LabLink {
   readonly state: Partial<LabState>;

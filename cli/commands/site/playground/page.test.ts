@@ -31,7 +31,9 @@ const linkTo = (file: string): string => `#${new URLSearchParams({ file })}`;
 
 /** Waits for the run. Returns its error, or an empty string. */
 async function settle(page: Page): Promise<string | null> {
-  await page.locator("#panel-lab[data-state]:not([data-state=running])").waitFor({ timeout: 300_000 });
+  await page
+    .locator("#panel-lab[data-state]:not([data-state=running])")
+    .waitFor({ timeout: 300_000 });
   return page.textContent("#lab-error");
 }
 
@@ -62,52 +64,61 @@ async function openLab(t: ExecutionContext, hash: string, options: BrowserContex
 /** Downloads the page's file and runs the page's command. Returns the fingerprint. */
 async function replayDownload(t: ExecutionContext, page: Page): Promise<string> {
   const cli = createTestCli(t).with({ scenarios });
-  const [download] = await Promise.all([page.waitForEvent("download"), page.click("#lab-download")]);
-  writeFileSync(join(cli.directory, download.suggestedFilename()), readFileSync(await download.path()));
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.click("#lab-download"),
+  ]);
+  writeFileSync(
+    join(cli.directory, download.suggestedFilename()),
+    readFileSync(await download.path()),
+  );
   const words = (await page.textContent("#lab-replay"))!.split(" ").slice(2);
   const { out, err } = await cli.type(...words, "--json", "--no-report");
   t.not(out, "", err);
   return JSON.parse(out).fingerprint;
 }
 
-test.serial("the command line replays clicked faults on every database [needs chromium]", async (t) => {
-  const { page, click, getFingerprint, assertQuiet } = await openLab(t, linkTo(smallFile));
-  const seen = new Set([await getFingerprint()]);
-  await click(3, "Crash storage-a");
-  await click(6, "Heal storage-a");
-  await click(8, "Pause storage-b");
-  await click(9, "Heal storage-b");
-  await click(10, "Isolate storage-c");
-  await click(12, "Heal storage-c");
-  await click(20, "Partition zone a");
-  t.is(await page.locator(".lab-fault").count(), 4);
-  for (const [database, level] of [
-    ["dynamodb", "eventual"],
-    ["dynamo", "1"],
-    ["cassandra", "ONE"],
-    ["mongodb", "local"],
-    ["postgres", "eventual"],
-  ] as const) {
-    await page.selectOption("#lab-database", database);
-    await page.selectOption("#lab-read-level", level);
-    const fingerprint = await getFingerprint();
-    t.is(await page.inputValue("#lab-read-level"), level);
-    t.is(await replayDownload(t, page), fingerprint, database);
-    seen.add(fingerprint);
-  }
-  t.is(seen.size, 6);
+test.serial(
+  "the command line replays clicked faults on every database [needs chromium]",
+  async (t) => {
+    const { page, click, getFingerprint, assertQuiet } = await openLab(t, linkTo(smallFile));
+    const seen = new Set([await getFingerprint()]);
+    await click(3, "Crash storage-a");
+    await click(6, "Heal storage-a");
+    await click(8, "Pause storage-b");
+    await click(9, "Heal storage-b");
+    await click(10, "Isolate storage-c");
+    await click(12, "Heal storage-c");
+    await click(20, "Partition zone a");
+    t.is(await page.locator(".lab-fault").count(), 4);
+    for (const [database, level] of [
+      ["dynamodb", "eventual"],
+      ["dynamo", "1"],
+      ["cassandra", "ONE"],
+      ["mongodb", "local"],
+      ["postgres", "eventual"],
+    ] as const) {
+      await page.selectOption("#lab-database", database);
+      await page.selectOption("#lab-read-level", level);
+      const fingerprint = await getFingerprint();
+      t.is(await page.inputValue("#lab-read-level"), level);
+      t.is(await replayDownload(t, page), fingerprint, database);
+      seen.add(fingerprint);
+    }
+    t.is(seen.size, 6);
 
-  // The animation must not replace the state in the URL.
-  await page.selectOption("#lab-picture", "animation");
-  const last = await getFingerprint();
-  await page.click(".film-back");
-  await page.reload();
-  t.is(await getFingerprint(), last);
-  t.is(await page.inputValue("#lab-time"), "20");
-  await click(1, "Remove: zone a");
-  t.is(await page.locator(".lab-fault").count(), 3);
-  assertQuiet();
-});
+    // The animation must not replace the state in the URL.
+    await page.selectOption("#lab-picture", "animation");
+    const last = await getFingerprint();
+    await page.click(".film-back");
+    await page.reload();
+    t.is(await getFingerprint(), last);
+    t.is(await page.inputValue("#lab-time"), "20");
+    await click(1, "Remove: zone a");
+    t.is(await page.locator(".lab-fault").count(), 3);
+    assertQuiet();
+  },
+);
 
 test.serial("a link of version 0.2 keeps its fingerprint [needs chromium]", async (t) => {
   const hash = "#scenario=leader-crash&seed=7&lease=1s&cuts=b%404.8";
@@ -124,54 +135,66 @@ test.serial("a link of version 0.2 keeps its fingerprint [needs chromium]", asyn
   assertQuiet();
 });
 
-test.serial("edits, errors and canceled runs keep the text and the result [needs chromium]", async (t) => {
-  const { page, click, follow, getFingerprint, assertQuiet } = await openLab(t, linkTo(smallFile));
-  const first = await getFingerprint();
-  const invalid = `${smallFile}setings: {leaderLease: 1s} # mine\n`;
-  await page.fill("#lab-text", invalid);
-  await page.getByRole("button", { name: "Crash storage-a" }).click();
-  t.regex((await settle(page))!, /^lab\.yaml:4:1: .*did you mean settings/);
-  t.is(await page.inputValue("#lab-text"), invalid);
-  t.is(await page.textContent("#lab-fingerprint"), first);
-  await page.fill("#lab-text", invalid.replace("setings", "settings"));
-  await click(5, "Crash storage-a");
-  t.regex(await page.inputValue("#lab-text"), /# mine\nfaults:\n {2}- \{at: 5s, crash: storage-a\}/);
+test.serial(
+  "edits, errors and canceled runs keep the text and the result [needs chromium]",
+  async (t) => {
+    const { page, click, follow, getFingerprint, assertQuiet } = await openLab(
+      t,
+      linkTo(smallFile),
+    );
+    const first = await getFingerprint();
+    const invalid = `${smallFile}setings: {leaderLease: 1s} # mine\n`;
+    await page.fill("#lab-text", invalid);
+    await page.getByRole("button", { name: "Crash storage-a" }).click();
+    t.regex((await settle(page))!, /^lab\.yaml:4:1: .*did you mean settings/);
+    t.is(await page.inputValue("#lab-text"), invalid);
+    t.is(await page.textContent("#lab-fingerprint"), first);
+    await page.fill("#lab-text", invalid.replace("setings", "settings"));
+    await click(5, "Crash storage-a");
+    t.regex(
+      await page.inputValue("#lab-text"),
+      /# mine\nfaults:\n {2}- \{at: 5s, crash: storage-a\}/,
+    );
 
-  // The second click cancels the run of the first, and both faults remain.
-  await page.evaluate(`for (const name of ["Pause storage-b", "Isolate storage-c", "Isolate storage-c"])
+    // The second click cancels the run of the first, and both faults remain.
+    await page.evaluate(`for (const name of ["Pause storage-b", "Isolate storage-c", "Isolate storage-c"])
     document.querySelector('[aria-label="' + name + '"]').click()`);
-  const second = await getFingerprint();
-  t.is(await page.locator(".lab-fault").count(), 3);
+    const second = await getFingerprint();
+    t.is(await page.locator(".lab-fault").count(), 3);
 
-  const slow = "systems: [dynamodb]\nworkload: {rate: 50/s}\nduration: 30min";
-  await page.fill("#lab-text", slow);
-  await page.press("#lab-text", "Control+Enter");
-  await page.click("#lab-cancel");
-  t.regex((await settle(page))!, /canceled/);
-  t.is(await page.textContent("#lab-fingerprint"), second);
-  await page.click("#lab-run");
-  await follow(linkTo(smallFile));
-  t.is(await getFingerprint(), first);
+    const slow = "systems: [dynamodb]\nworkload: {rate: 50/s}\nduration: 30min";
+    await page.fill("#lab-text", slow);
+    await page.press("#lab-text", "Control+Enter");
+    await page.click("#lab-cancel");
+    t.regex((await settle(page))!, /canceled/);
+    t.is(await page.textContent("#lab-fingerprint"), second);
+    await page.click("#lab-run");
+    await follow(linkTo(smallFile));
+    t.is(await getFingerprint(), first);
 
-  for (const [link, message] of [
-    ["#sead=1", /unknown parameter "sead"/],
-    ["#seed=x", /the seed is "x"/],
-    ["#time=soon", /invalid time/],
-    ["#tab=other", /unknown tab/],
-    ["#lease=1s", /lease needs a scenario/],
-    ["#file=%E0", /incomplete % escape/],
-    [`#file=${"x".repeat(16_000)}`, /at most 16,000 characters/],
-    [linkTo(smallFile.replace("5/s", "50000/s")), /at most 100,000/],
-  ] as const)
-    t.regex((await follow(link))!, message);
-  t.is(await page.textContent("#lab-fingerprint"), first);
-  assertQuiet();
-});
+    for (const [link, message] of [
+      ["#sead=1", /unknown parameter "sead"/],
+      ["#seed=x", /the seed is "x"/],
+      ["#time=soon", /invalid time/],
+      ["#tab=other", /unknown tab/],
+      ["#lease=1s", /lease needs a scenario/],
+      ["#file=%E0", /incomplete % escape/],
+      [`#file=${"x".repeat(16_000)}`, /at most 16,000 characters/],
+      [linkTo(smallFile.replace("5/s", "50000/s")), /at most 100,000/],
+    ] as const)
+      t.regex((await follow(link))!, message);
+    t.is(await page.textContent("#lab-fingerprint"), first);
+    assertQuiet();
+  },
+);
 
 const hostile = "</textarea></script><img id=injected src=x onerror=alert(1)>";
 
 test.serial("text from a link stays text [needs chromium]", async (t) => {
-  const { page, follow, assertQuiet } = await openLab(t, `#scenario=${encodeURIComponent(hostile)}`);
+  const { page, follow, assertQuiet } = await openLab(
+    t,
+    `#scenario=${encodeURIComponent(hostile)}`,
+  );
   const error = (await settle(page))!;
   t.true(error.includes(hostile) && error.includes("starter scenario"));
   const file = smallFile.replace("dynamodb", `{system: dynamodb, label: "${hostile}"}`);
@@ -181,31 +204,34 @@ test.serial("text from a link stays text [needs chromium]", async (t) => {
   assertQuiet();
 });
 
-test.serial("the lab works by keyboard and is accessible in each theme and size [needs chromium]", async (t) => {
-  const { page, assertQuiet } = await openLab(t, "");
-  await settle(page);
-  await page.press("#lab-time", "ArrowRight");
-  await page.getByRole("button", { name: "Crash storage-a" }).press("Enter");
-  t.is(await settle(page), "");
-  t.regex((await page.textContent(".lab-fault"))!, /storage-a crashed from 10\.1/);
-  t.is(await page.getAttribute(":focus", "aria-label"), "Heal storage-a");
-  t.true((await page.locator("#lab-result #lead").boundingBox())!.y < 520);
-  for (const [colorScheme, width] of [
-    ["light", 1280],
-    ["dark", 1280],
-    ["light", 390],
-  ] as const) {
-    await page.emulateMedia({ colorScheme });
-    await page.setViewportSize({ width, height: 930 });
-    t.deepEqual(await findAccessibilityViolations(page), []);
-    t.is(await page.evaluate("document.documentElement.scrollWidth"), width);
-  }
-  await page.press("#tab-lab", "ArrowRight");
-  await page.reload();
-  t.is(await page.getAttribute("#tab-plan", "aria-selected"), "true");
-  t.false(await page.isVisible("#panel-lab"));
-  await page.press("#tab-plan", "Home");
-  await settle(page);
-  t.is(await page.locator(".lab-fault").count(), 1);
-  assertQuiet();
-});
+test.serial(
+  "the lab works by keyboard and is accessible in each theme and size [needs chromium]",
+  async (t) => {
+    const { page, assertQuiet } = await openLab(t, "");
+    await settle(page);
+    await page.press("#lab-time", "ArrowRight");
+    await page.getByRole("button", { name: "Crash storage-a" }).press("Enter");
+    t.is(await settle(page), "");
+    t.regex((await page.textContent(".lab-fault"))!, /storage-a crashed from 10\.1/);
+    t.is(await page.getAttribute(":focus", "aria-label"), "Heal storage-a");
+    t.true((await page.locator("#lab-result #lead").boundingBox())!.y < 520);
+    for (const [colorScheme, width] of [
+      ["light", 1280],
+      ["dark", 1280],
+      ["light", 390],
+    ] as const) {
+      await page.emulateMedia({ colorScheme });
+      await page.setViewportSize({ width, height: 930 });
+      t.deepEqual(await findAccessibilityViolations(page), []);
+      t.is(await page.evaluate("document.documentElement.scrollWidth"), width);
+    }
+    await page.press("#tab-lab", "ArrowRight");
+    await page.reload();
+    t.is(await page.getAttribute("#tab-plan", "aria-selected"), "true");
+    t.false(await page.isVisible("#panel-lab"));
+    await page.press("#tab-plan", "Home");
+    await settle(page);
+    t.is(await page.locator(".lab-fault").count(), 1);
+    assertQuiet();
+  },
+);

@@ -26,8 +26,9 @@ const banned: readonly (readonly [pattern: RegExp, instead: string, except?: Reg
   [
     /\basync\s+(function|\()|\bawait\s|\bnew Promise\b|\bPromise\./,
     "the event queue",
-    // These files import a system's code on demand, before a run starts.
-    /^scenarios\/(comparison\/(contenders|port-scenario|system-profiles)|systems\/databases|inputs\/scenario-file\/(scenario-file|systems))\.ts$/,
+    // These files import a system's code on demand, before a run starts. The playground's scripts
+    // wait for their worker and simulate nothing themselves.
+    /^scenarios\/(comparison\/(contenders|port-scenario|system-profiles)|systems\/databases|inputs\/scenario-file\/(scenario-file|systems))\.ts$|^reports\/(browser\/(playground|plan-tab)[\w-]*|page-scripts\.generated)\.ts$/,
   ],
   [/\bset(Timeout|Interval|Immediate)\b|\bqueueMicrotask\b/, "effects.setTimer"],
   [/\bMath\.(log|log2|log10|log1p|exp|expm1|sin|cos|tan|pow|cbrt|sinh|tanh)\b/, "exact-math.ts"],

@@ -156,8 +156,9 @@ function findDeadlock(subject: Candidate, others: readonly Candidate[]): Conflic
   return {
     pattern: isGap ? "gap deadlock" : "deadlock",
     partner,
-    // The partner may go on to wait for a third transaction.
+    // The partner may also have waited for a third transaction, earlier or later.
     isFallback:
+      partner.statements[waiting]!.sent < subject.statements[ownHeld]!.sent ||
       (partner.statements[waiting]!.answered ?? Number.POSITIVE_INFINITY) > answered + minLockWait,
     dependencies: [
       { kind: "waits", from: [0, failed], to: [1, held] },

@@ -128,7 +128,9 @@ function classifyPair(
   const isConcurrent = first.client !== second.client && !hadSeen && (isPartitioned || !isLater);
   if (first.outcome !== "ok" || second.outcome !== "ok") {
     const loser = first.outcome === "ok" ? 1 : 0;
-    const isOtherKept = loser === 0 ? hasSecond && !hasFirst : hasFirst && !hasSecond;
+    const [hasLoser, hasOther] = loser === 0 ? [hasFirst, hasSecond] : [hasSecond, hasFirst];
+    // A rejected write had no effect, even if the other write had the same value.
+    const isOtherKept = hasOther && (!hasLoser || writes[loser].outcome === "fail");
     const isShown = isConcurrent && writes[1 - loser]!.outcome === "ok" && isOtherKept;
     return isShown ? { result: "not-acknowledged", loser } : undefined;
   }

@@ -52,9 +52,9 @@ export default scenario({
     picture: "versions",
     cases: ["QUORUM", "lightweight transactions"],
     labels: {
-      QUORUM: "plain writes at QUORUM",
-      "conditions for every other write": "plain and conditional writes mixed",
-      "counters, answers lost": "counters, responses lost",
+      QUORUM: "cassandra, plain writes at QUORUM",
+      "conditions for every other write": "cassandra, plain and conditional writes",
+      "counters, answers lost": "cassandra, counters, responses lost",
     },
   },
 

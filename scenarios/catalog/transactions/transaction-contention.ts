@@ -138,7 +138,7 @@ export default scenario({
   },
   lead: {
     picture: "transactions",
-    cases: ["writes alone (A)", "half reads (B)"],
+    cases: ["writes alone (A)"],
     labels: {
       "writes alone, slow (A)": "write transactions, 50 per second",
       "writes alone (A)": "write transactions, 200 per second",

@@ -75,6 +75,7 @@ function findConflict(subject: Candidate, others: readonly Candidate[]): Conflic
   const { statements, error, outcome } = subject;
   const timedOut = statements.findIndex((each) => each.error === "lock-timeout");
   if (timedOut >= 0) return findLockHolder(subject, timedOut, others, "lock wait timeout");
+  if (outcome === "info") return undefined;
   if (error === "deadlock") return findDeadlock(subject, others);
   if (error === "serialization-failure" || error === "write-conflict")
     return findPreventedCycle(subject, others);

@@ -161,3 +161,43 @@ test("a stale read is not a lost write, unless it is final or the timestamps are
     result: "key-returned",
   });
 });
+
+test("the replicas of a global table count as one key", (t) => {
+  const inRegion = (region: string) => ({
+    key: `${region}:t/k`,
+    item: { table: `${region}:t`, key: "k" },
+  });
+  const find = (us: number, eu: number) =>
+    findVersions([
+      [0, 0, 1, { kind: "update", argument: 1, result: 5, ...inRegion("us") }],
+      [1, 10, 11, { kind: "update", argument: 2, result: 6, ...inRegion("eu") }],
+      [0, 900, 901, { ...get(us), phase: "audit", ...inRegion("us") }],
+      [1, 902, 903, { ...get(eu), phase: "audit", ...inRegion("eu") }],
+    ]);
+  t.like(find(6, 6), { key: "t/k", result: "increment-lost", loser: 0 });
+  t.like(find(6, 5), { result: "diverged", reads: [{ region: "us" }, { region: "eu" }] });
+  t.is(find(7, 7), undefined);
+});
+
+test("a canceled transaction is paired with the one that was writing the contested item", (t) => {
+  const write = (...keys: string[]) => ({
+    kind: "transact-write",
+    parts: keys.map((key) => ({ kind: "put", key, argument: 1, version: 1 })),
+  });
+  const failure = {
+    outcome: "fail",
+    error: "transaction-canceled",
+    reasons: ["None", "TransactionConflict"],
+  };
+  const history = toHistory([
+    [0, 0, 10, write("hot", "a")],
+    [1, 1, 11, write("b", "c")],
+    [2, 2, 12, { ...write("b", "hot"), ...failure }],
+  ]);
+  t.like(listTransactionExamples(history, new Map()), [
+    {
+      transactions: [{ client: "c0" }, { client: "c2" }],
+      dependencies: [{ kind: "overlaps", from: [1, 1], to: [0, 0] }],
+    },
+  ]);
+});

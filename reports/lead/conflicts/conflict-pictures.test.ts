@@ -60,7 +60,9 @@ function verifyTransactions(
       ([one, index]) => recorded[one]!.parts?.[index]?.version,
     );
     const [read, written] = [source!.version ?? before, target!.version ?? after];
-    if (kind === "wr") t.is(read, written);
+    // The writes of an aborted transaction have no version.
+    if (recorded[to[0]]!.outcome !== "ok") t.false(example.isAnomaly && kind !== "waits");
+    else if (kind === "wr") t.is(read, written);
     else if (kind !== "waits" && read !== undefined && written !== undefined)
       t.true(read < written);
   }

@@ -45,6 +45,7 @@ export default scenario({
     picture: "metrics",
     cases: ["PostgreSQL, read committed", "MySQL, repeatable read"],
     metrics: ["rowsDeletedByJobs", "serializationFailures"],
+    labels: { rowsDeletedByJobs: "rows that the DELETE removed" },
   },
 
   topology: {

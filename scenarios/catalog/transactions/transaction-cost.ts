@@ -91,12 +91,15 @@ export default scenario({
   lead: {
     picture: "metrics",
     cases: ["writes", "reads"],
-    metrics: [
-      "writeLatencyP50",
-      "transactWriteLatencyP50",
-      "strongReadLatencyP50",
-      "transactGetLatencyP50",
-    ],
+    metrics: ["transactWriteToWrite", "transactGetToGet"],
+    labels: {
+      transactWriteToWrite: "latency of a write transaction, relative to a put",
+      transactGetToGet: "latency of a read transaction, relative to a get",
+      writes: "write transactions",
+      reads: "read transactions",
+      "writes in one round": "write transactions, optimized to one round",
+      "reads in one round": "read transactions, optimized to one round",
+    },
   },
 
   topology: {

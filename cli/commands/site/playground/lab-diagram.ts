@@ -11,12 +11,15 @@ const renderNode = ({ name }: ClusterNode): Markup =>
   markup`<div class="lab-node" data-place="${name}"><p>${name}</p><p class="lab-role"></p><p class="lab-actions">${renderButton("crash", "Crash", name)}${renderButton("pause", "Pause", name)}${renderButton("isolate", "Isolate", name)}${renderButton("heal", "Heal", name)}</p></div>`;
 
 export function renderCluster(nodes: readonly ClusterNode[]): Markup {
+  if (nodes.length === 0) return markup`<p class="soft">This scenario has no storage nodes.</p>`;
   const zones = [...new Set(nodes.map(({ zone }) => zone))];
   return markup`${zones.map(
     (zone) =>
       markup`<div class="lab-zone" data-place="${zone}"><p class="lab-actions"><span>Zone ${zone}</span>${zones.length > 1 && renderButton("isolate", "Partition", `zone ${zone}`)}${renderButton("heal", "Heal", `zone ${zone}`)}</p>${nodes.filter((node) => node.zone === zone).map(renderNode)}</div>`,
   )}`;
 }
+
+const maxLanes = 15;
 
 /** Renders one lane of roles for each node, with its network partitions above it. */
 export function renderLanes(
@@ -27,7 +30,11 @@ export function renderLanes(
   const percent = (time: number) => `${((100 * time) / duration).toFixed(2)}%`;
   const place = (from: number, until: number) =>
     `left:${percent(from)};width:${percent(until - from)}`;
-  const lanes = nodes.map(({ name, zone, statuses }) => {
+  const busiest = [...nodes]
+    .sort((one, other) => other.statuses.length - one.statuses.length)
+    .slice(0, maxLanes);
+  const shown = nodes.filter((node) => busiest.includes(node));
+  const lanes = shown.map(({ name, zone, statuses }) => {
     const segments = statuses.map(({ from, text, look }, index) => {
       const until = statuses[index + 1]?.from ?? duration;
       const fits = (until - from) / duration > (text.length + 1) * 0.02;
@@ -45,7 +52,7 @@ export function renderLanes(
     .ticks(4)
     .filter((seconds) => seconds * 1e6 < duration * 0.95)
     .map((seconds) => markup`<span style="left:${percent(seconds * 1e6)}">${seconds} s</span>`);
-  return markup`${lanes}<span></span><div class="lab-axis">${ticks}</div>`;
+  return markup`${lanes}<span>${shown.length < nodes.length && `${shown.length} of ${nodes.length}`}</span><div class="lab-axis">${ticks}</div>`;
 }
 
 export const renderFaultList = (faults: readonly ListedFault[]): Markup =>

@@ -21,7 +21,8 @@ export interface Lead<CaseReference = number> {
   readonly cases?: readonly [main: CaseReference, contrast?: CaseReference];
   /**
    * The metrics that the "metrics" picture draws. Defaults to the scenario's key metrics. The name
-   * of a check adds a column that says "yes" if the check holds and "no" if it is broken.
+   * of a check adds a column that says "yes" if the check holds and "no" if it is broken. "a|b" draws
+   * metric b for a case that lacks metric a.
    */
   readonly metrics?: readonly string[];
   /** Labels for readers, by the name of a case, metric or check. */

@@ -6,6 +6,7 @@
 import type { Operation } from "../sim/client/history.ts";
 import type { Bills, Usage } from "./bills.ts";
 import type { CapacityAnswer } from "./capacity-answer.ts";
+import type { DemandTimeline } from "./capacity-demand.ts";
 import type { ClientImpact } from "./client-impact.ts";
 import type { StatusInterval, Window } from "./diagram-data.ts";
 import type { Examples } from "./examples/example-data.ts";
@@ -197,6 +198,8 @@ export interface CaseRecording {
   readonly tokens?: TokenTimeline;
   /** Examples of conflicting transactions and versions. */
   readonly examples?: Examples;
+  /** Absent if the system has no tables with capacity units. */
+  readonly demand?: DemandTimeline;
   /** System-specific metric headings, if any. */
   readonly headings?: Headings;
   /** The billable usage. Absent if no bill was requested or nothing is billable. */

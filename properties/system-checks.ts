@@ -224,7 +224,7 @@ export interface ObservedRun {
 export interface VisualRecorder {
   readonly observer: Observer;
   /** Returns an empty object if there was nothing to record. */
-  drawn(): Pick<CaseRecording, "tokens" | "consumers">;
+  drawn(): Pick<CaseRecording, "tokens" | "demand" | "consumers">;
 }
 
 /** Records the billable usage of one run that its history does not contain. */

@@ -8,6 +8,7 @@ import type { World } from "../property.ts";
 import type { Recorder, SystemChecks } from "../system-checks.ts";
 import { meter } from "./billing/meter.ts";
 import { readCommits } from "./commits.ts";
+import { watchDemand } from "./demand/demand-recorder.ts";
 import { invariants } from "./every-invariant.ts";
 import { createGroupEnvironment } from "./exploration/group-environment.ts";
 import { listReplicationGroups } from "./groups/replication-groups.ts";
@@ -40,7 +41,10 @@ export const dynamodbChecks: SystemChecks = {
     recordReplication(loadEnds),
     recordTableChanges(),
   ],
-  drawn: (loadEnds) => [watchTokens(loadEnds), watchConsumers()],
+  drawn(loadEnds) {
+    const tokens = watchTokens(loadEnds);
+    return [tokens, watchDemand(loadEnds, tokens.findBusiestKey), watchConsumers()];
+  },
   meter,
   sizeOf: documentSize,
   copies: describeDynamodbCopies,

@@ -42,13 +42,9 @@ function describeBatches({ batches, unprocessedItems }: Measures): readonly stri
   return [`${countText(batches.value)} batches, ${items} left unprocessed`];
 }
 
-/**
- * Describes the number of elections won. A count of zero is omitted for workloads without
- * single-item writes.
- */
-function describeElections({ elections, writeAttempts }: Measures): readonly string[] {
+function describeElections({ elections }: Measures): readonly string[] {
   const count = elections?.value ?? 0;
-  if (count === 0 && writeAttempts === undefined) return [];
+  if (count === 0) return [];
   return [`${count} ${count === 1 ? "election" : "elections"} won`];
 }
 

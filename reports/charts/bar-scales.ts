@@ -1,5 +1,6 @@
 /** Chooses the scale of each group of bars. */
 
+import { scaleLog } from "d3-scale";
 import type { Measure } from "../../properties/property.ts";
 
 export interface BarScale {
@@ -65,9 +66,7 @@ function createScale(
   const [min, max] = [Math.min(...positive), Math.max(...positive)];
   if (isShare) return createLinearScale(max >= minFullShare ? Math.max(max, 1) : max);
   if (positive.length >= 3 && max / min >= minLogRatio) {
-    const origin = min / 3;
-    const getLength = (value: number): number => Math.log(value / origin) / Math.log(max / origin);
-    return { isLog: true, getLength };
+    return { isLog: true, getLength: scaleLog([min / 3, max], [0, 1]) };
   }
   const reference = Math.max(0, ...emphasized);
   if (reference === 0 || emphasized.length < 2 || max <= maxOutlierRatio * reference)

@@ -113,7 +113,7 @@ function drawRow(
 }
 
 /** A key with a smaller share of the requests than this is not reported as hot. */
-const minHotKeyShare = 0.1;
+export const minHotKeyShare = 0.1;
 
 /**
  * For example, "partition orders.1, writes: 1,000 units per second, bucket size 1,000; 90 % of

@@ -13,6 +13,7 @@ import { renderMetricsLead } from "./metrics-lead.ts";
 import { rankPictures } from "./picture-choice.ts";
 import { renderAvailabilityLead } from "./requests/availability-lead.ts";
 import { renderPartitionLead } from "./requests/partition-lead.ts";
+import { renderThrottlingLead } from "./throttling/throttling-lead.ts";
 
 const renderers: Partial<Record<LeadPicture, LeadRenderer>> = {
   availability: renderAvailabilityLead,
@@ -22,6 +23,7 @@ const renderers: Partial<Record<LeadPicture, LeadRenderer>> = {
   versions: renderVersionsLead,
   metrics: renderMetricsLead,
   animation: renderAnimationLead,
+  throttling: renderThrottlingLead,
 };
 
 export interface LeadSection {

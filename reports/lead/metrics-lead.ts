@@ -1,7 +1,9 @@
 /** The lead picture that compares a few metrics across all cases. */
 
-import { expectsFailure, findLeadLabel, getCaseLabel } from "../../properties/lead.ts";
+import { findLeadLabel, getCaseLabel } from "../../properties/lead.ts";
 import { nameText } from "../../properties/number-text.ts";
+import { isControlRun } from "../../properties/outcome/expectations.ts";
+import type { CaseResult } from "../../properties/result.ts";
 import { drawMetricsByCase, type MetricByCase } from "../charts/metrics-by-case.ts";
 import { markup } from "../escape.ts";
 import { getMetricLabel } from "../metric-labels.ts";
@@ -17,10 +19,10 @@ export const renderMetricsLead: LeadRenderer = (input) => {
   if (figures.length === 0) return undefined;
   const rows = cases.map((view) => {
     const { result: caseResult } = view.recording;
-    const isControl = expectsFailure(caseResult) && view !== shown[0];
+    const isControl = isControlRun(result, caseResult) && view !== shown[0];
     return {
       label: getCaseLabel(result, caseResult),
-      tag: view === shown[0] ? "main case" : isControl ? "control" : undefined,
+      tag: view === shown[0] ? "main case" : isControl ? "control run" : undefined,
       isEmphasized: shown.includes(view),
     };
   });
@@ -29,15 +31,18 @@ export const renderMetricsLead: LeadRenderer = (input) => {
 `;
 };
 
+function findValue({ measures, properties }: CaseResult, name: string) {
+  const metric = name.split("|").find((each) => Object.hasOwn(measures, each));
+  return metric === undefined
+    ? properties.find((check) => check.name === name)?.verdict
+    : measures[metric];
+}
+
 function selectMetrics({ result, cases }: LeadInput): readonly MetricByCase[] {
   const readMetrics = (names: readonly string[] = []): readonly MetricByCase[] =>
     names
       .map((name): MetricByCase => {
-        const values = cases.map(({ recording: { result: each } }) =>
-          Object.hasOwn(each.measures, name)
-            ? each.measures[name]
-            : each.properties.find((check) => check.name === name)?.verdict,
-        );
+        const values = cases.map(({ recording: { result: each } }) => findValue(each, name));
         const isCheck = values.some((value) => typeof value === "string");
         const heading = isCheck ? nameText(name) : getMetricLabel(name, cases);
         return { name, heading: findLeadLabel(result.lead, name) ?? heading, values };

@@ -11,7 +11,14 @@ import { type Markup, markup } from "../escape.ts";
 import { renderFigure, renderPanel } from "../panels/figure.ts";
 import { renderHtmlTable } from "../panels/table.ts";
 import { formatOffset } from "./axes.ts";
-import { drawStepChart, findMax, groupWindows, type Interval, sum } from "./step-chart.ts";
+import {
+  createSeriesKey,
+  drawStepChart,
+  findMax,
+  groupWindows,
+  type Interval,
+  sum,
+} from "./step-chart.ts";
 
 /** A screen cannot show more points than this. */
 export const maxChartPoints = 1_500;
@@ -87,10 +94,10 @@ export function createCapacityChart(
     limit,
     summary,
     keys: [
-      createKey(styles.requested, names.requested),
-      createKey(styles.consumed, names.consumed),
-      ...(drawnLimit ? [createKey(styles.limit, names.limit)] : []),
-      ...(isThrottled ? [createKey(styles.throttled, names.throttled)] : []),
+      createSeriesKey(styles.requested, names.requested),
+      createSeriesKey(styles.consumed, names.consumed),
+      ...(drawnLimit ? [createSeriesKey(styles.limit, names.limit)] : []),
+      ...(isThrottled ? [createSeriesKey(styles.throttled, names.throttled)] : []),
     ],
     chart: {
       about: `${direction} capacity of ${resource.name} over time. ${summary}`,
@@ -172,10 +179,3 @@ function summarize(
       : []),
   ].join(" ");
 }
-
-const createKey = (style: string, text: string) => ({
-  shape: style.includes("fill")
-    ? markup`<rect class="${style}" x="1" y="2" width="24" height="12"/>`
-    : markup`<path class="${style}" d="M1 8H25"/>`,
-  text,
-});

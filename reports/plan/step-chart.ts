@@ -3,7 +3,7 @@
  * workload fits any screen while the text keeps its size.
  */
 
-import { join, type Markup, markup } from "../escape.ts";
+import { join, type Markup, type MarkupPart, markup } from "../escape.ts";
 import { listTimeTicks, listValueTicks } from "./axes.ts";
 
 /** A run of consecutive windows of a plan. Times are in µs. */
@@ -53,6 +53,10 @@ export interface ChartRow {
   readonly name: string;
   readonly height: number;
   readonly series: readonly ChartSeries[];
+  /** The top of the scale. Defaults to a round number above all values. */
+  readonly max?: number;
+  /** Draws on top of the row. `y` maps a value to a position in the chart. */
+  readonly annotate?: (y: (value: number) => number) => MarkupPart;
 }
 
 interface StepChart {
@@ -62,20 +66,26 @@ interface StepChart {
   readonly intervals: readonly Interval[];
   /** Stacked vertically, each with its own scale. */
   readonly rows: readonly ChartRow[];
+  /** The space above each row, which holds its name. */
+  readonly headroom?: number;
+  /** False if another chart below this one labels the same time axis. */
+  readonly labelsTime?: boolean;
 }
 
-/** The space above each row, which holds its name. */
-const headroom = 28;
+const defaultHeadroom = 28;
 
 /** The horizontal resolution of paths. */
 const width = 1_000;
 const minPeakWidth = 2;
 
-export const getStepChartHeight = ({ rows }: StepChart): number =>
-  sum(rows.map(({ height }) => headroom + height)) + 22;
+export const getStepChartHeight = ({
+  rows,
+  headroom = defaultHeadroom,
+  labelsTime = true,
+}: StepChart): number => sum(rows.map(({ height }) => headroom + height)) + (labelsTime ? 22 : 6);
 
 export function drawStepChart(chart: StepChart): Markup {
-  const { about, length, rows } = chart;
+  const { about, length, rows, headroom = defaultHeadroom, labelsTime = true } = chart;
   let bottom = 0;
   const drawn = rows.map((row) => {
     const top = bottom + headroom;
@@ -86,19 +96,19 @@ export function drawStepChart(chart: StepChart): Markup {
     ({ value, text }) =>
       markup`<text class="tick" x="${(100 * value) / length}%" y="${bottom + 16}" text-anchor="middle">${text}</text>`,
   );
-  return markup`<svg class="fluid" style="height:${getStepChartHeight(chart)}px" role="img" aria-label="${about}">${drawn}${ticks}</svg>`;
+  return markup`<svg class="fluid" style="height:${getStepChartHeight(chart)}px" role="img" aria-label="${about}">${drawn}${labelsTime && ticks}</svg>`;
 }
 
 function drawRow(
   { length, intervals }: StepChart,
-  { name, height, series }: ChartRow,
+  { name, height, series, max, annotate }: ChartRow,
   top: number,
 ): Markup {
   const ticks = listValueTicks(
-    findMax(series.map(({ values }) => findMax(values))),
-    height > 80 ? 5 : 2,
-  );
-  const y = (value: number): number => height * (1 - value / ticks.at(-1)!.value);
+    max ?? findMax(series.map(({ values }) => findMax(values))),
+    height > 80 ? 5 : max === undefined ? 2 : 3,
+  ).filter(({ value }) => max === undefined || value <= max);
+  const y = (value: number): number => height * (1 - value / (max ?? ticks.at(-1)!.value));
   const x = (time: number): number => (width * time) / length;
   const labels = ticks.map(
     ({ value, text }) =>
@@ -122,6 +132,14 @@ function drawRow(
       ? markup`<path class="${style}" d="M0 ${height}${steps}V${height}z"/>`
       : markup`<path class="${style}" d="M0 ${y(values[0] ?? 0)}${steps}"/>`;
   });
-  return markup`<text class="block-name" x="0" y="${top - 8}">${name}</text>${labels}<svg class="zoomed" y="${top}" width="100%" height="${height}" viewBox="0 0 ${width} ${height}" preserveAspectRatio="none"><path class="grid" d="${grid}"/><path class="rule" d="M0 ${height}H${width}"/>${paths}</svg>
+  return markup`<text class="block-name" x="0" y="${top - 8}">${name}</text>${labels}<svg class="zoomed" y="${top}" width="100%" height="${height}" viewBox="0 0 ${width} ${height}" preserveAspectRatio="none"><path class="grid" d="${grid}"/><path class="rule" d="M0 ${height}H${width}"/>${paths}</svg>${annotate?.((value) => top + y(value))}
 `;
 }
+
+/** Creates the legend entry of a series. */
+export const createSeriesKey = (style: string, text: string) => ({
+  shape: style.includes("fill")
+    ? markup`<rect class="${style}" x="1" y="2" width="24" height="12"/>`
+    : markup`<path class="${style}" d="M1 8H25"/>`,
+  text,
+});

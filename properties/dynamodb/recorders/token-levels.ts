@@ -58,7 +58,11 @@ interface Buckets {
   readonly requests: BySide<Map<string, number>>;
 }
 
-export function watchTokens(loadEnds: SimTime): VisualRecorder {
+interface TokenRecorder extends VisualRecorder {
+  readonly findBusiestKey: (partition: string, side: Direction) => BucketLevels["busiest"];
+}
+
+export function watchTokens(loadEnds: SimTime): TokenRecorder {
   const sampleInterval = Math.max(Math.ceil(loadEnds / sampleCount), 1_000);
   const tables: Buckets = { of: "table", rows: new Map(), requests: new Map() };
   const partitions: Buckets = { of: "partition", rows: new Map(), requests: new Map() };
@@ -87,6 +91,8 @@ export function watchTokens(loadEnds: SimTime): VisualRecorder {
         instants.push(now);
       },
     },
+    findBusiestKey: (partition, side) =>
+      findBusiestKey(partitions.requests.get(partition)?.[side] ?? new Map()).busiest,
     drawn() {
       const emptiestFirst = listUsedRows(partitions).sort(byMinFill);
       const buckets = [

@@ -85,6 +85,17 @@ export default scenario({
     `Yes, the bill follows from item sizes. Provisioned capacity cost ${figure("provisionedToOnDemand")} times the on-demand price when fully used, and ${figure("provisionedToOnDemand", "1x, in two bursts")} times that price with bursty traffic.`,
     "Provisioned capacity is billed whether or not it is used.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["1x", "1x, in two bursts"],
+    metrics: ["onDemandCost", "provisionedCost", "provisionedToOnDemand"],
+    labels: {
+      "1x": "steady traffic",
+      "2x": "twice the traffic",
+      "4x": "four times the traffic",
+      "1x, in two bursts": "the same traffic in two bursts",
+    },
+  },
   source,
   claims: ["H7"],
   figures: {

@@ -121,6 +121,22 @@ export default scenario({
     `No. Median write latency was ${figure("writeLatencyP50", "A, 1 GB, 50/s")} at 1 GB and 50 requests per second, and ${figure("writeLatencyP50", "A, 800 GB, 4000/s")} at 800 GB and 4,000 requests per second.`,
     "A larger table has more partitions, and each request goes to only one of them.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["A, 1 GB, 50/s", "A, 800 GB, 4000/s"],
+    metrics: ["writeLatencyP50", "strongReadLatencyP50", "requestsServed"],
+    labels: {
+      "A, 1 GB, 50/s": "1 GB, 50 requests/s, 50 % reads",
+      "A, 1 GB, 500/s": "1 GB, 500 requests/s, 50 % reads",
+      "A, 80 GB, 1000/s": "80 GB, 1,000 requests/s, 50 % reads",
+      "A, 800 GB, 50/s": "800 GB, 50 requests/s, 50 % reads",
+      "A, 800 GB, 4000/s": "800 GB, 4,000 requests/s, 50 % reads",
+      "B, 1 GB, 50/s": "1 GB, 50 requests/s, 95 % reads",
+      "B, 800 GB, 4000/s": "800 GB, 4,000 requests/s, 95 % reads",
+      "A, one partition of a tenth of the limits, 500/s":
+        "one undersized partition, 500 requests/s",
+    },
+  },
   source,
   claims: ["H6"],
   figures: {

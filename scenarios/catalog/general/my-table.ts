@@ -80,17 +80,21 @@ function createScenario(
     ...(table.indexes.length > 0 && { indexes: listIndexQueries(table) }),
   };
   const tenants = createRegionalTenants(table, workload);
+  const isOnDemand = table.capacity.mode === "on-demand";
   return scenario({
     name: "my-table",
     topic: "any",
     question: "Can my table handle my workload, and what does it cost?",
     answer: ({ figure }) => [
-      `The table served ${figure("requestsServed")} of requests. One million requests cost ${figure("onDemandCostPerMillion")} in on-demand mode.`,
+      `The table served ${figure("requestsServed")} of requests.${isOnDemand ? ` One million requests cost ${figure("onDemandCostPerMillion")} in on-demand mode.` : ""}`,
       "The workload stays within the table's limits.",
     ],
+    lead: { picture: "throttling" },
     source: "DynamoDB's developer guide, throughput capacity; DynamoDB's paper (ATC '22), §4",
     claims: [],
-    figures: { "–": ["requestsServed", "writeLatencyP99", "onDemandCostPerMillion"] },
+    figures: {
+      "–": ["requestsServed", "writeLatencyP99", ...(isOnDemand ? ["onDemandCostPerMillion"] : [])],
+    },
 
     topology,
     client: { sockets: 50, ...(table.strong === undefined ? {} : { timeout: seconds(3) }) },

@@ -21,6 +21,7 @@ export default scenario({
     `The table served ${figure("requestsServed")} of requests with a median write latency of ${figure("writeLatencyP50")}. One million requests cost ${figure("onDemandCostPerMillion")} in on-demand mode.`,
     "The logged traffic stays within the table's limits.",
   ],
+  lead: { picture: "throttling" },
   source: "Yang et al., OSDI 2020 (request logs); DynamoDB's paper (ATC '22), §3, §4.2",
   claims: [],
 

@@ -44,6 +44,17 @@ export default scenario({
     `At ONE, queries returned orders that had moved to other customers. At QUORUM they did not, but a query took ${figure("queryLatencyP50", "QUORUM")} instead of ${figure("queryLatencyP50", "ONE")}.`,
     "A single replica may have missed the write that reassigned the order.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["ONE", "QUORUM"],
+    metrics: ["no-stale-rows-in-queries", "queryLatencyP50", "nodesAskedEach"],
+    labels: {
+      "no-stale-rows-in-queries": "queries returned only current rows",
+      "global index": "DynamoDB GSI",
+      ONE: "Cassandra at ONE",
+      QUORUM: "Cassandra at QUORUM",
+    },
+  },
   source: "Cassandra's manual, secondary indexes; CASSANDRA-8272",
   claims: [],
   figures: { "–": ["queryLatencyP50", "nodesAskedEach", "readRepairs"] },

@@ -68,6 +68,13 @@ export default scenario({
     `The table throttled ${counted("refusedByIndex", "write")} although it had spare capacity. With a high-cardinality key, it throttled ${figure("refusedByIndex", "statuses without number")}.`,
     "All entries with the same key go to one GSI partition, whose backlog throttles the table.",
   ],
+  lead: {
+    picture: "throttling",
+    labels: {
+      "nine in ten of one status": "90 % of items share one GSI key",
+      "statuses without number": "high-cardinality GSI key",
+    },
+  },
   source,
   claims: ["K5"],
   figures: { K5: ["refusedByIndex", "indexBacklogMax"] },

@@ -83,6 +83,16 @@ export default scenario({
     `GSI back pressure throttled ${counted("refusedByIndex", "write")} although the table had spare capacity. Without it, the backlog grew to ${figure("indexBacklogMax", "no back-pressure")} entries.`,
     "The queue of pending GSI updates is bounded, and the table throttles writes that would overflow it.",
   ],
+  lead: {
+    picture: "throttling",
+    cases: ["an index too small", "no back-pressure"],
+    labels: {
+      "an index too small": "underprovisioned GSI",
+      "on demand, with a maximum": "on-demand GSI with a low maximum",
+      "an index as large as the table": "GSI with the table's capacity",
+      "no back-pressure": "same GSI, no back pressure",
+    },
+  },
   source,
   claims: ["K5"],
   figures: { K5: ["indexBacklogMax", "refusedByIndex", "indexBacklogEnd", "indexLagMax"] },

@@ -31,6 +31,17 @@ export default scenario({
     `Yes. After ${counted("acknowledged", "write")}, the GSI matched the table and had ${figure("indexEntries")} entries.`,
     "The backfill never overwrites an index entry that a newer write has created.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["an ordinary day", "the scan overwrites"],
+    metrics: ["indexes-converge", "acknowledged", "indexEntries"],
+    labels: {
+      "indexes-converge": "GSI matches the table at the end",
+      "an ordinary day": "GSI added during writes",
+      "a leader dies at the scan": "a leader crashes during the backfill",
+      "the scan overwrites": "bug: the backfill overwrites newer entries",
+    },
+  },
   source: "developer guide, managing GSIs (backfill: live writes go to the index as well)",
   claims: ["K3"],
   figures: { K3: ["acknowledged", "indexEntries"] },

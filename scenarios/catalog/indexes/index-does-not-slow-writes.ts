@@ -63,6 +63,18 @@ export default scenario({
     `No. A write took ${figure("writeLatencyP50", "no index")} without a GSI and ${figure("writeLatencyP50", "five indexes")} with five. With synchronous index updates, it took ${figure("writeLatencyP50", "five indexes, synchronous")}.`,
     "GSIs are updated asynchronously, after the write is acknowledged.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["five indexes", "five indexes, synchronous"],
+    metrics: ["writeLatencyP50", "writeLatencyP99"],
+    labels: {
+      "no index": "no GSI",
+      "one index": "one GSI",
+      "five indexes": "five GSIs",
+      "one index, synchronous": "one GSI, updated synchronously",
+      "five indexes, synchronous": "five GSIs, updated synchronously",
+    },
+  },
   source,
   claims: ["K3"],
   figures: { K3: ["writeLatencyP50", "writeLatencyP99"] },

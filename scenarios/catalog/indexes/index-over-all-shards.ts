@@ -64,6 +64,12 @@ export default scenario({
     `It waits for the slowest shard. Median latency was ${figure("queryLatencyP50", "64 shards")} with 64 shards and ${figure("queryLatencyP50", "1 shard")} with one.`,
     "Each shard indexes only its own documents, so the query must go to all of them.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["64 shards", "1 shard"],
+    metrics: ["shardsAskedEach", "queryLatencyP50"],
+    labels: { "64 shards, by the shard key": "64 shards, query includes the shard key" },
+  },
   source,
   claims: ["K7"],
   figures: { K7: ["shardsAskedEach", "queryLatencyP50", "queryLatencyP99"] },

@@ -59,6 +59,12 @@ export default scenario({
     `Median query latency was ${figure("queryLatencyP50", "64 nodes")} with 64 nodes and ${figure("queryLatencyP50", "4 nodes")} with 4 nodes. A DynamoDB GSI took ${figure("queryLatencyP50", "global index")}.`,
     "Each Cassandra node indexes only its own rows, so a query contacts every node and waits for the slowest.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["64 nodes", "global index"],
+    metrics: ["nodesAskedEach", "queryLatencyP50"],
+    labels: { "global index": "DynamoDB GSI" },
+  },
   source,
   claims: ["K7"],
   figures: { K7: ["nodesAskedEach", "queryLatencyP50", "queryLatencyP99"] },

@@ -74,6 +74,16 @@ export default scenario({
     `Yes. The GSI matched the table after ${counted("acknowledged", "write")} and ${counted("elections", "election")}.`,
     "A new leader propagates the updates that its predecessor had not sent, and the GSI applies each change only once.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["leaders crash", "sources forgotten"],
+    metrics: ["indexes-converge", "acknowledged", "elections"],
+    labels: {
+      "indexes-converge": "GSI matches the table at the end",
+      "leaders stand still": "leaders pause",
+      "sources forgotten": "bug: the GSI accepts outdated updates",
+    },
+  },
   source: "developer guide, GSI; AWS re:Invent 2018, DAT321 (log propagator)",
   claims: ["K3"],
   figures: { K3: ["acknowledged", "elections"] },

@@ -36,6 +36,17 @@ export default scenario({
     `An LSI supports strong reads: ${figure("strongUnlikeOwnWrites", "a leader dies")} missed the client's own write, even during a failover. In exchange, it limits the size of each item collection.`,
     "An item and its LSI entry are in the same partition and are updated atomically.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["a leader dies", "collections of 40 KB at most"],
+    metrics: ["strongUnlikeOwnWrites", "collectionsFull"],
+    labels: {
+      "a leader dies": "a leader crashes",
+      "collections of 40 KB at most": "item collections limited to 40 KB",
+      "the limit forgotten": "bug: the size limit is not enforced",
+      collectionsFull: "writes rejected because the item collection was full",
+    },
+  },
   source,
   claims: ["U4"],
   figures: { U4: ["strongBackInTime", "strongUnlikeOwnWrites"] },

@@ -38,6 +38,11 @@ export default scenario({
     `They are with read concern local. With read concern available, queries counted ${counted("countedTwice", "document", "read concern available")} twice.`,
     "Migrated documents remain on the old shard as orphans for a while and are counted there too.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["read concern local", "read concern available"],
+    metrics: ["countedTwice"],
+  },
   source,
   claims: [],
   figures: { "–": ["countedTwice", "shardsAskedEach", "queryLatencyP50"] },

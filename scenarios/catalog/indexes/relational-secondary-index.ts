@@ -34,6 +34,16 @@ export default scenario({
     `The relational index showed every write immediately and needed ${figure("lookUpsPerQuery")} lookups per query. With a GSI, ${figure("indexUnlikeOwnWrites", "global index")} of the rows read missed the client's own write.`,
     "A relational index is updated in the same transaction as the row, but stores only a pointer to it.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["relational", "global index"],
+    metrics: ["indexUnlikeOwnWrites|strongUnlikeOwnWrites", "lookUpsPerQuery", "queryLatencyP50"],
+    labels: {
+      relational: "relational secondary index",
+      "global index": "DynamoDB GSI",
+      "indexUnlikeOwnWrites|strongUnlikeOwnWrites": "rows that missed the client's own write",
+    },
+  },
   source,
   claims: ["K8"],
   figures: {

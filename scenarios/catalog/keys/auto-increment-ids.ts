@@ -105,6 +105,17 @@ export default scenario({
     `A counter allowed ${figure("putsPerSecond")} inserts per second, and UUIDs allowed ${figure("putsPerSecond", "UUIDs as partition key")}. When the counter's leader crashed, all inserts stopped for ${figure("longestOutage", "one counter, its leader dies")}.`,
     "Every insert first updates the counter, which is a single item in a single partition.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["one counter", "UUIDs as partition key"],
+    metrics: ["putsPerSecond", "busiestPartition", "longestOutage"],
+    labels: {
+      putsPerSecond: "inserts per second",
+      "one counter": "auto-increment counter",
+      "one counter, its leader dies": "counter, lighter load, its leader crashes",
+      "UUIDs as partition key, the same node dies": "UUIDs, lighter load, the same node crashes",
+    },
+  },
   source,
   claims: ["W6"],
   figures: {

@@ -43,6 +43,17 @@ export default scenario({
     `Dynamo supports only get, put and delete. In a workload with conditions, counters, queries and transactions, Dynamo served ${figure("requestsServed", "conditions, counters, queries, transactions")} of requests and DynamoDB served ${figure("requestsServed", "the same")}.`,
     "Dynamo stores opaque values and has no leader that could evaluate conditions or order writes.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["conditions, counters, queries, transactions", "the same"],
+    metrics: ["requestsServed"],
+    labels: {
+      "get, put, delete": "Dynamo: get, put and delete",
+      "conditions, counters, queries, transactions":
+        "Dynamo: conditions, counters, queries and transactions",
+      "the same": "DynamoDB: conditions, counters, queries and transactions",
+    },
+  },
   source: "DeCandia et al., SOSP 2007, §2.3 and §4.1 (get and put); API reference of DynamoDB",
   claims: ["D4"],
   figures: { D4: ["requests", "requestsServed", "callsThatExist"] },

@@ -84,6 +84,18 @@ export default scenario({
     `Fetching them cost ${figure("queryUnitsEach", "time-sortable id")} RCU with a time-sortable ID, ${figure("queryUnitsEach", "random id")} RCU with a random ID, and ${figure("scanUnitsEach", "order id as partition key, scan with filter")} RCU with a filtered scan.`,
     "A request is billed for everything that it reads, including the items that a filter discards.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["time-sortable id", "random id"],
+    metrics: ["queryUnitsEach|scanUnitsEach"],
+    labels: {
+      "queryUnitsEach|scanUnitsEach": "RCU to fetch one customer's recent orders",
+      "time-sortable id": "query, with a time-sortable ID as sort key",
+      "random id": "query, with a random ID as sort key",
+      "order id as partition key, scan with filter":
+        "filtered scan, with the order ID as partition key",
+    },
+  },
   source,
   claims: ["K2"],
   figures: { K2: ["queryUnitsEach", "queryPagesEach", "queryItemsEach"] },

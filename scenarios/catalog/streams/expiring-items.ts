@@ -45,6 +45,16 @@ export default scenario({
     `Yes. TTL deleted ${counted("expiredItems", "expired item")}, each exactly once, and no renewed item.`,
     "TTL checks an item again just before deleting it, including any renewal in progress.",
   ],
+  lead: {
+    picture: "metrics",
+    metrics: ["only-expired-items-are-removed", "expiredItems"],
+    labels: {
+      "only-expired-items-are-removed": "every renewed item was kept",
+      expiredItems: "items deleted by TTL",
+      "looked at again before it is removed": "TTL checks the item again before deleting it",
+      "removed whatever is under way": "bug: TTL ignores a renewal in progress",
+    },
+  },
   source: "developer guide, TTL",
   claims: [],
 

@@ -34,6 +34,18 @@ export default scenario({
     `With unlimited retries, the record blocked its shard. By bisecting the batch and setting the record aside, the consumer applied ${counted("streamApplied", "change")}.`,
     "A shard is processed in order, so a failing batch blocks all later records.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["tried again endlessly", "halved and put aside"],
+    metrics: ["consumers-caught-up", "streamApplied", "streamDiscarded|streamBacklog"],
+    labels: {
+      "consumers-caught-up": "the consumer caught up",
+      "streamDiscarded|streamBacklog": "changes set aside or blocked",
+      "tried again endlessly": "unlimited retries",
+      "halved and put aside": "bisect the batch, set the record aside",
+      "put aside by the batch": "set the whole batch aside",
+    },
+  },
   source: "Lambda developer guide, with DynamoDB (retries, bisection, destination of failures)",
   claims: ["S2"],
 

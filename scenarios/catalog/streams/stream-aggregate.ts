@@ -51,6 +51,17 @@ export default scenario({
     `Only if each change is applied and checkpointed atomically. Applying first counted ${counted("streamReplayed", "change", "applied first")} twice, and checkpointing first skipped some.`,
     "The consumer can crash between applying a change and saving its checkpoint.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["applied and noted together", "applied first"],
+    metrics: ["consumers-agree-with-tables", "streamApplied", "streamReplayed"],
+    labels: {
+      "consumers-agree-with-tables": "the aggregate matches the table",
+      "applied and noted together": "apply and checkpoint atomically",
+      "noted first": "checkpoint first, then apply",
+      "applied first": "apply first, then checkpoint",
+    },
+  },
   source: "developer guide, Streams; Lambda developer guide (at least once); claim S2",
   claims: ["S2"],
   figures: { S2: ["streamApplied", "streamReplayed", "streamLagP50", "streamLagP99"] },

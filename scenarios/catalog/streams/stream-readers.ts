@@ -60,6 +60,12 @@ export default scenario({
     `They do not. A write took ${figure("writeLatencyP50", "no stream")} without a stream and ${figure("writeLatencyP50", "three readers")} with three readers. The third reader was throttled ${figure("streamReadsRefused", "three readers")} times.`,
     "Consumers read a copy of the log, and each shard serves at most two readers at a time.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["three readers", "no stream"],
+    metrics: ["writeLatencyP50", "streamReadsRefused"],
+    labels: { "no reader": "stream without readers" },
+  },
   source: "developer guide, Streams and quotas; claim S3",
   claims: ["S3"],
   figures: { S3: ["writeLatencyP50", "writeLatencyP99"] },

@@ -57,6 +57,15 @@ export default scenario({
     `Yes. Of ${counted("streamApplied", "change")}, ${figure("streamMisordered")} were out of order. When child shards were read in parallel with their parent, ${figure("streamMisordered", "children beside their parents")} were.`,
     "A consumer reads child shards only after it has finished their parent shard.",
   ],
+  lead: {
+    picture: "metrics",
+    metrics: ["streamApplied", "streamMisordered"],
+    labels: {
+      streamApplied: "changes delivered",
+      "parents first": "parent shards are read first",
+      "children beside their parents": "child shards are read in parallel with their parent",
+    },
+  },
   source: "developer guide, Streams; claim S1",
   claims: ["S1"],
   figures: { S1: ["streamApplied", "streamMisordered", "streamReplayed", "streamLagP50"] },

@@ -143,6 +143,16 @@ export default scenario({
     `Admitted requests stayed fast. The p99 write latency was ${figure("steady.writeLatencyP99")} at twice the limits and ${figure("steady.writeLatencyP99", "half the limits")} at half. Without admission control, it reached ${figure("steady.writeLatencyP99", "four times the limits, no admission control")} at four times the limits.`,
     "Requests above the limit are throttled immediately, so no queue builds up.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["twice the limits", "four times the limits, no admission control"],
+    metrics: ["steady.writesOffered", "steady.writesAdmitted", "steady.writeLatencyP99"],
+    labels: {
+      "steady.writesOffered": "writes requested per second",
+      "steady.writesAdmitted": "writes served per second",
+      "steady.writeLatencyP99": "p99 write latency",
+    },
+  },
   source,
   claims: ["H1"],
   figures: {

@@ -34,6 +34,17 @@ export default scenario({
     `Only if the application retries UnprocessedItems. Without retries, only ${figure("writesServed", "it takes a success for all of it")} of the items were written.`,
     "Items that exceed the table's capacity are returned as UnprocessedItems in a successful response.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["it takes a success for all of it", "the application asks for the rest again"],
+    metrics: ["writesServed", "batchesInPart"],
+    labels: {
+      "it takes a success for all of it": "the application ignores UnprocessedItems",
+      "the application asks for the rest again": "the application retries UnprocessedItems",
+      writesServed: "items written in the end",
+      batchesInPart: "successful batches with unprocessed items",
+    },
+  },
   source,
   claims: [],
   figures: { "–": ["batchesInPart", "unprocessedItems", "writesServed"] },

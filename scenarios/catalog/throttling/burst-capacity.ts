@@ -95,6 +95,17 @@ export default scenario({
     `Throttling started after ${figure("firstThrottledAfter")} with burst capacity and after ${figure("firstThrottledAfter", "nothing is kept")} without it.`,
     "A table retains a few minutes of unused capacity and spends it during a burst.",
   ],
+  lead: {
+    picture: "throttling",
+    cases: ["300 s are kept", "nothing is kept"],
+    labels: {
+      "300 s are kept": "300 s of burst capacity",
+      "60 s are kept": "60 s of burst capacity",
+      "300 s are kept by the partition, as before 2018":
+        "300 s of burst capacity per partition, as before 2018",
+      "nothing is kept": "no burst capacity",
+    },
+  },
   source,
   claims: ["H3"],
   figures: { H3: ["firstThrottledAfter", "writesOffered"] },

@@ -141,6 +141,17 @@ export default scenario({
     `A split raised throughput from ${figure("before.admittedPerSecond", "many keys")} to ${figure("after.admittedPerSecond", "many keys")} writes per second at normal latency. Splitting did not raise the limit for a single hot key.`,
     "Each half of a split partition has its own limit, but a single item cannot be split.",
   ],
+  lead: {
+    picture: "throttling",
+    cases: ["many keys", "one hot item"],
+    labels: {
+      quiet: "light traffic",
+      "many keys": "traffic spread over many keys",
+      "one hot item": "most traffic on one hot key",
+      "one hot item, not isolated": "one hot key, not isolated by a split",
+      "moving front": "ever-increasing sort key",
+    },
+  },
   source: "DynamoDB's paper (ATC '22), §4.2, §4.4; developer guide (partition limits, throttling)",
   claims: ["H1", "H5"],
   figures: {

@@ -24,6 +24,11 @@ export default scenario({
     `Yes. With flow control, ${figure("acknowledged", "flow control")} writes were acknowledged, compared with ${figure("acknowledged", "no flow control")} without it.`,
     "Flow control limits the primary to the write rate that a majority of members can replicate.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["flow control", "no flow control"],
+    metrics: ["acknowledged", "writeLatencyP99"],
+  },
   source: "MongoDB's manual, flow control, flowControlTargetLagSeconds",
   claims: [],
   figures: { "–": ["acknowledged", "writeLatencyP50", "writeLatencyP99"] },

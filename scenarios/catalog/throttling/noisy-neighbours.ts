@@ -96,6 +96,19 @@ export default scenario({
     `No. The other tenant's p99 write latency was ${figure("neighbour.writeLatencyP99")} next to it and ${figure("neighbour.writeLatencyP99", "alone")} alone. Without partition limits, it rose to ${figure("neighbour.writeLatencyP99", "beside a hot tenant, no limit of a partition")}.`,
     "Requests above the partition limit are throttled before they consume the node's resources.",
   ],
+  lead: {
+    picture: "metrics",
+    cases: ["beside a hot tenant", "beside a hot tenant, no limit of a partition"],
+    metrics: ["hot.writesOffered", "hot.writesAdmitted", "neighbour.writeLatencyP99"],
+    labels: {
+      "beside a hot tenant": "with a noisy neighbor",
+      alone: "without a neighbor",
+      "beside a hot tenant, no limit of a partition": "with a noisy neighbor, no partition limits",
+      "hot.writesOffered": "noisy neighbor: writes requested per second",
+      "hot.writesAdmitted": "noisy neighbor: writes admitted per second",
+      "neighbour.writeLatencyP99": "other tenant: p99 write latency",
+    },
+  },
   source,
   claims: ["H2"],
   figures: {

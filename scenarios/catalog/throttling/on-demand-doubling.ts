@@ -75,6 +75,13 @@ export default scenario({
     `At first the table served only half of the traffic (${figure("beyond.admittedPerSecond")} writes per second). After it scaled up, it served ${figure("later.served")}.`,
     "An on-demand table immediately allows twice its previous peak and takes about half an hour to adapt to a new peak.",
   ],
+  lead: {
+    picture: "throttling",
+    labels: {
+      "growth after 25 s": "scaling delay shortened to 25 s",
+      "growth after 30 minutes": "real scaling delay of 30 minutes",
+    },
+  },
   source,
   claims: [],
 

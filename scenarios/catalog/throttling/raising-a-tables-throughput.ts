@@ -108,6 +108,14 @@ export default scenario({
     `Not with global admission control, which served ${figure("raised.served")} of writes after the increase. With capacity divided evenly among partitions, only ${figure("raised.served", "static division")} were served.`,
     "Raising throughput splits partitions, so an even division gives each partition a smaller share.",
   ],
+  lead: {
+    picture: "throttling",
+    cases: ["global admission control", "static division"],
+    labels: {
+      "static division": "capacity divided evenly among partitions",
+      "static division, nothing is split": "capacity divided evenly, without splits",
+    },
+  },
   source,
   claims: ["H4"],
   figures: { H4: ["before.served", "raised.served", "lowered.served"] },

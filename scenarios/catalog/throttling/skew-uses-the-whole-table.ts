@@ -89,6 +89,11 @@ export default scenario({
     `Yes. The table served ${figure("requestsServed")} of requests. With capacity divided evenly among partitions, it served ${figure("requestsServed", "static division")}.`,
     "Capacity is enforced at the table level and goes to whichever partition needs it.",
   ],
+  lead: {
+    picture: "throttling",
+    cases: ["global admission control", "static division"],
+    labels: { "static division": "capacity divided evenly among partitions" },
+  },
   source,
   claims: ["H4"],
   figures: { H4: ["writesOffered", "writesAdmitted", "requestsServed"] },

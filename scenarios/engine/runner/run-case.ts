@@ -184,7 +184,7 @@ export function runCase(
     };
   }
   const [indexes] = recorders.flatMap((recorder) => recorder.indexes?.() ?? []);
-  const systemCharts: Pick<CaseRecording, "consumers" | "tokens"> = Object.assign(
+  const systemCharts: Pick<CaseRecording, "consumers" | "tokens" | "demand"> = Object.assign(
     {},
     ...chartRecorders.map((recorder) => recorder.drawn()),
   );

@@ -1,0 +1,189 @@
+/** Records the demand on each table, GSI and partition, and their limits, over time. */
+
+import type { SimTime } from "../../../sim/kernel/time.ts";
+import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
+import { requestRouter } from "../../../sim/systems/dynamodb/request-path/request-router.ts";
+import { isIndexTable } from "../../../sim/systems/dynamodb/tables.ts";
+import type { DemandSeries, ResourceDemand, ThrottlingCause } from "../../capacity-demand.ts";
+import type { VisualRecorder } from "../../system-checks.ts";
+import { AttemptTracker, type TrackedAttempt } from "./attempt-tracker.ts";
+import { DemandCounter, toSeries } from "./demand-counter.ts";
+import { LimitSamples } from "./limit-samples.ts";
+
+const minIntervals = 6;
+const maxIntervals = 120;
+/** Limits are enforced per second, and shorter intervals would mostly show random variation. */
+const intervalSeconds = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1_800, 3_600];
+
+interface Resource {
+  readonly name: string;
+  readonly direction: Direction;
+  readonly total: DemandCounter;
+  readonly partitions: Map<string, DemandCounter>;
+  readonly throttling: Map<ThrottlingCause, { from: number; attempts: number }>;
+  firstRequestAt: number;
+  retries: number;
+}
+
+type HotKeyFinder = (partition: string, direction: Direction) => ResourceDemand["hotKey"];
+
+export function watchDemand(loadEnds: SimTime, findHotKey: HotKeyFinder): VisualRecorder {
+  const count = countIntervals(loadEnds / 1e6);
+  const interval = loadEnds / count;
+  const resources = { write: new Map<string, Resource>(), read: new Map<string, Resource>() };
+  const limits = new LimitSamples();
+  const tracker = new AttemptTracker(loadEnds, (attempt) => {
+    // The commit of a transaction and a TTL delete are free.
+    if (attempt.estimate === 0 && attempt.units === 0) return;
+    const { table, direction, arrived } = attempt;
+    if (!resources[direction].has(table))
+      resources[direction].set(table, createResource(attempt, count));
+    addAttempt(resources[direction].get(table)!, attempt, Math.floor(arrived / interval), count);
+  });
+  let nextSampleTime = interval / 2;
+  return {
+    observer: {
+      watches: [requestRouter],
+      onNote: (_from, fact, now) => tracker.onNote(fact, now),
+      onStep(step, world) {
+        const move = step.by(requestRouter);
+        if (move === undefined) return;
+        const { now } = world;
+        tracker.onRouterMove(move, now);
+        if (now < nextSampleTime) return;
+        // One more sample after the workload covers a table whose only requests came at its end.
+        const index = Math.min(Math.floor(now / interval), count);
+        limits.sample(index, world);
+        nextSampleTime = index === count ? Number.POSITIVE_INFINITY : (index + 1.5) * interval;
+      },
+    },
+    drawn() {
+      tracker.finish();
+      const described = [...resources.write.values(), ...resources.read.values()].map(
+        (resource) => ({
+          ...describeResource(resource, limits, count, interval / 1e6),
+          ...describeHotKey(resource, findHotKey),
+        }),
+      );
+      if (described.length === 0) return {};
+      const includesRetries = tracker.hasTransactionRetries;
+      return { demand: { interval, resources: described, includesRetries } };
+    },
+  };
+}
+
+function countIntervals(seconds: number): number {
+  const length = intervalSeconds.find((each) => each * maxIntervals >= seconds);
+  return length === undefined ? maxIntervals : Math.max(minIntervals, Math.round(seconds / length));
+}
+
+const createResource = (
+  { table, direction, arrived }: TrackedAttempt,
+  count: number,
+): Resource => ({
+  name: table,
+  direction,
+  total: new DemandCounter(count),
+  partitions: new Map(),
+  throttling: new Map(),
+  firstRequestAt: arrived,
+  retries: 0,
+});
+
+function addAttempt(resource: Resource, attempt: TrackedAttempt, index: number, count: number) {
+  const { partitions, throttling } = resource;
+  const { partition, arrived, earlierParts } = attempt;
+  const cause = findCause(attempt);
+  resource.total.add(index, attempt, attempt.units);
+  resource.firstRequestAt = Math.min(resource.firstRequestAt, arrived);
+  if (attempt.isRetry) resource.retries += 1;
+  if (cause !== undefined) {
+    const { from = arrived, attempts = 0 } = throttling.get(cause) ?? {};
+    throttling.set(cause, { from: Math.min(from, arrived), attempts: attempts + 1 });
+  }
+  const getCounter = (name: string): DemandCounter =>
+    partitions.get(name) ?? partitions.set(name, new DemandCounter(count)).get(name)!;
+  let { units } = attempt;
+  for (const [name, partUnits] of earlierParts ?? []) {
+    getCounter(name).add(index, attempt, partUnits);
+    units -= partUnits;
+  }
+  if (partition !== undefined && (units > 0 || attempt.units === 0))
+    getCounter(partition).add(index, attempt, units, cause === "partition");
+}
+
+function findCause({ table, throttle }: TrackedAttempt): ThrottlingCause | undefined {
+  if (throttle === undefined) return undefined;
+  if (throttle.resource === table) return "resource";
+  return throttle.reason.startsWith("Index") && !isIndexTable(table)
+    ? "back-pressure"
+    : "partition";
+}
+
+function describeResource(
+  resource: Resource,
+  limits: LimitSamples,
+  count: number,
+  seconds: number,
+): ResourceDemand {
+  const { name, direction, total, partitions, firstRequestAt, retries } = resource;
+  const indexes = Array.from({ length: count }, (_, index) => index);
+  return {
+    name,
+    kind: isIndexTable(name) ? "gsi" : "table",
+    direction,
+    ...limits.describeTable(name),
+    ...total.describeCost(),
+    total: toSeries(
+      indexes.map((index) => total.read(index, seconds)),
+      indexes.map((index) => limits.find("tables", name, direction, index)),
+    ),
+    busiest: findBusiestPartitions(resource, limits, indexes, seconds),
+    partitions: partitions.size,
+    firstRequestAt,
+    retries,
+    throttling: [...resource.throttling]
+      .map(([cause, times]) => ({ cause, ...times }))
+      .sort((one, other) => one.from - other.from),
+  };
+}
+
+/** Ranks the partitions in each interval, so that a hot key stays in view when a split moves it. */
+function findBusiestPartitions(
+  { partitions, direction }: Resource,
+  limits: LimitSamples,
+  indexes: readonly number[],
+  seconds: number,
+): readonly DemandSeries[] {
+  const rankings = indexes.map((index) =>
+    [...partitions]
+      .map(([name, counter]) => ({
+        name,
+        rank: Number(counter.isAtLimit(index)),
+        demand: counter.read(index, seconds),
+      }))
+      .sort((one, other) => other.rank - one.rank || other.demand.requested - one.demand.requested)
+      .slice(0, 2),
+  );
+  return [0, 1].slice(0, partitions.size).map((rank) =>
+    toSeries(
+      rankings.map((ranking) => ranking[rank]!.demand),
+      rankings.map((ranking, index) => {
+        const { name, demand } = ranking[rank]!;
+        const isIdle = demand.requested === 0 && demand.consumed === 0;
+        return isIdle ? undefined : limits.find("partitions", name, direction, index);
+      }),
+    ),
+  );
+}
+
+function describeHotKey(
+  { partitions, direction }: Resource,
+  findHotKey: HotKeyFinder,
+): Pick<ResourceDemand, "hotKey"> {
+  const [hottest] = [...partitions]
+    .filter(([, counter]) => counter.throttledAtLimit > 0)
+    .sort(([, one], [, other]) => other.throttledAtLimit - one.throttledAtLimit);
+  const hotKey = hottest && findHotKey(hottest[0], direction);
+  return hotKey === undefined ? {} : { hotKey };
+}

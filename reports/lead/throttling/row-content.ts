@@ -1,0 +1,212 @@
+/** Computes the series, the heading and the annotations of one row of the throttling picture. */
+
+import type { DemandSeries, ResourceDemand } from "../../../properties/capacity-demand.ts";
+import { countOf, countText, plainText, shareText } from "../../../properties/number-text.ts";
+import type { CaseRecording } from "../../../properties/result.ts";
+import { computeMinTokenLevels, minHotKeyShare } from "../../charts/tokens-over-time.ts";
+import { type ChartSeries, findMax } from "../../plan/step-chart.ts";
+import {
+  findResource,
+  findThrottling,
+  hasExhaustedBurst,
+  listQueues,
+  type RowChoice,
+  withQueuedDemand,
+} from "./demand-rows.ts";
+
+export const seriesStyles = {
+  requested: "line p50",
+  consumed: "ok fill",
+  burst: "burst fill",
+  throttled: "failed fill",
+  limit: "line limit",
+  level: "level fill",
+} as const;
+
+export interface RowContent {
+  readonly title: string;
+  readonly note: string;
+  /** True if the note describes throttling. */
+  readonly isHit: boolean;
+  /** Areas start at 0, so later series are drawn over earlier ones. */
+  readonly series: readonly ChartSeries[];
+  readonly limit?: { readonly name: string; readonly unit: string; values: readonly number[] };
+  /** The time of the first throttled attempt, in µs. */
+  readonly throttledFrom?: number | undefined;
+}
+
+export const formatSeconds = (micros: number): string =>
+  `${plainText(Math.round(micros / 1e4) / 100)}\u00a0s`;
+
+const formatRate = (rate: number): string => (rate < 10 ? plainText(rate) : countText(rate));
+
+const getUnit = ({ direction }: ResourceDemand): string => (direction === "read" ? "RCU" : "WCU");
+
+const nameResource = ({ kind, name }: ResourceDemand): string =>
+  kind === "gsi" ? `GSI ${name.slice(name.indexOf("/") + 1)}` : `table ${name}`;
+
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+export function buildRowContent(
+  recording: CaseRecording,
+  choice: RowChoice,
+): RowContent | undefined {
+  const resource = findResource(recording, choice);
+  if (resource === undefined) return undefined;
+  switch (choice.part) {
+    case "total":
+      return buildTotalRow(withQueuedDemand(recording, resource), recording.demand!.interval);
+    case "busiest":
+    case "second":
+      return buildPartitionRow(resource, choice.part === "busiest" ? 0 : 1);
+    case "burst":
+      return buildBurstRow(recording, resource);
+    case "backlog":
+      return buildBacklogRow(recording, resource);
+  }
+}
+
+/** The throttled area is the demand that was not served while attempts were being throttled. */
+function buildSeries(demand: DemandSeries, hasBurst: boolean): readonly ChartSeries[] {
+  const { requested, consumed, throttled, limit } = demand;
+  const unserved = requested.map((value, at) =>
+    throttled[at]! > 0 ? Math.min(value, consumed[at]! + throttled[at]!) : 0,
+  );
+  const withinLimit = consumed.map((value, at) => Math.min(value, limit?.[at] ?? value));
+  const showsBurst = hasBurst && consumed.some((value, at) => value > 1.2 * withinLimit[at]!);
+  return [
+    ...(findMax(unserved) > 0 ? [{ style: seriesStyles.throttled, values: unserved }] : []),
+    ...(showsBurst ? [{ style: seriesStyles.burst, values: consumed }] : []),
+    { style: seriesStyles.consumed, values: showsBurst ? withinLimit : consumed },
+    { style: seriesStyles.requested, values: requested },
+  ];
+}
+
+export function describePeak(demand: DemandSeries, resource: ResourceDemand): string {
+  const max = findMax(demand.requested);
+  const peak = `${formatRate(max)} ${getUnit(resource)}`;
+  const limit = demand.limit?.[demand.requested.indexOf(max)];
+  if (!limit) return peak;
+  const use = max / limit;
+  const share = use < 1 ? shareText(Number(use.toPrecision(2))) : `${countText(100 * use)}\u00a0%`;
+  return `${peak}, ${share} of the limit`;
+}
+
+function buildTotalRow(resource: ResourceDemand, interval: number): RowContent {
+  const { total, mode, direction, hasBurst, throttling } = resource;
+  const name = mode === "provisioned" ? mode : "limit";
+  return {
+    title: `${capitalize(nameResource(resource))}${mode === "on-demand" ? " (on-demand)" : ""}: ${direction}s, in ${getUnit(resource)}`,
+    note:
+      describeThrottling(resource, interval) ??
+      `Not throttled. Peak demand: ${describePeak(total, resource)}.`,
+    isHit: throttling.length > 0,
+    series: buildSeries(total, hasBurst),
+    ...(total.limit && { limit: { name, unit: getUnit(resource), values: total.limit } }),
+    throttledFrom: throttling[0]?.from,
+  };
+}
+
+function describeThrottling(resource: ResourceDemand, interval: number): string | undefined {
+  const { throttling, retries, direction, kind, firstRequestAt } = resource;
+  const [first] = throttling;
+  if (first === undefined) return undefined;
+  const limits = {
+    resource: `at the ${kind === "gsi" ? "GSI" : "table"}'s limit`,
+    partition: "at a partition's limit",
+    "back-pressure": "by GSI back pressure",
+  };
+  const causes = throttling.map(({ cause }) => limits[cause]).join(", then ");
+  // With retries, the number of attempts would contradict the headline's number of requests.
+  const attempts = throttling.reduce((total, each) => total + each.attempts, 0);
+  const subject = retries > 0 ? "Throttled" : `${countOf(attempts, direction)} throttled`;
+  const delay =
+    firstRequestAt > 2 * interval
+      ? ` after ${formatSeconds(first.from - firstRequestAt)} of traffic`
+      : "";
+  return throttling.length === 1 && hasExhaustedBurst(resource, interval)
+    ? `Burst capacity ran out${delay}. Then the ${kind === "gsi" ? "GSI" : "table"}'s limit applied.`
+    : `${subject} ${causes}${delay}.`;
+}
+
+function buildPartitionRow(resource: ResourceDemand, rank: 0 | 1): RowContent | undefined {
+  const { partitions, hotKey, direction } = resource;
+  const demand = resource.busiest[rank];
+  if (demand === undefined) return undefined;
+  const hit = findThrottling(resource, "partition");
+  const isHot = rank === 0 && hit !== undefined;
+  const others =
+    partitions === 2
+      ? "Other partition"
+      : `Busiest of ${countText(partitions - 1)} other partitions`;
+  const busiest =
+    partitions === 1 ? "Only partition in use" : `Busiest of ${countText(partitions)} partitions`;
+  const role = rank === 1 ? others : isHot ? "Hot partition" : busiest;
+  const key =
+    isHot && hotKey !== undefined && hotKey.share >= minHotKeyShare
+      ? ` ${shareText(Number(hotKey.share.toFixed(2)))} is for key “${hotKey.key}”.`
+      : "";
+  const owner = resource.kind === "gsi" ? ` of ${nameResource(resource)}` : "";
+  return {
+    title: `${role}${owner}: ${direction}s, in ${getUnit(resource)}`,
+    note: `Peak demand: ${describePeak(demand, resource)}.${key}`,
+    isHit: isHot,
+    series: buildSeries(demand, false),
+    ...(demand.limit && {
+      limit: { name: "limit", unit: getUnit(resource), values: demand.limit },
+    }),
+  };
+}
+
+function buildBurstRow(
+  { tokens, demand, loadEnds }: CaseRecording,
+  resource: ResourceDemand,
+): RowContent | undefined {
+  const bucket = tokens?.buckets.find(
+    ({ name, of, side }) => of === "table" && name === resource.name && side === resource.direction,
+  );
+  if (bucket === undefined) return undefined;
+  const levels = computeMinTokenLevels(bucket, { from: 0, until: loadEnds }, demand!.interval);
+  // Sampling starts with the first request. Until then, the table saves all of its capacity.
+  const [firstAt = 0, firstLevel = 0] = bucket.levels[0] ?? [];
+  const rate = (resource.total.limit?.[0] ?? 0) / 1e6;
+  const startedFull = firstLevel > 1.1 * rate * firstAt;
+  const values = resource.total.requested.map((_, at) => {
+    const time = at * demand!.interval;
+    const saved = startedFull ? firstLevel : Math.min(firstLevel, rate * time);
+    return levels[at]?.units ?? (time < firstAt ? saved : 0);
+  });
+  const peak = findMax(bucket.levels.map(([, units]) => units));
+  return {
+    title: `Unused capacity saved for bursts, in ${resource.direction} units`,
+    note: `The ${resource.kind === "gsi" ? "GSI" : "table"} had saved at most ${countText(peak)} units.`,
+    isHit: false,
+    series: [{ style: seriesStyles.level, values }],
+  };
+}
+
+function buildBacklogRow(
+  recording: CaseRecording,
+  resource: ResourceDemand,
+): RowContent | undefined {
+  const { demand } = recording;
+  const queues = listQueues(recording, resource);
+  const [first] = queues;
+  if (first === undefined) return undefined;
+  const values = resource.total.requested.map(() => 0);
+  for (const { steps } of queues) {
+    for (const [position, [from, entries]] of steps.entries()) {
+      const until = steps[position + 1]?.[0] ?? Number.POSITIVE_INFINITY;
+      const last = Math.min(values.length - 1, Math.floor(until / demand!.interval));
+      for (let at = Math.floor(from / demand!.interval); at <= last; at += 1)
+        values[at] = Math.max(values[at]!, entries);
+    }
+  }
+  return {
+    title: `Updates waiting for ${nameResource(resource)}`,
+    note: `The ${queues.length > 1 ? "longest " : ""}backlog reached ${countOf(findMax(values), "entry", "entries")}.`,
+    isHit: false,
+    series: [{ style: seriesStyles.level, values }],
+    limit: { name: "limit", unit: "entries", values: values.map(() => first.full) },
+  };
+}

@@ -1,0 +1,60 @@
+import test from "ava";
+import { recordTableRun } from "../../../properties/dynamodb/demand/table-run.test-helper.ts";
+import type { RunRecording } from "../../../properties/result.ts";
+import { hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { createCaseView } from "../../case-view.ts";
+import { sampleNothing } from "../../sample-recording.ts";
+import { withQueuedDemand } from "./demand-rows.ts";
+import { renderThrottlingLead } from "./throttling-lead.ts";
+
+function render({ result, cases: recordings }: RunRecording): string | undefined {
+  const cases = recordings.map((recording, index) => createCaseView(recording, index + 1));
+  return renderThrottlingLead({ result, cases, shown: cases })?.markup.replaceAll("\u00a0", " ");
+}
+
+test("names the table's limit, and counts the throttled writes of the history", (t) => {
+  const run = recordTableRun(
+    { capacity: { mode: "provisioned", read: 5, write: 10 } },
+    {},
+    { burstSeconds: 0 },
+  );
+  const throttled = run.cases[0]!.operations.filter(
+    ({ kind, error }) => kind === "put" && error === "throttled",
+  );
+  const picture = render(run)!;
+  t.true(picture.includes(`${throttled.length} writes throttled at the table&#39;s limit`));
+  t.regex(picture, />provisioned<.*?>10 WCU</);
+  t.true(picture.includes("No partition hit its own limit"));
+});
+
+test("shows the hot partition with its key as text, and summarizes the others", (t) => {
+  const keys = hotSpot({ share: 0.8, of: ["<hot>"], others: uniformKeys({ keys: 500 }) });
+  const picture = render(recordTableRun({ partitions: 4 }, { keys }, { partitionWriteLimit: 15 }))!;
+  t.regex(picture, /Hot partition.*key “&lt;hot&gt;”.*>15 WCU.*Busiest of 3 other partitions/s);
+});
+
+test("shows the headroom of a table that is not throttled", (t) => {
+  const picture = render(recordTableRun({}))!;
+  t.regex(picture, /Not throttled.*limit ↑.*4,000 WCU/s);
+  t.false(picture.includes("failed fill"));
+});
+
+test("there is no picture for a system without capacity units", (t) => {
+  t.is(render(sampleNothing()), undefined);
+});
+
+test("the demand on a throttled GSI includes the updates that wait in its backlog", (t) => {
+  const capacity = { mode: "provisioned", read: 5, write: 5 } as const;
+  const [recording] = recordTableRun(
+    { indexes: [{ name: "by-status", key: "status", capacity, projection: "keys-only" }] },
+    {
+      keys: uniformKeys({ keys: 1_000_000_000 }),
+      attributes: [{ name: "status", values: uniformKeys({ keys: 100 }) }],
+    },
+  ).cases;
+  const { requested } = withQueuedDemand(recording!, recording!.demand!.resources[1]!).total;
+  // Each new item adds one entry of 1 WCU, and the intervals are one second long.
+  const puts = recording!.operations.filter(({ kind }) => kind === "put").length;
+  const units = requested.reduce((total, each) => total + each, 0);
+  t.true(Math.abs(units - puts) <= 2, `${units} WCU for ${puts} puts`);
+});

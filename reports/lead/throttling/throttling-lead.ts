@@ -1,0 +1,197 @@
+/** The lead picture that shows demand against the limits of tables, GSIs and partitions. */
+
+import { plainText } from "../../../properties/number-text.ts";
+import type { CaseRecording } from "../../../properties/result.ts";
+import { renderLegend } from "../../drawing/legend.ts";
+import { type Markup, type MarkupPart, markup } from "../../escape.ts";
+import { createSeriesKey, drawStepChart, findMax, groupWindows } from "../../plan/step-chart.ts";
+import { type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
+import { findResource, findThrottling, type RowChoice, selectRows } from "./demand-rows.ts";
+import {
+  buildRowContent,
+  describePeak,
+  formatSeconds,
+  type RowContent,
+  seriesStyles,
+} from "./row-content.ts";
+
+/** The height in pixels of a pane's rows, and the part of one row that its heading takes. */
+const rowsHeight = { alone: 490, withHeading: 460 };
+const rowOverhead = 70;
+const noteHeight = 30;
+const maxPlotHeight = 250;
+/** A limit that is this many times the demand is only named, because it would flatten the rest. */
+const maxLimitRatio = 4;
+const maxSplitMarks = 8;
+
+interface RowScale {
+  readonly max: number;
+  readonly height: number;
+}
+
+export const renderThrottlingLead: LeadRenderer = (input) => {
+  const recordings = input.shown.map(({ recording }) => recording);
+  if (recordings[0]?.demand === undefined) return undefined;
+  const shown = input.shown.filter(({ recording }) => recording.demand !== undefined);
+  const rows = selectRows(recordings)
+    .map((choice) => ({
+      choice,
+      contents: shown.map(({ recording }) => buildRowContent(recording, choice)),
+    }))
+    .filter(({ contents }) => contents.some((content) => content !== undefined));
+  const weights = rows.map(({ choice: { part } }) => (/burst|backlog/.test(part) ? 2 : 3));
+  const available =
+    rowsHeight[input.cases.length > 1 ? "withHeading" : "alone"] -
+    rows.length * rowOverhead -
+    (rows.length < 3 ? noteHeight : 0);
+  const totalWeight = weights.reduce((total, weight) => total + weight, 0);
+  const scales = rows.map(({ contents }, index) => ({
+    max: chooseScaleMax(contents.filter((content) => content !== undefined)),
+    height: Math.min(maxPlotHeight, Math.floor((available * weights[index]!) / totalWeight)),
+  }));
+  // Cases of different lengths share the longest time axis.
+  const length = Math.max(...shown.map(({ recording }) => recording.loadEnds));
+  return renderLeadPanes(
+    { ...input, shown },
+    {
+      title: "Capacity requested and consumed per second, against the limit",
+      legend: renderDemandLegend(
+        rows.flatMap(({ contents }) => contents),
+        recordings,
+      ),
+      draw(view) {
+        const { recording } = view;
+        const drawn = rows.flatMap(({ choice, contents }, index) => {
+          const content = contents[shown.indexOf(view)];
+          return content === undefined ? [] : [{ choice, content, scale: scales[index]! }];
+        });
+        return [
+          drawn.map((row, index) => drawRow(recording, row, length, index === drawn.length - 1)),
+          drawn.length < 3 && describeOmitted(recording, drawn[0]?.choice),
+        ];
+      },
+    },
+  );
+};
+
+function chooseScaleMax(contents: readonly RowContent[]): number {
+  const peak = findMax(
+    contents.flatMap(({ series }) => series.map(({ values }) => findMax(values))),
+  );
+  const limits = contents.flatMap(({ limit }) => (limit === undefined ? [] : [limit.values]));
+  const limit = findMax(
+    limits.filter((values) => values.some((value) => value <= maxLimitRatio * peak)).flat(),
+  );
+  // A plot that the demand fills would suggest that a distant limit is near.
+  const isIdle = limit === 0 && limits.length > 0 && !contents.some(({ isHit }) => isHit);
+  return (isIdle ? 2.5 : 1.05) * Math.max(peak, limit) || 1;
+}
+
+function renderDemandLegend(
+  contents: readonly (RowContent | undefined)[],
+  recordings: readonly CaseRecording[],
+): Markup {
+  const styles = new Set(contents.flatMap((each) => each?.series.map(({ style }) => style) ?? []));
+  if (contents.some((each) => each?.limit)) styles.add(seriesStyles.limit);
+  const retries = recordings.some(({ demand }) => demand?.includesRetries)
+    ? " (includes retried transactions)"
+    : recordings.some(({ demand }) => demand?.resources.some((each) => each.retries > 0))
+      ? " (retries not counted)"
+      : "";
+  const keys = [
+    [seriesStyles.requested, `requested${retries}`],
+    [seriesStyles.consumed, "consumed"],
+    [seriesStyles.burst, "consumed from burst capacity"],
+    [seriesStyles.throttled, "throttled"],
+    [seriesStyles.limit, "limit"],
+  ] as const;
+  return renderLegend(
+    keys
+      .filter(([style]) => styles.has(style))
+      .map(([style, text]) => createSeriesKey(style, text)),
+  );
+}
+
+interface DrawnRow {
+  readonly choice: RowChoice;
+  readonly content: RowContent;
+  readonly scale: RowScale;
+}
+
+function drawRow(
+  recording: CaseRecording,
+  { choice, content, scale }: DrawnRow,
+  length: number,
+  labelsTime: boolean,
+): Markup {
+  const { title, note, isHit, series, limit, throttledFrom } = content;
+  const { loadEnds, demand, turningPoints = [] } = recording;
+  const count = series[0]!.values.length;
+  const isLimitVisible = limit?.values.some((value) => value <= scale.max) === true;
+  const limitLine = limit?.values.map((value) => Math.min(value, scale.max));
+  const splits =
+    choice.part === "busiest" || choice.part === "second"
+      ? turningPoints.filter(({ at, text }) => text === "split" && at < loadEnds)
+      : [];
+  const annotate = (y: (value: number) => number): MarkupPart => {
+    const drawMark = (at: number, style: string, text: string | false): Markup => {
+      const x = (100 * at) / length;
+      const anchor = x < 15 ? "start" : x > 60 ? "end" : "middle";
+      return markup`<line class="demand-mark ${style}" x1="${x}%" x2="${x}%" y1="${y(scale.max) - 3}" y2="${y(0)}"/>${text && markup`<text class="demand-label ${style}" x="${x}%" y="${y(scale.max) - 6}" text-anchor="${anchor}">${text}</text>`}`;
+    };
+    const splitLabel = splits.length > 1 ? "first split" : "split";
+    return [
+      throttledFrom !== undefined &&
+        drawMark(throttledFrom, "hit", `throttled from ${formatSeconds(throttledFrom)}`),
+      splits
+        .slice(0, maxSplitMarks)
+        .map(({ at }, index) => drawMark(at, "", index === 0 && splitLabel)),
+      limit && drawLimitLabels(limit, scale.max, y),
+    ];
+  };
+  const chart = drawStepChart({
+    about: `${title}. ${note}`,
+    length,
+    intervals: groupWindows({ length: loadEnds, window: demand!.interval }, count, count),
+    headroom: 20,
+    labelsTime,
+    rows: [
+      {
+        ...scale,
+        name: "",
+        series: [
+          ...series,
+          ...(isLimitVisible ? [{ style: seriesStyles.limit, values: limitLine! }] : []),
+        ],
+        annotate,
+      },
+    ],
+  });
+  return markup`<div class="demand-row"><p><b>${title}</b><span${isHit && markup` class="hit"`}>${note}</span></p>${chart}</div>`;
+}
+
+/** Labels the final limit beside the plot and, if it has changed, the initial limit on the left. */
+function drawLimitLabels(
+  { name, unit, values }: NonNullable<RowContent["limit"]>,
+  max: number,
+  y: (value: number) => number,
+): MarkupPart {
+  const [first, last] = [values[0]!, values.at(-1)!];
+  const line = y(Math.min(last, max));
+  const top = Math.min(line - 3, y(0) - 14);
+  return [
+    first !== last &&
+      first <= max &&
+      markup`<text class="demand-label of-limit" x="4" y="${y(first) + (y(first) - y(max) < 16 ? 14 : -5)}">${plainText(first)}</text>`,
+    markup`<text class="demand-label of-limit" x="100%" dx="6" y="${top}">${name}${last > max && " ↑"}</text><text class="demand-label of-limit" x="100%" dx="6" y="${top + 15}">${plainText(last)} ${unit}</text>`,
+  ];
+}
+
+/** States the headroom of the partitions if only the table's limit was hit. */
+function describeOmitted(recording: CaseRecording, choice: RowChoice | undefined): MarkupPart {
+  const resource = choice && findResource(recording, choice);
+  const busiest = resource?.busiest[0];
+  if (!resource || !busiest || !findThrottling(resource, "resource")) return undefined;
+  if (findThrottling(resource, "partition")) return undefined;
+  return markup`<p class="demand-note">No partition hit its own limit (peak: ${describePeak(busiest, resource)}).</p>`;
+}

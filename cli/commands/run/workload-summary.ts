@@ -13,7 +13,7 @@ type Line = readonly [name: string, value: string];
  */
 export function renderWorkloadSummary(
   { scenario, asked, input }: RunRequest,
-  { cases }: RunResult,
+  { cases, figures = [] }: RunResult,
   width: number,
 ): string {
   // `scenario.about` exists only on a scenario that is built around the user's table. `asked.load`
@@ -22,7 +22,11 @@ export function renderWorkloadSummary(
     scenario.about !== undefined || asked.load !== undefined || input !== undefined;
   const [firstCase] = cases;
   if (!isUserWorkload || firstCase === undefined || cases.length > 1) return "";
-  const lines = workloadSummaryLines(firstCase.measures);
+  // The on-demand price is a key metric of the user's table only if that table is on-demand.
+  const showsPrice = scenario.about === undefined || figures.includes("onDemandCostPerMillion");
+  const lines = workloadSummaryLines(firstCase.measures).filter(
+    ([name]) => showsPrice || name !== "cost",
+  );
   return lines.length === 0 ? "" : `${renderFields(lines, width)}\n`;
 }
 

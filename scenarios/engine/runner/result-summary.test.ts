@@ -38,7 +38,7 @@ test("the summary reports how many transactions were canceled and their latency"
   t.is(
     say({ ...both, longestOutage: 3.4, transactGets: 2 }),
     "9 writes acknowledged, none lost; longest write outage 3.40 ms; 290 write transactions, " +
-      "3.6 times the latency of single writes, 5.93 % canceled; 2 read transactions, none canceled; 0 elections won.",
+      "3.6 times the latency of single writes, 5.93 % canceled; 2 read transactions, none canceled.",
   );
 });
 

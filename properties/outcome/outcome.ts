@@ -83,7 +83,7 @@ export function describeCaseOutcome(result: MeasuredCase): CaseOutcome {
 }
 
 /** The runner reports an early stop as a row with one of these names. */
-function findEarlyStop({ properties }: MeasuredCase): Label | undefined {
+export function findEarlyStop({ properties }: MeasuredCase): Label | undefined {
   const names = properties.filter(({ verdict }) => verdict !== "holds").map(({ name }) => name);
   if (names.includes("assertions")) return bad("run stopped by a failed assertion");
   return names.includes("runs to its end")

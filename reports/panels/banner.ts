@@ -16,7 +16,8 @@ import { renderOutcomeBadge } from "./verdict-badge.ts";
 export function renderBanner(result: RunResult, cases: readonly CaseView[]): Markup {
   const { verdict } = result;
   const link = renderViolationLink(cases);
-  const note = markup`${describeVerdict(result)}${link && markup` · ${link}`}`;
+  const isAboutTable = verdict === "holds" && result.capacity !== undefined;
+  const note = markup`${isAboutTable ? "No consistency check failed" : describeVerdict(result)}${link && markup` · ${link}`}`;
   const isExpected = verdict === "holds";
   return markup`<header>
 <div class="topline"><p class="eyebrow">${result.tool} · <b>${result.scenario}</b></p>${isExpected && markup`<p class="eyebrow">${note}</p>`}</div>
@@ -37,11 +38,10 @@ export function renderOutcomeHeadline(
   return markup`<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}"><p class="finding">${renderOutcomeBadge(tone, label)}${caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`}</p>${verdict !== "holds" && markup`<p class="unexpected ${verdict}">${note}</p>`}<p class="answer">${answer}</p>${cause !== undefined && markup`<p class="cause">${cause}</p>`}</div>`;
 }
 
-/** For a user's table, the capacity answer comes first. The label already has its "Yes" or "No". */
+/** For a user's table, the capacity answer replaces the sentence. The label already has its "Yes" or "No". */
 function selectSentences({ capacity, verdict, sentence, cause }: RunResult) {
   if (capacity === undefined || verdict !== "holds") return [sentence, cause] as const;
-  const answer = capacity.sentence.replace(/^(Yes|No)\. /, "");
-  return [answer, `No consistency check failed: ${sentence}`] as const;
+  return [capacity.sentence.replace(/^(Yes|No)\. /, ""), undefined] as const;
 }
 
 /** A bug that only other cases have does not affect the headline, so the summary announces it. */

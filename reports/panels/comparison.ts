@@ -6,6 +6,7 @@ import { describeVerdict, isControlRun } from "../../properties/outcome/expectat
 import {
   type CaseOutcome,
   describeCaseOutcome,
+  findEarlyStop,
   type OutcomeEntry,
 } from "../../properties/outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../../properties/result.ts";
@@ -70,10 +71,15 @@ const summarizedMetrics: ReadonlySet<string> = new Set([
 ]);
 
 /** Selects the scenario's key metrics, or else the write latency. */
-function selectMetrics({ lead, figures = [] }: RunResult, rows: readonly SummaryRow[]): string[] {
+function selectMetrics(
+  { lead, figures = [], capacity }: RunResult,
+  rows: readonly SummaryRow[],
+): string[] {
   const selectMeasured = (names: readonly string[]): string[] =>
     [...new Set(names)]
       .filter((name) => !summarizedMetrics.has(name))
+      // The capacity answer states the cost in the table's own mode.
+      .filter((name) => capacity === undefined || !name.startsWith("onDemandCost"))
       .filter((name) => rows.some(({ result }) => Object.hasOwn(result.measures, name)));
   const chosen = selectMeasured([...(lead?.metrics ?? []), ...figures]).slice(0, maxMetrics);
   return chosen.length > 0 ? chosen : selectMeasured(["writeLatencyP50", "writeLatencyP99"]);
@@ -90,7 +96,7 @@ function createMetricColumn(
     number: true,
     cell({ result }) {
       const measure = result.measures[name];
-      if (measure === undefined) return "–";
+      if (measure === undefined || findEarlyStop(result) !== undefined) return "–";
       // The heading says what a "share of eventual reads" is a share of.
       return valueText(head, { ...measure, unit: measure.unit.replace(/^share .*/, "share") });
     },

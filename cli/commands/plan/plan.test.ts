@@ -101,8 +101,8 @@ test("a throttled run answers no, on the page too, and keeps its verdict", async
   t.true(capacity.throttledShare > 0.5);
   const page = readFileSync(join(directory, "here/report.html"), "utf8");
   const header = page.slice(page.indexOf("<header>"), page.indexOf("</header>"));
-  t.regex(header, /badge broken.*No</);
-  t.notRegex(header, /badge holds/);
+  t.regex(header, /badge outcome broken.*>No: [\d.]+\s% of requests throttled</);
+  t.notRegex(header, /holds|✔|elections/);
 });
 
 test("a run that stops early does not count its pending requests as failures", async (t) => {

@@ -9,18 +9,19 @@ export default {
     "cli/commands/sweep/worker.ts",
     "cli/fixtures/*.ts",
     "scripts/measure-mongodb.ts",
+    "scripts/browser-modules/*.js",
     "scripts/{ava-setup,check-programs,declare-tests,import-compiled,loader-hooks,register}.js",
     "docs/your-own-code/*.js",
     ".ci/{own-code,released-names}.js",
     "bench/{main,sdk-process,sweep-process}.ts",
-    "reports/browser/{report,zoom,player,list,search,sweep,playground}.ts",
+    "reports/browser/{report,zoom,player,list,search,sweep,playground,plan-tab}.ts",
     "scenarios/catalog/*/*.ts",
     "scenarios/systems/*/bugs.ts",
     "**/*.test.ts",
   ],
   project: [
     "{sim,scenarios,properties,reports,aws,api,cli,bench}/**/*.ts",
-    "scripts/*.{js,ts}",
+    "scripts/**/*.{js,ts}",
     "api/*.yaml",
     "docs/your-own-code/*.js",
   ],
@@ -34,7 +35,7 @@ export default {
             .join(""),
   },
   ignoreExportsUsedInFile: true,
-  // The benchmark runs it as a program.
-  ignoreDependencies: ["dynalite"],
+  // The benchmark runs dynalite as a program. The others replace Node.js modules in the playground.
+  ignoreDependencies: ["dynalite", "buffer", "events", "pathe", "string_decoder"],
   ignoreBinaries: ["initdb", "mongod", "mysqld", "postgres", "redis-server"],
 };

@@ -62,12 +62,15 @@ export function parseTableFile<Parsed>(
   return parse(read(from), { from, name, readModuleFiles });
 }
 
+/** True if Terraform loads a file with this name without being told to. */
+export const isModuleFile = (name: string): boolean =>
+  /^[^.].*\.tf(?:\.json)?$|(?:^terraform|\.auto)\.tfvars(?:\.json)?$/.test(name);
+
 /** Lists the other files that Terraform would load from the directory of a `.tf` file. */
 function listModuleFiles(path: string): readonly string[] {
   if (!/\.tf(?:\.json)?$/.test(path)) return [];
-  const isLoaded = /^[^.].*\.tf(?:\.json)?$|(?:^terraform|\.auto)\.tfvars(?:\.json)?$/;
   return readdirSync(dirname(path), { withFileTypes: true })
-    .filter((file) => !file.isDirectory() && isLoaded.test(file.name))
+    .filter((file) => !file.isDirectory() && isModuleFile(file.name))
     .map(({ name }) => name)
     .filter((name) => name !== basename(path));
 }

@@ -1,6 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { listScenarioFiles, loadAllScenarios } from "../cli/catalog/catalog.ts";
+import { browserModules } from "./browser-modules/plugin.ts";
 
 const root = new URL("../", import.meta.url);
 
@@ -12,9 +13,11 @@ export async function bundlePlayground(): Promise<string> {
     ({ name }) => `"${name}": () => import("./${files.get(name)!.href.slice(root.href.length)}")`,
   );
   const contents = `import { serve } from "./cli/commands/site/playground/worker.ts";
+import { loadHclParser } from "./scripts/browser-modules/hcl-parser.js";
 const scenarios = { ${imports.join(", ")} };
-serve(self, scenarios);`;
+serve(self, scenarios, loadHclParser);`;
   const { outputFiles } = await build({
+    ...browserModules,
     stdin: { contents, resolveDir: fileURLToPath(root), loader: "js" },
     bundle: true,
     minify: true,

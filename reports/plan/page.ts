@@ -39,6 +39,12 @@ export interface PlanPageOptions {
 }
 
 export function renderPlan(plan: CapacityPlan, options: PlanPageOptions): string {
+  const word = formatPlanAnswer(plan, options.targets).isYes ? "Yes" : "No";
+  const title = `${word}: capacity plan for ${plan.table}`;
+  return renderPlainPage(title, renderPlanContent(plan, options)).markup;
+}
+
+export function renderPlanContent(plan: CapacityPlan, options: PlanPageOptions): Markup {
   const { isYes, sentence } = formatPlanAnswer(plan, options.targets);
   const word = isYes ? "Yes" : "No";
   // Throttling never gets a check mark, even if retries hide it or the target allows it.
@@ -48,14 +54,13 @@ export function renderPlan(plan: CapacityPlan, options: PlanPageOptions): string
     tone === "unknown"
       ? markup`<span class="badge">${word}</span>`
       : renderVerdictBadge(tone, word);
-  const content = markup`<div class="plan"><header>
+  return markup`<div class="plan"><header>
 <p class="eyebrow">quorate · <b>plan</b></p>
 <h1>Can ${plan.table} handle this workload, and what does it cost?</h1>
 <div class="verdict ${tone}">${badge}<p class="answer">${sentence.replace(/^(?:Yes|No)\. /, "")}</p></div>
 ${renderCommand(options.command, "reproduces this plan")}</header>
 ${renderCapacityPanel(plan)}${renderHotKeys(plan)}${plan.stream && renderStreamPanel(plan, plan.stream)}${renderBill(plan, options.pricing)}${renderAlternatives(plan, options)}${renderAssumptions(plan, options)}
 <footer>The plan counts requests per partition and time step. It does not check consistency or measure latency. The same version, seed and options reproduce this page.</footer></div>`;
-  return renderPlainPage(`${word}: capacity plan for ${plan.table}`, content).markup;
 }
 
 const renderCommand = (command: string, purpose: string): Markup =>

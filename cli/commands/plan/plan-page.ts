@@ -2,20 +2,23 @@
 
 import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
 import { computeBills, defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
-import { renderPlan } from "../../../reports/plan/page.ts";
+import { type PlanPageOptions, renderPlan } from "../../../reports/plan/page.ts";
 import { searchCapacity } from "../../../scenarios/capacity/search.ts";
 import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
 import { formatPlanCommand, formatWorstMomentCommand, type PlanRequest } from "./plan-request.ts";
 
-export function renderPlanPage(request: PlanRequest, plan: CapacityPlan): string {
+export const renderPlanPage = (request: PlanRequest, plan: CapacityPlan): string =>
+  renderPlan(plan, createPageOptions(request, plan));
+
+export function createPageOptions(request: PlanRequest, plan: CapacityPlan): PlanPageOptions {
   const { options, targets, inputNotes } = request;
   const tried = searchCapacity(options, {
     maxThrottled: targets.maxThrottled,
     quick: true,
     current: plan,
   });
-  return renderPlan(plan, {
+  return {
     alternatives: tried.map(({ what, flags, changesApplication, throttledShare, monthlyCost }) => ({
       what: changesApplication ? `${what} (changes the application)` : what,
       flags: formatWorkloadArgs(flags).map(shellQuote).join(" "),
@@ -30,5 +33,5 @@ export function renderPlanPage(request: PlanRequest, plan: CapacityPlan): string
       options.prices ?? defaultPrices,
     ),
     notes: [...(options.table?.notes ?? []), ...inputNotes],
-  });
+  };
 }

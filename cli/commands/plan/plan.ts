@@ -2,22 +2,16 @@ import { mkdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { Option } from "commander";
 import { formatPlanAnswer } from "../../../properties/capacity-answer.ts";
-import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
+import { type CommandFactory, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import {
-  maxCostOption,
-  maxThrottledOption,
-  missesTargets,
-} from "../../options/capacity-targets.ts";
-import { sdkOption } from "../../options/sdk-flag.ts";
-import { collect } from "../../options/settings.ts";
-import { withLoadFlags } from "../../options/workload/load-flags.ts";
+import { missesTargets } from "../../options/capacity-targets.ts";
 import { checkFolder, displayPath, withFolderWriteError } from "../../run-store/store.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { UsageError } from "../../usage-error.ts";
+import { createPlanCommand } from "./plan-options.ts";
 import {
   formatPlanCommand,
   formatWorstMomentCommand,
@@ -29,23 +23,13 @@ import { renderAnswerLine, renderPlanSummary } from "./plan-summary.ts";
 
 /** `quorate plan`: simulates days or months of traffic as request counts. */
 export const planCommand: CommandFactory = (io, done) =>
-  withLoadFlags(
-    createCommand(io, "plan", "find out whether a table serves days of traffic, and what it costs")
-      .optionsGroup("Options:")
-      .option("--workload <file>", "CloudWatch metrics, a request log, or preset:<name>")
-      .option("--scale <x>", "multiply the file's request rate by x; default 1")
-      .addOption(maxThrottledOption())
-      .addOption(maxCostOption())
-      .option("--prices <file>", "a file with a Region's prices; default us-east-1")
-      .option("--set <name=value>", "change a setting; may be repeated", collect)
-      .addOption(sdkOption())
-      .option("--seed <n>", "the random seed; default 1")
-      .option("--out <file>", "write the page to this file; default store/plan/<instant>.html")
-      .addOption(new Option("--no-report", "do not write a page").conflicts("out"))
-      .option("--json", "print only one JSON document on standard output")
-      .option("--quiet", "print only the answer and any warnings")
-      .option("--no-color", "disable colors, like the NO_COLOR environment variable"),
-  )
+  createPlanCommand(io, [
+    new Option("--out <file>", "write the page to this file; default store/plan/<instant>.html"),
+    new Option("--no-report", "do not write a page").conflicts("out"),
+    new Option("--json", "print only one JSON document on standard output"),
+    new Option("--quiet", "print only the answer and any warnings"),
+    new Option("--no-color", "disable colors, like the NO_COLOR environment variable"),
+  ])
     .addHelpText(
       "after",
       formatExamples({

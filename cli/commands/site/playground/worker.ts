@@ -1,6 +1,7 @@
 /** The playground's web worker. `reports/browser/playground-worker-client.ts` is its client. */
 
 import type { LabRequest } from "../../../../reports/browser/lab-protocol.ts";
+import type { PlanTabRequest } from "../../../../reports/browser/plan-tab-request.ts";
 import type { Catalog } from "./lab-catalog.ts";
 import { runLabRequest } from "./lab-request.ts";
 
@@ -12,9 +13,17 @@ interface Port {
 /**
  * Passes each request of the page to the handler for its kind. An exception becomes an error reply.
  */
-export function serve(port: Port, catalog: Catalog): void {
+export function serve(
+  port: Port,
+  catalog: Catalog,
+  loadHclParser: (base64: string) => Promise<void>,
+): void {
   const handlers: Readonly<Record<string, (request: never) => unknown>> = {
     lab: (request: LabRequest) => runLabRequest(request, catalog),
+    async plan(request: PlanTabRequest) {
+      await loadHclParser(request.terraformParser);
+      return (await import("../plan-tab/plan-files.ts")).planFiles(request);
+    },
   };
   port.onmessage = async ({ data: { kind, request } }) => {
     try {

@@ -1,0 +1,105 @@
+/** Runs `quorate plan` on the files and options of the playground's second tab. */
+
+import { isModuleFile } from "../../../../aws/table-files.ts";
+import type {
+  DroppedFile,
+  PlanTabReply,
+  PlanTabRequest,
+} from "../../../../reports/browser/plan-tab-request.ts";
+import { renderPlan, renderPlanContent } from "../../../../reports/plan/page.ts";
+import type { Io, Screen } from "../../../io.ts";
+import { readText } from "../../../reading/text-file.ts";
+import { UsageError } from "../../../usage-error.ts";
+import { createPlanCommand } from "../../plan/plan-options.ts";
+import { createPageOptions } from "../../plan/plan-page.ts";
+import { type PlanFlags, readPlanRequest, runPlan } from "../../plan/plan-request.ts";
+import { withFiles } from "./memory-files.ts";
+
+/** @throws UsageError with the command line's message for invalid input */
+export function planFiles({
+  tables,
+  traffic,
+  tableName,
+  options,
+}: Omit<PlanTabRequest, "terraformParser">): PlanTabReply {
+  const files = [...tables, ...traffic];
+  validateFiles(files, traffic.length);
+  return withFiles(files, () => {
+    const table = chooseTableFile(tables);
+    if (table === undefined && tableName !== "") {
+      throw new UsageError("a table name needs a table definition: drop one, or clear the name");
+    }
+    const flags = parseOptions(options);
+    if (table !== undefined && flags.table !== undefined) rejectSecondFile("--table");
+    if (traffic.length > 0 && flags.workload !== undefined) rejectSecondFile("--workload");
+    const request = readPlanRequest(io, {
+      ...flags,
+      ...(table && { table: tableName === "" ? table.name : `${table.name}#${tableName}` }),
+      ...(traffic[0] && { workload: traffic[0].name }),
+    });
+    const plan = runPlan(request.options);
+    const page = createPageOptions(request, plan);
+    return { content: renderPlanContent(plan, page).markup, page: renderPlan(plan, page) };
+  });
+}
+
+function validateFiles(files: readonly DroppedFile[], trafficFiles: number): void {
+  if (trafficFiles > 1) throw new UsageError(`expected one traffic file, not ${trafficFiles}`);
+  const names = files.map(({ name }) => name);
+  const repeated = names.find((name, index) => names.indexOf(name) !== index);
+  if (repeated !== undefined) throw new UsageError(`two files are named ${repeated}`);
+}
+
+function rejectSecondFile(flag: string): never {
+  throw new UsageError(`${flag} conflicts with the dropped file: remove one of them`);
+}
+
+/** Several files must form a Terraform module. Its first file with a table is the table file. */
+function chooseTableFile(files: readonly DroppedFile[]): DroppedFile | undefined {
+  if (files.length <= 1) return files[0];
+  const foreign = files.find(({ name }) => !isModuleFile(name));
+  const source = files.filter(({ name }) => /\.tf(?:\.json)?$/.test(name));
+  if (foreign !== undefined || source.length === 0) {
+    throw new UsageError(
+      `${(foreign ?? files[0]!).name} is not a Terraform source file: expected one table definition, or the .tf and .tfvars files of one module`,
+    );
+  }
+  return source.find(({ name }) => /dynamodb[-_]table/.test(readText(name))) ?? source[0];
+}
+
+function parseOptions(text: string): PlanFlags {
+  return createPlanCommand(io)
+    .helpOption(false)
+    .parse(splitArguments(text), { from: "user" })
+    .opts<PlanFlags>();
+}
+
+/** Splits text as a shell does, so that options can be copied from a command line. */
+function splitArguments(text: string): readonly string[] {
+  const word = /(?:[^\s"']|"[^"]*"|'[^']*')+/g;
+  if (/["']/.test(text.replace(word, ""))) throw new UsageError("a quotation mark is not closed");
+  return (text.match(word) ?? []).map((each) => each.replace(/"([^"]*)"|'([^']*)'/g, "$1$2"));
+}
+
+/** A plan prints nothing while it is computed, and its seed defaults to 1. */
+const unavailable = (): never => {
+  throw new Error("the playground has no terminal, clock or random seed");
+};
+
+const screen: Screen = {
+  write: unavailable,
+  isClosed: false,
+  isTerminal: false,
+  columns: undefined,
+};
+
+const io: Io = {
+  out: screen,
+  err: screen,
+  environment: {},
+  directory: "/",
+  scenarios: new URL("file:///"),
+  now: unavailable,
+  drawSeed: unavailable,
+  askedToEnd: unavailable,
+};

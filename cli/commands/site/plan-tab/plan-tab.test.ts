@@ -1,0 +1,114 @@
+import { readFileSync, truncateSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import test from "ava";
+import iconv from "iconv-lite";
+import {
+  findAccessibilityViolations,
+  openBrowser,
+  openPage,
+} from "../../../../reports/browser.test-helper.ts";
+import { bundlePlayground } from "../../../../scripts/bundle-playground.ts";
+import { describeScenarios } from "../../../catalog/describe-scenarios.ts";
+import { createTestCli } from "../../../commands.test-helper.ts";
+import { playgroundPage } from "../playground/page.ts";
+
+const scenarios = new URL("../../../../scenarios/catalog/", import.meta.url);
+const tag = "<img src=x onerror=alert(1)>";
+
+/** One hour at 120 WCU. */
+const metrics = [
+  "Full label,ConsumedWriteCapacityUnits\nNamespace,AWS/DynamoDB\nStatistic,Sum\nPeriod,60",
+  ...Array.from({ length: 60 }, (_, at) => `2025/03/01 00:${String(at).padStart(2, "0")}:00,7200`),
+].join("\n");
+
+const log = [
+  "time,operation,key,bytes",
+  ...Array.from({ length: 400 }, (_, at) => `${at / 20},put,${tag} café,1000`),
+].join("\n");
+
+const files = {
+  "main.tf": `resource "aws_dynamodb_table" "events" {
+  name           = "\${local.stage}-events"
+  hash_key       = "id"
+  read_capacity  = 5
+  write_capacity = var.wcu
+  attribute {
+    name = "id"
+    type = "S"
+  }
+}`,
+  "inputs.tf": `variable "wcu" {}\nlocals {\n  stage = "prod"\n}`,
+  "terraform.tfvars": "wcu = 100",
+  "tables.yaml": readFileSync(new URL("../../../../docs/example/tables.yaml", import.meta.url)),
+  "metrics.csv": metrics,
+  "utf16.csv.gz": gzipSync(Buffer.from(`\ufeff${metrics.replaceAll("\n", "\r\n")}`, "utf16le")),
+  "log.csv": iconv.encode(log, "windows-1252"),
+  "huge.csv": "",
+};
+
+test("the plan tab gives the command line's answers and errors for dropped files [needs chromium]", async (t) => {
+  const { type, directory } = createTestCli(t).with({ scenarios });
+  for (const [name, content] of Object.entries(files))
+    writeFileSync(join(directory, name), content);
+  truncateSync(join(directory, "huge.csv"), 51 * 2 ** 20);
+  const text = playgroundPage(await describeScenarios({ scenarios }), await bundlePlayground());
+  const { page, errors, requests } = await openPage(t, await openBrowser(t), text, {
+    hash: "#tab=plan",
+  });
+  const read = async (selector: string) => {
+    await page.locator("#panel-plan:not([data-state=running])").waitFor({ timeout: 120_000 });
+    return (await page.locator(`#panel-plan ${selector}`).textContent()) ?? "";
+  };
+  const choose = (id: string, ...names: string[]) =>
+    page.setInputFiles(
+      id,
+      names.map((name) => join(directory, name)),
+    );
+  const expectAnswer = async (...flags: string[]) => {
+    const { out } = await type("plan", ...flags, "--json", "--no-report");
+    t.is(await read("#plan-error"), "");
+    const shown = `${await read(".badge")}. ${await read(".answer")}`.replace(/^\W+/, "");
+    t.is(shown, JSON.parse(out).answer.sentence);
+    return shown;
+  };
+
+  await choose("#plan-table", "inputs.tf", "main.tf", "terraform.tfvars");
+  const dataTransfer = await page.evaluateHandle(
+    `(() => { const data = new DataTransfer(); data.items.add(new File([${JSON.stringify(metrics)}], "metrics.csv")); return data; })()`,
+  );
+  await page.dispatchEvent(".plan-drop:has(#plan-traffic)", "drop", { dataTransfer });
+  const answer = await expectAnswer("--table", "main.tf", "--workload", "metrics.csv");
+  t.regex(answer, /^No\. .*table prod-events needs 120 WCU and has 100 provisioned/);
+  await choose("#plan-traffic", "utf16.csv.gz");
+  t.is(await expectAnswer("--table", "main.tf", "--workload", "utf16.csv.gz"), answer);
+
+  for (const [colorScheme, width] of [
+    ["light", 1280],
+    ["dark", 1280],
+    ["light", 390],
+  ] as const) {
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize({ width, height: 930 });
+    t.deepEqual(await findAccessibilityViolations(page), []);
+    t.is(await page.evaluate("document.documentElement.scrollWidth"), width);
+  }
+
+  await choose("#plan-traffic", "log.csv");
+  await choose("#plan-table", "tables.yaml");
+  const { err } = await type("plan", "--table", "tables.yaml", "--workload", "log.csv");
+  t.is((await read("#plan-error")).replace("Error", "quorate"), err.trim());
+  await page.fill("#plan-name", "Reports");
+  await page.press("#plan-name", "Enter");
+  await expectAnswer("--table", "tables.yaml#Reports", "--workload", "log.csv");
+  t.true((await read("#hot-keys")).includes(`${tag} café`));
+
+  await page.fill("#plan-options", `'--${tag}'`);
+  await page.press("#plan-options", "Enter");
+  t.true((await read("#plan-error")).includes(`unknown option "--<img`));
+  t.is(await read("#plan-result"), "");
+  await choose("#plan-traffic", "huge.csv");
+  t.regex(await read("#plan-error"), /have 5\d MB: expected at most 50 MB/);
+  t.is(await page.locator("img").count(), 0);
+  t.deepEqual([errors, requests], [[], []]);
+});

@@ -1,0 +1,136 @@
+/** Sends the plan tab's files and options to the worker, and shows the plan. */
+
+import { getById, selectAll } from "./dom.ts";
+import {
+  type DroppedFile,
+  maxOptionCharacters,
+  maxPlanFiles,
+  maxPlanMegabytes,
+  type PlanTabReply,
+  type PlanTabRequest,
+} from "./plan-tab-request.ts";
+import { createWorkerClient } from "./playground-worker-client.ts";
+
+const panel = getById("panel-plan");
+const tableFiles = getById<HTMLInputElement>("plan-table");
+const trafficFiles = getById<HTMLInputElement>("plan-traffic");
+const tableName = getById<HTMLInputElement>("plan-name");
+const options = getById<HTMLInputElement>("plan-options");
+const download = getById<HTMLAnchorElement>("plan-download");
+const client = createWorkerClient<PlanTabRequest, PlanTabReply>("plan");
+/** Counts the plans that were started, so that a slow file read cannot overtake a later one. */
+let latest = 0;
+
+/** An earlier plan is removed at once, because it no longer describes the inputs. */
+function show(
+  state: "empty" | "running" | "error" | "done",
+  text = "",
+  reply?: PlanTabReply,
+): void {
+  panel.dataset.state = state;
+  getById("plan-status").textContent = state === "error" ? "" : text;
+  getById("plan-error").textContent = state === "error" ? `Error: ${text}` : "";
+  getById("plan-cancel").hidden = state !== "running";
+  // The worker has escaped all text from the files.
+  getById("plan-result").innerHTML = reply?.content ?? "";
+  URL.revokeObjectURL(download.href);
+  download.hidden = reply === undefined;
+  if (reply) download.href = URL.createObjectURL(new Blob([reply.page], { type: "text/html" }));
+}
+
+const listFiles = (input: HTMLInputElement): File[] => [...(input.files ?? [])];
+
+const readFiles = (input: HTMLInputElement): Promise<DroppedFile[]> =>
+  Promise.all(
+    listFiles(input).map(async (file) => {
+      const buffer = await file.arrayBuffer().catch(() => {
+        throw new Error(
+          `cannot read ${file.name}: it is a folder, or it has changed; drop it again`,
+        );
+      });
+      return { name: file.name, bytes: new Uint8Array(buffer) };
+    }),
+  );
+
+function validateSizes(files: readonly File[]): void {
+  const megabytes = files.reduce((sum, { size }) => sum + size, 0) / 2 ** 20;
+  if (megabytes > maxPlanMegabytes) {
+    throw new Error(
+      `the files have ${Math.ceil(megabytes)} MB: expected at most ${maxPlanMegabytes} MB; use quorate plan on the command line`,
+    );
+  }
+  if (files.length > maxPlanFiles) {
+    throw new Error(`${files.length} files were dropped: expected at most ${maxPlanFiles}`);
+  }
+  if (options.value.length + tableName.value.length > maxOptionCharacters) {
+    throw new Error(`the options are too long: expected at most ${maxOptionCharacters} characters`);
+  }
+}
+
+function stop(text = ""): void {
+  latest += 1;
+  client.cancel();
+  show("empty", text);
+}
+
+async function plan(): Promise<void> {
+  stop();
+  const started = latest;
+  for (const button of selectAll("[data-removes]")) {
+    button.hidden = listFiles(getById(button.dataset.removes!)).length === 0;
+  }
+  const files = [tableFiles, trafficFiles].flatMap(listFiles);
+  if (files.length === 0 && `${options.value}${tableName.value}`.trim() === "") {
+    return show("empty", "Drop a file or type some options.");
+  }
+  try {
+    validateSizes(files);
+    show("running", "Planning …");
+    const [tables, traffic] = await Promise.all([readFiles(tableFiles), readFiles(trafficFiles)]);
+    if (started !== latest) return;
+    const reply = await client.run({
+      tables,
+      traffic,
+      tableName: tableName.value.trim(),
+      options: options.value,
+      terraformParser: tables.length === 0 ? "" : getById("terraform-parser").textContent,
+    });
+    if (reply?.error !== undefined) show("error", reply.error);
+    else if (reply !== undefined) show("done", "", reply.value);
+  } catch (error) {
+    if (started === latest) show("error", (error as Error).message);
+  }
+}
+
+getById("plan-form").addEventListener("submit", (event) => {
+  event.preventDefault();
+  void plan();
+});
+getById("plan-cancel").addEventListener("click", () => stop("The plan was canceled."));
+getById("plan-example").addEventListener("click", () => {
+  for (const input of [tableFiles, trafficFiles, tableName]) input.value = "";
+  options.value = getById("plan-example").dataset.options!;
+  void plan();
+});
+for (const input of [tableFiles, trafficFiles]) input.addEventListener("change", plan);
+for (const button of selectAll("[data-removes]")) {
+  button.addEventListener("click", () => {
+    getById<HTMLInputElement>(button.dataset.removes!).value = "";
+    void plan();
+  });
+}
+
+// Without these handlers, the browser would leave the page and open the dropped file.
+document.addEventListener("dragover", (event) => {
+  if (!panel.hidden) event.preventDefault();
+});
+document.addEventListener("drop", (event) => {
+  const files = event.dataTransfer?.files;
+  if (panel.hidden || !files?.length) return;
+  event.preventDefault();
+  const input = (event.target as Element).closest(".plan-drop")?.querySelector("input");
+  if (input) {
+    input.files = files;
+    void plan();
+  } else getById("plan-error").textContent = "Error: drop the file on one of the two boxes";
+});

@@ -1,0 +1,44 @@
+/** The few functions of Node.js that the command line's readers call, for a browser. */
+
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
+import { Buffer } from "buffer/index.js";
+
+export { Buffer };
+
+/** @param {Uint8Array} bytes */
+export const isAscii = (bytes) => bytes.every((byte) => byte < 0x80);
+
+/** @param {Uint8Array} bytes */
+export function isUtf8(bytes) {
+  try {
+    new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** @param {string} algorithm */
+export function createHash(algorithm) {
+  if (algorithm !== "sha256") throw new Error(`${algorithm} is not available in the playground`);
+  const hash = sha256.create();
+  return {
+    update: (/** @type {Uint8Array} */ bytes) => hash.update(bytes),
+    digest: () => bytesToHex(hash.digest()),
+  };
+}
+
+/** @type {Record<string, () => unknown>} */
+const libraries = {
+  chardet: () => require("chardet"),
+  "iconv-lite": () => require("iconv-lite"),
+  pako: () => require("pako"),
+  yaml: () => require("yaml"),
+};
+
+export const createRequire = () => (/** @type {string} */ name) => libraries[name]?.();
+
+// Commander reads these two fields of `node:process`.
+export const env = {};
+export const versions = {};

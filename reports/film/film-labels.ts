@@ -65,9 +65,11 @@ function nameReplica(
   { film, step }: { readonly film: Film; readonly step: FilmStep },
 ): Pick<RolePeriod, "title" | "note"> {
   if (label !== undefined) return { title: label, note: status?.as ?? "" };
+  const isAlone = film.roles.filter(({ part }) => part === "keeper").length === 1;
+  const noun = isAlone ? "node" : "replica";
   if (status === undefined) {
     const hasLease = getRemainingLease(film, role, step.from) > 0;
-    return { title: hasLease ? "leader" : "replica", note: "" };
+    return { title: hasLease ? "leader" : noun, note: "" };
   }
   const settled = statuses.filter(isSettled);
   const last = settled.findLast(({ from }) => from <= status.from);
@@ -75,8 +77,11 @@ function nameReplica(
   // In a leaderless system, all nodes have the same status.
   if (last?.as === "serving") {
     const holdsItem = film.item === undefined || film.copies.some((copy) => copy.role === role);
-    const otherTitle = holdsItem ? "replica" : "node";
-    return { title: findCoordinator(film, step) === role ? "coordinator" : otherTitle, note };
+    const otherTitle = holdsItem ? noun : "node";
+    return {
+      title: !isAlone && findCoordinator(film, step) === role ? "coordinator" : otherTitle,
+      note,
+    };
   }
   const next = settled.find(({ from }) => from > status.from);
   if (status.look === "electing") return { title: status.as, note: "" };
@@ -97,7 +102,7 @@ function nameReplica(
   // With several replication groups, a higher ballot may belong to another group.
   const isOld =
     isReplaced && (note !== "" || film.roles.every((each) => each.role === each.machine));
-  const title = last?.as ?? "replica";
+  const title = last?.as ?? noun;
   return {
     title: isOld ? `old ${title}` : title,
     note: note === "lease over" ? "lease expired" : note,

@@ -62,7 +62,9 @@ function layOut(film: Film, isCompact: boolean): FilmLayout {
   );
   const measureRow = (row: readonly { readonly width: number }[]): number =>
     row.reduce((sum, { width }) => sum + width + roleGap, 0);
-  const names = [...new Set(film.roles.map(({ zone }) => zone))].sort();
+  const names = [...new Set(film.roles.map(({ zone }) => zone))].sort((one, other) =>
+    one < other ? -1 : 1,
+  );
   const needs = names.map((zone) =>
     Math.max(
       measureLabel(`zone ${zone}`, 13, true) + 16,

@@ -71,9 +71,7 @@ export const drawZones = ({ zones }: FilmLayout): Markup =>
 function drawLegend({ item, copies, leases }: Film, { height }: FilmLayout): Markup {
   const name = item !== undefined && measureLabel(item) < 200 ? item : "the item";
   const sentences = [
-    item !== undefined &&
-      copies.length > 0 &&
-      `Each circle shows that replica's value of ${name}. `,
+    item !== undefined && copies.length > 0 && `Each circle shows that node's value of ${name}. `,
     leases.length > 0 && "An amber ring is the time left on a leader's lease.",
   ];
   return markup`<text class="film-legend" x="0" y="${height - 4}">${sentences}</text>`;

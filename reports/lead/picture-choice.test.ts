@@ -36,7 +36,7 @@ for (const [name, file, picture] of [
   ],
   ["a crash without a failover", crash.replace("dynamodb", "cassandra:QUORUM"), "availability"],
   ["a file that names a picture", `${crash}picture: availability`, "availability"],
-  ["a file that names a picture without data", `${crash}picture: versions`, "animation"],
+  ["a file that names a picture without data", `${crash}picture: transactions`, "animation"],
 ] as const) {
   test(`${name} opens with the picture "${picture}" [long]`, async (t) => {
     t.is(renderLead(await run(file)).picture, picture);
@@ -56,10 +56,10 @@ test("a wrong picture in a scenario file is rejected with the nearest name", asy
   });
 });
 
-for (const [folder, name, picture] of [
+for (const [folder, name, picture, index = 0] of [
   ["transactions", "write-skew", "transactions"],
   ["consistency", "siblings-without-a-failure", "versions"],
-  ["throttling", "hot-partition", "throttling"],
+  ["throttling", "hot-partition", "throttling", 1],
   ["indexes", "index-lag", "lag"],
 ] as const) {
   test(`without its lead, ${name} opens with the picture "${picture}" [long]`, async (t) => {
@@ -68,7 +68,7 @@ for (const [folder, name, picture] of [
     );
     const { lead: _, cases, ...rest } = module.default;
     const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
-    const { recording } = runScenario({ ...rest, cases: cases.slice(0, 1) }, options);
+    const { recording } = runScenario({ ...rest, cases: [cases[index]!] }, options);
     t.is(rankPictures(recording.result, recording.cases[0]!)[0], picture);
   });
 }

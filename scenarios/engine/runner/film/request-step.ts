@@ -61,7 +61,9 @@ export const formatError = ({ error = "time-out" }: Operation): string =>
 export function formatValue(value: unknown): string {
   const text = String(value);
   if (text.length <= 32) return text;
-  return text.includes(" ") ? `a list of ${text.split(" ").length} items` : "a long value";
+  return text.includes(" ")
+    ? `a list of ${countOf(text.split(" ").length, "item")}`
+    : "a long value";
 }
 
 function describeRequest({
@@ -102,5 +104,5 @@ function describeOutcome(operation: Operation): string {
   if (siblings === undefined || siblings.length < 2)
     return `, and gets ${formatValue(siblings?.[0] ?? result ?? "no item")}.`;
   const values = siblings.map((value) => `“${formatValue(value)}”`).join(" and ");
-  return `, and gets ${siblings.length} conflicting versions${siblings.length === 2 ? `: ${values}` : ""}.`;
+  return `, and gets ${countOf(siblings.length, "conflicting version")}${siblings.length === 2 ? `: ${values}` : ""}.`;
 }

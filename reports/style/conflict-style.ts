@@ -4,7 +4,7 @@ export const conflictStyle = `
 .conflict{font-size:13px;line-height:1.4;margin-top:6px;max-width:820px;overflow-wrap:anywhere;--accent:var(--ok);--accent-tint:var(--ok-tint)}
 .conflict.anomaly{--accent:var(--failed);--accent-tint:var(--failed-tint)}
 .conflict .conclusion{margin-top:10px;padding:6px 12px;font-size:14px;background:var(--accent-tint);border-left:4px solid var(--accent)}
-.conflict .wide{max-height:330px;overflow:auto}
+@media (min-width:901px){.conflict .wide{max-height:330px;overflow:auto}}
 .statements{table-layout:fixed;line-height:1.35}.statements th{padding:2px 8px;font-weight:400;white-space:normal}.statements th b{color:var(--ink)}
 .statements td{padding:2px 8px;border:0}.statements td+td{border-left:1px solid var(--hair)}
 .statements tr>:first-child{width:84px;padding-left:0;text-align:right;font-size:12px;color:var(--soft);white-space:nowrap}

@@ -57,13 +57,15 @@ test.serial("the front page opens with a working animation [needs chromium]", as
   await page.locator(".film-play").click();
   t.regex(await readText(page, ".film-play"), /Pause/);
 
-  t.like(await type("site", "healthy-day", "--compare", "--out", "compared"), { code: 0 });
+  t.like(await type("site", "network-partition", "--compare", "--jobs", "1", "--out", "compared"), {
+    code: 0,
+  });
   t.deepEqual(findLinkProblems(readSitePages(join(directory, "compared"))), []);
   await page.goto(`${root}compared/index.html`);
   t.deepEqual(await findAccessibilityViolations(page), []);
   t.regex(await readText(page, "#comparison table"), /dynamodb.*cassandra.*mongodb/is);
   await page.getByRole("link", { name: "Read the full comparison" }).click();
-  t.is(page.url(), `${root}compared/compare-healthy-day.html`);
+  t.is(page.url(), `${root}compared/compare-network-partition.html`);
   t.is(await readText(page, ".site-nav [aria-current]"), "Scenarios");
   t.deepEqual(problems, []);
 });

@@ -17,6 +17,9 @@ const filesUnder = (folder: string): string[] =>
 
 const pure = ["sim", "scenarios", "properties", "reports"].flatMap(filesUnder);
 
+/** They include the site's search library, which simulates nothing. Their sources are checked. */
+const bundledScripts = /^reports\/page-scripts\.generated\.ts$/;
+
 /** Constructs that make a run depend on the machine, the JavaScript engine or the current time. */
 const banned: readonly (readonly [pattern: RegExp, instead: string, except?: RegExp])[] = [
   [/\bDate\b\s*[.(]|new Date\b/, "event.at, or times given as data", /timestamp\.ts$/],
@@ -30,8 +33,12 @@ const banned: readonly (readonly [pattern: RegExp, instead: string, except?: Reg
     // wait for their worker and simulate nothing themselves.
     /^scenarios\/(comparison\/(contenders|port-scenario|system-profiles)|systems\/databases|inputs\/scenario-file\/(scenario-file|systems))\.ts$|^reports\/(browser\/(playground|plan-tab)[\w-]*|page-scripts\.generated)\.ts$/,
   ],
-  [/\bset(Timeout|Interval|Immediate)\b|\bqueueMicrotask\b/, "effects.setTimer"],
-  [/\bMath\.(log|log2|log10|log1p|exp|expm1|sin|cos|tan|pow|cbrt|sinh|tanh)\b/, "exact-math.ts"],
+  [/\bset(Timeout|Interval|Immediate)\b|\bqueueMicrotask\b/, "effects.setTimer", bundledScripts],
+  [
+    /\bMath\.(log|log2|log10|log1p|exp|expm1|sin|cos|tan|pow|cbrt|sinh|tanh)\b/,
+    "exact-math.ts",
+    bundledScripts,
+  ],
   [/[\w)\]]\s\*\*\s/, "multiplication, or exact-math.ts"],
   [/\.localeCompare\b|\.toLocale\w+|\bIntl\b/, "comparison of code units, our own formatting"],
   // The default sort is correct for typed arrays (numeric) and for map keys (by code unit).

@@ -235,3 +235,40 @@ test.serial(
     assertQuiet();
   },
 );
+
+test.serial("opened and dropped files read as on the command line [needs chromium]", async (t) => {
+  const { page, getFingerprint, assertQuiet } = await openLab(t, linkTo(smallFile));
+  await settle(page);
+  const open = async (name: string, buffer: Buffer) => {
+    await page.setInputFiles("#lab-file", { name, mimeType: "text/plain", buffer });
+    return settle(page);
+  };
+  const cli = createTestCli(t);
+  for (const encoding of ["utf8", "utf16le"] as const) {
+    const label = `Zürich ${encoding} ${hostile}`;
+    const file = smallFile.replace("dynamodb", `{system: dynamo, label: "${label}"}`);
+    const buffer = Buffer.from(`\ufeff${file.replaceAll("\n", "\r\n")}`, encoding);
+    t.is(await open("mine.yaml", buffer), "");
+    t.is(await page.inputValue("#lab-text"), file);
+    t.true((await page.textContent("#lab-result"))!.includes(label));
+    writeFileSync(join(cli.directory, "mine.yaml"), buffer);
+    const { out } = await cli.type("run", "mine.yaml", "--seed", "7", "--json", "--no-report");
+    t.is(await getFingerprint(), JSON.parse(out).fingerprint);
+  }
+  t.regex(
+    (await open("big.yaml", Buffer.alloc(2_000_000, "#")))!,
+    /big\.yaml is too large.* 256 KB/,
+  );
+  t.regex((await open("big.yaml", Buffer.alloc(300_000, "#")))!, /too large.* 256 KB/);
+  t.regex((await open("mine.ts", Buffer.from("export {}")))!, /mine\.ts is code/);
+  t.regex((await open("<b>.json", Buffer.from("[]")))!, /^<b>\.json is a list/);
+  await page.evaluate(`{
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([${JSON.stringify(smallFile)}], "dropped.yaml"));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+  }`);
+  t.is(await settle(page), "");
+  t.is(await page.inputValue("#lab-text"), smallFile);
+  t.is(await page.locator("#injected").count(), 0);
+  assertQuiet();
+});

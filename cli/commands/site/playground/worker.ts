@@ -24,6 +24,8 @@ export function serve(
       await loadHclParser(request.terraformParser);
       return (await import("../plan-tab/plan-files.ts")).planFiles(request);
     },
+    "read-scenario": async (file: File) =>
+      (await import("./lab-open.ts")).readDroppedScenario(file),
   };
   port.onmessage = async ({ data: { kind, request } }) => {
     try {

@@ -1,0 +1,14 @@
+import { readScenarioText } from "../../../catalog/user-scenario/scenario-text.ts";
+import { UsageError } from "../../../usage-error.ts";
+import { withFiles } from "../plan-tab/memory-files.ts";
+
+/** Decodes a file that the user has opened or dropped, as the command line does. */
+export async function readDroppedScenario(file: File): Promise<string> {
+  const { name } = file;
+  if (/\.[cm]?[jt]s$/i.test(name))
+    throw new UsageError(
+      `${name} is code, which only npx quorate run can load: expected YAML or JSON`,
+    );
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  return withFiles([{ name, bytes }], () => readScenarioText(name, name, []));
+}

@@ -40,6 +40,7 @@ const harmfulLabels: Readonly<Record<string, string>> = {
   refusedWriteConflict: "write conflicts",
   refusedOutOfTransactionNumbers: "writes rejected to prevent ID wraparound",
   unprocessedItems: "unprocessed items",
+  collectionsFull: "writes rejected by a full item collection",
   deadlocks: "deadlocks",
   lockTimeouts: "lock wait timeouts",
   serializationFailures: "serialization failures",
@@ -137,8 +138,13 @@ export function getMetricLabel(name: string, cases: readonly CaseView[]): string
   return group === undefined ? label : `${nameText(group)}: ${label}`;
 }
 
-export function isHarmfulMetric(name: string): boolean {
-  const [, metric] = splitMetricName(name);
+/** The longest pause between writes of a healthy system, in ms. */
+const maxNormalPause = 250;
+
+/** True if the value is bad for the application. Of alternatives such as "a|b", the first decides. */
+export function isHarmfulValue(name: string, { value }: Measure): boolean {
+  const [, metric] = splitMetricName(name.split("|")[0]!);
+  if (value <= (metric === "longestOutage" ? maxNormalPause : 0)) return false;
   return (
     Object.hasOwn(harmfulLabels, metric) ||
     /^(refused|unanswered|throttled)[A-Z]|(Broken|[cC]ancelledShare)$/.test(metric)

@@ -16,7 +16,7 @@ const maxSharedRatio = 5;
 /** Values that span this ratio get a logarithmic scale, if there are at least three of them. */
 const minLogRatio = 1_000;
 /** A bar that is this many times longer than the emphasized bars is clipped to keep them legible. */
-const maxOutlierRatio = 8;
+const maxOutlierRatio = 12;
 /** Shares are drawn out of 100 % unless all of them are smaller than this. */
 const minFullShare = 0.1;
 

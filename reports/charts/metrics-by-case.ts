@@ -3,7 +3,7 @@
 import { measureText, plainText, shareText } from "../../properties/number-text.ts";
 import type { Measure, Verdict } from "../../properties/property.ts";
 import { type Markup, markup } from "../escape.ts";
-import { isHarmfulMetric, isSuccessShare } from "../metric-labels.ts";
+import { isHarmfulValue, isSuccessShare } from "../metric-labels.ts";
 import { type BarScale, createBarScales } from "./bar-scales.ts";
 
 export interface MetricByCase {
@@ -84,7 +84,7 @@ function drawBar({ name, heading, values }: MetricByCase, row: number, scale: Ba
     return markup`<div class="bar-line"><span class="absent">not measured</span></div>`;
   const length = scale.getLength(measure.value);
   const hasShortfall = isSuccessShare(name, measure) && measure.value < 1;
-  const isHarmful = isHarmfulMetric(name) && measure.value > 0;
+  const isHarmful = isHarmfulValue(name, measure);
   const drawPart = (kind: string, share: number): Markup =>
     markup`<i class="${kind}" style="--length:${share.toFixed(3)}"></i>`;
   const bar = length > 0 && drawPart(length > 1 ? "amount clipped" : "amount", Math.min(length, 1));

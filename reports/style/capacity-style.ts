@@ -4,7 +4,6 @@ export const capacityStyle = `
 .metric-bars{table-layout:fixed;margin-top:8px;font-size:15px;line-height:1.25;--value:6.4em}.metric-bars.dense{font-size:13px}
 .metric-bars th{white-space:normal;overflow-wrap:anywhere;color:var(--ink);padding:2px 16px 2px 0}.metric-bars tr>:first-child{width:38%;padding-left:10px}.metric-bars tr:has(>:nth-child(4))>:first-child{width:31%}
 .metric-bars thead th{font-size:14px;padding-bottom:6px;border-bottom-color:var(--faint)}.metric-bars thead th:first-child{color:var(--soft);font-weight:400}
-.metric-bars thead th::first-letter{text-transform:uppercase}
 .metric-bars tbody th{font-weight:400;vertical-align:middle}.metric-bars td{height:var(--row);padding:0 12px 0 0;vertical-align:middle}
 .metric-bars .emphasized{background:var(--raised)}.metric-bars .emphasized th{font-weight:650;box-shadow:inset 3px 0 var(--ink)}
 .case-tag{display:inline-block;font-size:12px;font-weight:400;color:var(--soft);border:1px solid var(--faint);border-radius:3px;padding:0 5px;white-space:nowrap}

@@ -38,13 +38,12 @@ export default scenario({
   ],
   lead: {
     picture: "metrics",
-    cases: ["a leader dies", "collections of 40 KB at most"],
+    cases: ["a partition splits", "collections of 40 KB at most"],
     metrics: ["strongUnlikeOwnWrites", "collectionsFull"],
     labels: {
       "a leader dies": "a leader crashes",
       "collections of 40 KB at most": "item collections limited to 40 KB",
       "the limit forgotten": "bug: the size limit is not enforced",
-      collectionsFull: "writes rejected because the item collection was full",
     },
   },
   source,

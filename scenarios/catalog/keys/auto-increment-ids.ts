@@ -107,7 +107,7 @@ export default scenario({
   ],
   lead: {
     picture: "metrics",
-    cases: ["one counter", "UUIDs as partition key"],
+    cases: ["one counter", "one counter, its leader dies"],
     metrics: ["putsPerSecond", "busiestPartition", "longestOutage"],
     labels: {
       putsPerSecond: "inserts per second",

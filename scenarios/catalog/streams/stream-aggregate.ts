@@ -53,7 +53,7 @@ export default scenario({
   ],
   lead: {
     picture: "metrics",
-    cases: ["applied and noted together", "applied first"],
+    cases: ["applied first", "applied and noted together"],
     metrics: ["consumers-agree-with-tables", "streamApplied", "streamReplayed"],
     labels: {
       "consumers-agree-with-tables": "the aggregate matches the table",

@@ -93,7 +93,7 @@ export default scenario({
   question:
     "Does a noisy neighbor that sends twelve times its partition limit slow down other tenants?",
   answer: ({ figure }) => [
-    `No. The other tenant's p99 write latency was ${figure("neighbour.writeLatencyP99")} next to it and ${figure("neighbour.writeLatencyP99", "alone")} alone. Without partition limits, it rose to ${figure("neighbour.writeLatencyP99", "beside a hot tenant, no limit of a partition")}.`,
+    `No. The noisy tenant was throttled, and the other tenant's p99 write latency was ${figure("neighbour.writeLatencyP99")} next to it and ${figure("neighbour.writeLatencyP99", "alone")} alone. Without partition limits, it rose to ${figure("neighbour.writeLatencyP99", "beside a hot tenant, no limit of a partition")}.`,
     "Requests above the partition limit are throttled before they consume the node's resources.",
   ],
   lead: {

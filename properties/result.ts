@@ -17,6 +17,7 @@ import type { Lead } from "./lead.ts";
 import type { MinimalRun } from "./minimal-run.ts";
 import type { Measure, Verdict } from "./property.ts";
 
+export type { DemandSeries, ResourceDemand, ThrottlingCause } from "./capacity-demand.ts";
 export type { NetworkSide, SideInPartition } from "./client-impact.ts";
 export type {
   DrawnMark,

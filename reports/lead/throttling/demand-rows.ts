@@ -1,7 +1,6 @@
 /** Selects the rows of the throttling picture: the limits that were hit, and what explains them. */
 
-import type { ResourceDemand, ThrottlingCause } from "../../../properties/capacity-demand.ts";
-import type { CaseRecording } from "../../../properties/result.ts";
+import type { CaseRecording, ResourceDemand, ThrottlingCause } from "../../../properties/result.ts";
 import { findMax, sum } from "../../plan/step-chart.ts";
 
 /** A row that all panes draw on one scale. */

@@ -1,8 +1,7 @@
 /** Computes the series, the heading and the annotations of one row of the throttling picture. */
 
-import type { DemandSeries, ResourceDemand } from "../../../properties/capacity-demand.ts";
 import { countOf, countText, plainText, shareText } from "../../../properties/number-text.ts";
-import type { CaseRecording } from "../../../properties/result.ts";
+import type { CaseRecording, DemandSeries, ResourceDemand } from "../../../properties/result.ts";
 import { computeMinTokenLevels, minHotKeyShare } from "../../charts/tokens-over-time.ts";
 import { type ChartSeries, findMax } from "../../plan/step-chart.ts";
 import {

@@ -35,7 +35,7 @@ export interface RowContent {
 }
 
 export const formatSeconds = (micros: number): string =>
-  `${plainText(Math.round(micros / 1e4) / 100)}\u00a0s`;
+  `${micros < 1e6 ? Math.round(micros / 1e4) / 100 : plainText(micros / 1e6)}\u00a0s`;
 
 const formatRate = (rate: number): string => (rate < 10 ? plainText(rate) : countText(rate));
 

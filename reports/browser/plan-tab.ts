@@ -53,7 +53,7 @@ const readFiles = (input: HTMLInputElement): Promise<DroppedFile[]> =>
   );
 
 function validateSizes(files: readonly File[]): void {
-  const megabytes = files.reduce((sum, { size }) => sum + size, 0) / 2 ** 20;
+  const megabytes = files.reduce((sum, { size }) => sum + size, 0) / (1 << 20);
   if (megabytes > maxPlanMegabytes) {
     throw new Error(
       `the files have ${Math.ceil(megabytes)} MB: expected at most ${maxPlanMegabytes} MB; use quorate plan on the command line`,

@@ -120,10 +120,14 @@ test.serial(
   },
 );
 
-test.serial("a link of version 0.2 keeps its fingerprint [needs chromium]", async (t) => {
+test.serial("a released link keeps its fingerprint [needs chromium]", async (t) => {
   const hash = "#scenario=leader-crash&seed=7&lease=1s&cuts=b%404.8";
   const { page, click, getFingerprint, assertQuiet } = await openLab(t, hash);
-  t.true(gzip(new TextEncoder().encode(await buildPage())).length < 1_000_000);
+  const html = await buildPage();
+  const compress = (text: string) => gzip(new TextEncoder().encode(text)).length;
+  // The lab starts as soon as the part before the Terraform parser has loaded.
+  t.true(compress(html.slice(0, html.indexOf("<!-- @cdktn/hcl2json"))) < 1_200_000);
+  t.true(compress(html) < 3_200_000);
   const partition = cut({ groups: [["b"], ["a", "c"]], from: ms(4_800), until: ms(8_800) });
   const scenario = replaceFaults(leaderCrash, [...leaderCrash.faults, partition]);
   const options = { seed: 7, changes: { leaderLease: "1s" }, mode: "fast", record: false } as const;

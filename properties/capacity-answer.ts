@@ -24,6 +24,8 @@ export interface RunOutcome {
   readonly throttled: number;
   /** The requests that failed for another reason. */
   readonly failed: number;
+  /** The time from the first request to the first throttled attempt, in µs. */
+  readonly firstThrottledAfter?: number | undefined;
   /** The most common reason for throttling, and for another failure. */
   readonly throttlingReason?: string | undefined;
   readonly failureReason?: string | undefined;
@@ -66,7 +68,10 @@ export function formatRunAnswer(
   const ofAll = `of ${countOf(requests, "request")}`;
   const sentences: string[] = [];
   if (throttled > 0) {
-    const cause = isExplained ? `, ${describeLimit(limit)}` : ` with ${throttlingReason}`;
+    // The plan names the limit, but only the run knows when its own throttling began.
+    const cause = isExplained
+      ? `, ${describeLimit({ ...limit, from: run.firstThrottledAfter ?? limit.from })}`
+      : ` with ${throttlingReason}`;
     sentences.push(`${countText(throttled)} ${ofAll} were throttled${cause}.`);
   }
   if (failed > 0) sentences.push(`${countText(failed)} ${ofAll} failed with ${failureReason}.`);

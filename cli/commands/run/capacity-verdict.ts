@@ -72,6 +72,7 @@ function summarizeOutcome(measures: Measures, length: number): RunOutcome {
     requests,
     throttled,
     failed: unserved - throttled,
+    firstThrottledAfter: measures.firstThrottledAfter && measures.firstThrottledAfter.value * 1e6,
     throttlingReason: reasons.find(isThrottling)?.reason,
     failureReason: reasons.find((each) => !isThrottling(each))?.reason,
   };

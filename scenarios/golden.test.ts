@@ -72,7 +72,9 @@ function listUnknownLeadNames({ lead, cases }: RunResult): readonly string[] {
   const labels = Object.keys(lead?.labels ?? {}).filter(
     (name) => !cases.some((each) => isNamed(each, name)),
   );
-  return [...(lead?.metrics ?? []), ...labels].filter((name) => !metrics.includes(name));
+  return [...(lead?.metrics ?? []), ...labels]
+    .flatMap((name) => name.split("|"))
+    .filter((name) => !metrics.includes(name));
 }
 
 const figuresOf = ({ figures = {} }: Scenario): readonly string[] => Object.values(figures).flat();

@@ -7,6 +7,8 @@ import leaderZoneOutage from "../../scenarios/catalog/partitions/leader-zone-out
 import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { pause } from "../../sim/faults/pause.ts";
+import { ms } from "../../sim/kernel/time.ts";
 import { escapeMarkup } from "../escape.ts";
 import { renderAnimationFile } from "./film-file.ts";
 import { renderAnimationSection } from "./film-section.ts";
@@ -43,6 +45,13 @@ test("a failover animation runs from the last write before it to the first write
     again!.text.includes(`This is ${took.toFixed(2)}\u00a0s after the fault began.`),
     again!.text,
   );
+});
+
+test("a fault that starts after the leader's crash is not shown as the cause", (t) => {
+  const bystander = pause({ machine: "router-b", from: ms(5_200), until: ms(5_300) });
+  const { title, steps } = filmOf({ ...leaderCrash, faults: [...leaderCrash.faults, bystander] });
+  t.is(title, "How a follower took over after the leader crashed");
+  t.is(steps[1]!.name, "leader crashes");
 });
 
 test("each message of a write is caused by an earlier message", (t) => {

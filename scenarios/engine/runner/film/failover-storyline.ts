@@ -8,7 +8,12 @@ import { lengthText } from "../../../../properties/number-text.ts";
 import type { StatusInterval } from "../../../../properties/result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep } from "./fault-step.ts";
-import { buildElectionSteps, findLeaderChange, type LeaderChange } from "./leader-change.ts";
+import {
+  buildElectionSteps,
+  faultNouns,
+  findLeaderChange,
+  type LeaderChange,
+} from "./leader-change.ts";
 import { type RequestPath, traceLostRequestPath, traceRequestPath } from "./request-path.ts";
 import { createStepFromPath } from "./request-step.ts";
 import {
@@ -65,16 +70,6 @@ function formatTitle(run: ObservedRun, { former, fault, successor }: LeaderChang
       : faultNouns.get(fault?.name ?? "");
   return `How ${subject} after ${cause ?? "a fault"}`;
 }
-
-const faultNouns = new Map([
-  ["crash", "a crash"],
-  ["restart", "a restart"],
-  ["wipe", "the loss of a disk"],
-  ["pause", "a pause"],
-  ["zone-outage", "a zone outage"],
-  ["cut", "a network partition"],
-  ["one-way-cut", "a one-way partition"],
-]);
 
 /** A write that waited for the new leader is shown only from the end of its wait. */
 function buildResumeStep(leaderChange: LeaderChange, write: TracedWrite): PlannedStep {

@@ -16,12 +16,23 @@ export interface LeaderChange {
   readonly successor: StatusInterval;
 }
 
+/** The faults that can take a leader away from its followers. */
+export const faultNouns = new Map([
+  ["crash", "a crash"],
+  ["restart", "a restart"],
+  ["wipe", "the loss of a disk"],
+  ["pause", "a pause"],
+  ["zone-outage", "a zone outage"],
+  ["cut", "a network partition"],
+  ["one-way-cut", "a one-way partition"],
+]);
+
 /**
  * Finds a change of leader after a fault, by default the first. Returns undefined if there was none.
  * A status's `look` is the style in which it is drawn, `as` is its name, and `does` is its description.
  */
 export function findLeaderChange(
-  { statuses, faults }: ObservedRun,
+  { statuses, faults, getMachine }: ObservedRun,
   choose = (successors: readonly StatusInterval[]): StatusInterval | undefined => successors[0],
 ): LeaderChange | undefined {
   const leading = statuses.filter(({ look, ballot }) => look === "serving" && ballot > 0);
@@ -44,7 +55,16 @@ export function findLeaderChange(
     standing.unshift(status);
   }
   const electionStart = standing[0]?.from ?? successor.from;
-  const fault = faults.findLast(({ from }) => from <= electionStart);
+  const earlier = faults.filter(({ from }) => from <= electionStart);
+  // An unrelated fault can start between the cause and the election.
+  const previous = leading.findLast(({ until }) => until <= successor.from);
+  const suspects = earlier.filter(
+    ({ name, from }) => previous !== undefined && from >= previous.from && faultNouns.has(name),
+  );
+  const fault =
+    suspects.findLast(({ about }) => about === getMachine(previous!.role)) ??
+    suspects.at(-1) ??
+    earlier.at(-1);
   // With several replication groups, other leaders serve throughout, so pick the one that stopped.
   const before = leading.filter(({ from }) => from < (fault?.from ?? electionStart));
   const ended = before.filter(

@@ -22,7 +22,7 @@ export default scenario({
   topic: "consistency",
   question: "Does MongoDB roll back a write when its majority write concern times out?",
   answer: ({ figure }) => [
-    `Not necessarily. After a short network partition, all ${figure("writeUnknown")} timed-out writes survived. After a long one, ${figure("rolledBack", "cut off for 26 s")} were rolled back.`,
+    `Not necessarily. After a short network partition, it rolled back ${figure("rolledBack")} of the ${figure("writeUnknown")} timed-out writes. After a long one, it rolled back ${figure("rolledBack", "cut off for 26 s")} unacknowledged writes.`,
     "The primary has already logged the writes, and the secondaries replicate them unless they have elected a new primary.",
   ],
   lead: {

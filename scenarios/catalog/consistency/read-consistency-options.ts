@@ -64,7 +64,7 @@ export default scenario({
   ],
   lead: {
     picture: "metrics",
-    cases: ["strong and eventual reads", "the leader's zone lost, if W were 1"],
+    cases: ["the leader's zone lost", "the leader's zone lost, if W were 1"],
     metrics: ["lost", "longestOutage"],
     labels: {
       "strong and eventual reads": "no faults, write quorum of two (DynamoDB)",

@@ -63,7 +63,7 @@ export default scenario({
     "Each Region keeps the write with the later timestamp and silently discards the other.",
   ],
   lead: {
-    picture: "metrics",
+    picture: "versions",
     cases: ["the last writer wins", "the last arrival wins"],
     metrics: ["regions-converge", "overwrittenUpdates", "eu.replicationLagP50"],
     labels: {

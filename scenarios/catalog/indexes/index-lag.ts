@@ -53,7 +53,7 @@ export default scenario({
   source,
   lead: {
     picture: "lag",
-    cases: ["an ordinary day"],
+    cases: ["an ordinary day", "a propagator that never waits"],
     labels: {
       "an ordinary day": "normal conditions",
       "a propagator that never waits": "GSI updates sent without queueing",

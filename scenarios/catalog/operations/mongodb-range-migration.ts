@@ -35,7 +35,7 @@ export default scenario({
   source,
   lead: {
     picture: "availability",
-    cases: ["the balancer at work"],
+    cases: ["the balancer at work", "the last changes forgotten"],
     labels: {
       "the balancer at work": "normal migration",
       "the last changes forgotten": "bug: final changes not transferred",

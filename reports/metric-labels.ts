@@ -57,7 +57,7 @@ const harmfulLabels: Readonly<Record<string, string>> = {
 
 const neutralLabels: Readonly<Record<string, string>> = {
   acknowledged: "writes acknowledged",
-  ninesPerMonth: "availability, with one such outage per month",
+  ninesPerMonth: "availability, if the longest write stall happened once a month",
   served: "requests served",
   writesServed: "write requests served",
   strongReadOk: "strong reads served",

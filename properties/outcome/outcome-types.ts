@@ -28,6 +28,8 @@ export interface CaseOutcome {
   /** The most serious finding, such as "892 writes lost", or "Available and consistent". */
   readonly label: string;
   readonly tone: OutcomeTone;
+  /** What the label leaves out, such as "linearizable, no writes lost". Absent if there is nothing. */
+  readonly detail?: string;
   readonly availability?: Availability;
   readonly consistency?: OutcomeEntry;
   readonly loss?: OutcomeEntry;
@@ -39,6 +41,8 @@ export interface Outcome {
   /** The label of the main case. For a user's table, it starts with "Yes" or "No". */
   readonly label: string;
   readonly tone: OutcomeTone;
+  /** The main case's `detail`. Absent for a user's table. */
+  readonly detail?: string;
   /** The name of the case that the label describes. Absent if the run has only one. */
   readonly caseName?: string;
   /** The same case's name for readers. */

@@ -257,6 +257,18 @@ test("the headline names the main case, and an unexpected result takes precedenc
   t.is(headline(createRun([safe], { verdict: "broken" })), "Not deterministic");
 });
 
+test("the headline covers the other aspects, but offers no reassurance after a loss", (t) => {
+  const headline = (metrics: Record<string, number>): string =>
+    formatHeadline(describeOutcome(createRun([createCase(metrics)]))).replaceAll("\u00a0", " ");
+  t.is(headline({}), "Available and consistent");
+  t.is(headline(throttled), "48 % of requests throttled; linearizable, no writes lost");
+  t.is(headline({ ...throttled, lost: 2 }), "2 writes lost; 48 % of requests throttled");
+  t.regex(
+    headline({ ...throttled, staleShare: 0.1 }),
+    /throttled; 10 % of .* stale, no writes lost$/,
+  );
+});
+
 test("a user's table keeps its Yes or No", (t) => {
   const answer = (isYes: boolean, metrics = {}): string => {
     const capacity = { isYes, sentence: "", throttledShare: 0, missesTargets: false };

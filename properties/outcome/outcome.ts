@@ -9,7 +9,7 @@ import { type AvailabilityFindings, describeAvailability, hasThrottling } from "
 import { type ConsistencyFindings, describeConsistency, describeLag } from "./consistency.ts";
 import { bad, capitalize, type Harm, type MeasuredCase, summarizeHarms } from "./findings.ts";
 import { describeSurvival, listLosses, summarizeLosses } from "./loss.ts";
-import type { CaseOutcome, Outcome, OutcomeTone } from "./outcome-types.ts";
+import type { CaseOutcome, Outcome, OutcomeEntry, OutcomeTone } from "./outcome-types.ts";
 import { listViolations, type Violation } from "./violations.ts";
 
 export type { CaseOutcome, Outcome, OutcomeEntry, OutcomeTone } from "./outcome-types.ts";
@@ -32,10 +32,11 @@ export function describeOutcome(result: RunResult): Outcome {
   const { capacity, verdict } = result;
   const isAboutTable = capacity !== undefined && verdict === "holds";
   const index = isAboutTable ? 0 : mainIndex;
-  const { label, tone } = isAboutTable ? labelCapacity(capacity, cases[0]!) : main;
-  if (cases.length === 1) return { label, tone, cases };
+  const { label, tone, detail } = isAboutTable ? labelCapacity(capacity, cases[0]!) : main;
+  const headline = { label, tone, ...(detail !== undefined && { detail }) };
+  if (cases.length === 1) return { ...headline, cases };
   const mainCase = result.cases[index]!;
-  return { label, tone, caseName: mainCase.name, caseLabel: getCaseLabel(result, mainCase), cases };
+  return { ...headline, caseName: mainCase.name, caseLabel: getCaseLabel(result, mainCase), cases };
 }
 
 const serializablePrefix = "serializable, ";
@@ -46,7 +47,7 @@ const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text
 function labelCapacity(
   { isYes }: RunCapacity,
   { label, tone, availability }: CaseOutcome,
-): Pick<Outcome, "label" | "tone"> {
+): Pick<Outcome, "label" | "tone" | "detail"> {
   const isHarmed = tone === "bad" || (availability !== undefined && availability.tone !== "good");
   const harm = lowerFirst(label).replace(serializablePrefix, "");
   if (!isYes) return { label: isHarmed ? `No: ${harm}` : "No", tone: "bad" };
@@ -72,14 +73,35 @@ export function describeCaseOutcome(result: MeasuredCase): CaseOutcome {
     findLesserHarm(violations, availability, consistency) ??
     losses[0] ??
     labelHarmlessCase(result, availability, consistency, loss !== undefined);
+  const detail = stop ? "" : describeOtherAspects({ text, tone }, availability, consistency, loss);
   return {
     label: capitalize(text),
     tone,
+    ...(detail !== "" && { detail }),
     ...(availability && { availability: availability.entry }),
     ...(isConsistencyShown && consistency.entry && { consistency: consistency.entry }),
     ...(loss && { loss }),
     ...(otherViolations && { otherViolations }),
   };
+}
+
+/**
+ * Completes a label, so that the headline covers availability, consistency and loss. Nothing
+ * reassuring follows data loss or a wrong result.
+ */
+function describeOtherAspects(
+  label: Label,
+  availability: AvailabilityFindings | undefined,
+  { entry, isComplete }: ConsistencyFindings,
+  loss: OutcomeEntry | undefined,
+): string {
+  const harms = [availability?.harm, entry, loss].filter((each) => each && each.tone !== "good");
+  const guarantees = [isComplete && entry?.text, loss?.tone === "good" && "no writes lost"];
+  const isReassuring = label.tone === "degraded" && harms.every((each) => each?.tone !== "bad");
+  return [...harms.map((each) => each?.text), ...(isReassuring ? guarantees : [])]
+    .flatMap((text) => (text ? lowerFirst(text) : []))
+    .filter((text) => !label.text.toLowerCase().includes(text.toLowerCase()))
+    .join(", ");
 }
 
 /** The runner reports an early stop as a row with one of these names. */
@@ -137,12 +159,15 @@ export const allowsCheckMark = (result: MeasuredCase): boolean =>
   !hasThrottling(result) && listLosses(result, listViolations(result)).length === 0;
 
 /** Formats the label with the case that it describes: "892 writes lost (case: w:1)". */
-export const formatHeadline = ({
+export function formatHeadline({
   label,
+  detail,
   caseName,
   caseLabel = caseName,
-}: Pick<Outcome, "label" | "caseName" | "caseLabel">): string =>
-  caseLabel === undefined ? label : `${label} (case: ${caseLabel})`;
+}: Omit<Outcome, "tone" | "cases">): string {
+  const text = detail === undefined ? label : `${label}; ${detail}`;
+  return caseLabel === undefined ? text : `${text} (case: ${caseLabel})`;
+}
 
 /** A symbol for each tone, so that color is never the only indicator. None is a check mark. */
 export const toneSymbols: Readonly<Record<OutcomeTone, string>> = {

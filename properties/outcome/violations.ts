@@ -74,7 +74,7 @@ const wordings: readonly (readonly [check: RegExp, aspect: Aspect, wording: Word
   [/^answered-within-/, "availability", withCount("request", "exceeded the time limit")],
   [/^all-served$|^served from /, "availability", "some attempts failed"],
   [/^outage at most |^writes resume within /, "availability", "write outage above the limit"],
-  [/^unanswered-writes-vanish$/, "other", withCount("timed-out write", "took effect")],
+  [/^unanswered-writes-vanish$/, "other", withCount("timed-out write", "found by the final reads")],
   [/^timed-out-writes-do-nothing$/, "other", withCount("timed-out write", "took effect")],
   [/^consumers-caught-up$/, "other", "stream consumer stuck"],
   [/^no-item-is-prepared-forever$/, "other", "items locked by unfinished transactions"],

@@ -65,9 +65,7 @@ function drawWrites({ recording, summary: { outage } }: CaseView, until: number)
   ];
   if (outage === undefined) {
     const gap = acknowledged.length > 0 && recording.result.measures.longestOutage;
-    const note = gap
-      ? `longest gap in writes: ${lengthText(gap.value * 1_000)}`
-      : "no write outage";
+    const note = gap ? `longest write stall: ${lengthText(gap.value * 1_000)}` : "no write outage";
     return markup`<svg height="24" role="img" aria-label="${note}">${bands}${gap && markup`<text x="6" y="15">${note}</text>`}</svg>`;
   }
   const text = `no writes for ${lengthText(outage.until - outage.from)}`;

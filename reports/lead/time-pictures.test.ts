@@ -107,7 +107,7 @@ test("the availability picture labels the fault and its effects", (t) => {
       // From the write at 1,100 ms to the acknowledgment at 1,702 ms.
       "no write succeeded for 602 ms",
       "new leader",
-      "87.5 % of 8 requests served",
+      "87.5 % of 8 requests served (80 % of writes)",
       "1 acknowledged write later lost",
       "1 stale read (50 % of eventual reads)",
     ].concat("Write latency, median to slowest", "● slowest: 600 ms"),

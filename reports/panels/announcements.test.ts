@@ -31,7 +31,7 @@ test("an injected bug is listed with its effect, and with its cases unless it is
   const does = "read-without-lease A leader answers strong reads after its lease has ended.";
   t.is(textOf(withBugIn(2)).trim(), `Deliberate bug: ${does}`);
   const [first] = result.cases;
-  t.is(textOf(withBugIn(1)).trim(), `Deliberate bug in ${first!.name}: ${does}`);
+  t.is(textOf(withBugIn(1)).trim(), `Deliberate bug in “${first!.name}”: ${does}`);
 });
 
 test("overrides are listed as escaped text", (t) => {

@@ -1,3 +1,4 @@
+import { getCaseLabel } from "../../properties/lead.ts";
 import type { RunResult } from "../../properties/result.ts";
 import { type Markup, markup } from "../escape.ts";
 import { capitalizeFirst } from "./verdict-badge.ts";
@@ -6,9 +7,10 @@ import { capitalizeFirst } from "./verdict-badge.ts";
  * Lists the injected bugs and overrides that make this run differ from its scenario. The list
  * appears before the verdict.
  */
-export function renderAnnouncements({ cases, changes = [] }: RunResult): Markup | undefined {
+export function renderAnnouncements(result: RunResult): Markup | undefined {
+  const { changes = [] } = result;
   const rows = [
-    ...listInjectedBugs(cases).map(
+    ...listInjectedBugs(result).map(
       ({ name, meaning, where }) =>
         markup`<li><b>Deliberate bug${where !== "" && ` in ${where}`}:</b> <code>${name}</code> ${meaning}</li>`,
     ),
@@ -27,10 +29,12 @@ interface InjectedBug {
   readonly where: string;
 }
 
-function listInjectedBugs(cases: RunResult["cases"]): readonly InjectedBug[] {
+function listInjectedBugs(result: RunResult): readonly InjectedBug[] {
+  const { cases } = result;
   const bugs = new Map<string, { meaning: string; cases: Set<string> }>();
-  for (const { name: where, settings } of cases) {
-    for (const { name, value, meaning } of settings) {
+  for (const each of cases) {
+    const where = `“${getCaseLabel(result, each)}”`;
+    for (const { name, value, meaning } of each.settings) {
       if (name !== "bug") continue;
       const existing = bugs.get(value);
       if (existing === undefined) bugs.set(value, { meaning, cases: new Set([where]) });
@@ -40,6 +44,6 @@ function listInjectedBugs(cases: RunResult["cases"]): readonly InjectedBug[] {
   return [...bugs].map(([name, { meaning, cases: affectedCases }]) => ({
     name,
     meaning,
-    where: affectedCases.size === cases.length ? "" : [...affectedCases].join("; "),
+    where: affectedCases.size === cases.length ? "" : [...affectedCases].join(", "),
   }));
 }

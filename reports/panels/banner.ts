@@ -33,9 +33,9 @@ export function renderOutcomeHeadline(
   note: Markup | string = describeVerdict(result),
 ): Markup {
   const { verdict } = result;
-  const { label, tone, caseLabel } = describeOutcome(result);
+  const { label, tone, detail, caseLabel } = describeOutcome(result);
   const [answer, cause] = selectSentences(result);
-  return markup`<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}"><p class="finding">${renderOutcomeBadge(tone, label)}${caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`}</p>${verdict !== "holds" && markup`<p class="unexpected ${verdict}">${note}</p>`}<p class="answer">${answer}</p>${cause !== undefined && markup`<p class="cause">${cause}</p>`}</div>`;
+  return markup`<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}"><p class="finding">${renderOutcomeBadge(tone, label)}${detail !== undefined && markup` <b class="also">${detail}</b>`}${caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`}</p>${verdict !== "holds" && markup`<p class="unexpected ${verdict}">${note}</p>`}<p class="answer">${answer}</p>${cause !== undefined && markup`<p class="cause">${cause}</p>`}</div>`;
 }
 
 /** For a user's table, the capacity answer replaces the sentence. The label already has its "Yes" or "No". */

@@ -114,10 +114,14 @@ export function createOutageRow(view: CaseView, scale: PlotScale, isCompared: bo
   const { longestOutage, outageBegins } = view.recording.result.measures;
   const begins = (outageBegins?.value ?? 0) * 1_000_000;
   const length = isCompared ? (longestOutage?.value ?? 0) * 1_000 : 0;
-  const { from, until } = view.summary.outage ?? { from: begins, until: begins + length };
+  // The outcome decides whether a pause was an outage or only a lull between writes.
+  const { availability } = describeCaseOutcome(view.recording.result);
+  const isLull = availability !== undefined && availability.writeOutage === undefined;
+  const outage = isLull ? undefined : view.summary.outage;
+  const { from, until } = outage ?? { from: begins, until: begins + length };
   if (until === from) return emptyRow;
-  const isOutage = view.summary.outage !== undefined;
-  const text = `${isOutage ? "no write succeeded for" : "longest gap in writes:"} ${lengthText(until - from)}`;
+  const isOutage = outage !== undefined;
+  const text = `${isOutage ? "no write succeeded for" : "longest write stall:"} ${lengthText(until - from)}`;
   const [start, end] = [scale.x(from), scale.x(until)];
   const style = isOutage ? "harm" : "quiet";
   return {

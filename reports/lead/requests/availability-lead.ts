@@ -54,7 +54,7 @@ export const renderAvailabilityLead: LeadRenderer = (input) => {
     return {
       view,
       requests,
-      served: describeServed(view, requests),
+      served: describeServed(requests),
       bins: countOutcomes(requests, chart, getWorkloadEnd(view)),
       latency: computeLatencySeries(requests, chart.width, view.recording.result.measures),
     };

@@ -83,7 +83,7 @@ export const renderPartitionLead: LeadRenderer = (input) => {
   ];
   const totals = shown.map((view) => {
     const requests = chart.requests.get(view)!;
-    return [describeServed(view, requests), describeStaleReads(requests) ?? []].flat();
+    return [describeServed(requests), describeStaleReads(requests) ?? []].flat();
   });
   const totalsHeight = Math.max(...totals.map(({ length }) => length)) * 17;
   const annotations = sumHeights(alignRows(shown.map((view) => createRows(view, emptyRow))));
@@ -178,7 +178,7 @@ function createSideRow(view: CaseView, sides: readonly SideStrips[], layout: Str
         const heading = chooseWording(describeSide(side, view.recording), room);
         const column =
           index === firstWithClients &&
-          markup`<text class="tick" x="${scale.right + 10}" y="${top + 3}">during the</text><text class="tick" x="${scale.right + 10}" y="${top + 17}">partition:</text>`;
+          markup`<text class="tick" x="${scale.right + 10}" y="${top + 3}">before it</text><text class="tick" x="${scale.right + 10}" y="${top + 17}">healed:</text>`;
         const drawn = strips.map((strip, row) =>
           drawStrip(view, side, strip, top + headingHeight + row * stripHeight, layout),
         );

@@ -10,6 +10,7 @@ import type { PlotScale } from "../plot.ts";
 import {
   type Binning,
   type ClientRequest,
+  changesData,
   chooseSlowLatency,
   classifyOutcome,
   isServed,
@@ -67,7 +68,7 @@ export function renderOutcomeLegend(
   const texts: Record<RequestOutcome, string> = {
     served: "served",
     stale: "served with stale data",
-    slow: `served after more than ${lengthText(slowLatency)}`,
+    slow: `delayed by over ${lengthText(slowLatency)}, then served`,
     throttled: "throttled",
     failed: "failed or timed out",
   };
@@ -101,11 +102,13 @@ export function drawOutcomeBars(
 }
 
 /** For example, "84.3 % of 3,900 requests served (81.6 % of writes)". */
-export function describeServed(view: CaseView, requests: readonly ClientRequest[]): string {
+export function describeServed(requests: readonly ClientRequest[]): string {
   if (requests.length === 0) return "No requests were sent";
-  const share = shareText(requests.filter(isServed).length / requests.length);
-  const { writesServed } = view.recording.result.measures;
-  const writes = writesServed === undefined ? share : shareText(writesServed.value);
+  const formatShare = (all: readonly ClientRequest[]): string =>
+    shareText(all.filter(isServed).length / all.length);
+  const share = formatShare(requests);
+  const changes = requests.filter(changesData);
+  const writes = changes.length === 0 ? share : formatShare(changes);
   return `${share} of ${countOf(requests.length, "request")} served${writes === share ? "" : ` (${writes} of writes)`}`;
 }
 

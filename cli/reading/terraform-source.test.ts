@@ -137,3 +137,27 @@ test("invalid syntax and tables in modules are rejected with the cause", (t) => 
   });
   t.regex(String(read(t, onDemand(""), { "broken.tf": "locals {" }).notes), /Ignored broken\.tf/);
 });
+
+test("a reusable module keeps the auto scaling that it selects with try and merge", (t) => {
+  const source = `
+variable "limits" { default = { max = 90 } }
+${table(`count = 0\n${fixed}`, "unused")}
+${table(`count = 2 >= 2 && 1 <= 1 ? 1 : 0\n${fixed}`, "used")}
+resource "aws_appautoscaling_target" "writes" {
+  service_namespace  = "dynamodb"
+  resource_id        = "table/\${try(aws_dynamodb_table.unused[0].name, aws_dynamodb_table.used[0].name)}"
+  scalable_dimension = "dynamodb:table:WriteCapacityUnits"
+  min_capacity       = try(var.limits.min, coalesce(null, max(3, min(7, 8))))
+  max_capacity       = merge({ max = 10 }, var.limits)["max"]
+}`;
+  t.deepEqual(read(t, source).capacity.scaling, { write: { least: 7, most: 90 } });
+});
+
+test("try does not replace an unknown value with its fallback", (t) => {
+  for (const unknown of ["var.open.key", "data.x.y.key", "aws_dynamodb_table.other.arn"]) {
+    const source = onDemand(`range_key = try(${unknown}, "fallback")`) + table(fixed, "other");
+    const described = read(t, source.replace('= "orders"', '= "mine"'), {}, "#mine");
+    t.not(described.sortKey, "fallback", unknown);
+    t.true(String(described.notes).includes(unknown), unknown);
+  }
+});

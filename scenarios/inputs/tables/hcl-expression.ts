@@ -64,11 +64,29 @@ function evaluate(node: HclExpression, scope: Scope): unknown {
     case "binaryOp":
       return call(node.meta.operator, all());
     case "function":
-      return node.meta.expandedFinalArgument ? undefined : call(node.meta.name, all());
+      if (node.meta.expandedFinalArgument) return undefined;
+      if (node.meta.name !== "try") return call(node.meta.name, all());
+      return child(children.findIndex((each) => !isMissing(each, scope)));
     default:
       // Parentheses have no type in the parser's output.
       return /^(?:templateWrap)?$/.test(node.type) && children.length === 1 ? child(0) : undefined;
   }
+}
+
+/**
+ * True if a reference certainly fails, so that `try` moves on. An unknown value does not fail, and
+ * neither does an attribute that the provider computes.
+ */
+function isMissing(node: HclExpression, scope: Scope): boolean {
+  if (node.type !== "scopeTraversal") return false;
+  const path = listSegments(node.meta.traversal);
+  const [value, rest = []] = scope(path) ?? [];
+  const isResource = path[0]!.startsWith("aws_");
+  return rest.some((name, depth) => {
+    if (isResource && !(depth === 0 && /^\d+$/.test(name))) return false;
+    const parent = select(value, rest.slice(0, depth));
+    return typeof parent === "object" && !Object.hasOwn(parent ?? {}, name);
+  });
 }
 
 function parseLiteral(type: string, text: string): unknown {
@@ -135,6 +153,13 @@ const operations: Readonly<Record<string, (...values: unknown[]) => unknown>> = 
   divide: numeric((left, right) => left / right),
   greaterThan: numeric((left, right) => left > right),
   lessThan: numeric((left, right) => left < right),
+  greaterThanOrEqual: numeric((left, right) => left >= right),
+  lessThanOrEqual: numeric((left, right) => left <= right),
+  min: (...values) => Math.min(...values.map(Number)),
+  max: (...values) => Math.max(...values.map(Number)),
+  coalesce: (...values) => values.find((value) => value !== null && value !== ""),
+  concat: (...lists) => (lists.every(Array.isArray) ? lists.flat() : undefined),
+  merge: (...maps) => Object.fromEntries(maps.flatMap((map) => Object.entries(map ?? {}))),
   lower: (text) => String(text).toLowerCase(),
   upper: (text) => String(text).toUpperCase(),
   length: (value) => Object.keys(value ?? {}).length,

@@ -247,9 +247,8 @@ function createEvaluator(
     return listInstances(block, (sentence) => shared.push(sentence)).map(([, bound]) => {
       const notes = [...shared];
       const values = evaluateBody(block.body, bound, (sentence) => notes.push(sentence));
-      const [, table] = /\baws_dynamodb_table\.([\w-]+)/.exec(String(block.body.resource_id)) ?? [];
       return {
-        table,
+        tables: String(block.body.resource_id).match(/(?<=\baws_dynamodb_table\.)[\w-]+/g),
         type: block.type,
         name: block.name,
         values,

@@ -25,8 +25,8 @@ export interface TerraformResource {
   readonly notes?: readonly string[];
   /** The Region of the resource's provider. */
   readonly region?: unknown;
-  /** The name of the table resource that `resource_id` refers to, if the source shows it. */
-  readonly table?: string | undefined;
+  /** The names of the table resources that `resource_id` refers to, if the source shows them. */
+  readonly tables?: readonly string[] | null;
 }
 
 export const isTerraform = (document: JsonObject): boolean =>
@@ -82,7 +82,9 @@ export function convertResources(
   return candidates.filter(isTable).map((table) => {
     const { name, values } = table;
     // Two table resources can have the same table name, for example in different Regions.
-    const targets = listScalableTargets(resources.filter((each) => (each.table ?? name) === name));
+    const targets = listScalableTargets(
+      resources.filter((each) => each.tables?.includes(name) ?? true),
+    );
     const notes = [...(table.notes ?? []), ...auditFields(values, tableFields)];
     const note: AddNote = (sentence) => notes.push(sentence);
     for (const other of resources) {

@@ -3,7 +3,13 @@
 import { countOf } from "../../properties/number-text.ts";
 import { type Markup, markup } from "../escape.ts";
 import { animationScript } from "../film/film-section.ts";
-import { renderCommand, renderRunAnswer, renderSearchForm, renderSitePage } from "./layout.ts";
+import {
+  getPlanLink,
+  renderCommand,
+  renderRunAnswer,
+  renderSearchForm,
+  renderSitePage,
+} from "./layout.ts";
 import { renderTopicLinks } from "./list-pages.ts";
 import {
   findPage,
@@ -48,7 +54,7 @@ export const renderFrontPage = (site: Site): string =>
   renderSitePage(
     site,
     { title: "Quorate: see what happens inside DynamoDB", current: "home" },
-    markup`<div class="front">${renderHero(site)}${renderShowcase(site)}${renderComparisonSection(site)}${renderWaysToStart()}${renderSearchSection(site)}</div>${animationScript}`,
+    markup`<div class="front">${renderHero(site)}${renderShowcase(site)}${renderComparisonSection(site)}${renderWaysToStart(site)}${renderSearchSection(site)}</div>${animationScript}`,
   );
 
 const renderHero = ({ hasPlayground }: Site): Markup => markup`<header class="hero"><div>
@@ -80,12 +86,12 @@ function renderComparisonSection({ comparison, seed }: Site): Markup {
 `;
 }
 
-function renderWaysToStart(): Markup {
+function renderWaysToStart({ hasPlayground }: Site): Markup {
   const cards = waysToStart.map(
     ({ title, text, command, links }) =>
       markup`<li class="card"><h3>${title}</h3><p>${text}</p>${renderCommand(command)}<p class="links">${links.map(([label, target]) => markup`<a href="${target}">${label}</a>`)}</p></li>`,
   );
-  return markup`<section class="start" id="start"><h2>Three ways to start</h2><p class="lede">You need Node 20.19 or later. Run <code>npm ci</code> in your copy of the repository, and then any of these commands. Nothing is sent to AWS.</p><ul class="cards">${cards}</ul></section>
+  return markup`<section class="start" id="start"><h2>Three ways to start</h2><p class="lede">You need Node 20.19 or later. Run <code>npm ci</code> in your copy of the repository, and then any of these commands. Nothing is sent to AWS.${hasPlayground && markup` You can also <a href="${getPlanLink()}">plan your table in the browser</a>, with nothing to install.`}</p><ul class="cards">${cards}</ul></section>
 `;
 }
 

@@ -53,3 +53,6 @@ export const renderSearchForm = (): Markup =>
 
 export const getPlaygroundLink = (scenario: string, seed: number): string =>
   `playground.html#scenario=${encodeURIComponent(scenario)}&seed=${seed}`;
+
+export const getPlanLink = (options?: string): string =>
+  `playground.html#tab=plan${options === undefined ? "" : `&options=${encodeURIComponent(options)}`}`;

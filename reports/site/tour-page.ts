@@ -3,6 +3,7 @@
 import { type Markup, markup } from "../escape.ts";
 import { animationScript } from "../film/film-section.ts";
 import {
+  getPlanLink,
   getPlaygroundLink,
   renderCommand,
   renderPageHead,
@@ -29,17 +30,20 @@ export function renderTourPage(site: Site): string {
 }
 
 function renderStop(site: Site, stop: TourStop, index: number): Markup {
-  const { id, title, scenario, paragraphs } = stop;
+  const { id, title, scenario, paragraphs, caption, plan } = stop;
   const page = findPage(site, scenario);
   const run =
     page === undefined
       ? markup`<p class="run-answer">This site was built without the scenario <code>${scenario}</code>. The command below shows its picture and results.</p>`
-      : markup`${renderRunAnswer(page)}<div class="picture">${page.picture}</div>`;
+      : markup`${renderRunAnswer(page)}<div class="picture">${page.picture}</div>${caption !== undefined && markup`<p class="small soft">${caption}</p>`}`;
   const command = page?.replay ?? `npx quorate run ${scenario} --seed ${site.seed}`;
+  const playground = plan
+    ? markup`<a href="${getPlanLink(plan.options)}">${plan.label}</a>`
+    : markup`<a href="${getPlaygroundLink(scenario, site.seed)}">Open in the playground</a>`;
   return markup`<section class="stop" id="${id}"><header><div><p class="eyebrow">Stop ${String(index + 1)} of ${String(tourStops.length)}</p><h2>${title}</h2></div>${renderStepLinks(index)}</header>
 <div class="lesson">${paragraphs.map(([heading, text]) => markup`<p><b>${heading}</b> ${text}</p>`)}</div>
 ${run}
-<div class="reproduce">${renderCommand(command)}${page && markup`<a href="${toFileName(page.name)}">Read the full report</a>`}${site.hasPlayground && markup`<a href="${getPlaygroundLink(scenario, site.seed)}">Open in the playground</a>`}</div></section>
+<div class="reproduce">${renderCommand(command)}${page && markup`<a href="${toFileName(page.name)}">Read the full report</a>`}${site.hasPlayground && playground}</div></section>
 `;
 }
 

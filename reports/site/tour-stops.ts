@@ -14,6 +14,10 @@ export interface TourStop {
   readonly scenario: string;
   /** Replaces the picture and the cases that open the scenario's report. */
   readonly lead?: { readonly picture: LeadPicture; readonly cases: readonly string[] };
+  /** Explains what the picture shows, where the text alone would mislead. */
+  readonly caption?: string;
+  /** Opens the playground's plan tab, for a scenario that is too slow to run in a browser. */
+  readonly plan?: { readonly label: string; readonly options: string };
   readonly paragraphs: readonly (readonly [heading: string, text: string])[];
 }
 
@@ -85,6 +89,8 @@ export const tourStops: readonly TourStop[] = [
     question: "Which side of a network partition keeps serving?",
     scenario: "cassandra-network-partition",
     lead: { picture: "partition", cases: ["dynamodb", "cassandra, ONE"] },
+    caption:
+      "The picture compares DynamoDB (CP) with Cassandra at ONE (AP). The full report also shows Cassandra at QUORUM.",
     paragraphs: [
       [
         "A network partition forces a choice.",
@@ -125,14 +131,20 @@ export const tourStops: readonly TourStop[] = [
     title: "Hot partitions",
     question: "Why is a table throttled below its capacity?",
     scenario: "hot-partition",
+    caption:
+      "A simulated partition starts with a full token bucket, so it briefly serves more than its limit. This run shortens a split from minutes to seconds.",
+    plan: {
+      label: "Plan a hot key in the playground",
+      options: "--rate 1500/s --writes 1 --keys 1 --sort-keys 1 --length 1h",
+    },
     paragraphs: [
       [
         "Each partition has a limit.",
         "One partition serves up to 1,000 WCU and 3,000 RCU. Requests above that limit are throttled, however much capacity the rest of the table has.",
       ],
       [
-        "A split adds a second limit.",
-        "DynamoDB splits a partition that stays hot, which takes minutes in the real service. If the traffic is spread over many keys, each half takes a part of it.",
+        "A split adds throughput.",
+        "DynamoDB splits a partition that stays hot, which takes minutes in the real service. If the traffic is spread over many keys, each half takes a part of it and has the full limit.",
       ],
       [
         "One item cannot be split.",

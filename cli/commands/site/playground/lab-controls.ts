@@ -26,7 +26,7 @@ const databaseTitles = {
   mysql: "MySQL",
 };
 
-export function listFileControls(file: LabFile): Controls {
+export function listFileControls(file: LabFile, nodes: number): Controls {
   const { systems, workload = {} } = file.data;
   const [first] = [systems].flat();
   const [name = ""] = String(isObject(first) ? first.system : first)
@@ -35,7 +35,7 @@ export function listFileControls(file: LabFile): Controls {
   const { rate = "50/s", writes = workload.requests ? "" : "50%", keys = 100 } = workload;
   return {
     database: createControl(name, Object.keys(databaseTitles), Object.values(databaseTitles)),
-    ...listLevelControls(file, name),
+    ...listLevelControls(file, name, nodes),
     rate: createControl(String(rate), ["5/s", "20/s", "50/s", "200/s"]),
     writes: createControl(String(writes), ["10%", "50%", "90%", "100%"]),
     keys: createControl(String(keys), ["1", "5", "100", "10000"], ["1", "5", "100", "10,000"]),
@@ -53,7 +53,19 @@ export function listFileControls(file: LabFile): Controls {
   };
 }
 
-function listLevelControls({ scenario }: LabFile, name: string): Controls {
+/** The simulator's commit levels have PostgreSQL's names, and MySQL has two of them. */
+const mysqlWriteLevels = { local: "asynchronous", on: "semisynchronous" };
+
+function createWriteControl(value: string, levels: string[], name: string, nodes: number) {
+  if (name === "mysql") {
+    return createControl(value, Object.keys(mysqlWriteLevels), Object.values(mysqlWriteLevels));
+  }
+  // No write could ever satisfy a write concern of more members than the cluster has.
+  const isPossible = (level: string) => Number(/^w:(\d+)$/.exec(level)?.[1] ?? 0) <= nodes;
+  return createControl(value, levels.filter(isPossible));
+}
+
+function listLevelControls({ scenario }: LabFile, name: string, nodes: number): Controls {
   const { system, column, workload = scenario.workload } = scenario.cases[0]!;
   if (findListedSystem(name)?.settings !== undefined) {
     // The quorum sizes are settings of the system, and requests have no level.
@@ -72,7 +84,12 @@ function listLevelControls({ scenario }: LabFile, name: string): Controls {
   const reads = column?.level?.reads ?? workload?.reads;
   return {
     ...(driver.writes && {
-      "write-level": createControl(column?.level?.writes ?? "", Object.keys(driver.writes)),
+      "write-level": createWriteControl(
+        column?.level?.writes ?? "",
+        Object.keys(driver.writes),
+        name,
+        nodes,
+      ),
     }),
     "read-level": createControl(
       typeof reads === "string" ? reads : "",

@@ -118,3 +118,14 @@ test("an edit that makes the file invalid is rejected without a position", async
     message: /^cannot apply the change: the fault starts at 5s/,
   });
 });
+
+test("the write levels are those that the database and its cluster have [long]", async (t) => {
+  const mysql = await run({ file: smallFile("mysql:on") });
+  t.deepEqual(mysql.controls["write-level"]?.options, [
+    ["local", "asynchronous"],
+    ["on", "semisynchronous"],
+  ]);
+  const mongodb = await run({ file: smallFile("mongodb:majority") });
+  const counts = listChoices(mongodb, "write-level")?.filter((level) => level.startsWith("w:"));
+  t.deepEqual(counts, ["w:0", "w:1", "w:2", "w:3"]);
+});

@@ -49,7 +49,9 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
   const notes = [...(result.cases.length > 1 ? [caseNote] : []), ...(file?.notes ?? [])];
   return {
     state: { ...state, seed: String(seed) },
-    controls: file ? listFileControls(file) : listCatalogControls(result.cases[index]!),
+    controls: file
+      ? listFileControls(file, nodes.length)
+      : listCatalogControls(result.cases[index]!),
     duration,
     nodes,
     faults,

@@ -51,7 +51,7 @@ export function parseTableFile<Parsed>(
   read: (path: string) => string,
   parse: (text: string, options: ParseTableOptions) => Parsed,
 ): Parsed {
-  const [, from = reference, name] = /^(.*)#([^#/\\]+)$/s.exec(reference) ?? [];
+  const [from, name] = splitReference(reference, read);
   const readModuleFiles = () =>
     Object.fromEntries(
       listModuleFiles(resolve(directory, from)).map((file) => [
@@ -60,6 +60,21 @@ export function parseTableFile<Parsed>(
       ]),
     );
   return parse(read(from), { from, name, readModuleFiles });
+}
+
+/** A "#" starts the table's name, unless it is part of the name of a file that exists. */
+function splitReference(
+  reference: string,
+  read: (path: string) => string,
+): readonly [file: string, table?: string] {
+  const [, file, table] = /^(.*)#([^#/\\]+)$/s.exec(reference) ?? [];
+  if (file === undefined) return [reference];
+  try {
+    read(reference);
+    return [reference];
+  } catch {
+    return [file, table!];
+  }
 }
 
 /** True if Terraform loads a file with this name without being told to. */

@@ -1,24 +1,23 @@
 import { createHash } from "node:crypto";
 import test from "ava";
-import {
-  listScript,
-  playerScript,
-  playgroundScript,
-  reportScript,
-  searchScript,
-  sweepScript,
-  zoomScript,
-} from "./page-scripts.generated.ts";
+import * as scripts from "./page-scripts.generated.ts";
 
-for (const [name, { text, digest }, maxLength] of [
-  ["report", reportScript, 10_000],
-  ["zoom", zoomScript, 10_000],
-  ["player", playerScript, 6_000],
-  ["list", listScript, 6_000],
-  ["search", searchScript, 30_000],
-  ["sweep", sweepScript, 6_000],
-  ["playground", playgroundScript, 12_000],
-] as const) {
+/** The type check fails if a script is missing here. */
+const maxLengths: Readonly<Record<keyof typeof scripts, number>> = {
+  reportScript: 10_000,
+  zoomScript: 10_000,
+  playerScript: 6_000,
+  listScript: 6_000,
+  searchScript: 30_000,
+  sweepScript: 6_000,
+  playgroundScript: 12_000,
+  planTabScript: 6_000,
+};
+
+for (const [key, { text, digest }] of Object.entries(scripts)) {
+  const name = key.replace(/Script$/, "");
+  const maxLength = maxLengths[key as keyof typeof scripts];
+
   test(`the digest of the ${name} script matches its text`, (t) => {
     t.is(digest, `sha256-${createHash("sha256").update(text).digest("base64")}`);
   });
@@ -34,6 +33,7 @@ for (const [name, { text, digest }, maxLength] of [
       name === "search" ? text.replaceAll(/(_index\.|\})fetch\(\w,|setTimeout/g, "") : text,
       /fetch|XMLHttp|import|WebSocket|Storage|cookie|Date|performance|setTimeout|setInterval|eval|https?:/,
     );
-    if (name !== "playground") t.notRegex(text, /innerHTML/);
+    // The playground's tabs show markup that their worker has escaped.
+    if (name !== "playground" && name !== "planTab") t.notRegex(text, /innerHTML/);
   });
 }

@@ -3,7 +3,7 @@
 import { type LabState, labLimits } from "./lab-protocol.ts";
 
 const stateKeys = ["scenario", "seed", "lease", "cuts", "faults", "file"] as const;
-const knownKeys = [...stateKeys, "time", "tab"];
+const knownKeys = [...stateKeys, "time", "tab", "options"];
 const maxLength = labLimits.linkCharacters;
 export const linkLimitText = `at most ${maxLength / 1_000},000 characters`;
 
@@ -28,7 +28,8 @@ export function readLabLink(): LabLink | string {
       return `unknown parameter "${key.slice(0, 60)}": expected one of ${knownKeys.join(", ")}`;
     if (query.getAll(key).length > 1) return `it has ${key} twice`;
   }
-  const { tab = "lab", time, ...state } = Object.fromEntries(query);
+  // The options belong to the plan tab.
+  const { tab = "lab", time, options: _, ...state } = Object.fromEntries(query);
   if (tab !== "lab" && tab !== "plan") return `unknown tab "${tab}": expected lab or plan`;
   if (time !== undefined && !/^\d{1,9}(\.\d+)?$/.test(time))
     return `invalid time "${time}": expected a number of seconds`;

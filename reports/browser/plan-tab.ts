@@ -102,16 +102,27 @@ async function plan(): Promise<void> {
   }
 }
 
+function planOptions(text: string): void {
+  for (const input of [tableFiles, trafficFiles, tableName]) input.value = "";
+  options.value = text;
+  void plan();
+}
+
+function followLink(): void {
+  const text = new URLSearchParams(location.hash.slice(1)).get("options");
+  if (text !== null) planOptions(text);
+}
+
 getById("plan-form").addEventListener("submit", (event) => {
   event.preventDefault();
   void plan();
 });
 getById("plan-cancel").addEventListener("click", () => stop("The plan was canceled."));
-getById("plan-example").addEventListener("click", () => {
-  for (const input of [tableFiles, trafficFiles, tableName]) input.value = "";
-  options.value = getById("plan-example").dataset.options!;
-  void plan();
-});
+getById("plan-example").addEventListener("click", () =>
+  planOptions(getById("plan-example").dataset.options!),
+);
+addEventListener("hashchange", followLink);
+followLink();
 for (const input of [tableFiles, trafficFiles]) input.addEventListener("change", plan);
 for (const button of selectAll("[data-removes]")) {
   button.addEventListener("click", () => {

@@ -8,7 +8,7 @@ import type {
 import { countText, plainText } from "../../properties/number-text.ts";
 import { renderLegend } from "../drawing/legend.ts";
 import { type Markup, markup } from "../escape.ts";
-import { renderFigure, renderPanel } from "../panels/figure.ts";
+import { renderFigure } from "../panels/figure.ts";
 import { renderHtmlTable } from "../panels/table.ts";
 import { formatOffset } from "./axes.ts";
 import {
@@ -31,20 +31,28 @@ const styles = {
   throttled: "failed fill",
 } as const;
 
+/** The first chart is that of the limit which the answer names. */
 export function renderCapacityPanel(plan: CapacityPlan): Markup {
-  const figures = plan.resources.map((resource) => {
+  const [main] = plan.limits;
+  const isLimiting = ({ kind, name }: PlannedResource): boolean =>
+    kind === main?.resourceKind && name === main.resource;
+  const resources = plan.resources.toSorted(
+    (one, other) => Number(isLimiting(other)) - Number(isLimiting(one)),
+  );
+  const figures = resources.map((resource) => {
     const { kind, name, partitions } = resource;
+    const directions =
+      isLimiting(resource) && main?.direction === "read"
+        ? (["Read", "Write"] as const)
+        : (["Write", "Read"] as const);
     const growth = partitions.end === partitions.start ? "" : `${countText(partitions.start)} to `;
     const count = `${growth}${countText(partitions.end)} partition${partitions.end === 1 ? "" : "s"}`;
     return markup`<h3 class="sub">${kind === "gsi" ? "GSI" : "Table"} ${name} <span class="small soft">· ${count}</span></h3>
-${renderDirection(plan, resource, "Write")}${renderDirection(plan, resource, "Read")}`;
+${directions.map((direction) => renderDirection(plan, resource, direction))}`;
   });
-  return renderPanel(
-    "capacity",
-    "Capacity over time",
-    "Times count from the start of the workload. CloudWatch reports consumed capacity as a sum per period, so divide its values by the period to compare them.",
-    figures,
-  );
+  return markup`<section id="capacity"><h2>Capacity over time</h2>
+${figures}<p class="small soft note">Times count from the start of the workload. CloudWatch reports consumed capacity as a sum per period, so divide its values by the period to compare them.</p></section>
+`;
 }
 
 /** Creates the parts of the chart of a resource's reads or writes. */

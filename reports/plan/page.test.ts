@@ -82,3 +82,12 @@ test("the page is accessible, makes no requests and shows user text as text [nee
     t.is(await page.evaluate("document.documentElement.scrollWidth - innerWidth"), 0);
   }
 });
+
+test("the first chart shows the limit that the answer names", (t) => {
+  const findFirstChart = (load: Record<string, string>) =>
+    /<h3 class="sub">(\w+) .*?<b>(\w+)\.<\/b>/s
+      .exec(renderPlan(planCapacity({ load: { ...load, length: "1min" } }), { command }))
+      ?.slice(1);
+  t.deepEqual(findFirstChart({ wcu: "500", rcu: "500" }), ["Table", "Writes"]);
+  t.deepEqual(findFirstChart({ wcu: "500", rcu: "5" }), ["Table", "Reads"]);
+});

@@ -36,6 +36,8 @@ export interface PlanPageOptions {
   readonly alternatives?: readonly PlanAlternative[] | undefined;
   /** Sentences about the parts of the input files that were ignored or assumed. */
   readonly notes?: readonly string[] | undefined;
+  /** Sentences that qualify the answer, and are shown with it. */
+  readonly warnings?: readonly string[] | undefined;
 }
 
 export function renderPlan(plan: CapacityPlan, options: PlanPageOptions): string {
@@ -49,7 +51,8 @@ export function renderPlanContent(plan: CapacityPlan, options: PlanPageOptions):
   const word = isYes ? "Yes" : "No";
   // Throttling never gets a check mark, even if retries hide it or the target allows it.
   const isClean = plan.throttledAttempts < 0.5 && !isThrottled(plan, 0);
-  const tone = isYes ? (isClean ? "holds" : "unknown") : "broken";
+  const { warnings = [] } = options;
+  const tone = isYes ? (isClean && warnings.length === 0 ? "holds" : "unknown") : "broken";
   const badge =
     tone === "unknown"
       ? markup`<span class="badge">${word}</span>`
@@ -57,7 +60,7 @@ export function renderPlanContent(plan: CapacityPlan, options: PlanPageOptions):
   return markup`<div class="plan"><header>
 <p class="eyebrow">quorate · <b>plan</b></p>
 <h1>Can ${plan.table} handle this workload, and what does it cost?</h1>
-<div class="verdict ${tone}">${badge}<p class="answer">${sentence.replace(/^(?:Yes|No)\. /, "")}</p></div>
+<div class="verdict ${tone}">${badge}<div><p class="answer">${sentence.replace(/^(?:Yes|No)\. /, "")}</p>${warnings.map((warning) => markup`<p class="cause">${warning}</p>`)}</div></div>
 ${renderCommand(options.command, "reproduces this plan")}</header>
 ${renderCapacityPanel(plan)}${renderHotKeys(plan)}${plan.stream && renderStreamPanel(plan, plan.stream)}${renderBill(plan, options.pricing)}${renderAlternatives(plan, options)}${renderAssumptions(plan, options)}
 <footer>The plan counts requests per partition and time step. It does not check consistency or measure latency. The same version, seed and options reproduce this page.</footer></div>`;
@@ -70,11 +73,14 @@ const renderCommand = (command: string, purpose: string): Markup =>
 const renderTable = <Row>(rows: readonly Row[], columns: readonly HtmlColumn<Row>[]): Markup =>
   markup`<div class="wide" tabindex="0">${renderHtmlTable({ columns, rows })}</div>`;
 
-function renderHotKeys({ hotKeys }: CapacityPlan): Markup {
+function renderHotKeys({ hotKeys, assumptions }: CapacityPlan): Markup {
+  const source = assumptions.some(({ flag }) => flag === "--keys")
+    ? " These keys are assumed, so they say nothing about yours. Describe yours with --keys."
+    : "";
   const lede =
     hotKeys.length === 0
       ? "No partition key stands out in this workload."
-      : "The busiest partition keys, compared with the throughput of one partition.";
+      : `The busiest partition keys, compared with the throughput of one partition.${source}`;
   const unit = (direction: string): string => (direction === "read" ? "RCU" : "WCU");
   return renderPanel("hot-keys", "Hot keys", lede, [
     hotKeys.length > 0 &&

@@ -33,5 +33,21 @@ export function createPageOptions(request: PlanRequest, plan: CapacityPlan): Pla
       options.prices ?? defaultPrices,
     ),
     notes: [...(options.table?.notes ?? []), ...inputNotes],
+    warnings: listWarnings(request, plan),
   };
+}
+
+/** Lists the ways in which the plan is not about the table or the traffic that the user has. */
+function listWarnings({ options, skippedLines }: PlanRequest, plan: CapacityPlan): string[] {
+  const rate = plan.assumptions.find(({ flag }) => flag === "--rate");
+  const [ignored, ...others] = (options.table?.notes ?? []).filter((note) =>
+    /^Ignored .*(?:auto scaling|resource)/.test(note),
+  );
+  const more = others.length === 0 ? "" : ` See “Input files” below for ${others.length} more.`;
+  return [
+    rate &&
+      `No traffic was given, so this answer is for an assumed workload. ${rate.text} Add your CloudWatch metrics, a request log or --rate.`,
+    skippedLines && `The plan leaves out ${skippedLines}`,
+    ignored && `${ignored}${more}`,
+  ].filter((warning) => warning !== undefined);
 }

@@ -17,7 +17,7 @@ import {
   replayCommand,
   shellQuote,
 } from "../../run-store/replay-command.ts";
-import { workloadLines } from "../../terminal/workload-lines.ts";
+import { describeSkippedLines, workloadLines } from "../../terminal/workload-lines.ts";
 import { UsageError, withUsageErrors } from "../../usage-error.ts";
 import { readPrices } from "../run/price-file.ts";
 
@@ -41,6 +41,8 @@ export interface PlanRequest {
   readonly targets: CapacityTargets;
   /** Sentences about how the workload file was read. */
   readonly inputNotes: readonly string[];
+  /** How many lines of a request log were rejected, and why. Absent if none was. */
+  readonly skippedLines: string | undefined;
   readonly flags: PlanFlags;
 }
 
@@ -79,6 +81,7 @@ export function readPlanRequest(io: Io, flags: PlanFlags): PlanRequest {
     inputNotes: hasMetrics
       ? (input.metrics.remarks ?? [])
       : workloadLines(input).map(([, text]) => text),
+    skippedLines: hasMetrics ? undefined : describeSkippedLines(input)[0]?.[1],
     flags,
   };
 }
@@ -98,6 +101,8 @@ export const formatPlanCommand = ({ parameters, flags }: PlanRequest): string =>
     formatRunOptions(parameters),
     flags.seed === undefined ? "" : `--seed ${parameters.seed}`,
     flags.prices === undefined ? "" : `--prices ${shellQuote(flags.prices)}`,
+    flags.maxThrottled === undefined ? "" : `--max-throttled ${shellQuote(flags.maxThrottled)}`,
+    flags.maxCost === undefined ? "" : `--max-cost ${shellQuote(flags.maxCost)}`,
   ]
     .filter((part) => part !== "")
     .join(" ");

@@ -1,10 +1,74 @@
-import test from "ava";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import type { DroppedFile, PlanTabReply } from "../../../../reports/browser/plan-tab-request.ts";
+import { tourStops } from "../../../../reports/site/tour-stops.ts";
+import { createTestCli } from "../../../commands.test-helper.ts";
 import { closeSync, openSync, readdirSync, readSync, withFiles } from "./memory-files.ts";
 import { planFiles } from "./plan-files.ts";
 import { renderPlanTab, renderTerraformParser } from "./plan-tab.ts";
 
 const empty = { tables: [], traffic: [], tableName: "", options: "" };
 const file = (name: string) => ({ name, bytes: Uint8Array.of(1, 2, 3) });
+const textFile = (name: string, text: string) => ({ name, bytes: new TextEncoder().encode(text) });
+const log = textFile("log.csv", "time,operation,key\n0,put,a\n1,Query,a\n2,get,a\n");
+
+/** Outside the browser, the readers use the real file system. */
+function planOnDisk(t: ExecutionContext, input: Partial<Parameters<typeof planFiles>[0]>) {
+  const { directory } = createTestCli(t);
+  const save = (files: readonly DroppedFile[] = []) =>
+    files.map(({ name, bytes }) => {
+      writeFileSync(join(directory, name), bytes);
+      return { name: join(directory, name), bytes };
+    });
+  return planFiles({
+    ...empty,
+    ...input,
+    tables: save(input.tables),
+    traffic: save(input.traffic),
+  });
+}
+
+const readHeader = ({ content }: PlanTabReply): string => content.split("</header>")[0]!;
+
+const orders = JSON.stringify({
+  TableName: "orders",
+  KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+  BillingMode: "PAY_PER_REQUEST",
+});
+
+test("an answer for assumed or partly rejected traffic says so, and has no check mark", (t) => {
+  const tables = [textFile("orders #2.json", orders)];
+  const assumed = readHeader(planOnDisk(t, { tables, options: "--length 1min" }));
+  t.regex(assumed, /Can orders handle.*No traffic was given.*200 requests per second/s);
+  const partial = readHeader(planOnDisk(t, { traffic: [log] }));
+  t.regex(partial, /leaves out 1 of 3 lines; line 3/);
+  t.notRegex(assumed + partial, /✔/);
+  t.regex(readHeader(planOnDisk(t, { tables, options: "--rate 5/s:1min" })), /✔/);
+});
+
+test("auto scaling that was ignored is reported with the answer", (t) => {
+  const source = `service: shop
+plugins: [serverless-dynamodb-autoscaling]
+resources: {Resources: {Orders: {Type: "AWS::DynamoDB::Table", Properties: ${orders}}}}`;
+  const tables = [textFile("serverless.yml", source)];
+  t.regex(readHeader(planOnDisk(t, { tables, options: "--rate 5/s:1min" })), /Ignored the auto/);
+});
+
+test("a file in the wrong box is identified", (t) => {
+  t.throws(() => planOnDisk(t, { tables: [log] }), { message: /log\.csv is traffic/ });
+  t.throws(() => planOnDisk(t, { traffic: [textFile("orders.json", orders)] }), {
+    message: /orders\.json is a table definition/,
+  });
+});
+
+test("the command that a plan shows gives the same plan when it is pasted", (t) => {
+  const options = "--wcu 100 \\ --rate 50/s:1min --max-cost 5 --max-throttled 1%";
+  const { content } = planFiles({ ...empty, options });
+  const [command = ""] = /npx quorate plan[^<]*/.exec(content) ?? [];
+  t.regex(content, /above the limit of \$5/);
+  t.is(planFiles({ ...empty, options: command }).content, content);
+});
 
 test("options are read as on the command line, with quotation marks", (t) => {
   const { content, page } = planFiles({
@@ -46,4 +110,9 @@ test("a dropped file is read in chunks, and only during the call", (t) => {
 test("the tab states its size limit, and the page embeds the parser as gzip data", (t) => {
   t.regex(renderPlanTab().markup, /up to 50 MB/);
   t.regex(renderTerraformParser().markup, /id="terraform-parser">H4sI/);
+});
+
+test("the tour's plan throttles the third of a hot key's writes that exceed 1,000 WCU", (t) => {
+  const options = tourStops.find(({ id }) => id === "hot-partitions")!.plan!.options;
+  t.regex(planFiles({ ...empty, options }).content, /33\.3.% of .* a partition serves 1,000/);
 });

@@ -8,6 +8,8 @@ import type {
 } from "../../../../reports/browser/plan-tab-request.ts";
 import { renderPlan, renderPlanContent } from "../../../../reports/plan/page.ts";
 import type { Io, Screen } from "../../../io.ts";
+import { readWorkloadFile } from "../../../options/workload-input.ts";
+import { readTable } from "../../../reading/read-table.ts";
 import { readText } from "../../../reading/text-file.ts";
 import { UsageError } from "../../../usage-error.ts";
 import { createPlanCommand } from "../../plan/plan-options.ts";
@@ -30,13 +32,16 @@ export function planFiles({
       throw new UsageError("a table name needs a table definition: drop one, or clear the name");
     }
     const flags = parseOptions(options);
-    if (table !== undefined && flags.table !== undefined) rejectSecondFile("--table");
-    if (traffic.length > 0 && flags.workload !== undefined) rejectSecondFile("--workload");
-    const request = readPlanRequest(io, {
-      ...flags,
-      ...(table && { table: tableName === "" ? table.name : `${table.name}#${tableName}` }),
-      ...(traffic[0] && { workload: traffic[0].name }),
-    });
+    const typedName = table && matchDroppedFile("--table", flags.table, table);
+    if (traffic[0]) matchDroppedFile("--workload", flags.workload, traffic[0]);
+    const selector = tableName === "" ? typedName : `#${tableName}`;
+    const request = explainMisplacedFile(table, traffic[0], () =>
+      readPlanRequest(io, {
+        ...flags,
+        ...(table && { table: `${table.name}${selector}` }),
+        ...(traffic[0] && { workload: traffic[0].name }),
+      }),
+    );
     const plan = runPlan(request.options);
     const page = createPageOptions(request, plan);
     return { content: renderPlanContent(plan, page).markup, page: renderPlan(plan, page) };
@@ -50,8 +55,40 @@ function validateFiles(files: readonly DroppedFile[], trafficFiles: number): voi
   if (repeated !== undefined) throw new UsageError(`two files are named ${repeated}`);
 }
 
-function rejectSecondFile(flag: string): never {
+/** A pasted command may name the dropped file. Returns the "#TABLE" that follows it, or "". */
+function matchDroppedFile(flag: string, path: string | undefined, { name }: DroppedFile): string {
+  if (path === undefined) return "";
+  const typed = path.replace(/^.*[/\\]/, "");
+  if (typed === name || typed.startsWith(`${name}#`)) return typed.slice(name.length);
   throw new UsageError(`${flag} conflicts with the dropped file: remove one of them`);
+}
+
+/** If `read` fails because a file is in the wrong box, the error says so. */
+function explainMisplacedFile<Result>(
+  table: DroppedFile | undefined,
+  traffic: DroppedFile | undefined,
+  read: () => Result,
+): Result {
+  try {
+    return read();
+  } catch (error) {
+    if (table && succeeds(() => readWorkloadFile(io, table.name, { scale: 1, flags: {} }))) {
+      throw new UsageError(`${table.name} is traffic, not a table definition: use the other box`);
+    }
+    if (traffic && succeeds(() => readTable(io, traffic.name))) {
+      throw new UsageError(`${traffic.name} is a table definition, not traffic: use the other box`);
+    }
+    throw error;
+  }
+}
+
+function succeeds(read: () => unknown): boolean {
+  try {
+    read();
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** Several files must form a Terraform module. Its first file with a table is the table file. */
@@ -68,9 +105,11 @@ function chooseTableFile(files: readonly DroppedFile[]): DroppedFile | undefined
 }
 
 function parseOptions(text: string): PlanFlags {
+  // A text field joins the lines of a pasted command, and keeps their backslashes.
+  const options = text.replace(/^\s*(?:\$ )?(?:npx )?(?:quorate )?plan\b|(?<=\s)\\(?=\s|--)/g, "");
   return createPlanCommand(io)
     .helpOption(false)
-    .parse(splitArguments(text), { from: "user" })
+    .parse(splitArguments(options), { from: "user" })
     .opts<PlanFlags>();
 }
 

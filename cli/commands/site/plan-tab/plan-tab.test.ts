@@ -54,7 +54,7 @@ test("the plan tab gives the command line's answers and errors for dropped files
   truncateSync(join(directory, "huge.csv"), 51 * 2 ** 20);
   const text = playgroundPage(await describeScenarios({ scenarios }), await bundlePlayground());
   const { page, errors, requests } = await openPage(t, await openBrowser(t), text, {
-    hash: "#tab=plan",
+    hash: "#tab=plan&options=--wcu+100+--rate+120%2Fs%3A1h+--writes+1",
   });
   const read = async (selector: string) => {
     await page.locator("#panel-plan:not([data-state=running])").waitFor({ timeout: 120_000 });
@@ -73,6 +73,8 @@ test("the plan tab gives the command line's answers and errors for dropped files
     return shown;
   };
 
+  await expectAnswer("--wcu", "100", "--rate", "120/s:1h", "--writes", "1");
+  await page.fill("#plan-options", "");
   await choose("#plan-table", "inputs.tf", "main.tf", "terraform.tfvars");
   const dataTransfer = await page.evaluateHandle(
     `(() => { const data = new DataTransfer(); data.items.add(new File([${JSON.stringify(metrics)}], "metrics.csv")); return data; })()`,
@@ -94,12 +96,20 @@ test("the plan tab gives the command line's answers and errors for dropped files
     t.is(await page.evaluate("document.documentElement.scrollWidth"), width);
   }
 
+  await page.setViewportSize({ width: 1280, height: 930 });
+  const chart = (await page.locator("#capacity figure svg.fluid").first().boundingBox())!;
+  t.true(chart.y + chart.height <= 930, "the answer and its chart are on the first screen");
+
   await choose("#plan-traffic", "log.csv");
   await choose("#plan-table", "tables.yaml");
   const { err } = await type("plan", "--table", "tables.yaml", "--workload", "log.csv");
   t.is((await read("#plan-error")).replace("Error", "quorate"), err.trim());
   await page.fill("#plan-name", "Reports");
   await page.press("#plan-name", "Enter");
+  await expectAnswer("--table", "tables.yaml#Reports", "--workload", "log.csv");
+  await page.fill("#plan-name", "");
+  await page.fill("#plan-options", "npx quorate plan --table 'in/tables.yaml#Reports'");
+  await page.press("#plan-options", "Enter");
   await expectAnswer("--table", "tables.yaml#Reports", "--workload", "log.csv");
   t.true((await read("#hot-keys")).includes(`${tag} café`));
 

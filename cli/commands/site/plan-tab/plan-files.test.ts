@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import type { DroppedFile, PlanTabReply } from "../../../../reports/browser/plan-tab-request.ts";
@@ -55,6 +55,13 @@ resources: {Resources: {Orders: {Type: "AWS::DynamoDB::Table", Properties: ${ord
   t.regex(readHeader(planOnDisk(t, { tables, options: "--rate 5/s:1min" })), /Ignored the auto/);
 });
 
+test("the chart of a GSI that throttles the table comes first", (t) => {
+  const tables = [{ name: "tables.yaml", bytes: readFileSync("docs/example/tables.yaml") }];
+  const options = "--rate 60/s:5min --writes 1";
+  const { content } = planOnDisk(t, { tables, tableName: "Reports", options });
+  t.deepEqual(content.match(/(?<=<h3 class="sub">)(?:GSI|Table)/g), ["GSI", "Table"]);
+});
+
 test("a file in the wrong box is identified", (t) => {
   t.throws(() => planOnDisk(t, { tables: [log] }), { message: /log\.csv is traffic/ });
   t.throws(() => planOnDisk(t, { traffic: [textFile("orders.json", orders)] }), {
@@ -87,6 +94,7 @@ for (const [input, message] of [
   [{ tableName: "orders" }, /needs a table definition/],
   [{ tables: [file("a.json")], options: "--table b.json" }, /--table conflicts/],
   [{ tables: [file("a.json"), file("b.tf")] }, /a\.json is not a Terraform source file/],
+  [{ tables: [file("a.tf"), file("prod.tfvars")] }, /rename it to prod\.auto\.tfvars/],
   [{ traffic: [file("a.csv"), file("b.csv")] }, /one traffic file, not 2/],
   [{ tables: [file("a")], traffic: [file("a")] }, /two files are named a/],
 ] as const) {

@@ -96,6 +96,11 @@ function chooseTableFile(files: readonly DroppedFile[]): DroppedFile | undefined
   if (files.length <= 1) return files[0];
   const foreign = files.find(({ name }) => !isModuleFile(name));
   const source = files.filter(({ name }) => /\.tf(?:\.json)?$/.test(name));
+  if (foreign && /\.tfvars(?:\.json)?$/.test(foreign.name)) {
+    throw new UsageError(
+      `${foreign.name} is not loaded automatically by Terraform: rename it to ${foreign.name.replace(".tfvars", ".auto.tfvars")}`,
+    );
+  }
   if (foreign !== undefined || source.length === 0) {
     throw new UsageError(
       `${(foreign ?? files[0]!).name} is not a Terraform source file: expected one table definition, or the .tf and .tfvars files of one module`,

@@ -29,6 +29,8 @@ export interface RunOutcome {
   /** The most common reason for throttling, and for another failure. */
   readonly throttlingReason?: string | undefined;
   readonly failureReason?: string | undefined;
+  /** Both reads and writes were throttled, so one limit does not explain the run. */
+  readonly isThrottledBothWays?: boolean;
 }
 
 export function formatPlanAnswer(
@@ -73,6 +75,10 @@ export function formatRunAnswer(
       ? `, ${describeLimit({ ...limit, from: run.firstThrottledAfter ?? limit.from })}`
       : ` with ${throttlingReason}`;
     sentences.push(`${countText(throttled)} ${ofAll} were throttled${cause}.`);
+    const other = plan?.limits.find(({ direction }) => direction !== limit?.direction);
+    const isNamedBelow = plan !== undefined && plan.length > run.length && other === plan.limits[0];
+    if (isExplained && run.isThrottledBothWays && other !== undefined && !isNamedBelow)
+      sentences.push(`In addition, ${describeShortfall(other)}.`);
   }
   if (failed > 0) sentences.push(`${countText(failed)} ${ofAll} failed with ${failureReason}.`);
   if (sentences.length === 0)

@@ -1,6 +1,7 @@
 /** Labels of metrics for readers, and whether a metric counts something harmful. */
 
 import { nameText } from "../properties/number-text.ts";
+import { hasHiddenLosses, visibleLossLabel } from "../properties/outcome/loss.ts";
 import type { Measure } from "../properties/property.ts";
 import type { CaseView } from "./case-view.ts";
 
@@ -11,6 +12,7 @@ const harmfulLabels: Readonly<Record<string, string>> = {
   acknowledgedRolledBack: "acknowledged writes rolled back",
   acknowledgedThrownAway: "acknowledged commits rolled back",
   lostIncrements: "acknowledged increments lost",
+  lostUpdates: "updates lost",
   lostAdditions: "acknowledged additions lost",
   overwrittenUpdates: "updates overwritten",
   writesMissing: "writes missing",
@@ -131,6 +133,8 @@ export function getMetricLabel(name: string, cases: readonly CaseView[]): string
     .find(([each]) => each === metric)?.[1];
   const [, base, suffix = ""] = /^(.+)(P\d+|Max)$/.exec(metric) ?? [];
   const statistic = statistics.get(suffix);
+  if (name === "lost" && cases.some(({ recording }) => hasHiddenLosses(recording.result)))
+    return visibleLossLabel;
   const label =
     systemLabel ??
     labels.get(metric) ??

@@ -5,11 +5,11 @@
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
-import type { CaseResult, RunResult } from "../properties/result.ts";
+import type { CaseResult } from "../properties/result.ts";
 import { formatChecks, omitAddedChecks } from "./baselines/checks.test-helper.ts";
 import { scenarioFiles, scenarioNames } from "./baselines/scenario-names.test-helper.ts";
 import { runScenario } from "./engine/run.ts";
-import { isNamed } from "./engine/runner/answer.ts";
+import { listUnknownLeadNames } from "./engine/runner/lead.ts";
 import type { Scenario } from "./engine/scenario.ts";
 
 const here = new URL("./", import.meta.url);
@@ -61,20 +61,6 @@ function goldenOf(
   // Store the answer once, because other seeds only change its numbers.
   const answer = seed === 1 && result.cause !== undefined ? [`  answer: ${result.sentence}`] : [];
   return { text: [head, ...answer, ...cases].join("\n"), events: result.events };
-}
-
-/** Returns the metrics and labels of the lead that name nothing in the run. */
-function listUnknownLeadNames({ lead, cases }: RunResult): readonly string[] {
-  const metrics = cases.flatMap(({ measures, properties }) => [
-    ...Object.keys(measures),
-    ...properties.map(({ name }) => name),
-  ]);
-  const labels = Object.keys(lead?.labels ?? {}).filter(
-    (name) => !cases.some((each) => isNamed(each, name)),
-  );
-  return [...(lead?.metrics ?? []), ...labels]
-    .flatMap((name) => name.split("|"))
-    .filter((name) => !metrics.includes(name));
 }
 
 const figuresOf = ({ figures = {} }: Scenario): readonly string[] => Object.values(figures).flat();

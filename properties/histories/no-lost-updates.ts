@@ -1,4 +1,4 @@
-import type { History, Operation } from "../../sim/client/history.ts";
+import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
 import { splitTransactions } from "./single-item-operations.ts";
@@ -11,6 +11,12 @@ interface Counter {
   unknown: number;
   /** The value in the final read, or undefined if the counter was not read. */
   found: number | undefined;
+  /** The number of writes that may have taken effect. */
+  attempts: number;
+  /** The largest value that a put wrote. It cannot exceed `attempts` if every put adds one. */
+  highestPut: number;
+  /** The counter had a delete, or a write that cannot be an increment by one. */
+  hasOtherWrites: boolean;
 }
 
 /**
@@ -60,6 +66,16 @@ export function countLostIncrements(history: History): number | undefined {
   return counters.reduce((sum, counter) => sum + countLost(counter), 0);
 }
 
+/**
+ * Counts the increments that a read followed by a put overwrote. Unlike `countLostIncrements`, it
+ * is valid for any workload, because it skips counters that were not only incremented.
+ */
+export const countLostUpdates = (history: History): number =>
+  listReadCounters(history)
+    .filter(({ highestPut, attempts }) => highestPut > 0 && highestPut <= attempts)
+    .filter(({ hasOtherWrites }) => !hasOtherWrites)
+    .reduce((sum, counter) => sum + countLost(counter), 0);
+
 const listReadCounters = (history: History): readonly Counter[] =>
   [...collectCounters(history).values()].filter(
     ({ found, acknowledged, unknown }) => found !== undefined && acknowledged + unknown > 0,
@@ -77,15 +93,36 @@ function collectCounters({ operations }: History): Map<string, Counter> {
   for (const operation of splitTransactions(operations)) {
     const { key, item } = operation;
     if (!(item?.key ?? key).startsWith("counter-")) continue;
-    const counter = counters.get(key) ?? { key, acknowledged: 0, unknown: 0, found: undefined };
+    const counter = counters.get(key) ?? createCounter(key);
     counters.set(key, counter);
     tallyOperation(counter, operation);
   }
   return counters;
 }
 
+const createCounter = (key: string): Counter => ({
+  key,
+  acknowledged: 0,
+  unknown: 0,
+  found: undefined,
+  attempts: 0,
+  highestPut: 0,
+  hasOtherWrites: false,
+});
+
+const mayBeIncrement = ({ kind, argument }: Operation): boolean =>
+  kind === "update"
+    ? argument === 1
+    : kind === "put" && typeof argument === "number" && argument >= 1;
+
 function tallyOperation(counter: Counter, operation: Operation): void {
   const { kind, phase, outcome, result, siblings = [result ?? 0] } = operation;
+  if (isWrite(operation) && outcome !== "fail") {
+    counter.attempts += 1;
+    if (!mayBeIncrement(operation)) counter.hasOtherWrites = true;
+    else if (kind === "put")
+      counter.highestPut = Math.max(counter.highestPut, Number(operation.argument));
+  }
   if (kind === "put" || kind === "update") {
     if (outcome === "ok") counter.acknowledged += 1;
     else if (outcome === "info") counter.unknown += 1;

@@ -1,5 +1,4 @@
-import { isWrite } from "../../sim/client/history.ts";
-import { longestOutage } from "../../sim/client/outage.ts";
+import { listWriteRequests, longestOutage } from "../../sim/client/outage.ts";
 import {
   type Duration,
   formatRoundedDuration,
@@ -18,14 +17,13 @@ export const outageAtMost = (length: Duration): HistoryProperty => ({
   source: "claims F2, O1",
 
   judge(history) {
-    const operations = history.operations.filter(({ phase }) => phase === "load");
-    const writes = operations.filter(isWrite);
+    const writes = listWriteRequests(history);
     const acknowledged = writes.filter(({ outcome }) => outcome === "ok").length;
     if (acknowledged === 0) {
       return { verdict: "unknown", checked: 0, reason: "no write was acknowledged" };
     }
     const end = writes.reduce((last, { invoked }) => Math.max(last, invoked), 0) as SimTime;
-    const outage = longestOutage({ operations: operations }, 0 as SimTime, end);
+    const outage = longestOutage(history, 0 as SimTime, end);
     const reason = `the longest period without an acknowledged write was ${formatRoundedDuration(outage.length, length)}, starting at ${toSeconds(outage.from)} s`;
     if (outage.length <= length) return { verdict: "holds", checked: acknowledged, reason };
     return { verdict: "broken", checked: acknowledged, reason, at: outage.from };

@@ -1,5 +1,4 @@
-import { isWrite } from "../../sim/client/history.ts";
-import { longestOutage, type Outage } from "../../sim/client/outage.ts";
+import { listWriteRequests, longestOutage, type Outage } from "../../sim/client/outage.ts";
 import {
   type Duration,
   formatRoundedDuration,
@@ -28,9 +27,7 @@ export const writesResume = (options: {
 
   judge(history) {
     const start = options.after as number as SimTime;
-    const writes = history.operations.filter(
-      ({ kind, phase, invoked }) => isWrite({ kind }) && phase === "load" && invoked >= start,
-    );
+    const writes = listWriteRequests(history).filter(({ invoked }) => invoked >= start);
     if (writes.length === 0) {
       return { verdict: "unknown", checked: 0, reason: "no client tried to write after the fault" };
     }

@@ -29,6 +29,9 @@ export interface Observed {
   readonly staleness?: Readonly<Record<string, Measure>> | undefined;
 }
 
+/** In µs. A write that is in flight when the workload ends is not an unfinished outage. */
+const minOutage = 250_000;
+
 /**
  * Computes the metrics that every system has. An operation's phase is "load" for the workload and
  * "audit" for the checker's final reads.
@@ -46,7 +49,9 @@ export function computeRunMetrics(observed: Observed): Readonly<Record<string, M
   return {
     longestOutage: { value: outage.length / 1_000, unit: "ms" },
     outageBegins: { value: outage.from / 1_000_000, unit: "s" },
-    acknowledged: toCount(writes.outcomes.ok),
+    ...(outage.until === loadEnds &&
+      outage.length >= minOutage && { unfinishedOutages: toCount(1) }),
+    acknowledged: toCount(writes.outcomes.ok + transactions.itemsWritten),
     ...measureLostWrites(history),
     ...measureOverwrittenUpdates(history),
     ...writes.metrics("write"),
@@ -67,6 +72,10 @@ export function computeRunMetrics(observed: Observed): Readonly<Record<string, M
     ...(succeededPuts > 0 && loadEnds !== 0 && { putsPerSecond: perSecond(succeededPuts) }),
     ...(transactions.attempted > 0 &&
       loadEnds !== 0 && { transactionsPerSecond: perSecond(transactions.committedInTime) }),
+    ...(transactions.attempted > 0 && {
+      transactionAttemptsFailed: toCount(transactions.notCommitted),
+      transactionDurationMax: { value: transactions.maxWait / 1_000, unit: "ms" },
+    }),
     ...computeSessionMetrics(operations),
   };
 }

@@ -1,14 +1,14 @@
 /** Metrics that show the effect of API choices, such as read consistency and conditional writes. */
 
 import type { History, Operation } from "../../sim/client/history.ts";
-import { countLostIncrements } from "../histories/no-lost-updates.ts";
+import { countLostIncrements, countLostUpdates } from "../histories/no-lost-updates.ts";
 import type { Measures } from "../property.ts";
 import { listWorkloadOperations } from "./workload-operations.ts";
 
 /**
  * Reports `callsThatExist` (the number of distinct request kinds) and the mean units per read at
  * each consistency level. It adds `conditionsFailed` if any condition failed, and `lostIncrements`
- * if counters had final reads.
+ * if counters had final reads. `lostUpdates` counts those that a read-modify-write lost, if any.
  */
 export function computeRequestMetrics(history: History): Measures {
   const operations = listWorkloadOperations(history.operations);
@@ -25,12 +25,14 @@ export function computeRequestMetrics(history: History): Measures {
     if (units !== undefined) level.units = (level.units ?? 0) + units;
   }
   const lost = countLostIncrements(history);
+  const overwritten = lost ? countLostUpdates(history) : 0;
   return {
     callsThatExist: { value: kinds.size, unit: "calls" },
     ...measureMeanUnits("strongRead", strong),
     ...measureMeanUnits("eventualRead", eventual),
     ...(failed === 0 ? {} : { conditionsFailed: { value: failed, unit: "count" } }),
     ...(lost === undefined ? {} : { lostIncrements: { value: lost, unit: "count" } }),
+    ...(overwritten === 0 ? {} : { lostUpdates: { value: overwritten, unit: "count" } }),
   };
 }
 

@@ -32,7 +32,7 @@ export class ServedTally {
     if (attempt > 0) total.retries += 1;
     if (retryOf === undefined) {
       total.all += 1;
-      if (isWrite(operation)) total.writes += 1;
+      if (isWriteRequest(operation)) total.writes += 1;
     } else if (!unserved.has(retryOf)) return;
     if (!isServed(operation)) unserved.set(retryOf ?? request, operation);
     else if (unserved.size > 0) unserved.delete(retryOf ?? request);
@@ -47,7 +47,7 @@ export class ServedTally {
       requestsServed: toServedShare(total.all, failures.length),
       ...(total.writes === 0
         ? {}
-        : { writesServed: toServedShare(total.writes, failures.filter(isWrite).length) }),
+        : { writesServed: toServedShare(total.writes, failures.filter(isWriteRequest).length) }),
       ...countByReason(
         "Refused",
         failures.filter(({ outcome }) => outcome === "fail"),
@@ -60,6 +60,10 @@ export class ServedTally {
     };
   }
 }
+
+/** A failed interactive transaction does not show whether it would have written. */
+const isWriteRequest = (operation: Operation): boolean =>
+  isWrite(operation) || operation.kind === "transact-write";
 
 /** A failed condition counts as served. */
 const isServed = ({ outcome, error }: Operation): boolean =>

@@ -36,6 +36,9 @@ class RequestClassTally {
   }
 }
 
+const countItemWrites = ({ parts = [] }: Operation): number =>
+  parts.filter(({ kind }) => kind !== "condition-check" && isWrite({ kind })).length;
+
 /** @param operations the workload's attempts, in order of invocation */
 export function tallyWorkload(
   operations: readonly Operation[],
@@ -51,7 +54,13 @@ export function tallyWorkload(
     succeeded: 0,
     succeededPuts: 0,
     /** Write transactions, both single-request and interactive. */
-    transactions: { attempted: 0, committedInTime: 0 },
+    transactions: {
+      attempted: 0,
+      committedInTime: 0,
+      notCommitted: 0,
+      itemsWritten: 0,
+      maxWait: 0,
+    },
     hasPages: false,
     hasTenants: false,
   };
@@ -62,8 +71,12 @@ export function tallyWorkload(
     else if (isWrite(operation)) tally.writes.add(operation);
     else if (isPaged(operation)) tally.hasPages = true;
     else if (kind === "transact-write" || kind === "transaction") {
-      tally.transactions.attempted += 1;
-      if (outcome === "ok" && completed < loadEnds) tally.transactions.committedInTime += 1;
+      const { transactions } = tally;
+      transactions.attempted += 1;
+      transactions.maxWait = Math.max(transactions.maxWait, completed - operation.invoked);
+      if (outcome !== "ok") transactions.notCommitted += 1;
+      else transactions.itemsWritten += countItemWrites(operation);
+      if (outcome === "ok" && completed < loadEnds) transactions.committedInTime += 1;
     }
     tally.served.add(operation);
     tally.rates.add(operation);

@@ -47,10 +47,19 @@ function findWriteOutage(
   const outage = read("longestOutage");
   if (!isOverLimit && outage < minOutage) return undefined;
   const isBackoff = read("throttled") > 0 && read("writeUnknown") === 0;
-  const longestWait = Math.max(read("writeWaitServedOrNotMax"), read("writeLatencyMax"));
+  const longestWait = Math.max(
+    read("writeWaitServedOrNotMax"),
+    read("writeLatencyMax"),
+    // Without faults, a long transaction is think time or a lock wait.
+    (result.evidence?.faults ?? 0) > 0 ? read("transactionDurationMax") : 0,
+  );
   const usualLatency = read("writeLatencyBeforeFaultsP50") || read("writeLatencyP50");
   const hasWaited = !isBackoff && longestWait >= 0.9 * outage && outage >= 5 * usualLatency;
-  const failedWrites = read("writeUnknown") + read("writeRefused") - read("conditionsFailed");
+  const failedWrites =
+    read("writeUnknown") +
+    read("writeRefused") +
+    read("transactionAttemptsFailed") -
+    read("conditionsFailed");
   const hasFailed = Math.min(failed, failedWrites) >= minFailedWrites && failed >= throttled;
   return hasWaited || hasFailed ? Math.round(outage * 1_000) : undefined;
 }
@@ -91,8 +100,9 @@ export function describeAvailability(
     .filter(([, count]) => count > 0)
     .sort(([, one], [, other]) => other - one)
     .map(([kind, count]) => ({ kind, share: count / requests }));
+  const bound = readMetric(result, "unfinishedOutages") > 0 ? "at least " : "";
   const outages =
-    writeOutage === undefined ? [] : [`writes unavailable for ${lengthText(writeOutage)}`];
+    writeOutage === undefined ? [] : [`writes unavailable for ${bound}${lengthText(writeOutage)}`];
   const throttling = counts.throttled > 0 ? [] : describeOtherThrottling(result);
   const measured = [
     ...outages,

@@ -5,12 +5,16 @@ import type { Verdict } from "../property.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../result.ts";
 import { isPrediction } from "./violations.ts";
 
+/** Every scenario file has the check "serves-requests", so it is not its author's prediction. */
+const isMetricPrediction = ({ kind, name }: PropertyResult): boolean =>
+  kind === "figure" && name !== "serves-requests";
+
 /** Describes the verdict of a run or, with a single case in `cases`, of that case. */
 export function describeVerdict({ verdict, cases }: Pick<RunResult, "verdict" | "cases">): string {
   if (verdict === "broken") return "Unexpected failure";
   if (verdict === "unknown") return "Inconclusive";
   const hasPredictions = cases.some(
-    (each) => expectsFailure(each) || each.properties.some(({ kind }) => kind === "figure"),
+    (each) => expectsFailure(each) || each.properties.some(isMetricPrediction),
   );
   return hasPredictions ? "As the scenario predicts" : "No check failed";
 }

@@ -21,7 +21,7 @@ export const degraded = (text: string): Harm => ({ tone: "degraded", text });
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Returns 0 for an absent metric, so it can show harm but not the absence of harm. */
-export const readMetric = ({ measures }: MeasuredCase, name: string): number =>
+export const readMetric = ({ measures }: Pick<MeasuredCase, "measures">, name: string): number =>
   measures[name]?.value ?? 0;
 
 export const hasPassed = ({ properties }: MeasuredCase, check: string): boolean =>

@@ -1,6 +1,7 @@
 /** Whether acknowledged writes survived. */
 
 import { countOf, countText } from "../number-text.ts";
+import type { PropertyResult } from "../result.ts";
 import {
   bad,
   degraded,
@@ -13,14 +14,36 @@ import {
 import type { OutcomeEntry } from "./outcome-types.ts";
 import type { Violation } from "./violations.ts";
 
+type Metrics = Pick<MeasuredCase, "measures">;
+
 const survivalCheck = "acknowledged-writes-survive";
 
 /** Final reads cover only some items, but a rollback counts every write that it removes. */
-const countRolledBack = (result: MeasuredCase): number =>
+export const countRolledBack = (result: Metrics): number =>
   Math.max(
     readMetric(result, "acknowledgedThrownAway"),
     readMetric(result, "acknowledgedRolledBack"),
   );
+
+/** True if `lost` and the survival check understate the loss, and must say what they count. */
+export const hasHiddenLosses = (result: Metrics): boolean =>
+  Math.max(countRolledBack(result), readMetric(result, "lostUpdates")) > readMetric(result, "lost");
+
+/** The label of the `lost` metric if a case has hidden losses. */
+export const visibleLossLabel = "writes missing in final reads";
+
+/** Returns a check's reason, with its scope if the case lost more than the check can see. */
+export function qualifyReason(
+  { name, reason }: Pick<PropertyResult, "name" | "reason">,
+  result: Metrics,
+): string {
+  if (name !== survivalCheck || !hasHiddenLosses(result)) return reason;
+  const hidden =
+    countRolledBack(result) > readMetric(result, "lost")
+      ? "all that were rolled back"
+      : "updates that a later put overwrote";
+  return `${reason}; this counts only writes missing in the final reads, not ${hidden}`;
+}
 
 /** Explains the count if it exceeds that of the check, which sees only the final reads. */
 export function summarizeLosses(
@@ -40,12 +63,12 @@ export function listLosses(result: MeasuredCase, violations: readonly Violation[
   const rolledBack = countRolledBack(result);
   const missing = hasUnrecordedWrites(result) ? 0 : read("lost");
   const deletes = rolledBack > missing ? 0 : Math.min(missing, read("lostDeletes"));
-  const increments = countsIncrements(result) ? read("lostIncrements") : 0;
+  const increments = countsIncrements(result) ? read("lostIncrements") : read("lostUpdates");
   const writes = Math.max(rolledBack, missing) - deletes;
   const counts = [
     [writes, "write", "lost"],
     [deletes, "delete", "undone"],
-    [increments > writes ? increments : 0, "update", "lost"],
+    [increments > writes + read("overwrittenUpdates") ? increments : 0, "update", "lost"],
     [read("overwrittenUpdates"), "update", "overwritten"],
     [Math.round(read("additions") * read("lostAdditions")), "added item", "lost"],
   ] as const;
@@ -56,9 +79,12 @@ export function listLosses(result: MeasuredCase, violations: readonly Violation[
   const failedChecks = violations.filter(
     ({ aspect, check }) => aspect === "loss" && (check.name !== survivalCheck || missing === 0),
   );
+  // The serializability check can find a lost update that no metric counts.
+  const uncounted =
+    counted.length === 0 ? violations.filter(({ text }) => text === "lost update") : [];
   const setAside = read("streamDiscarded");
   const skipped = setAside > 0 ? [degraded(`${countOf(setAside, "stream record")} set aside`)] : [];
-  return [...counted, ...failedChecks, ...skipped];
+  return [...counted, ...failedChecks, ...uncounted, ...skipped];
 }
 
 /** A server-side job changes rows without appearing in the history, which looks like a loss. */

@@ -1,6 +1,7 @@
 /** Ranks the pictures that could open a report. The first one that has data is drawn. */
 
 import type { LeadPicture } from "../../properties/lead.ts";
+import { describeCaseOutcome } from "../../properties/outcome/outcome.ts";
 import type { CaseRecording, RunResult } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 
@@ -67,7 +68,10 @@ function inferPictures(run: RunResult, main: CaseRecording): readonly LeadPictur
     ["animation", isBroken && film?.about === "fail-over"],
     ["availability", faults > maxAnimatedFaults],
     ["partition", sidesWithClients.length > 1],
+    // A failover after the workload has ended does not explain the outage.
+    ["availability", result.measures.unfinishedOutages !== undefined && faults > 0],
     ["animation", film?.about === "fail-over"],
+    ["availability", faults > 0 && describeCaseOutcome(result).availability?.tone === "degraded"],
     ["versions", operations.some(({ siblings = [] }) => siblings.length > 1)],
     ["animation", film?.about === "expected violation"],
     ["availability", faults > 0],

@@ -103,16 +103,24 @@ function findTraceFlags(cases: RunResult["cases"]): string | undefined {
 
 const eventFiles = ["history.jsonl", "history.txt", "trace.jsonl"];
 
+function renderFileList(isReportOnly: boolean): Markup {
+  const files = [...(isReportOnly ? [] : eventFiles), "results.json", "config.json"];
+  const nextStep = isReportOnly
+    ? markup`<code>npx quorate replay FOLDER --write-files</code> adds the history and the trace.`
+    : markup`<code>npx quorate export</code> converts them for Elle, Porcupine, Jepsen and ShiViz.`;
+  return markup`<p class="small soft source">Files in the same folder as this page: ${files.map((name, index) => markup`${index > 0 && ", "}<a href="${name}">${name}</a>`)}. ${nextStep}</p>`;
+}
+
+/** Updates the page of a `--report-only` run after the history and the trace were added. */
+export const linkEventFiles = (page: string): string =>
+  page.replace(renderFileList(true).markup, () => renderFileList(false).markup);
+
 /** Renders the details that identify this run. A report on the site has no files next to it. */
 export function renderRunFacts(
   result: RunResult,
   isReportOnly: boolean,
   hasFiles: boolean,
 ): Markup {
-  const files = [...(isReportOnly ? [] : eventFiles), "results.json", "config.json"];
-  const nextStep = isReportOnly
-    ? markup`<code>npx quorate replay FOLDER --write-files</code> adds the history and the trace.`
-    : markup`<code>npx quorate export</code> converts them for Elle, Porcupine, Jepsen and ShiViz.`;
   const rows: readonly (readonly [string, MarkupPart])[] = [
     ["seed", String(result.seed)],
     ["configuration", result.configHash],
@@ -123,7 +131,7 @@ export function renderRunFacts(
   ];
   return markup`<section id="run"><h2>This run</h2>
 <dl class="facts">${rows.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
-${hasFiles && markup`<p class="small soft source">Files in the same folder as this page: ${files.map((name, index) => markup`${index > 0 && ", "}<a href="${name}">${name}</a>`)}. ${nextStep}</p>`}
+${hasFiles && renderFileList(isReportOnly)}
 ${result.source !== "" && markup`<p class="small soft source">Source: ${result.source}.</p>`}</section>
 `;
 }

@@ -1,6 +1,7 @@
 import { describeRunEvidence } from "../../properties/evidence.ts";
 import { getCaseLabel } from "../../properties/lead.ts";
 import { countOf, instantText } from "../../properties/number-text.ts";
+import { qualifyReason } from "../../properties/outcome/loss.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../properties/outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
@@ -62,11 +63,14 @@ function renderChecksPanel({ recording: { result }, number, window }: CaseView):
     "Checks",
     "Which checks ran, and did they produce the results that the scenario expects?",
     [
-      renderCheckTable(result.properties, {
-        caseNumber: number,
-        drawn,
-        canMark: allowsCheckMark(result),
-      }),
+      renderCheckTable(
+        result.properties.map((each) => ({ ...each, reason: qualifyReason(each, result) })),
+        {
+          caseNumber: number,
+          drawn,
+          canMark: allowsCheckMark(result),
+        },
+      ),
       result.evidence && renderEvidenceList(describeRunEvidence(result.evidence)),
     ],
   );

@@ -64,6 +64,7 @@ const maxMetrics = 3;
 /** The other columns already show these. */
 const summarizedMetrics: ReadonlySet<string> = new Set([
   "lost",
+  "lostUpdates",
   "acknowledged",
   "acknowledgedThrownAway",
   "acknowledgedRolledBack",

@@ -14,12 +14,8 @@ export interface HeadlineMetric {
 
 type Heading = readonly [name: string, heading: string];
 
-/** Metrics that are meaningful only if the workload has single-item writes. */
-const writeMetrics: readonly Heading[] = [
-  ["longestOutage", "longest write outage"],
-  ["acknowledged", "writes acknowledged"],
-  ["lost", "acknowledged writes lost"],
-];
+/** Metrics that are meaningful only if the workload has writes. */
+const writeMetrics = ["longestOutage", "acknowledged", "lost", "lostUpdates"];
 
 /** The number of metrics that fit in a case's headline. */
 const maxHeadlineMetrics = 6;
@@ -50,15 +46,19 @@ const formatMetrics = (
   });
 
 function listStandardMetrics(
-  { recording: { result, headings }, summary }: CaseView,
+  view: CaseView,
   metrics: ReadonlyMap<string, Measure>,
 ): readonly HeadlineMetric[] {
+  const { recording, summary } = view;
+  const { result, headings } = recording;
   // `usual` lists the metrics that the system shows by default at the top of a report, and `names`
   // holds their labels.
   const { usual = [], names = {} } = headings ?? {};
   const writes = summary.classes.find(({ name }) => name === "writes");
+  const hasWrites = writes !== undefined || (metrics.get("acknowledged")?.value ?? 0) > 0;
+  const writeHeadings = writeMetrics.map((name) => [name, getMetricLabel(name, [view])] as const);
   return [
-    ...(writes === undefined ? [] : formatMetrics(metrics, writeMetrics)),
+    ...(hasWrites ? formatMetrics(metrics, writeHeadings) : []),
     ...formatMetrics(
       metrics,
       usual.map((name) => [name, names[name] ?? nameText(name)] as const),

@@ -6,6 +6,7 @@ import {
   shareText,
   valueText,
 } from "../../properties/number-text.ts";
+import { hasHiddenLosses, visibleLossLabel } from "../../properties/outcome/loss.ts";
 import type { Measure } from "../../properties/result.ts";
 import { type Markup, markup } from "../escape.ts";
 import type { Quantiles } from "../quantile.ts";
@@ -121,9 +122,11 @@ function renderMetricList(
     ([name]) => !(hasRequestTable && duplicateMetrics.test(name)),
   );
   if (entries.length === 0) return undefined;
+  const label = (name: string): string =>
+    name === "lost" && hasHiddenLosses({ measures: metrics }) ? visibleLossLabel : nameText(name);
   const items = entries.map(
     ([name, metric]) =>
-      markup`<div><dt>${nameText(name)}</dt><dd>${valueText(name, metric)}</dd></div>`,
+      markup`<div><dt>${label(name)}</dt><dd>${valueText(name, metric)}</dd></div>`,
   );
   return markup`<h3 class="sub">Other metrics</h3><dl class="measures">${items}</dl>
 `;

@@ -14,7 +14,7 @@ import { buildAnswer } from "./runner/answer.ts";
 import type { CaseFingerprint } from "./runner/case-fingerprint.ts";
 import { worstVerdict } from "./runner/case-verdict.ts";
 import { computeConfigHash } from "./runner/config-hash.ts";
-import { resolveLead } from "./runner/lead.ts";
+import { chooseLead } from "./runner/lead.ts";
 import { type PreparedCase, prepare } from "./runner/prepare.ts";
 import { type CaseRun, runCase } from "./runner/run-case.ts";
 import { tool, version } from "./runner/version.ts";
@@ -104,6 +104,7 @@ function buildRecording(
   runs: readonly CaseRun[],
 ): RunRecording {
   const results = runs.map(({ recording }) => recording.result);
+  const lead = chooseLead(scenario, results);
   const verdict = worstVerdict(results.map((result) => result.verdict));
   const [sentence, cause] = (verdict === "holds" && buildAnswer(scenario, results)) || [
     summarizeCases(verdict, results),
@@ -126,7 +127,7 @@ function buildRecording(
       replay: formatReplayCommand(scenario.name, seed, changes),
       ...describeOverrides(changes),
       ...listClaimMetrics(scenario),
-      ...(scenario.lead && { lead: resolveLead(scenario.lead, results) }),
+      ...(lead && { lead }),
       cases: results,
     },
     cases: runs.map(({ recording }) => recording),

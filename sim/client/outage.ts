@@ -1,6 +1,6 @@
 /**
  * The definition of a write outage that reports, charts and checks share: a write is pending and
- * none is acknowledged. Only the workload's own writes (phase "load") count.
+ * none is acknowledged. Only the workload's own writes and write transactions count.
  */
 
 import type { Duration, SimTime } from "../kernel/time.ts";
@@ -14,14 +14,30 @@ export interface Outage {
 }
 
 /**
+ * Returns the workload's writes and write transactions. An interactive transaction that did not
+ * commit may not have reached its writes, so it counts if any such transaction writes.
+ */
+export function listWriteRequests({ operations }: History): readonly Operation[] {
+  const writesItems = ({ parts = [] }: Operation): boolean =>
+    parts.some(({ kind }) => kind !== "condition-check" && isWrite({ kind }));
+  let anyWrites: boolean | undefined;
+  return operations.filter((operation) => {
+    const { kind, phase, outcome } = operation;
+    if (phase !== "load") return false;
+    if (kind !== "transaction") return isWrite(operation) || kind === "transact-write";
+    if (outcome === "ok") return writesItems(operation);
+    anyWrites ??= operations.some((each) => each.kind === "transaction" && writesItems(each));
+    return anyWrites;
+  });
+}
+
+/**
  * Finds the longest interval of [from, until] in which a write was pending and none was
  * acknowledged. It starts at an acknowledgment if another write was in flight then, and otherwise
  * at the next attempt. Idle time does not count as an outage.
  */
 export function longestOutage(history: History, from: SimTime, until: SimTime): Outage {
-  const writes = history.operations.filter(
-    ({ kind, phase, invoked }) => isWrite({ kind }) && phase === "load" && invoked < until,
-  );
+  const writes = listWriteRequests(history);
   let longest: Outage = { from, until: from, length: 0 as Duration };
   const invocations = writes[Symbol.iterator]();
   let nextWrite = invocations.next().value;
@@ -53,6 +69,7 @@ function* acknowledgmentTimes(
 ): Generator<SimTime, void> {
   const inFlight = new EarliestFirst<SimTime>();
   for (const { outcome, invoked, completed = invoked } of writes) {
+    if (invoked >= until) break;
     if (outcome !== "ok" || completed < from || completed > until) continue;
     // Writes are in order of invocation, so no later write can be acknowledged before this one was
     // invoked. Acknowledgments up to that time can be yielded now.

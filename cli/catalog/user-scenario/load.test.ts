@@ -119,3 +119,11 @@ test("a path with an unsupported extension is rejected", async (t) => {
   const expected = "expected a name that ends in .yaml, .json, .mjs, .js or .ts";
   t.deepEqual([code, err], [254, `quorate: unsupported scenario file "./mine.mj": ${expected}\n`]);
 });
+
+test("a name in lead that the run does not have gets a warning", async (t) => {
+  const lead = 'lead: { metrics: ["lost", "longestOutag"], labels: { dynamodb: "Mine" } },';
+  const { type } = createProject(t, { "mine.mjs": mine.replace("faults: [],", lead) });
+  const { code, err } = await type("run", "./mine.mjs", "--seed", "1", "--no-report");
+  t.is(code, 0);
+  t.regex(err, /^quorate: warning: "longestOutag" in lead .*: did you mean longestOutage\?\n$/);
+});

@@ -1,5 +1,6 @@
-import { existsSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { linkEventFiles } from "../../../reports/panels/banner.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
@@ -74,6 +75,14 @@ function writeMissingFiles(io: Io, folder: string, { output }: Rerun): void {
     withFolderWriteError(io, folder, () => replaceFile(path, contents));
     io.err.write(`wrote ${printable(displayPath(io, path))}\n`);
   }
+  // The report is edited, not rendered again, because a replay has no bill or minimal run.
+  const report = join(folder, "report.html");
+  if (!existsSync(report)) return;
+  withFolderWriteError(io, folder, () => {
+    const page = readFileSync(report, "utf8");
+    const updated = linkEventFiles(page);
+    if (updated !== page) replaceFile(report, [updated]);
+  });
 }
 
 interface InputFile {

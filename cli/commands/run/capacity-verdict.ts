@@ -74,6 +74,9 @@ function summarizeOutcome(measures: Measures, length: number): RunOutcome {
     failed: unserved - throttled,
     firstThrottledAfter: measures.firstThrottledAfter && measures.firstThrottledAfter.value * 1e6,
     throttlingReason: reasons.find(isThrottling)?.reason,
+    isThrottledBothWays: [/^(Table|Index)Read/, /^(Table|Index)Write/].every((pattern) =>
+      reasons.some(({ reason }) => pattern.test(reason)),
+    ),
     failureReason: reasons.find((each) => !isThrottling(each))?.reason,
   };
 }

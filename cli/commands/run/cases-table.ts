@@ -1,4 +1,5 @@
 import { nameText, valueText } from "../../../properties/number-text.ts";
+import { hasHiddenLosses, visibleLossLabel } from "../../../properties/outcome/loss.ts";
 import { describeCaseOutcome, toneSymbols } from "../../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../../properties/result.ts";
 import {
@@ -30,7 +31,7 @@ export function renderCasesTable(
     text: `${toneSymbols[describeCaseOutcome(each).tone]} ${each.name}`,
   }));
   const columns = measured.map((name) => ({
-    head: nameText(name),
+    head: name === "lost" && cases.some(hasHiddenLosses) ? visibleLossLabel : nameText(name),
     cells: cases.map(({ measures }): Cell => {
       const measure = measures[name];
       return { text: measure === undefined ? "–" : valueText(name, measure) };

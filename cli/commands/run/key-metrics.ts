@@ -7,6 +7,7 @@ const defaultMetricNames: readonly string[] = [
   "longestOutage",
   "acknowledged",
   "lost",
+  "lostUpdates",
   "elections",
   "requestsServed",
   "itemsTooLarge",

@@ -15,7 +15,8 @@ test("--report-only omits the history and trace, and a replay restores the same 
   const { type, directory } = createTestCli(t);
   const read = (name: string): string => readFileSync(join(directory, "run", name), "latin1");
   await type(...run);
-  const before = eventFiles.map(read);
+  const restored = [...eventFiles, "report.html"];
+  const before = restored.map(read);
   t.is((await type(...run, "--report-only")).err, "");
   const files = readdirSync(join(directory, "run")).sort();
   t.deepEqual(files, ["config.json", "report.html", "results.json"]);
@@ -30,7 +31,7 @@ test("--report-only omits the history and trace, and a replay restores the same 
   }
   t.is((await type("stored", ".")).code, 0);
   t.is((await type("replay", "run", "--write-files")).code, 0);
-  t.deepEqual(eventFiles.map(read), before);
+  t.deepEqual(restored.map(read), before);
 });
 
 test("a replay that differs writes no files", async (t) => {

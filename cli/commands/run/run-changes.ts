@@ -7,19 +7,22 @@ import type { RunParameters } from "../../run-store/replay-command.ts";
  * Describes how flags other than settings changed the scenario, for readers of the report who did
  * not see the command line.
  */
-export function describeRunChanges({
-  weather,
-  schedule,
-  pct,
-  table,
-  load,
-  workload,
-  for: length,
-  mainOnly,
-}: Pick<
-  RunParameters,
-  "weather" | "schedule" | "pct" | "table" | "load" | "workload" | "for" | "mainOnly"
->): readonly RunChange[] {
+export function describeRunChanges(
+  {
+    weather,
+    schedule,
+    pct,
+    table,
+    load,
+    workload,
+    for: length,
+    mainOnly,
+  }: Pick<
+    RunParameters,
+    "weather" | "schedule" | "pct" | "table" | "load" | "workload" | "for" | "mainOnly"
+  >,
+  hadFaults = true,
+): readonly RunChange[] {
   const changes: RunChange[] = [];
   const add = (name: string, text: string): number => changes.push({ name, text });
   if (schedule !== undefined) {
@@ -43,7 +46,10 @@ export function describeRunChanges({
     const speed = workload.scale === 1 ? "" : `, ${workload.scale} times as fast`;
     add("custom workload", `${workload.from}${speed}`);
   }
-  if (length !== undefined) add("shortened", `the workload ends after ${length}`);
+  if (length !== undefined) {
+    const note = hadFaults ? "" : ", and no fault occurs before then";
+    add("shortened", `the workload ends after ${length}${note}`);
+  }
   if (mainOnly) add("skipped", "control runs, which are expected to fail");
   return changes;
 }

@@ -1,6 +1,8 @@
 import { countText, lengthText, plainText } from "../../../properties/number-text.ts";
 import { describeOutcome } from "../../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../../properties/result.ts";
+import { listUnknownLeadNames } from "../../../scenarios/engine/runner/lead.ts";
+import { isFile } from "../../catalog/user-scenario/path.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { getLogParseStats } from "../../options/workload-input.ts";
@@ -49,6 +51,11 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
   const { output, replay } = runWithProgress(io, request);
   const milliseconds = io.now().getTime() - started;
   const { cases } = output.recording;
+  // A built-in scenario's names are tested, and only flags such as --system make them absent.
+  if (isFile(request.asked.scenario)) {
+    for (const text of listUnknownLeadNames(output.recording.result))
+      io.err.write(`quorate: warning: ${printable(text)}\n`);
+  }
   const isBilled = flags.bill === true || flags.prices !== undefined;
   const bills = isBilled ? billRun(request, cases) : undefined;
   const capacity = answerCapacity(request, output.recording.result);

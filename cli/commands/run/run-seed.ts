@@ -47,9 +47,10 @@ export function runSeed(
     const difference = flags.checkDeterminism
       ? findDifference(scenario, options, output)
       : undefined;
+    const hadFaults = output.recording.result.cases.some(({ evidence }) => evidence?.faults !== 0);
     const changes = [
       ...(output.recording.result.changes ?? []),
-      ...describeRunChanges(request.asked),
+      ...describeRunChanges(request.asked, hadFaults),
     ];
     const { sentence } = output.recording.result;
     const annotations = {

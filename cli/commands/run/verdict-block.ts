@@ -7,6 +7,7 @@ import {
   valueText,
 } from "../../../properties/number-text.ts";
 import { describeCheckStatus, describeVerdict } from "../../../properties/outcome/expectations.ts";
+import { hasHiddenLosses, qualifyReason } from "../../../properties/outcome/loss.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
 import { printable } from "../../terminal/printable.ts";
@@ -52,7 +53,8 @@ function renderCase(
     text,
     paint: paint.dim,
   }));
-  const rows = verbose ? properties : collapseInvariants(properties);
+  const qualified = properties.map((each) => ({ ...each, reason: qualifyReason(each, result) }));
+  const rows = verbose ? qualified : collapseInvariants(qualified);
   const checks = table([head, ...rows.map((each) => checkRow(each, canMark, paint))], width - 2);
   const shown = verbose ? measures : selectKeyMetrics(measures, keyMetricNames);
   const hiddenCount = Object.keys(measures).filter(
@@ -72,7 +74,7 @@ function renderCase(
       ? ""
       : `\n${indented(renderFields(describeRunEvidence(evidence), width - 2))}`,
     "\n",
-    indented(renderMetricTable(shown, width - 2)),
+    indented(renderMetricTable(shown, hasHiddenLosses(result), width - 2)),
     indented(renderFaultLatencies(measures, paint, width - 2)),
     hiddenCount === 0
       ? ""
@@ -111,9 +113,13 @@ function collapseInvariants(properties: readonly PropertyResult[]): readonly Row
 }
 
 /** Renders the metrics in two columns if they fit, filling the first column before the second. */
-function renderMetricTable(measures: CaseResult["measures"], width: number): string {
+function renderMetricTable(
+  measures: CaseResult["measures"],
+  isLossPartial: boolean,
+  width: number,
+): string {
   const cells = Object.entries(measures).map(([name, measure]) => [
-    { text: name },
+    { text: name === "lost" && isLossPartial ? "lost (in final reads)" : name },
     { text: valueText(name, measure) },
   ]);
   // The width of one name and its value, each with two spaces of padding.

@@ -176,6 +176,8 @@ function buildBurstRow(
     return levels[at]?.units ?? (time < firstAt ? saved : 0);
   });
   const peak = findMax(bucket.levels.map(([, units]) => units));
+  // Capacity that was used up within one interval would leave the chart empty.
+  if (findMax(values) < peak / 4) return undefined;
   return {
     title: `Unused capacity saved for bursts, in ${resource.direction} units`,
     note: `The ${resource.kind === "gsi" ? "GSI" : "table"} had saved at most ${countText(peak)} units.`,

@@ -1,6 +1,8 @@
 import { type Lead, leadPictures } from "../../../properties/lead.ts";
-import type { CaseResult } from "../../../properties/result.ts";
-import { suggestNearest } from "../../../sim/parts/nearest.ts";
+import { isControlRun } from "../../../properties/outcome/expectations.ts";
+import { describeCaseOutcome, type OutcomeTone } from "../../../properties/outcome/outcome.ts";
+import type { CaseResult, RunResult } from "../../../properties/result.ts";
+import { findNearestName, suggestNearest } from "../../../sim/parts/nearest.ts";
 import type { Scenario } from "../scenario.ts";
 import { isNamed } from "./answer.ts";
 
@@ -14,6 +16,52 @@ export function resolveLead(
   );
   if (main === undefined || main < 0 || contrast === -1) return rest;
   return { ...rest, cases: contrast === undefined ? [main] : [main, contrast] };
+}
+
+const severities: readonly OutcomeTone[] = ["good", "degraded", "bad"];
+
+/**
+ * Returns the lead of a run. Unless the scenario names its main case, a case that lost data or
+ * violated a guarantee replaces the first one. The systems of a scenario file are peers, so their
+ * worst outcome leads.
+ */
+export function chooseLead(
+  scenario: Pick<Scenario, "lead" | "cases">,
+  cases: readonly CaseResult[],
+): Lead | undefined {
+  const lead = scenario.lead && resolveLead(scenario.lead, cases);
+  if (scenario.lead?.cases !== undefined || cases.length < 2) return lead;
+  const arePeers = scenario.cases.every(({ column }) => column !== undefined);
+  const ranks = cases.map((each) => {
+    const { tone } = describeCaseOutcome(each);
+    const canLead = arePeers || (tone === "bad" && !isControlRun({ cases }, each));
+    return canLead ? severities.indexOf(tone) : -1;
+  });
+  const worst = ranks.indexOf(Math.max(...ranks));
+  return worst === 0 ? lead : { ...lead, cases: [worst, 0] };
+}
+
+/**
+ * Returns a sentence for each metric or label in the lead that names nothing in the run. They
+ * cannot be checked earlier, because a run's metrics depend on what happens in it.
+ */
+export function listUnknownLeadNames({ lead, cases }: RunResult): readonly string[] {
+  const metrics = cases.flatMap(({ measures, properties }) => [
+    ...Object.keys(measures),
+    ...properties.map(({ name }) => name),
+  ]);
+  const labels = Object.keys(lead?.labels ?? {}).filter(
+    (name) => !cases.some((each) => isNamed(each, name)),
+  );
+  const names = [...(lead?.metrics ?? []), ...labels].flatMap((name) => String(name).split("|"));
+  return [...new Set(names)]
+    .filter((name) => !metrics.includes(name))
+    .map((name) => {
+      const nearest = findNearestName(name, metrics);
+      const hint =
+        nearest === undefined ? "--verbose lists the metrics" : `did you mean ${nearest}?`;
+      return `"${name}" in lead is not a metric, check or case of this run: ${hint}`;
+    });
 }
 
 /**

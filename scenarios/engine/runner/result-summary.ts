@@ -1,11 +1,19 @@
 /** Summarizes the result of a case in one sentence. */
 
 import { countOf, countText } from "../../../properties/number-text.ts";
+import {
+  countRolledBack,
+  hasHiddenLosses,
+  qualifyReason,
+} from "../../../properties/outcome/loss.ts";
 import type { Measure } from "../../../properties/result.ts";
 import type { Headline } from "../../../properties/system-checks.ts";
 import { formatRoundedDuration } from "../../../sim/kernel/time.ts";
 import type { CaseVerdict } from "./case-verdict.ts";
 import { expectationVerdict, finishesWithinEventLimit } from "./case-verdict.ts";
+
+/** Some reasons already end in a period. */
+const endSentence = (text: string): string => (text.endsWith(".") ? text : `${text}.`);
 
 export function summarizeCase(
   { verdict, properties }: CaseVerdict,
@@ -15,18 +23,22 @@ export function summarizeCase(
   const unmet = properties.find(
     (row) => expectationVerdict(row) === verdict && verdict !== "holds",
   );
-  if (unmet !== undefined && verdict === "broken") return `${unmet.name}: ${unmet.reason}.`;
+  if (unmet !== undefined && verdict === "broken")
+    return endSentence(`${unmet.name}: ${unmet.reason}`);
   if (unmet?.name === finishesWithinEventLimit.name) {
-    return `The run stopped early, so its result is unknown: ${unmet.reason}.`;
+    return endSentence(`The run stopped early, so its result is unknown: ${unmet.reason}`);
   }
   const expectedFailures = properties.filter(({ expected }) => expected === "broken");
   if (unmet !== undefined) {
     return unmet.expected === "broken"
-      ? `${unmet.name} was expected to fail but did not: ${unmet.reason}.`
-      : `The result of ${unmet.name} is unknown: ${unmet.reason}.`;
+      ? endSentence(`${unmet.name} was expected to fail but did not: ${unmet.reason}`)
+      : endSentence(`The result of ${unmet.name} is unknown: ${unmet.reason}`);
   }
-  if (expectedFailures.length > 0)
-    return `As expected, ${expectedFailures[0]!.name} fails: ${expectedFailures[0]!.reason}.`;
+  const [failure] = expectedFailures;
+  if (failure !== undefined)
+    return endSentence(
+      `As expected, ${failure.name} fails: ${qualifyReason(failure, { measures })}`,
+    );
   return summarizeMetrics(measures, headline?.sentence(measures) ?? []);
 }
 
@@ -37,16 +49,18 @@ function summarizeMetrics(
   const value = (name: string): number => measures[name]?.value ?? 0;
   const acknowledged = value("acknowledged");
   const readBack = measures.writesReadBack?.value ?? acknowledged;
-  const lossText =
-    readBack >= acknowledged || value("lost") + value("overwrittenUpdates") > 0
+  const lossText = hasHiddenLosses({ measures })
+    ? describeHiddenLosses(measures)
+    : readBack >= acknowledged || value("lost") + value("overwrittenUpdates") > 0
       ? describeLostWrites(value("lost"), value("overwrittenUpdates"))
       : readBack === 0
         ? "none read back"
         : `${countText(readBack)} of them read back and none of those lost`;
   const writes = `${countText(acknowledged)} ${acknowledged === 1 ? "write" : "writes"} acknowledged, ${lossText}`;
-  const outage = `longest write outage ${formatRoundedDuration(value("longestOutage") * 1_000)}`;
+  const bound = value("unfinishedOutages") > 0 ? "at least " : "";
+  const outage = `longest write outage ${bound}${formatRoundedDuration(value("longestOutage") * 1_000)}`;
   const answered = value("strongReadOk") + value("eventualReadOk");
-  // Omit the write summary if the workload had no single-item writes and there is something else to
+  // Omit the write summary if the workload had no writes and there is something else to
   // report.
   const counts = {
     read: answered,
@@ -58,9 +72,19 @@ function summarizeMetrics(
     .map(([noun, count]) => `${countOf(count, noun)} answered`);
   const served = describeServedRequests(measures);
   const isAboutWrites =
-    measures.writeAttempts !== undefined || systemParts.length + reads.length + served.length === 0;
+    measures.writeAttempts !== undefined ||
+    acknowledged > 0 ||
+    systemParts.length + reads.length + served.length === 0;
   const parts = isAboutWrites ? [writes, outage, ...systemParts] : [...reads, ...systemParts];
   return `${[...served, ...parts].join("; ")}.`;
+}
+
+function describeHiddenLosses(measures: Readonly<Record<string, Measure>>): string {
+  const missing = measures.lost?.value ?? 0;
+  const updates = measures.lostUpdates?.value ?? 0;
+  const rolledBack = countRolledBack({ measures });
+  if (updates > rolledBack) return `${countOf(updates, "update")} lost`;
+  return `${countText(rolledBack)} lost (the final reads revealed ${missing === 0 ? "none" : countText(missing)})`;
 }
 
 /**

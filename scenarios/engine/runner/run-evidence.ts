@@ -28,7 +28,8 @@ export function collectEvidence(
       writesAttempted += 1;
       if (!isServed) continue;
       writesAcknowledged += 1;
-      if (readBack.has(key)) writesReadBack += 1;
+      const acknowledgedAt = operation.completed ?? operation.invoked;
+      if (acknowledgedAt < (readBack.get(key)?.invoked ?? 0)) writesReadBack += 1;
     }
   }
   const started = schedule.filter(({ from }) => from < Math.min(now, phases.loadEnds));

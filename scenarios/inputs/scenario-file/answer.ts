@@ -17,6 +17,7 @@ export const answerMetrics = [
   "longestOutage",
   "lost",
   ...rollbackMetrics,
+  "lostUpdates",
   "writeLatencyP50",
   "writeLatencyP99",
 ];
@@ -49,13 +50,17 @@ function describeCase({ name, heading }: AnsweredCase, figures: Figures, duratio
   const share = value("requestsServed");
   const amount = share === 0 ? "no" : `${figures.figure("requestsServed", name)} of`;
   const served = `${heading} served ${amount} requests`;
-  if (value("writeAttempts") === undefined) return `${served}.`;
+  if (value("writeAttempts") === undefined && !value("acknowledged")) return `${served}.`;
   if (value("acknowledged") === 0) return `${served} and acknowledged no write.`;
   const outageEnds = (value("outageBegins") ?? 0) * 1e6 + (value("longestOutage") ?? 0) * 1e3;
   const bound = outageEnds >= duration - 1 ? "at least " : "";
   const outage = `${bound}${figures.figure("longestOutage", name)}`;
   // The final reads cannot show a lost write that a later write replaced.
   const rollback = rollbackMetrics.find((metric) => (value(metric) ?? 0) > (value("lost") ?? 0));
+  if ((value("lostUpdates") ?? 0) > (value(rollback ?? "lost") ?? 0)) {
+    const updates = figures.counted("lostUpdates", "acknowledged update", name);
+    return `${served} and lost ${updates}; its longest write outage was ${outage}.`;
+  }
   const loss = figures.counted(rollback ?? "lost", "acknowledged write", name);
   const verb = rollback === undefined ? "lost" : "rolled back";
   return `${served} and ${verb} ${loss}; its longest write outage was ${outage}.`;

@@ -21,6 +21,7 @@ audit     get counter-0 -> 1       90..91  ok`);
     eventualReadUnitsEach: { value: 0.5, unit: "units" },
     conditionsFailed: { value: 1, unit: "count" },
     lostIncrements: { value: 1, unit: "count" },
+    lostUpdates: { value: 1, unit: "count" },
   });
 });
 

@@ -47,18 +47,19 @@ function findWriteOutage(
   const outage = read("longestOutage");
   if (!isOverLimit && outage < minOutage) return undefined;
   const isBackoff = read("throttled") > 0 && read("writeUnknown") === 0;
+  // Without faults, a long or failed transaction is due to think time or contention.
+  const readIfFaulted = (name: string): number => (result.evidence?.faults ? read(name) : 0);
   const longestWait = Math.max(
     read("writeWaitServedOrNotMax"),
     read("writeLatencyMax"),
-    // Without faults, a long transaction is think time or a lock wait.
-    (result.evidence?.faults ?? 0) > 0 ? read("transactionDurationMax") : 0,
+    readIfFaulted("transactionDurationMax"),
   );
   const usualLatency = read("writeLatencyBeforeFaultsP50") || read("writeLatencyP50");
   const hasWaited = !isBackoff && longestWait >= 0.9 * outage && outage >= 5 * usualLatency;
   const failedWrites =
     read("writeUnknown") +
     read("writeRefused") +
-    read("transactionAttemptsFailed") -
+    readIfFaulted("transactionAttemptsFailed") -
     read("conditionsFailed");
   const hasFailed = Math.min(failed, failedWrites) >= minFailedWrites && failed >= throttled;
   return hasWaited || hasFailed ? Math.round(outage * 1_000) : undefined;
@@ -75,6 +76,13 @@ const findLongestWait = ({ measures }: MeasuredCase): number =>
   Object.entries(measures)
     .filter(([name]) => name.endsWith("WaitServedOrNotMax"))
     .reduce((max, [, { value }]) => Math.max(max, value), 0);
+
+/** While one side of a partition serves writes, the other can wait far longer than the outage. */
+function describeStall(result: MeasuredCase, writeOutage: number): string {
+  const wait = readMetric(result, "writeLatencyMax");
+  const isStalled = wait >= harmfulWait && wait * 1_000 >= 2 * writeOutage;
+  return isStalled && !hasThrottling(result) ? ` (some waited ${lengthText(wait * 1_000)})` : "";
+}
 
 export interface AvailabilityFindings {
   readonly entry: Availability;
@@ -102,7 +110,9 @@ export function describeAvailability(
     .map(([kind, count]) => ({ kind, share: count / requests }));
   const bound = readMetric(result, "unfinishedOutages") > 0 ? "at least " : "";
   const outages =
-    writeOutage === undefined ? [] : [`writes unavailable for ${bound}${lengthText(writeOutage)}`];
+    writeOutage === undefined
+      ? []
+      : [`writes unavailable for ${bound}${lengthText(writeOutage)}${describeStall(result, writeOutage)}`];
   const throttling = counts.throttled > 0 ? [] : describeOtherThrottling(result);
   const measured = [
     ...outages,

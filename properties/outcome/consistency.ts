@@ -23,11 +23,7 @@ export interface ConsistencyFindings {
   readonly weakReads: readonly Harm[];
   /** The checks that passed cover every kind of request in the workload. */
   readonly isComplete: boolean;
-  /** So many reads were stale that the label mentions them next to an outage. */
-  readonly isOftenStale?: boolean;
 }
-
-const notableStaleShare = 0.1;
 
 export function describeConsistency(
   result: MeasuredCase,
@@ -43,9 +39,7 @@ export function describeConsistency(
     const isStrongIntact = anomalies.length === 0 && hasLinearizableReads(result);
     const details = [harms.detail ?? [], isStrongIntact ? "strong reads linearizable" : []].flat();
     const entry = { ...harms, ...(details.length > 0 && { detail: details.join(", ") }) };
-    const staleShare = result.measures.staleReads?.value ?? readMetric(result, "staleShare");
-    const isOftenStale = staleShare >= notableStaleShare;
-    return { entry, anomalies, weakReads, isComplete: false, isOftenStale };
+    return { entry, anomalies, weakReads, isComplete: false };
   }
   const guarantee = nameGuarantee(result);
   if (guarantee === undefined) return { anomalies, weakReads, isComplete: false };

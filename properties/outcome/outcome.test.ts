@@ -76,6 +76,16 @@ const examples: readonly (readonly [situation: string, result: CaseResult, label
   ["a healthy run", createCase(), "good: Available and consistent"],
   ["a failover", createCase(outage), "degraded: Writes unavailable for 1.49 s"],
   [
+    "a partition in which one side's writes wait much longer than the outage",
+    createCase({ ...outage, writeLatencyMax: 10_100 }),
+    "degraded: Writes unavailable for 1.49 s (some waited 10.1 s)",
+  ],
+  [
+    "transactions that time out on locks, without a fault",
+    createCase({ longestOutage: 5_000, transactionAttemptsFailed: 90, transactionDurationMax: 9_000, unansweredTimeOut: 90, requestsServed: 0.91 }),
+    "degraded: 9 % of requests failed",
+  ],
+  [
     "an outage in which writes fail at once",
     createCase({
       longestOutage: 9_000,

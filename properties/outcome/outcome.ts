@@ -117,7 +117,7 @@ export function findEarlyStop({ properties }: MeasuredCase): Label | undefined {
 function findLesserHarm(
   violations: readonly Violation[],
   availability: AvailabilityFindings | undefined,
-  { weakReads, entry, isOftenStale }: ConsistencyFindings,
+  { weakReads, entry }: ConsistencyFindings,
 ): Harm | undefined {
   const others = violations.filter(({ aspect }) => aspect === "other");
   const unexpected = others.find(({ check }) => check.expected === "holds");
@@ -132,9 +132,7 @@ function findLesserHarm(
   // An outage says more about the application than the internal failure that caused it.
   if (others.length > 0 && availability?.entry.writeOutage === undefined) return others[0];
   const isSerializable = availability?.isContention && entry?.text === "Serializable";
-  if (isSerializable) return { ...harm, text: serializablePrefix + harm.text };
-  const isStaleShown = isOftenStale && weakRead !== undefined && !harm.text.includes(",");
-  return isStaleShown ? { ...harm, text: `${harm.text}, ${weakRead.text}` } : harm;
+  return isSerializable ? { ...harm, text: serializablePrefix + harm.text } : harm;
 }
 
 function labelHarmlessCase(

@@ -112,7 +112,9 @@ export function describeAvailability(
   const outages =
     writeOutage === undefined
       ? []
-      : [`writes unavailable for ${bound}${lengthText(writeOutage)}${describeStall(result, writeOutage)}`];
+      : [
+          `writes unavailable for ${bound}${lengthText(writeOutage)}${describeStall(result, writeOutage)}`,
+        ];
   const throttling = counts.throttled > 0 ? [] : describeOtherThrottling(result);
   const measured = [
     ...outages,

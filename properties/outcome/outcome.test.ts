@@ -82,7 +82,13 @@ const examples: readonly (readonly [situation: string, result: CaseResult, label
   ],
   [
     "transactions that time out on locks, without a fault",
-    createCase({ longestOutage: 5_000, transactionAttemptsFailed: 90, transactionDurationMax: 9_000, unansweredTimeOut: 90, requestsServed: 0.91 }),
+    createCase({
+      longestOutage: 5_000,
+      transactionAttemptsFailed: 90,
+      transactionDurationMax: 9_000,
+      unansweredTimeOut: 90,
+      requestsServed: 0.91,
+    }),
     "degraded: 9 % of requests failed",
   ],
   [

@@ -25,7 +25,10 @@ export function computeRequestMetrics(history: History): Measures {
     if (units !== undefined) level.units = (level.units ?? 0) + units;
   }
   const lost = countLostIncrements(history);
-  const overwritten = lost ? countLostUpdates(history) : 0;
+  const overwritten = Math.max(
+    lost ? countLostUpdates(history) : 0,
+    kinds.has("transaction") ? countLostTransactionUpdates(operations) : 0,
+  );
   return {
     callsThatExist: { value: kinds.size, unit: "calls" },
     ...measureMeanUnits("strongRead", strong),
@@ -34,6 +37,34 @@ export function computeRequestMetrics(history: History): Measures {
     ...(lost === undefined ? {} : { lostIncrements: { value: lost, unit: "count" } }),
     ...(overwritten === 0 ? {} : { lostUpdates: { value: overwritten, unit: "count" } }),
   };
+}
+
+/**
+ * A lower bound: if n committed transactions read the same version of an item and then replaced it
+ * with a put, n - 1 of their updates are lost.
+ */
+function countLostTransactionUpdates(operations: readonly Operation[]): number {
+  const replaced = new Set<string>();
+  let count = 0;
+  for (const { kind, outcome, parts = [] } of operations) {
+    if (kind !== "transaction" || outcome !== "ok") continue;
+    const lastReads = new Map<string, number | undefined>();
+    const written = new Set<string>();
+    for (const { kind: step, key, version, result } of parts) {
+      if (written.has(key)) continue;
+      if (step === "get") {
+        // An absent item has no version of its own, and can be absent more than once.
+        lastReads.set(key, result === undefined ? undefined : version);
+        continue;
+      }
+      written.add(key);
+      if (step !== "put" || lastReads.get(key) === undefined) continue;
+      const id = `${lastReads.get(key)} ${key}`;
+      if (replaced.has(id)) count += 1;
+      replaced.add(id);
+    }
+  }
+  return count;
 }
 
 /** The successful reads at one consistency level. `units` is undefined if none reported any. */

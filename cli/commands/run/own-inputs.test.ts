@@ -123,3 +123,10 @@ test("a run that ends before its fault says so", async (t) => {
   const { page } = await run(t, ["leader-crash", "--for", "200ms"]);
   t.true(page.includes("no fault occurs before then"));
 });
+
+test("a lost update is reported even if random faults disable its check [long]", async (t) => {
+  const { result } = await run(t, ["repeatable-reads-and-lost-updates", "--faults", "random"]);
+  const [postgres, mysql] = result.outcome.cases;
+  t.is(postgres.loss.text, "None lost");
+  t.regex(mysql.label, /^\d+ updates? lost$/);
+});

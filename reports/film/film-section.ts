@@ -93,7 +93,7 @@ export function renderAnimation(
   return markup`<section class="film" id="${id}" data-clock="${clock.join(" ")}" data-steps="${seconds.join(" ")}" data-key="${String(findKeyStep(film))}" data-length="${times.length.toFixed(2)}">
 <h2>${title}${caseName !== undefined && markup` <span class="soft">· ${caseName}</span>`}</h2>
 <style>${trusted(filmPictureStyle + filmPageStyle)}${sheet.style()}</style>
-<div class="film-player"><div class="film-scroll"><svg class="film-stage" style="min-width:${layout.width > stageWidth ? layout.width : 860}px" viewBox="0 0 ${layout.width} ${layout.height}" role="img" aria-label="${title}" tabindex="0">${body}${drawNodeTargets(layout)}</svg></div>
+<div class="film-player"><div class="film-scroll"><svg class="film-stage" style="min-width:${layout.width > stageWidth ? layout.width : 860}px" viewBox="0 0 ${layout.width} ${layout.height}" role="img" aria-label="${title}" tabindex="0">${body}${drawNodeTargets(layout)}</svg></div><p class="film-hint">Scroll sideways to see the other zones.</p>
 <p class="film-caption" aria-live="polite"></p></div>
 <ol class="film-strip">${steps}</ol>
 <div class="film-player"><div class="film-controls"><button type="button" class="film-play" title="Space">▶ Play</button><button type="button" class="film-back" title="Left arrow">◀ Step</button><button type="button" class="film-on" title="Right arrow">Step ▶</button><input class="film-seek" type="range" min="0" max="${times.length.toFixed(2)}" step="0.01" value="0" aria-label="Position in the animation"><label>speed <select class="film-speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="2">2×</option><option value="4">4×</option></select></label></div></div>

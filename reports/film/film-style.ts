@@ -32,6 +32,7 @@ ${groups.map((name) => `.${name}.film-message,.${name}.film-arrow{--tone:var(--$
 export const filmPageStyle = `
 .film-plays .film-stage *{animation-play-state:paused!important;animation-delay:var(--film-delay)!important}.film-node{fill:transparent}
 .film h2{font-size:17px;margin-bottom:6px}.film h2 .soft{font-weight:400}.film-scroll{overflow-x:auto}.film-stage{display:block;outline-offset:-2px}.film-stage :is(text,path){pointer-events:none}
+.film-hint{display:none;font-size:12px;color:var(--soft)}@media (max-width:880px){.film-hint{display:block}}
 .film .film-requests{margin-top:4px}.film-order{margin-top:12px}.film-order .film-status{text-anchor:start}
 .film-asked rect{fill:var(--ok-soft);stroke:var(--ok)}.film-asked text{font:13px var(--mono)}.film-asked.is-fail rect,.film-asked.is-wrong rect{fill:var(--failed-soft);stroke:var(--failed)}.film-asked.is-wrong rect{stroke-width:2.5}.film-asked.is-info rect{fill:var(--unknown-soft);stroke:var(--unknown)}
 .film-between-two{stroke:var(--ink);fill:none}.film-gap{font-size:12.5px;font-weight:600;text-anchor:middle;stroke:var(--paper);stroke-width:4px;paint-order:stroke}

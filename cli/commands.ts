@@ -143,7 +143,7 @@ export const commands: readonly ListedCommand[] = [
   {
     name: "site",
     group: "Write pages",
-    summary: "build a static site with all scenario pages, the claims and a playground",
+    summary: "build a static site with a tour, all reports, the documentation and a playground",
     load: async () => (await import("./commands/site/site.ts")).siteCommand,
   },
   {

@@ -1,4 +1,5 @@
 import { countOf, countText, instantText, lengthText } from "../../properties/number-text.ts";
+import { qualifyReason } from "../../properties/outcome/loss.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import type { CaseView } from "../case-view.ts";
 import { drawOperationsByClient } from "../charts/operations-by-client.ts";
@@ -28,7 +29,7 @@ export function renderOperationsPanel(view: CaseView): Markup {
       window === undefined
         ? markup`<p>This run has no notable event, so individual operations are not drawn.</p>`
         : [
-            renderWitnesses(window),
+            renderWitnesses(window, view),
             markup`<div>${searchBox}${renderOperationsChart(window, view)}</div>`,
           ],
     ],
@@ -39,7 +40,10 @@ export function renderOperationsPanel(view: CaseView): Markup {
 const searchBox = markup`<p class="find" hidden><label>Find operations <input type="search" placeholder="a key, client or outcome"></label> <output></output></p>`;
 
 /** Renders a table of the operations that prove the violation. */
-function renderWitnesses({ ringed, shows }: OperationsWindow): Markup | undefined {
+function renderWitnesses(
+  { ringed, shows }: OperationsWindow,
+  { recording }: CaseView,
+): Markup | undefined {
   if (shows === undefined || ringed.length === 0) return undefined;
   const columns: readonly HtmlColumn<readonly [letter: string, operation: Operation]>[] = [
     { head: "", cell: ([letter]) => markup`<span class="letter">${letter}</span>` },
@@ -61,7 +65,7 @@ function renderWitnesses({ ringed, shows }: OperationsWindow): Markup | undefine
   ];
   const rows = ringed.map((operation, index) => [getWitnessLetter(index), operation] as const);
   const omittedCount = shows.operations.length - ringed.length;
-  return markup`<p class="finding"><b>${shows.name}</b>: ${shows.reason}</p><div class="wide witness">${renderHtmlTable({ columns, rows })}</div>${omittedCount > 0 && markup`<p class="small soft note">${countOf(omittedCount, "more operation")} in the results.</p>`}
+  return markup`<p class="finding"><b>${shows.name}</b>: ${qualifyReason(shows, recording.result)}</p><div class="wide witness">${renderHtmlTable({ columns, rows })}</div>${omittedCount > 0 && markup`<p class="small soft note">${countOf(omittedCount, "more operation")} in the results.</p>`}
 `;
 }
 

@@ -57,7 +57,7 @@ export default scenario({
     "How do Cassandra's consistency levels (ONE, QUORUM, ALL) affect latency and stale reads?",
   answer: ({ figure }) => [
     `A read took ${figure("eventualReadLatencyP50", "ONE")} at ONE and ${figure("eventualReadLatencyP50", "QUORUM")} at QUORUM. On a hot key, ${figure("staleReads", "ONE, hot key")} of reads were stale at ONE and none at QUORUM.`,
-    "Any two quorums share a replica, but a single replica may not have the newest write yet.",
+    "QUORUM waits for two of three replicas, so it is slower but overlaps every quorum write. ONE waits for one replica, which may not have the newest write yet.",
   ],
   lead: {
     picture: "metrics",

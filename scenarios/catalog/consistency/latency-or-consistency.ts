@@ -46,7 +46,7 @@ export default scenario({
     "On a healthy network, how much latency does a smaller quorum save, and what does it risk?",
   answer: ({ figure }) => [
     `In Dynamo, a write to one replica took ${figure("writeLatencyP50", "R = W = 1")}, compared with ${figure("writeLatencyP50", "R = W = 2")} for a quorum. In exchange, reads could be stale.`,
-    "The single replica that responds to a read may not have the newest write.",
+    "The fastest replica responds sooner than a quorum, but it may not have the newest write.",
   ],
   lead: {
     picture: "metrics",

@@ -26,7 +26,7 @@ export default scenario({
   question: "Can a client read its own majority write from a MongoDB secondary?",
   answer: ({ figure }) => [
     `Not always. In a causally consistent session it can, but the read took ${figure("eventualReadLatencyP50", "reads from secondaries, in sessions")} instead of ${figure("eventualReadLatencyP50", "reads from secondaries")}.`,
-    "The write is acknowledged once a majority has logged it, and a secondary applies it slightly later.",
+    "The write is acknowledged once a majority has logged it, and a secondary applies it slightly later. A causally consistent read waits for that.",
   ],
   lead: {
     picture: "metrics",

@@ -35,7 +35,7 @@ export default scenario({
     "Why does a PostgreSQL standby cancel long queries, and what does it cost to let them finish?",
   answer: ({ figure, counted }) => [
     `The standby canceled ${counted("scansCanceled", "report")} to keep up with the primary. When it let them finish, ${figure("staleShare", "the standby waits for 30 s")} of its reads were stale.`,
-    "The standby cannot replay the removal of old row versions while a query is still reading them.",
+    "The standby cannot replay the removal of old row versions while a query is still reading them. It must cancel the query or fall behind.",
   ],
   source,
   lead: {

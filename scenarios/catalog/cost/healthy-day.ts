@@ -17,7 +17,7 @@ export default scenario({
   question: "What is the latency of reads and writes when nothing fails?",
   answer: ({ figure }) => [
     `Median latency was ${figure("strongReadLatencyP50")} for a strong read and ${figure("writeLatencyP50")} for a write. Every request succeeded.`,
-    "A write waits for the leader and one of two followers. A strong read waits only for the leader.",
+    "A write waits for the leader and one of two followers. A strong read waits only for the leader. An eventual read may reach a follower that lags.",
   ],
   lead: {
     picture: "metrics",

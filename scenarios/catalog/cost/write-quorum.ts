@@ -91,7 +91,7 @@ export default scenario({
     "Why does DynamoDB use a write quorum of two out of three replicas instead of one or all?",
   answer: ({ figure, counted }) => [
     `A quorum of one cut write latency from ${figure("writeLatencyP50", "two of three")} to ${figure("writeLatencyP50", "one of three")}, but lost ${counted("lost", "write", "one of three, the leader's zone lost")} in a zone outage. A quorum of three took ${figure("writeLatencyP50", "three of three")}, or ${figure("writeLatencyP50", "three of three, a slow disk")} with one slow disk.`,
-    "A quorum of two survives the loss of any one replica and does not wait for the slowest.",
+    "With a quorum of one, an acknowledged write may exist only in the zone that fails. A quorum of two survives that and does not wait for the slowest replica.",
   ],
   lead: {
     picture: "metrics",

@@ -42,7 +42,7 @@ export default scenario({
   question: "Can a Cassandra secondary index query return stale rows at ONE and at QUORUM?",
   answer: ({ figure }) => [
     `At ONE, queries returned orders that had moved to other customers. At QUORUM they did not, but a query took ${figure("queryLatencyP50", "QUORUM")} instead of ${figure("queryLatencyP50", "ONE")}.`,
-    "A single replica may have missed the write that reassigned the order.",
+    "A single replica may have missed the write that reassigned the order. QUORUM waits for several replicas and compares them.",
   ],
   lead: {
     picture: "metrics",

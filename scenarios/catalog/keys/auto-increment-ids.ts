@@ -103,7 +103,7 @@ export default scenario({
   question: "How do auto-increment IDs compare with UUIDs for insert throughput and availability?",
   answer: ({ figure }) => [
     `A counter allowed ${figure("putsPerSecond")} inserts per second, and UUIDs allowed ${figure("putsPerSecond", "UUIDs as partition key")}. When the counter's leader crashed, all inserts stopped for ${figure("longestOutage", "one counter, its leader dies")}.`,
-    "Every insert first updates the counter, which is a single item in a single partition.",
+    "Every insert first updates the counter, which is a single item in a single partition, so that partition's limit throttles all inserts.",
   ],
   lead: {
     picture: "metrics",

@@ -83,7 +83,7 @@ export default scenario({
     "How many quorum reads miss their row when six empty servers join Cassandra, as in Monzo's 2019 outage?",
   answer: ({ figure }) => [
     `Without bootstrapping, ${figure("staleReads")} of reads missed their row. When the new servers copied their data first, ${figure("staleReads", "data copied first")} did.`,
-    "Two of a row's three replicas can be new and empty, and a quorum read may use only those two.",
+    "Two of a row's three replicas can be new and empty, and a quorum read may use only those two. A write counts as lost if the final read also misses it.",
   ],
   source,
   lead: {

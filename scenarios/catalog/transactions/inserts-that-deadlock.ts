@@ -32,7 +32,7 @@ export default scenario({
   question: "Why do MySQL transactions deadlock when they insert different rows?",
   answer: ({ figure }) => [
     `Their gap locks block each other's inserts. MySQL aborted ${figure("deadlocks", "MySQL, repeatable read")} transactions for deadlocks at REPEATABLE READ and ${figure("deadlocks", "MySQL, read committed")} at READ COMMITTED.`,
-    "Locking a row that does not exist locks the gap around it, and two transactions can hold the same gap lock.",
+    "Locking a row that does not exist locks the gap around it, and two transactions can hold the same gap lock. READ COMMITTED does not lock such gaps.",
   ],
   source,
   claims: [],

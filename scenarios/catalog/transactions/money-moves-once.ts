@@ -87,7 +87,7 @@ export default scenario({
     "If a transfer is retried because its response was lost, does the money move exactly once?",
   answer: ({ figure, counted }) => [
     `Yes, in a transaction with an idempotency token: ${counted("transactWritesDone", "transfer")} completed exactly once despite ${figure("retries")} retries.`,
-    "The token distinguishes a retry from a new transfer, and without it some transfers are applied twice.",
+    "The token distinguishes a retry from a new transfer, and without it some transfers are applied twice. Concurrent transfers of one account abort each other.",
   ],
   source,
   claims: ["U3"],

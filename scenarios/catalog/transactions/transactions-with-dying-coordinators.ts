@@ -74,7 +74,7 @@ export default scenario({
   question: "Is a transaction ever partially applied when its coordinator crashes?",
   answer: ({ counted }) => [
     `No. The run completed ${counted("transactWritesDone", "transaction")}, all of them atomically.`,
-    "The commit decision is stored in a ledger, which other coordinators use to finish the transactions of a crashed coordinator.",
+    "The commit decision is stored in a ledger, which other coordinators use to finish the transactions of a crashed coordinator. Transactions that conflict are aborted.",
   ],
   source,
   claims: ["T1"],

@@ -130,7 +130,10 @@ test("the summary appears before the individual cases", (t) => {
 
 test("a control run is shown as an expected failure, and a violation as a violation", (t) => {
   t.regex(drift, /As the scenario predicts[\s\S]+>control run</);
-  t.regex(drift, /Jump to the expected violation/);
+  t.notRegex(drift, /Jump to the expected violation/, "the headline is about the other case");
+  const control = sampleDrift("broken");
+  const result = { ...control.result, lead: { cases: [1] as const } };
+  t.regex(renderReport({ ...control, result }), /Jump to the expected violation/);
   const broken = renderReport(sampleDrift("holds"));
   t.regex(broken, /<p class="unexpected broken">Unexpected failure/);
   t.regex(broken, /href="#case=2&amp;t=12.430">Jump to the first violation/);

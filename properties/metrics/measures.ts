@@ -9,6 +9,7 @@ import type { Traffic } from "../../sim/kernel/observer.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { summarizeLostWrites } from "../histories/acknowledged-writes-survive.ts";
 import { countOverwrittenUpdates } from "../histories/overwritten-updates.ts";
+import { minOutage } from "../outcome/availability.ts";
 import type { Measure } from "../result.ts";
 import { computeStalenessMetrics } from "../staleness/staleness-metrics.ts";
 import { computePagingMetrics, computeTenantMetrics } from "./admission-metrics.ts";
@@ -29,9 +30,6 @@ export interface Observed {
   readonly staleness?: Readonly<Record<string, Measure>> | undefined;
 }
 
-/** In µs. A write that is in flight when the workload ends is not an unfinished outage. */
-const minOutage = 250_000;
-
 /**
  * Computes the metrics that every system has. An operation's phase is "load" for the workload and
  * "audit" for the checker's final reads.
@@ -50,7 +48,7 @@ export function computeRunMetrics(observed: Observed): Readonly<Record<string, M
     longestOutage: { value: outage.length / 1_000, unit: "ms" },
     outageBegins: { value: outage.from / 1_000_000, unit: "s" },
     ...(outage.until === loadEnds &&
-      outage.length >= minOutage && { unfinishedOutages: toCount(1) }),
+      outage.length >= minOutage * 1_000 && { unfinishedOutages: toCount(1) }),
     acknowledged: toCount(writes.outcomes.ok + transactions.itemsWritten),
     ...measureLostWrites(history),
     ...measureOverwrittenUpdates(history),

@@ -28,7 +28,7 @@ function countFailures({ measures }: MeasuredCase): Record<FailureKind, number> 
 }
 
 /** A shorter pause, in ms, is reported only if it fails a check. */
-const minOutage = 250;
+export const minOutage = 250;
 
 /** With fewer failed writes, the time until the next success may be mostly idle time. */
 const minFailedWrites = 20;

@@ -28,7 +28,7 @@ export interface CaseOutcome {
   /** The most serious finding, such as "892 writes lost", or "Available and consistent". */
   readonly label: string;
   readonly tone: OutcomeTone;
-  /** What the label leaves out, such as "linearizable, no writes lost". Absent if there is nothing. */
+  /** What the label leaves out, such as "0.4 % of reads stale". Absent if there is nothing. */
   readonly detail?: string;
   readonly availability?: Availability;
   readonly consistency?: OutcomeEntry;

@@ -277,11 +277,14 @@ test("the headline covers the other aspects, but offers no reassurance after a l
   const headline = (metrics: Record<string, number>): string =>
     formatHeadline(describeOutcome(createRun([createCase(metrics)]))).replaceAll("\u00a0", " ");
   t.is(headline({}), "Available and consistent");
-  t.is(headline(throttled), "48 % of requests throttled; linearizable, no writes lost");
+  t.is(
+    headline(throttled),
+    "48 % of requests throttled; linearizable, no acknowledged writes lost",
+  );
   t.is(headline({ ...throttled, lost: 2 }), "2 writes lost; 48 % of requests throttled");
   t.regex(
     headline({ ...throttled, staleShare: 0.1 }),
-    /throttled; 10 % of .* stale, no writes lost$/,
+    /throttled; 10 % of .* stale, no acknowledged writes lost$/,
   );
 });
 

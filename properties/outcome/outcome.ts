@@ -96,7 +96,10 @@ function describeOtherAspects(
   loss: OutcomeEntry | undefined,
 ): string {
   const harms = [availability?.harm, entry, loss].filter((each) => each && each.tone !== "good");
-  const guarantees = [isComplete && entry?.text, loss?.tone === "good" && "no writes lost"];
+  const guarantees = [
+    isComplete && entry?.text,
+    loss?.tone === "good" && "no acknowledged writes lost",
+  ];
   const isReassuring = label.tone === "degraded" && harms.every((each) => each?.tone !== "bad");
   return [...harms.map((each) => each?.text), ...(isReassuring ? guarantees : [])]
     .flatMap((text) => (text ? lowerFirst(text) : []))

@@ -39,7 +39,8 @@ export function renderPaneHeading(
 ): Markup | undefined {
   if (cases.length < 2) return undefined;
   const { tone, label } = describeCaseOutcome(result);
-  return markup`<div class="pane-heading${shown.length > 1 && " stacked"}"><h3>${getCaseLabel(run, result)} ${isControlRun(run, result) && controlRunTag}</h3>${renderOutcomeBadge(tone, label)}</div>`;
+  const isControl = result !== shown[0]?.recording.result && isControlRun(run, result);
+  return markup`<div class="pane-heading${shown.length > 1 && " stacked"}"><h3>${getCaseLabel(run, result)} ${isControl && controlRunTag}</h3>${renderOutcomeBadge(tone, label)}</div>`;
 }
 
 /** Renders one picture for each shown case, side by side. */

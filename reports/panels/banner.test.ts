@@ -1,7 +1,9 @@
 import test from "ava";
+import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
+import { runScenario } from "../../scenarios/engine/run.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { renderReport } from "../page.ts";
-import { sampleDrift } from "../sample-recording.ts";
+import { sampleDrift, sampleNothing } from "../sample-recording.ts";
 import { renderBanner } from "./banner.ts";
 
 const recording = sampleDrift("broken");
@@ -10,6 +12,13 @@ test("a case's name is text in the headline", (t) => {
   const cases = recording.result.cases.map((each) => ({ ...each, name: "<i>x</i>" }));
   const { markup } = renderBanner({ ...recording.result, cases }, []);
   t.true(markup.includes("in the case “&lt;i&gt;x&lt;/i&gt;”"));
+});
+
+test("the headline names the faults that made requests fail", (t) => {
+  const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
+  const report = renderReport(runScenario(leaderCrash, options).recording);
+  t.regex(report, /Faults in this run: leader storage-a crashed\./);
+  t.notRegex(renderReport(sampleNothing()), /Faults in this run/);
 });
 
 test("the headline of a long question leaves room for the picture [long] [needs chromium]", async (t) => {

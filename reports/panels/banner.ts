@@ -1,10 +1,15 @@
 import { selectLeadCases } from "../../properties/lead.ts";
 import { countText, instantText, lengthText } from "../../properties/number-text.ts";
 import { describeVerdict, hasInjectedBug } from "../../properties/outcome/expectations.ts";
-import { describeOutcome, toneColors } from "../../properties/outcome/outcome.ts";
+import {
+  describeCaseOutcome,
+  describeOutcome,
+  toneColors,
+} from "../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { groupFaults } from "../lead/requests/events.ts";
 import { timeId } from "../links.ts";
 import { renderAnnouncements } from "./announcements.ts";
 import { renderOutcomeBadge } from "./verdict-badge.ts";
@@ -15,27 +20,39 @@ import { renderOutcomeBadge } from "./verdict-badge.ts";
  */
 export function renderBanner(result: RunResult, cases: readonly CaseView[]): Markup {
   const { verdict } = result;
-  const link = renderViolationLink(cases);
+  const main = cases[selectLeadCases(result)[0] ?? 0];
+  const link = renderViolationLink(cases, main);
   const isAboutTable = verdict === "holds" && result.capacity !== undefined;
   const note = markup`${isAboutTable ? "No consistency check failed" : describeVerdict(result)}${link && markup` · ${link}`}`;
   const isExpected = verdict === "holds";
   return markup`<header>
 <div class="topline"><p class="eyebrow">${result.tool} · <b>${result.scenario}</b></p>${isExpected && markup`<p class="eyebrow">${note}</p>`}</div>
 <h1 class="question">${result.question}</h1>
-${isAnnouncedInBanner(result) && renderAnnouncements(result)}${renderOutcomeHeadline(result, note)}
+${isAnnouncedInBanner(result) && renderAnnouncements(result)}${renderOutcomeHeadline(result, note, main && describeFaults(main))}
 </header>
 `;
+}
+
+/** Names the faults behind failed requests, which an answer about something else leaves out. */
+function describeFaults({ recording }: CaseView): string | undefined {
+  const { availability } = describeCaseOutcome(recording.result);
+  const groups = groupFaults(recording, 3);
+  if (groups.length === 0 || (availability?.tone ?? "good") === "good") return undefined;
+  // The longer wording of a single fault names its target.
+  const texts = groups.map(({ faults, wordings }) => wordings.at(faults.length === 1 ? 0 : -1));
+  return `Faults in this run: ${texts.join("; ")}.`;
 }
 
 /** @param note shown if the scenario did not expect the outcome */
 export function renderOutcomeHeadline(
   result: RunResult,
   note: Markup | string = describeVerdict(result),
+  faults?: string,
 ): Markup {
   const { verdict } = result;
   const { label, tone, detail, caseLabel } = describeOutcome(result);
   const [answer, cause] = selectSentences(result);
-  return markup`<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}"><p class="finding">${renderOutcomeBadge(tone, label)}${detail !== undefined && markup` <b class="also">${detail}</b>`}${caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`}</p>${verdict !== "holds" && markup`<p class="unexpected ${verdict}">${note}</p>`}<p class="answer">${answer}</p>${cause !== undefined && markup`<p class="cause">${cause}</p>`}</div>`;
+  return markup`<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}"><p class="finding">${renderOutcomeBadge(tone, label)}${detail !== undefined && markup` <b class="also">${detail}</b>`}${caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`}</p>${verdict !== "holds" && markup`<p class="unexpected ${verdict}">${note}</p>`}<p class="answer">${answer}</p>${(cause ?? faults) !== undefined && markup`<p class="cause">${cause} ${faults !== undefined && markup`<span class="soft">${faults}</span>`}</p>`}</div>`;
 }
 
 /** For a user's table, the capacity answer replaces the sentence. The label already has its "Yes" or "No". */
@@ -137,14 +154,19 @@ ${result.source !== "" && markup`<p class="small soft source">Source: ${result.s
 }
 
 /**
- * Links to the first unexpected violation, or else to the first expected one. `violation.meant` is
- * true if the scenario expects the violation.
+ * Links to the first unexpected violation, or else to the main case's first expected one.
+ * `violation.meant` is true if the scenario expects the violation.
  */
-function renderViolationLink(cases: readonly CaseView[]): Markup | undefined {
+function renderViolationLink(
+  cases: readonly CaseView[],
+  main: CaseView | undefined,
+): Markup | undefined {
   const all = cases.flatMap(({ number, violations }) =>
     violations.map((violation) => ({ number, violation })),
   );
-  const first = all.find(({ violation }) => !violation.meant) ?? all[0];
+  const first =
+    all.find(({ violation }) => !violation.meant) ??
+    all.find(({ number }) => number === main?.number);
   if (first === undefined) return undefined;
   const { number, violation } = first;
   const text = violation.meant ? "Jump to the expected violation" : "Jump to the first violation";

@@ -20,10 +20,10 @@ export function createRunExcerpt(
   hasPicture: boolean,
 ): RunExcerpt {
   const { scenario, question, verdict, sentence, cause = "", replay } = recording.result;
-  const { label, tone, caseName } = describeOutcome(recording.result);
+  const { label, tone, caseLabel } = describeOutcome(recording.result);
   return {
     ...{ name, scenario, question, verdict, sentence, cause, replay },
-    outcome: { label, tone, caseName },
+    outcome: { label, tone, caseLabel },
     picture: hasPicture ? renderPicture(recording, name) : undefined,
   };
 }

@@ -42,8 +42,8 @@ export const renderCommand = (command: string): Markup =>
     " ",
   )}</code></p>`;
 
-export const renderOutcome = ({ outcome: { tone, label, caseName } }: SitePage): Markup =>
-  markup`<div>${renderOutcomeBadge(tone, label)}${caseName !== undefined && markup`<span class="under">${caseName}</span>`}</div>`;
+export const renderOutcome = ({ outcome: { tone, label, caseLabel } }: SitePage): Markup =>
+  markup`<div>${renderOutcomeBadge(tone, label)}${caseLabel !== undefined && markup`<span class="under">${caseLabel}</span>`}</div>`;
 
 export const renderRunAnswer = ({ question, sentence, cause }: SitePage): Markup =>
   markup`<p class="run-answer"><span class="under">${question}</span> <b>${sentence}</b> <span class="soft">${cause}</span></p>`;

@@ -14,7 +14,7 @@ export interface RunExcerpt
     readonly label: string;
     readonly tone: OutcomeTone;
     /** The case that the label describes, if the scenario has several. */
-    readonly caseName: string | undefined;
+    readonly caseLabel: string | undefined;
   };
   /** Present if the front page or the tour shows the picture that opens the report. */
   readonly picture?: Markup | undefined;

@@ -1,5 +1,6 @@
 /** The answer of a run from a scenario file: availability, outage and lost writes. */
 
+import { minOutage } from "../../../properties/outcome/availability.ts";
 import type { Figures, ScenarioAnswer } from "../../engine/runner/answer.ts";
 import { describeCommonestError, failureMetrics } from "./unserved.ts";
 
@@ -54,14 +55,17 @@ function describeCase({ name, heading }: AnsweredCase, figures: Figures, duratio
   if (value("acknowledged") === 0) return `${served} and acknowledged no write.`;
   const outageEnds = (value("outageBegins") ?? 0) * 1e6 + (value("longestOutage") ?? 0) * 1e3;
   const bound = outageEnds >= duration - 1 ? "at least " : "";
-  const outage = `${bound}${figures.figure("longestOutage", name)}`;
+  const outage =
+    (value("longestOutage") ?? 0) < minOutage
+      ? ""
+      : `; its longest write outage was ${bound}${figures.figure("longestOutage", name)}`;
   // The final reads cannot show a lost write that a later write replaced.
   const rollback = rollbackMetrics.find((metric) => (value(metric) ?? 0) > (value("lost") ?? 0));
   if ((value("lostUpdates") ?? 0) > (value(rollback ?? "lost") ?? 0)) {
     const updates = figures.counted("lostUpdates", "acknowledged update", name);
-    return `${served} and lost ${updates}; its longest write outage was ${outage}.`;
+    return `${served} and lost ${updates}${outage}.`;
   }
   const loss = figures.counted(rollback ?? "lost", "acknowledged write", name);
   const verb = rollback === undefined ? "lost" : "rolled back";
-  return `${served} and ${verb} ${loss}; its longest write outage was ${outage}.`;
+  return `${served} and ${verb} ${loss}${outage}.`;
 }

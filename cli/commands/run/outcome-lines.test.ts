@@ -39,7 +39,7 @@ for (const [command, label] of [
     const { type, directory } = createTestCli(t).with({ scenarios });
     const { out, code } = await type("run", ...command.split(" "), "--seed", "1", "--report-only");
     t.is(code, 0);
-    const [, headline = ""] = /^outcome: [✖▲] (.*?)(?: \(case: .*)?$/m.exec(out) ?? [];
+    const [, headline = ""] = /^outcome: [✖▲] (.*?)(?:; .*| \(case: .*)?$/m.exec(out) ?? [];
     t.regex(headline, label);
     await type("stored");
     const read = (path: string): string =>

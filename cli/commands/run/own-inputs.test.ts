@@ -60,7 +60,7 @@ workload: { rate: 200/s, keys: 1, requests: read-then-put }
 duration: 1s`,
   );
   const lost = successes.filter(({ f }) => f === "put").length - successes.at(-1)!.value;
-  t.true(out.includes(`outcome: ✖ ${lost} updates lost `), out);
+  t.true(out.includes(`outcome: ✖ ${lost} updates lost; `), out);
   t.true(out.includes(`lost ${lost} acknowledged updates`));
   t.notRegex(out, /✔|None lost|As the scenario predicts/);
 });
@@ -76,7 +76,7 @@ duration: 20s`,
   const { lost, acknowledgedRolledBack } = result.cases[1].measures;
   const count = acknowledgedRolledBack.value;
   t.true(count > lost.value);
-  t.true(out.includes(`outcome: ✖ ${count} writes lost (case: mongodb`));
+  t.regex(out, new RegExp(`outcome: ✖ ${count} writes lost; [^✖]*? \\(case: mongodb`));
   t.true(out.includes(`acknowledged, ${count} lost (the final reads revealed `));
   t.true(out.includes("lost (in final reads)"));
   const mongodb = page.split('<article class="case"')[2]!.split("</article>")[0]!;

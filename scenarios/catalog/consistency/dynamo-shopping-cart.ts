@@ -44,7 +44,7 @@ export default scenario({
   question: "What happens when two devices update a shopping cart during a network partition?",
   answer: ({ figure }) => [
     `In Dynamo, merging carts brought back a removed item, and last-writer-wins lost an added item. DynamoDB kept one consistent cart, but accepted ${figure("acknowledged", "conditional writes")} updates instead of ${figure("acknowledged")}.`,
-    "Dynamo accepts writes on both sides, so it has to resolve the conflict afterwards.",
+    "Dynamo accepts writes on both sides, so it has to resolve the conflict afterwards. DynamoDB rejects writes on the side without a majority.",
   ],
   source: "DeCandia et al., SOSP 2007, §4.4 and §6; DynamoDB's paper (ATC '22), §3",
   claims: ["D2"],

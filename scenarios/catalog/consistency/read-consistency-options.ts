@@ -60,7 +60,7 @@ export default scenario({
     "Which consistency options does DynamoDB offer, and why can't callers choose a quorum size?",
   answer: ({ figure, counted }) => [
     `A read is either strong (${figure("strongReadUnitsEach")} RCU) or eventual (${figure("eventualReadUnitsEach")} RCU). In a zone outage, a write quorum of one lost ${counted("lost", "write", "the leader's zone lost, if W were 1")}, and a quorum of three blocked writes for ${figure("longestOutage", "the leader's zone lost, if W were 3")}.`,
-    "DynamoDB avoids both problems because every write waits for two of three replicas.",
+    "One replica can fail with the only copy of a write, and three need every zone to be up. DynamoDB waits for two of three, so it pauses only for the failover.",
   ],
   lead: {
     picture: "metrics",

@@ -35,7 +35,7 @@ export default scenario({
   question: "Can a sloppy quorum with R + W > N return stale reads during a network partition?",
   answer: ({ figure }) => [
     `Yes. Both sides accepted writes, and ${figure("staleReads", "sloppy quorum")} of reads were stale. With a strict quorum, no read was stale, but only ${figure("writesServed", "strict quorum")} of writes succeeded.`,
-    "Fallback nodes substitute for unreachable replicas, so two quorums may have no node in common.",
+    "Fallback nodes substitute for unreachable replicas, so two quorums may have no node in common. A strict quorum fails the request instead.",
   ],
   lead: { picture: "partition", cases: ["sloppy quorum", "strict quorum"] },
   source: "DeCandia et al., SOSP 2007, §4.6; DynamoDB's paper (ATC '22), §3",

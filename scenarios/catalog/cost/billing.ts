@@ -83,7 +83,7 @@ export default scenario({
     "Can I predict my DynamoDB bill, and when is provisioned capacity cheaper than on-demand?",
   answer: ({ figure }) => [
     `Yes, the bill follows from item sizes. Provisioned capacity cost ${figure("provisionedToOnDemand")} times the on-demand price when fully used, and ${figure("provisionedToOnDemand", "1x, in two bursts")} times that price with bursty traffic.`,
-    "Provisioned capacity is billed whether or not it is used.",
+    "Provisioned capacity is billed whether or not it is used. It is cheaper per unit, but must be sized for the peak.",
   ],
   lead: {
     picture: "metrics",

@@ -31,7 +31,7 @@ export default scenario({
     "Does a pre-vote prevent needless elections when a gray failure hides the leader from one follower?",
   answer: ({ figure, counted }) => [
     `Yes. With pre-vote, the replicas started ${counted("electionsStarted", "election")}, counting the initial one, and the longest write outage was ${figure("longestOutage")}. Without it, they started ${figure("electionsStarted", "asking off")} and the longest outage was ${figure("longestOutage", "asking off")}.`,
-    "The follower checks with the other replicas before it starts an election, and they can still reach the leader.",
+    "The follower checks with the other replicas before it starts an election, and they can still reach the leader. Without that pre-vote, it keeps deposing a healthy leader.",
   ],
   lead: {
     picture: "availability",

@@ -39,7 +39,7 @@ export default scenario({
   question: "Should a standby that lags by 2 s be promoted when the primary crashes?",
   answer: ({ figure, counted }) => [
     `Promoting it lost ${counted("acknowledgedThrownAway", "acknowledged commit")}. Waiting for the primary lost none, but blocked writes for ${figure("longestOutage", "up to 1 kB")}.`,
-    "The standby has only the commits that it received. The rest exist only on the old primary.",
+    "The standby has only the commits that it received. The rest exist only on the old primary. Without a promotion, nothing accepts writes until that primary returns.",
   ],
   lead: {
     picture: "availability",

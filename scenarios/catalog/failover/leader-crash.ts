@@ -21,7 +21,7 @@ export default scenario({
     "How long does failover take when the leader crashes, and are any committed writes lost?",
   answer: ({ figure }) => [
     `A follower took over after a write outage of ${figure("longestOutage")}. It had all ${figure("acknowledged")} acknowledged writes.`,
-    "The new leader cannot serve requests until the old leader's lease has expired.",
+    "The new leader cannot serve requests until the old leader's lease has expired. Every acknowledged write was already on a second replica.",
   ],
   lead: { picture: "animation" },
   source:

@@ -30,7 +30,7 @@ export default scenario({
     "Are acknowledged writes rolled back when a network partition isolates the MongoDB primary?",
   answer: ({ figure, counted }) => [
     `With write concern w:1, MongoDB rolled back ${counted("acknowledgedRolledBack", "acknowledged write")}. With majority write concern, it rolled back ${figure("acknowledgedRolledBack", "majority")}, but writes stopped for ${figure("longestOutage", "majority")}.`,
-    "The other members never received those writes, and the new primary's history prevails.",
+    "The other members never received those writes, and the new primary's history prevails. Majority writes instead wait until a new primary is elected.",
   ],
   lead: {
     picture: "animation",

@@ -67,7 +67,7 @@ export default scenario({
   question: "How does the length of the leader lease affect failover time?",
   answer: ({ figure }) => [
     `After a leader crash, writes stopped for ${figure("longestOutage", "lease of 2 s")} with a 2 s lease and for ${figure("longestOutage", "lease of 10 s")} with a 10 s lease. A planned handover took ${figure("longestOutage", "planned, handed over")}.`,
-    "No replica can serve requests until the failed leader's lease has expired.",
+    "No replica can serve requests until the failed leader's lease has expired. In a handover, the leader gives up its lease.",
   ],
   lead: { picture: "animation", cases: ["lease of 2 s", "lease of 10 s"] },
   source:

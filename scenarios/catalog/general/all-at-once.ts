@@ -72,7 +72,7 @@ export default scenario({
     "Does any check fail when partition splits, node failures, replica moves and deployments overlap?",
   answer: ({ figure, counted }) => [
     `No. All ${figure("acknowledged")} acknowledged writes survived ${counted("elections", "election")}.`,
-    "The replicas on a failed node are rebuilt from the remaining replicas.",
+    "Every acknowledged write is on two of three replicas, and elections, splits and moves carry the replicated log along. A failed node's replicas are rebuilt from the others.",
   ],
   lead: { picture: "availability", labels: { dynamodb: "nodes with spare capacity" } },
   source: "DynamoDB's paper (ATC '22), §4.3, §4.4, §5, §6.4; swarm testing (Groce et al. 2012)",

@@ -75,7 +75,7 @@ export default scenario({
     "Does a global table guarantee read-your-writes when a client switches between Regions?",
   answer: ({ figure }) => [
     `Not with eventual consistency, where a write took ${figure("eu.replicationLagP50")} to reach the other Region. With strong consistency it does, but a read took ${figure("roaming-eu.readLatencyP50", "strongly consistent")}.`,
-    "Each Region of an eventually consistent table serves reads from the writes that it has received so far.",
+    "Each Region of an eventually consistent table serves reads from the writes that it has received so far. A strongly consistent read must contact another Region.",
   ],
   lead: { picture: "lag", cases: ["eventually consistent"] },
   source: "developer guide, global tables; Terry et al., PDIS 1994 (session guarantees)",

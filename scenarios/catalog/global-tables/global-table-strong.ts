@@ -68,7 +68,7 @@ export default scenario({
     "How much latency does multi-Region strong consistency add, and what does it save in a Region outage?",
   answer: ({ figure, counted }) => [
     `A strongly consistent write took ${figure("us.writeLatencyP50")} instead of ${figure("us.writeLatencyP50", "eventually consistent")}, and none was lost. The eventually consistent table was missing ${counted("eu.writesMissing", "write", "eventually consistent")} from the failed Region.`,
-    "Each strongly consistent write waits until a second Region has stored it.",
+    "Each strongly consistent write waits until a second Region has stored it. An eventually consistent write is acknowledged before it leaves its Region.",
   ],
   lead: {
     picture: "metrics",

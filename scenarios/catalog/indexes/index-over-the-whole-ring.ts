@@ -57,7 +57,7 @@ export default scenario({
   question: "How does the latency of a Cassandra secondary index query grow with cluster size?",
   answer: ({ figure }) => [
     `Median query latency was ${figure("queryLatencyP50", "64 nodes")} with 64 nodes and ${figure("queryLatencyP50", "4 nodes")} with 4 nodes. A DynamoDB GSI took ${figure("queryLatencyP50", "global index")}.`,
-    "Each Cassandra node indexes only its own rows, so a query contacts every node and waits for the slowest.",
+    "Each Cassandra node indexes only its own rows, so a query contacts every node and waits for the slowest. A GSI keeps all entries of a key in one partition.",
   ],
   lead: {
     picture: "metrics",

@@ -34,7 +34,7 @@ export default scenario({
   question: "What does a local secondary index (LSI) guarantee, and what is the trade-off?",
   answer: ({ figure }) => [
     `An LSI supports strong reads: ${figure("strongUnlikeOwnWrites", "a leader dies")} missed the client's own write, even during a failover. In exchange, it limits the size of each item collection.`,
-    "An item and its LSI entry are in the same partition and are updated atomically.",
+    "An item and its LSI entry are in the same partition and are updated atomically. An item collection must therefore fit in one partition.",
   ],
   lead: {
     picture: "metrics",

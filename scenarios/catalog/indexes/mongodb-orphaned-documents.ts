@@ -36,7 +36,7 @@ export default scenario({
   question: "Are MongoDB counts correct while the balancer migrates documents between shards?",
   answer: ({ counted }) => [
     `They are with read concern local. With read concern available, queries counted ${counted("countedTwice", "document", "read concern available")} twice.`,
-    "Migrated documents remain on the old shard as orphans for a while and are counted there too.",
+    "Migrated documents remain on the old shard as orphans for a while and are counted there too. Read concern local filters out the documents that a shard no longer owns, and read concern available does not.",
   ],
   lead: {
     picture: "metrics",

@@ -32,7 +32,7 @@ export default scenario({
     "How does a relational secondary index compare with a DynamoDB GSI in consistency and cost?",
   answer: ({ figure }) => [
     `The relational index showed every write immediately and needed ${figure("lookUpsPerQuery")} lookups per query. With a GSI, ${figure("indexUnlikeOwnWrites", "global index")} of the rows read missed the client's own write.`,
-    "A relational index is updated in the same transaction as the row, but stores only a pointer to it.",
+    "A relational index is updated in the same transaction as the row, but stores only a pointer to it. A GSI is updated after the write is acknowledged.",
   ],
   lead: {
     picture: "metrics",

@@ -82,7 +82,7 @@ export default scenario({
   question: "How does key design affect the cost of fetching a customer's recent orders?",
   answer: ({ figure }) => [
     `Fetching them cost ${figure("queryUnitsEach", "time-sortable id")} RCU with a time-sortable ID, ${figure("queryUnitsEach", "random id")} RCU with a random ID, and ${figure("scanUnitsEach", "order id as partition key, scan with filter")} RCU with a filtered scan.`,
-    "A request is billed for everything that it reads, including the items that a filter discards.",
+    "A request is billed for everything that it reads, including the items that a filter discards. A time-sortable key lets a query read only the recent orders.",
   ],
   lead: {
     picture: "metrics",

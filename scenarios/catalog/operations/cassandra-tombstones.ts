@@ -54,7 +54,7 @@ export default scenario({
   question: "Why do tombstones break a job queue that is stored in Cassandra?",
   answer: ({ figure }) => [
     `Queries started to fail once too many tombstones had accumulated. Overall, ${figure("requestsServed")} of requests succeeded.`,
-    "A query scans the tombstone of every deleted job until Cassandra purges it.",
+    "A query scans the tombstone of every deleted job until Cassandra purges it. A query that scans too many tombstones is aborted.",
   ],
   lead: {
     picture: "availability",

@@ -92,7 +92,7 @@ export default scenario({
   question: "Does the metadata service get a load spike when all routers lose their caches?",
   answer: ({ figure }) => [
     `No. Lookups per request were ${figure("lookUpsEach", "warm")} with warm caches and ${figure("lookUpsEach", "cold")} with cold caches. With lookups only on a cache miss, they jumped from ${figure("lookUpsEach", "warm, refreshed on a miss")} to ${figure("lookUpsEach", "cold, refreshed on a miss")}.`,
-    "Routers query the metadata service on every request, even on a cache hit, so its load is constant.",
+    "Routers query the metadata service on every request, even on a cache hit, so its load is constant. If they queried it only on a miss, an empty cache would multiply its load.",
   ],
   lead: {
     picture: "metrics",

@@ -40,7 +40,7 @@ export default scenario({
     "Does the metadata service recover by itself from a retry storm like the DynamoDB outage of 2015?",
   answer: ({ figure }) => [
     `No. After a two-second network disruption it never recovered, and only ${figure("requestsServed")} of requests succeeded. With a constant-work design, ${figure("requestsServed", "constant work")} succeeded.`,
-    "Storage servers retry membership requests that time out, and the retries alone exceed the service's capacity.",
+    "Storage servers retry membership requests that time out, and the retries alone exceed the service's capacity. A server without its membership stops serving requests.",
   ],
   lead: { picture: "availability", cases: ["as in 2015", "constant work"] },
   source:

@@ -26,7 +26,7 @@ export default scenario({
   question: "How much downtime does a leadership handover save during a rolling deployment?",
   answer: ({ figure }) => [
     `With handover, the longest write outage was ${figure("longestOutage", "handing over")}. When leaders were killed instead, it was ${figure("longestOutage", "killed")}.`,
-    "The successor of a killed leader must wait for the old lease to expire.",
+    "The successor of a killed leader must wait for the old lease to expire. A leader that hands over gives up its lease first.",
   ],
   lead: {
     picture: "availability",

@@ -29,7 +29,7 @@ export default scenario({
     "What happens when PostgreSQL approaches transaction ID wraparound before VACUUM finishes?",
   answer: ({ figure }) => [
     `PostgreSQL stopped accepting writes, so only ${figure("writesServed", "VACUUM takes 7 s")} of them succeeded. When VACUUM froze old rows in time, ${figure("writesServed", "VACUUM takes 1 s")} succeeded.`,
-    "If transaction IDs wrapped around, old rows would appear to come from the future and become invisible.",
+    "If transaction IDs wrapped around, old rows would appear to come from the future and become invisible. PostgreSQL therefore rejects writes until VACUUM has frozen those rows.",
   ],
   source,
   lead: { picture: "availability", cases: ["VACUUM takes 7 s", "VACUUM takes 1 s"] },

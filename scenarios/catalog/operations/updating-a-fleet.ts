@@ -49,7 +49,7 @@ export default scenario({
   question: "How does a rolling update of a storage fleet affect write latency?",
   answer: ({ figure }) => [
     `The slowest write took ${figure("writeLatencyMax", "handing over")} when leaders handed over, and ${figure("writeLatencyMax", "killed")} when they were killed.`,
-    "The successor of a killed leader must wait for the old lease to expire.",
+    "The successor of a killed leader must wait for the old lease to expire. A leader that hands over gives up its lease first.",
   ],
   lead: {
     picture: "availability",

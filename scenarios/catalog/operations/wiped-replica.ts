@@ -21,7 +21,7 @@ export default scenario({
   question: "Can a replica that lost its disk rejoin its group safely?",
   answer: ({ figure }) => [
     `Yes, if it first recovers its Paxos promises from its peers. All ${figure("acknowledged")} acknowledged writes survived.`,
-    "A replica that has forgotten a promise could help elect a second leader.",
+    "A replica that has forgotten a promise could help elect a second leader. Recovering its promises before it votes prevents that.",
   ],
   lead: {
     picture: "metrics",

@@ -32,7 +32,7 @@ export default scenario({
   question: "Does a poison record block a stream consumer, and how can the consumer get past it?",
   answer: ({ counted }) => [
     `With unlimited retries, the record blocked its shard. By bisecting the batch and setting the record aside, the consumer applied ${counted("streamApplied", "change")}.`,
-    "A shard is processed in order, so a failing batch blocks all later records.",
+    "A shard is processed in order, so a failing batch blocks all later records. Bisecting isolates the one record that fails.",
   ],
   lead: {
     picture: "metrics",

@@ -49,7 +49,7 @@ export default scenario({
     "Does an aggregate built from a stream still match the table after the consumer crashes and replays?",
   answer: ({ counted }) => [
     `Only if each change is applied and checkpointed atomically. Applying first counted ${counted("streamReplayed", "change", "applied first")} twice, and checkpointing first skipped some.`,
-    "The consumer can crash between applying a change and saving its checkpoint.",
+    "The consumer can crash between applying a change and saving its checkpoint. After the restart, it repeats or skips that change.",
   ],
   lead: {
     picture: "metrics",

@@ -106,7 +106,7 @@ export default scenario({
     "Can raising a table's provisioned throughput reduce what a hot key gets (throughput dilution)?",
   answer: ({ figure }) => [
     `Not with global admission control, which served ${figure("raised.served")} of writes after the increase. With capacity divided evenly among partitions, only ${figure("raised.served", "static division")} were served.`,
-    "Raising throughput splits partitions, so an even division gives each partition a smaller share.",
+    "Raising throughput splits partitions, so an even division gives each partition a smaller share. Global admission control lets any partition use the table's capacity.",
   ],
   lead: {
     picture: "throttling",

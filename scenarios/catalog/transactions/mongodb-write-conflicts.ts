@@ -38,7 +38,7 @@ export default scenario({
     "When two open MongoDB transactions write the same document, does the second one wait or fail?",
   answer: ({ figure, counted }) => [
     `It fails. In MongoDB, ${counted("refusedWriteConflict", "attempt")} failed with a write conflict, while a relational database made transactions wait and aborted ${figure("deadlocks", "the second waits for a lock")} because of deadlocks.`,
-    "MongoDB does not queue transactions for a document that an open transaction has written.",
+    "MongoDB does not queue transactions for a document that an open transaction has written. A relational database does, so two transactions can wait for each other.",
   ],
   source: "MongoDB manual, transactions in production; Jepsen, MongoDB 4.2.6",
   claims: [],

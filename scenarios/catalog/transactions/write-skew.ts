@@ -35,7 +35,7 @@ export default scenario({
     "Which isolation level prevents write skew, where two transactions each read the row that the other one updates?",
   answer: ({ figure, counted }) => [
     `Only SERIALIZABLE prevented write skew. PostgreSQL aborted ${counted("serializationFailures", "transaction", "PostgreSQL, serializable")} and MySQL aborted ${figure("deadlocks", "MySQL, serializable")}.`,
-    "REPEATABLE READ does not check whether the rows that a transaction read have changed.",
+    "REPEATABLE READ does not check whether the rows that a transaction read have changed. SERIALIZABLE detects the conflict and aborts one of the two transactions.",
   ],
   source,
   claims: [],

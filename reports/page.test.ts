@@ -73,7 +73,7 @@ test("the answer appears before its explanation", (t) => {
   const page = renderReport({ ...recording, result: { ...recording.result, sentence, cause } });
   t.regex(
     page,
-    /<p class="answer">Writes are refused for 1.51 s.<\/p><p class="cause">The old lease/,
+    /<p class="answer"[^>]*>Writes are refused for 1.51 s.<\/p><p class="cause"[^>]*>The old lease/,
   );
 });
 

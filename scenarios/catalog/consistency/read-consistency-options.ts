@@ -60,7 +60,7 @@ export default scenario({
     "Which consistency options does DynamoDB offer, and why can't callers choose a quorum size?",
   answer: ({ figure, counted }) => [
     `A read is either strong (${figure("strongReadUnitsEach")} RCU) or eventual (${figure("eventualReadUnitsEach")} RCU). In a zone outage, a write quorum of one lost ${counted("lost", "write", "the leader's zone lost, if W were 1")}, and a quorum of three blocked writes for ${figure("longestOutage", "the leader's zone lost, if W were 3")}.`,
-    "One replica can fail with the only copy of a write, and three need every zone to be up. DynamoDB waits for two of three, so it pauses only for the failover.",
+    "A quorum of one can lose the only copy of a write, and a quorum of three stops when any zone fails. Only two of three avoids both, so DynamoDB offers no choice.",
   ],
   lead: {
     picture: "metrics",

@@ -28,7 +28,7 @@ export default scenario({
   question: "How does a storage node failure affect clients in leaderless Dynamo and in DynamoDB?",
   answer: ({ figure }) => [
     `In Dynamo, writes paused for at most ${figure("longestOutage", "dynamo")}, whichever node failed. In DynamoDB, they paused for ${figure("longestOutage", "dynamodb")} when the leader failed.`,
-    "All Dynamo nodes are equivalent, while a new DynamoDB leader must wait for the old lease to expire.",
+    "Any Dynamo node can accept a write, so nothing waits for a failover, but concurrent writes conflict. A new DynamoDB leader must wait for the old lease to expire.",
   ],
   lead: {
     picture: "availability",

@@ -87,7 +87,7 @@ export default scenario({
   question: "Can a skewed workload with a few hot keys use all of a table's capacity?",
   answer: ({ figure }) => [
     `Yes. The table served ${figure("requestsServed")} of requests. With capacity divided evenly among partitions, it served ${figure("requestsServed", "static division")}.`,
-    "Capacity is enforced at the table level and goes to whichever partition needs it. An even division throttles the hot partition while the others are idle.",
+    "Capacity is enforced at the table level and goes to whichever partition needs it. An even division throttles the busy partitions while the others leave their share unused.",
   ],
   lead: {
     picture: "throttling",

@@ -59,7 +59,7 @@ export default scenario({
     "Do SERIAL reads in Cassandra always see lightweight transactions during crashes, network failures and node joins?",
   answer: ({ figure }) => [
     `Yes, with commitlog_sync batch. SERIAL reads were consistent with all ${figure("acknowledged", "SERIAL")} acknowledged writes, but LOCAL_SERIAL reads in three data centers were not.`,
-    "Any two majorities of all replicas overlap, but majorities in different data centers do not.",
+    "SERIAL uses a majority of all replicas, and any two of those overlap. LOCAL_SERIAL uses a majority of one data center, which need not overlap with another.",
   ],
   source: "Cassandra manual, lightweight transactions; Paxos.md; CASSANDRA-12126",
   claims: [],

@@ -1,12 +1,13 @@
 /** Samples the throughput limits of tables and partitions. */
 
-import { getCapacityMode, tableRate } from "../../../sim/systems/dynamodb/admission/allocation.ts";
+import { getCapacityMode } from "../../../sim/systems/dynamodb/admission/allocation.ts";
 import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
 import { globalAdmissionControl } from "../../../sim/systems/dynamodb/admission/global-admission-control.ts";
 import { million } from "../../../sim/systems/dynamodb/admission/token-bucket.ts";
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import type { ResourceDemand } from "../../capacity-demand.ts";
 import type { World } from "../../property.ts";
+import { computeInstantCapacity } from "../rules/capacity.ts";
 
 const directions: readonly Direction[] = ["write", "read"];
 
@@ -34,7 +35,8 @@ export class LimitSamples {
         const changed = rates.get(spec.name);
         this.noteMode(spec.name, getCapacityMode(spec, changed));
         for (const direction of directions) {
-          const limit = tableRate(spec, direction, config.tableQuota, changed);
+          const limit =
+            changed?.[direction] ?? computeInstantCapacity(spec.capacity, direction, config);
           addSample(this.tables, spec.name, direction, interval, limit);
         }
       }

@@ -23,7 +23,13 @@ const catalog = new URL("../../scenarios/catalog/", import.meta.url);
 const createSiteInput = (folder: string, names: readonly string[]) => ({
   folder,
   seed: 1,
-  pages: names.map((name) => ({ name, isComparison: false })),
+  hasPlayground: false,
+  pages: names.map((name) => ({
+    scenario: name,
+    names: [name],
+    isComparison: false,
+    isEmbedded: false,
+  })),
 });
 
 test("short tasks start no thread by default", async (t) => {

@@ -16,7 +16,7 @@ const initialPeak = { read: 6_000, write: 2_000 } as const;
 export function computeInstantCapacity(
   capacity: Capacity,
   direction: "read" | "write",
-  { tableQuota }: Config,
+  { tableQuota }: Pick<Config, "tableQuota">,
 ): number {
   if (capacity.mode === "provisioned") return capacity[direction];
   const { switchedFrom } = capacity;

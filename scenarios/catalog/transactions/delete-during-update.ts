@@ -36,7 +36,7 @@ export default scenario({
     "Which rows does DELETE ... WHERE age = 4 remove while a concurrent UPDATE increments every age?",
   answer: ({ figure }) => [
     `PostgreSQL deleted ${figure("rowsDeletedByJobs", "PostgreSQL, read committed")} of the rows at READ COMMITTED and ${figure("rowsDeletedByJobs", "PostgreSQL, repeatable read")} at REPEATABLE READ. MySQL deleted ${figure("rowsDeletedByJobs", "MySQL, repeatable read")}.`,
-    "The DELETE finds rows of age 4 and waits for the UPDATE. READ COMMITTED then rechecks them, sees age 5 and skips them. At REPEATABLE READ it fails, and its retry deletes the rows that are then 4. MySQL deletes those without a retry.",
+    "The DELETE finds its rows and waits for the UPDATE. At READ COMMITTED it rechecks them and skips them, because they have aged. At REPEATABLE READ it fails, and its retry deletes the rows that match then. MySQL deletes those without a retry.",
   ],
   source,
   claims: [],

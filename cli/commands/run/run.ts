@@ -151,7 +151,7 @@ export const runCommand: CommandFactory = (io, done) =>
           type: "npx quorate run leader-crash --seed 7 --set leaderLease=4s --quiet",
           get: [
             "outcome: ▲ Writes unavailable for 3.53 s…",
-            "verdict: holds — With leaderLease=4s: A follower took over after a write outage of 3.53 s. It had all 579 acknowledged writes. The new leader cannot serve requests until the old leader's lease has expired.",
+            "verdict: holds — With leaderLease=4s: A follower took over after a write outage of 3.53 s. It had all 579 acknowledged writes. …",
           ],
         },
         {

@@ -77,7 +77,7 @@ function splitReference(
   }
 }
 
-/** True if Terraform loads a file with this name without being told to. */
+/** True if Terraform loads a file with this name automatically. */
 export const isModuleFile = (name: string): boolean =>
   /^[^.].*\.tf(?:\.json)?$|(?:^terraform|\.auto)\.tfvars(?:\.json)?$/.test(name);
 

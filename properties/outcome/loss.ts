@@ -113,3 +113,7 @@ export function describeSurvival(result: MeasuredCase): OutcomeEntry | undefined
       : `of ${countText(readBack)} read back`;
   return { tone: "good", text: "None lost", detail };
 }
+
+/** Words the result of `describeSurvival` for a headline, which may claim only what was checked. */
+export const formatSurvival = ({ detail = "" }: OutcomeEntry): string =>
+  detail.endsWith("read back") ? `no writes lost ${detail}` : "no acknowledged writes lost";

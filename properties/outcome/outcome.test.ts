@@ -193,12 +193,12 @@ const examples: readonly (readonly [situation: string, result: CaseResult, label
   [
     "eventual reads of unknown age",
     createCase({ eventualReadOk: 50 }),
-    "good: Available, no writes lost",
+    "good: Available, no acknowledged writes lost",
   ],
   [
     "unchecked transactions",
     createCase({ transactionsPerSecond: 5 }),
-    "good: Available, no writes lost",
+    "good: Available, no acknowledged writes lost",
   ],
   [
     "a user's check that fails as predicted",
@@ -277,6 +277,7 @@ test("the headline covers the other aspects, but offers no reassurance after a l
   const headline = (metrics: Record<string, number>): string =>
     formatHeadline(describeOutcome(createRun([createCase(metrics)]))).replaceAll("\u00a0", " ");
   t.is(headline({}), "Available and consistent");
+  t.regex(headline({ ...throttled, writesReadBack: 4 }), /, no writes lost of 4 read back$/);
   t.is(
     headline(throttled),
     "48 % of requests throttled; linearizable, no acknowledged writes lost",

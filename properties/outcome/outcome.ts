@@ -8,7 +8,7 @@ import type { RunCapacity, RunResult } from "../result.ts";
 import { type AvailabilityFindings, describeAvailability, hasThrottling } from "./availability.ts";
 import { type ConsistencyFindings, describeConsistency, describeLag } from "./consistency.ts";
 import { bad, capitalize, type Harm, type MeasuredCase, summarizeHarms } from "./findings.ts";
-import { describeSurvival, listLosses, summarizeLosses } from "./loss.ts";
+import { describeSurvival, formatSurvival, listLosses, summarizeLosses } from "./loss.ts";
 import type { CaseOutcome, Outcome, OutcomeEntry, OutcomeTone } from "./outcome-types.ts";
 import { listViolations, type Violation } from "./violations.ts";
 
@@ -72,7 +72,7 @@ export function describeCaseOutcome(result: MeasuredCase): CaseOutcome {
     stop ??
     findLesserHarm(violations, availability, consistency) ??
     losses[0] ??
-    labelHarmlessCase(result, availability, consistency, loss !== undefined);
+    labelHarmlessCase(result, availability, consistency, loss);
   const detail = stop ? "" : describeOtherAspects({ text, tone }, availability, consistency, loss);
   return {
     label: capitalize(text),
@@ -96,10 +96,7 @@ function describeOtherAspects(
   loss: OutcomeEntry | undefined,
 ): string {
   const harms = [availability?.harm, entry, loss].filter((each) => each && each.tone !== "good");
-  const guarantees = [
-    isComplete && entry?.text,
-    loss?.tone === "good" && "no acknowledged writes lost",
-  ];
+  const guarantees = [isComplete && entry?.text, loss?.tone === "good" && formatSurvival(loss)];
   const isReassuring = label.tone === "degraded" && harms.every((each) => each?.tone !== "bad");
   return [...harms.map((each) => each?.text), ...(isReassuring ? guarantees : [])]
     .flatMap((text) => (text ? lowerFirst(text) : []))
@@ -142,7 +139,7 @@ function labelHarmlessCase(
   result: MeasuredCase,
   availability: AvailabilityFindings | undefined,
   { isComplete, entry }: ConsistencyFindings,
-  isLossChecked: boolean,
+  loss: OutcomeEntry | undefined,
 ): Label {
   if (result.verdict === "unknown") return { tone: "unknown", text: "result unknown" };
   if (result.verdict === "broken") return { tone: "degraded", text: "a metric missed its target" };
@@ -154,7 +151,7 @@ function labelHarmlessCase(
     const text = isOnlyFresh ? "available, no stale reads" : "available and consistent";
     return { tone: "good", text };
   }
-  return { tone: "good", text: isLossChecked ? "available, no writes lost" : "available" };
+  return { tone: "good", text: loss ? `available, ${formatSurvival(loss)}` : "available" };
 }
 
 /** False if the case lost data or was throttled. A check mark next to it would suggest otherwise. */

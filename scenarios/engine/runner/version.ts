@@ -3,4 +3,4 @@
  * version.
  */
 export const tool = "quorate";
-export const version = "0.2.0";
+export const version = "0.3.0";

@@ -46,6 +46,7 @@ export const runCommand: CommandFactory = (io, done) =>
         "change a setting, such as leaderLease=4s; may be repeated",
         collect,
       )
+      .option("--bug <name>", "enable an injected bug; same as --set bug=<name>")
       .addOption(systemOption().conflicts("claims"))
       .addOption(sdkOption())
       .option("--json", "print only one JSON document on standard output")
@@ -56,11 +57,18 @@ export const runCommand: CommandFactory = (io, done) =>
       .option("--quiet", "print only the verdict")
       .addOption(
         new Option(
-          "--figures <names>",
+          "--metrics <names>",
           "print these metrics above the verdict, such as writeLatencyP99 (--verbose shows all)",
         )
           .argParser(splitOnCommas)
           .conflicts(["claims", "seeds"]),
+      )
+      // The name of --metrics up to release 0.2.0.
+      .addOption(
+        new Option("--figures <names>")
+          .argParser(splitOnCommas)
+          .conflicts(["claims", "seeds", "metrics"])
+          .hideHelp(),
       )
       .addOption(
         new Option(
@@ -164,13 +172,25 @@ export const runCommand: CommandFactory = (io, done) =>
         },
       ),
     )
-    .action(async (name: string | undefined, flags: RunFlags) => {
+    .action(async (name: string | undefined, parsed: ParsedFlags) => {
+      const flags = resolveAliases(parsed);
       done(
         flags.claims === undefined
           ? await runNamed(io, name, flags)
           : await runSelectedClaims(io, name, flags),
       );
     });
+
+interface ParsedFlags extends RunFlags {
+  readonly bug?: string;
+  readonly metrics?: readonly string[];
+}
+
+const resolveAliases = ({ bug, metrics, ...flags }: ParsedFlags): RunFlags => ({
+  ...flags,
+  ...(bug !== undefined && { set: [...(flags.set ?? []), `bug=${bug}`] }),
+  ...(metrics !== undefined && { figures: metrics }),
+});
 
 async function runNamed(io: Io, name: string | undefined, flags: RunFlags): Promise<ExitCode> {
   if (name === undefined) throw new UsageError(`run requires a scenario or --claims: ${usage}`);

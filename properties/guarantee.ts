@@ -65,8 +65,26 @@ export interface RunConditions {
 /** A system's settings by name, as `--set` spells their values. */
 export type SettingValues = Readonly<Record<string, string>>;
 
+export const skipCauses = [
+  // The system does not give the guarantee at this consistency level or under these faults. Metrics
+  // such as `lost` are still measured.
+  "not-guaranteed",
+  // The case breaks the protocol on purpose.
+  "control-run",
+  // The run has no request or state of the kind that the check examines.
+  "nothing-to-check",
+  // The expectation describes only the scenario's own faults and workload.
+  "modified-scenario",
+  // The history is too long for the check.
+  "too-large",
+] as const;
+
+export type SkipCause = (typeof skipCauses)[number];
+
 /** A check that a run skipped. */
 export interface SkippedCheck {
   readonly name: string;
+  /** Absent only in results that release 0.2.0 or earlier stored. */
+  readonly cause?: SkipCause;
   readonly reason: string;
 }

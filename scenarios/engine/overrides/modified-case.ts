@@ -9,6 +9,7 @@ export function modifyCase(scenarioCase: Case, change: "faults" | "workload"): C
     .filter((each) => !survivesModification(each))
     .map(({ property: { name }, expected }) => ({
       name,
+      cause: "modified-scenario" as const,
       reason: `${expected === "broken" ? "an expected failure" : "a numeric expectation"} applies only to the unmodified scenario`,
     }));
   return {

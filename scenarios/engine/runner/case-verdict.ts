@@ -111,7 +111,7 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
   return {
     verdict: worstVerdict(properties.map(expectationVerdict)),
     properties,
-    skipped: skipped.map(({ name, reason }) => ({ name, reason })),
+    skipped: skipped.map(({ name, reason }) => ({ name, cause: "nothing-to-check", reason })),
   };
 }
 

@@ -66,6 +66,7 @@ for (const [name, modify] of Object.entries(modifications)) {
     t.deepEqual(evidence?.skipped, [
       {
         name: allServed.name,
+        cause: "modified-scenario",
         reason: "a numeric expectation applies only to the unmodified scenario",
       },
     ]);
@@ -76,7 +77,9 @@ test("an exemption is reported, and overrides an expectation only in a modified 
   const guarantees = [{ ...guarantee, exemption: () => "not at this level" }];
   const exempt = {
     verdict: "holds",
-    evidence: { skipped: [{ name: "fails", reason: "not at this level" }] },
+    evidence: {
+      skipped: [{ name: "fails", cause: "not-guaranteed", reason: "not at this level" }],
+    },
   };
   t.like(run(scenarioWith({ guarantees }, holds(passes))), exempt);
   const expecting = scenarioWith({ guarantees }, holds(passes), holds(fails));

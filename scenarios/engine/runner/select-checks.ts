@@ -20,6 +20,8 @@ export interface SelectedChecks {
   readonly skipped: readonly SkippedCheck[];
 }
 
+type Skip = Required<Omit<SkippedCheck, "name">>;
+
 /** Most history checkers hold the whole history in memory, which a long request log does not allow. */
 const maxOperations = 200_000;
 
@@ -32,9 +34,9 @@ export function selectChecks(
   const { recovery } = getSystemTiming(assembled.system);
   const declared = getSystemChecks(assembled.system).guarantees ?? [];
   const skipped = [...(scenarioCase.modified?.dropped ?? [])];
-  const keep = (name: string, reason: string | undefined): boolean => {
-    if (reason !== undefined) skipped.push({ name, reason });
-    return reason === undefined;
+  const keep = (name: string, skip: Skip | undefined): boolean => {
+    if (skip !== undefined) skipped.push({ name, ...skip });
+    return skip === undefined;
   };
 
   // A scenario may expect more than the system guarantees, but only under its own faults and
@@ -91,30 +93,37 @@ const describeRun = (
  * Returns the reason that the guarantee does not apply to this run, or undefined if it applies. An
  * exemption written as `condition && "reason"` can return false, which also means that it applies.
  */
-function explainExemption(guarantee: Guarantee, run: RunConditions): string | undefined {
+function explainExemption(guarantee: Guarantee, run: RunConditions): Skip | undefined {
   const reason: unknown = guarantee.exemption?.(run) || undefined;
-  if (reason === undefined || typeof reason === "string") return reason;
+  if (reason === undefined) return undefined;
+  if (typeof reason === "string") return { cause: "not-guaranteed", reason };
   throw new RangeError(
     `the exemption of ${guarantee.property.name} returned ${reason}: expected a reason as a string, or undefined`,
   );
 }
 
-const explainControlRun = (scenarioCase: Case): string | undefined =>
-  isBrokenOnPurpose(scenarioCase) ? "this control run breaks the protocol on purpose" : undefined;
+const explainControlRun = (scenarioCase: Case): Skip | undefined =>
+  isBrokenOnPurpose(scenarioCase)
+    ? { cause: "control-run", reason: "this control run breaks the protocol on purpose" }
+    : undefined;
 
 const explainLongHistory = (
   { property }: Guarantee,
   { history }: RunConditions,
-): string | undefined =>
+): Skip | undefined =>
   property.kind === "history" && history.operations.length > maxOperations
-    ? "the history has over 200,000 operations; add the check to the scenario to run it anyway"
+    ? {
+        cause: "too-large",
+        reason:
+          "the history has over 200,000 operations; add the check to the scenario to run it anyway",
+      }
     : undefined;
 
 function explainShortRecovery(
   { kind }: Guarantee,
   { faults, loadEnds, settle }: RunConditions,
   recovery: Duration,
-): string | undefined {
+): Skip | undefined {
   if (kind !== "convergence" && kind !== "recovery") return undefined;
   // Replicas can converge only after the last write, but the system can recover during the workload.
   const healedAt = faults.reduce(
@@ -123,5 +132,6 @@ function explainShortRecovery(
   );
   const available = settle + (kind === "recovery" ? Math.max(0, loadEnds - healedAt) : 0);
   if (available >= recovery) return undefined;
-  return `the run ends before the system's recovery time of ${formatRoundedDuration(recovery)} has passed`;
+  const reason = `the run ends before the system's recovery time of ${formatRoundedDuration(recovery)} has passed`;
+  return { cause: "not-guaranteed", reason };
 }

@@ -366,7 +366,8 @@ properties/exploration/two-clients:
 properties/figures/above:
   properties/figures/above.ts: above
 properties/figures/figures:
-  properties/figures/figures.ts: alike, formatMetricValue as said, timesThatOf, within
+  properties/figures/figures.ts: alike, timesThatOf, within
+  properties/number-text.ts: measureText as said
 properties/figures/splits-help:
   properties/figures/splits-help.ts: splitsHelp
 properties/film:

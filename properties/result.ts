@@ -213,7 +213,7 @@ export interface TurningPoint {
   readonly text: string;
 }
 
-/** How reports present the metrics that are specific to one system. */
+/** How reports present the metrics of a user's own system, which `metric-records.ts` lacks. */
 export interface Headings {
   /** The metrics shown at the top of a report, unless the scenario selects others. */
   readonly usual: readonly string[];

@@ -157,7 +157,7 @@ export interface Highlight {
   readonly words: string;
 }
 
-export interface Headline extends Headings {
+export interface Headline extends Partial<Headings> {
   /** A short label for each coverage mark that charts should show. */
   readonly marks?: Readonly<Record<string, string>>;
   /** Returns clauses for the summary of a successful run, such as "1 election won". */

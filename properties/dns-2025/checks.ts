@@ -9,8 +9,6 @@ export const dns2025Checks: SystemChecks = {
   invariants: [activePlanExists],
   ...pictures,
   headline: {
-    usual: [],
-    names: {},
     marks: {
       "regional-record-empty": "DNS record empty",
       "regional-record-back": "DNS record restored",

@@ -5,26 +5,7 @@ import type { Measures } from "../property.ts";
 import type { Headline } from "../system-checks.ts";
 
 export const headline: Headline = {
-  usual: ["elections"],
   marks: { "split-applied": "split" },
-  names: {
-    transactWriteToWrite: "write transaction latency relative to a single write",
-    transactGetToGet: "read transaction latency relative to a strongly consistent read",
-    transactWriteLatencyP50: "write transaction latency p50",
-    transactGetLatencyP50: "read transaction latency p50",
-    batches: "batches",
-    batchesInPart: "partially processed batches",
-    unprocessedItems: "unprocessed items",
-    cancelledShare: "requests canceled",
-    transactWritesCancelledShare: "write transactions canceled",
-    transactGetsCancelledShare: "read transactions canceled",
-    singleWritesCancelledShare: "single-item writes rejected by a transaction conflict",
-    singleReadsCancelledShare: "single-item reads rejected by a transaction conflict",
-    transactWrites: "write transactions",
-    transactWritesDone: "write transactions completed",
-    transactGets: "read transactions",
-    transactGetsDone: "read transactions completed",
-  },
   sentence: (measures) => [
     ...describeTransactions(measures),
     ...describeBatches(measures),

@@ -13,7 +13,7 @@ const judge = (own: Record<string, number>) =>
 test("requires the first metric to be strictly larger", (t) => {
   t.is(judge({ writes: 3, reads: 2 }).verdict, "holds");
   t.is(judge({ writes: 2, reads: 2 }).verdict, "broken");
-  t.is(judge({ writes: 1, reads: 2 }).reason, "writes 1 ms, reads 2 ms");
+  t.is(judge({ writes: 1, reads: 2 }).reason, "writes: 1\u00a0ms; reads: 2\u00a0ms");
 });
 
 test("is unknown if either metric is missing", (t) => {

@@ -1,5 +1,6 @@
+import { getMetricLabel } from "../metrics/metric-labels.ts";
+import { measureText } from "../number-text.ts";
 import type { Figure } from "../property.ts";
-import { formatMetricValue } from "./figures.ts";
 
 /**
  * Checks that the metric `measure` is larger than the metric `other` in the same case. A `Figure`
@@ -22,7 +23,7 @@ export const above = (
       const reason = `the run has no metric "${missing}"`;
       return { verdict: "unknown", checked: 0, reason };
     }
-    const reason = `${measure} ${formatMetricValue(larger)}, ${other} ${formatMetricValue(smaller)}`;
+    const reason = `${getMetricLabel(measure)}: ${measureText(larger)}; ${getMetricLabel(other)}: ${measureText(smaller)}`;
     return { verdict: larger.value > smaller.value ? "holds" : "broken", checked: 1, reason };
   },
 });

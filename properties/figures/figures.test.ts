@@ -15,7 +15,7 @@ test("a metric at its bound holds, and one beyond it is broken with both numbers
   t.is(figure.judge(ms(4), nobody).verdict, "holds");
   const { verdict, reason } = figure.judge(ms(4.2), nobody);
   t.is(verdict, "broken");
-  t.is(reason, "measured 4.2 ms, expected at most 4");
+  t.is(reason, "measured 4.20\u00a0ms, expected at most 4\u00a0ms");
 });
 
 test("a bound in a check's name is rounded to a readable number of digits", (t) => {
@@ -44,7 +44,7 @@ test("a ratio is computed against the named case", (t) => {
   t.is(verdict, "broken");
   t.is(
     reason,
-    "measured 6.2 ms versus 2 ms in the other case, a ratio of 3.1, expected from 2 to 3",
+    "measured 6.20\u00a0ms versus 2\u00a0ms in the other case, a ratio of 3.10, expected from 2 to 3",
   );
 });
 
@@ -52,4 +52,14 @@ test("cases are alike if the ratio of the largest to the smallest is within the 
   const figure = alike("latency", 1.05, ...because);
   t.is(figure.judge(ms(2.05), others).verdict, "holds");
   t.is(figure.judge(ms(1.9), others).verdict, "broken");
+});
+
+test("a reason rounds its numbers, unless the value would then equal the bound it misses", (t) => {
+  const explain = (value: number, unit: string, atLeast: number): string =>
+    within("rate", { atLeast }, "", "")
+      .judge({ rate: { value, unit } }, nobody)
+      .reason.replaceAll("\u00a0", " ");
+  t.is(explain(998.86, "1/s", 900), "measured 999 /s, expected at least 900 /s");
+  t.is(explain(0.25, "share", 0.5), "measured 25 %, expected at least 50 %");
+  t.is(explain(999.86, "1/s", 1_000), "measured 999.86, expected at least 1000");
 });

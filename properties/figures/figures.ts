@@ -4,6 +4,7 @@
  */
 
 import { counted } from "../../sim/parts/counted.ts";
+import { measureText, plainText } from "../number-text.ts";
 import type { Figure, Finding } from "../property.ts";
 import type { Measure } from "../result.ts";
 
@@ -27,7 +28,7 @@ export const within = (
     const metric = metrics[measure];
     return metric === undefined
       ? reportMissingMetric(measure)
-      : checkBounds(metric.value, bounds, `measured ${formatMetricValue(metric)}`);
+      : checkBounds(metric, bounds, "measured");
   },
 });
 
@@ -49,9 +50,9 @@ export const timesThatOf = (
     if (metric === undefined || earlierMetric === undefined) return reportMissingMetric(measure);
     const ratio = metric.value / earlierMetric.value;
     return checkBounds(
-      ratio,
+      { value: ratio, unit: ratioUnit },
       bounds,
-      `measured ${formatMetricValue(metric)} versus ${formatMetricValue(earlierMetric)} in the other case, a ratio of ${formatNumber(ratio)}`,
+      `measured ${measureText(metric)} versus ${measureText(earlierMetric)} in the other case, a ratio of`,
     );
   },
 });
@@ -77,24 +78,31 @@ export const alike = (
     const values = caseMetrics.map(({ value }) => value);
     const [min, max] = [Math.min(...values), Math.max(...values)];
     const { unit } = caseMetrics[0]!;
-    const description = `ranged from ${formatNumber(min)} to ${formatNumber(max)} ${unit} across ${counted(caseMetrics.length, "case")}`;
+    const description = `ranged from ${measureText({ value: min, unit })} to ${measureText({ value: max, unit })} across ${counted(caseMetrics.length, "case")}`;
     return checkBounds(
-      max / min,
+      { value: max / min, unit: ratioUnit },
       { atMost },
-      `${description}, a ratio of ${formatNumber(max / min)}`,
+      `${description}, a ratio of`,
     );
   },
 });
 
-function checkBounds(value: number, { atLeast, atMost }: Bounds, description: string): Finding {
-  if (!Number.isFinite(value)) return { verdict: "unknown", checked: 0, reason: description };
-  const low = atLeast !== undefined && value < atLeast;
-  const high = atMost !== undefined && value > atMost;
-  const reason = `${description}, expected ${formatBounds({
-    ...(atLeast === undefined ? {} : { atLeast }),
-    ...(atMost === undefined ? {} : { atMost }),
-  })}`;
-  return { verdict: low || high ? "broken" : "holds", checked: 1, reason };
+const ratioUnit = "ratio";
+
+/** @param introduction the words before the value in the reason */
+function checkBounds({ value, unit }: Measure, bounds: Bounds, introduction: string): Finding {
+  if (!Number.isFinite(value))
+    return { verdict: "unknown", checked: 0, reason: `${introduction} ${value}` };
+  const { atLeast = value, atMost = value } = bounds;
+  const isMet = value >= atLeast && value <= atMost;
+  const formatRounded = (amount: number): string =>
+    unit === ratioUnit ? plainText(amount) : measureText({ value: amount, unit });
+  // Rounding must not make a value look equal to the bound that it misses.
+  const isAmbiguous =
+    !isMet && formatRounded(value) === formatRounded(value < atLeast ? atLeast : atMost);
+  const format = isAmbiguous ? formatBound : formatRounded;
+  const reason = `${introduction} ${format(value)}, expected ${formatBounds(bounds, format)}`;
+  return { verdict: isMet ? "holds" : "broken", checked: 1, reason };
 }
 
 const reportMissingMetric = (measure: string): Finding => ({
@@ -103,21 +111,12 @@ const reportMissingMetric = (measure: string): Finding => ({
   reason: `the run has no metric "${measure}"`,
 });
 
-/** Formats a metric, such as "2.345 ms". Counts have no unit. */
-export const formatMetricValue = ({ value, unit }: Measure): string =>
-  unit === "count" ? roundToDigits(value, 5) : `${roundToDigits(value, 5)} ${unit}`;
-
-function formatBounds({ atLeast, atMost }: Bounds): string {
-  if (atLeast === undefined) return `at most ${formatBound(atMost)}`;
+function formatBounds({ atLeast, atMost }: Bounds, format = formatBound): string {
+  if (atLeast === undefined) return `at most ${format(atMost ?? 0)}`;
   return atMost === undefined
-    ? `at least ${formatBound(atLeast)}`
-    : `from ${formatBound(atLeast)} to ${formatBound(atMost)}`;
+    ? `at least ${format(atLeast)}`
+    : `from ${format(atLeast)} to ${format(atMost)}`;
 }
 
-/** Bounds are shown with six significant digits, so one sixth is 0.166667. */
-const formatBound = (value = 0): string => roundToDigits(value, 6);
-
-const formatNumber = (value: number): string => roundToDigits(value, 4);
-
-const roundToDigits = (value: number, digits: number): string =>
-  String(Number(value.toPrecision(digits)));
+/** A check's name has its bounds with six significant digits, so one sixth is 0.166667. */
+const formatBound = (value: number): string => String(Number(value.toPrecision(6)));

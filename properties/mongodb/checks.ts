@@ -41,13 +41,7 @@ export const mongodbChecks: SystemChecks = {
   recorders: () => [recordMongodb()],
   copies: describeMongodbCopies,
   headline: {
-    usual: ["elections"],
     marks: { "range-moved": "range migrated" },
-    names: {
-      rolledBack: "writes rolled back",
-      countedTwice: "documents counted twice",
-      acknowledgedRolledBack: "acknowledged writes rolled back",
-    },
     sentence: ({ elections, acknowledgedRolledBack }) => [
       `${elections?.value ?? 0} ${elections?.value === 1 ? "election" : "elections"} won`,
       ...((acknowledgedRolledBack?.value ?? 0) === 0

@@ -15,10 +15,7 @@ import { relationalSynchronousCommitsStay } from "./invariants/relational-synchr
 import { recordRelational } from "./metrics.ts";
 import * as pictures from "./visualization.ts";
 
-/**
- * The checks and system-specific metrics of the relational database. `headline` configures the top
- * of a report: the default metrics (`usual`), their labels, and the summary sentence.
- */
+/** The checks and system-specific metrics of the relational database. */
 export const relationalChecks: SystemChecks = {
   invariants: [
     relationalCommitsReachTheirLevel,
@@ -37,12 +34,7 @@ export const relationalChecks: SystemChecks = {
   recorders: () => [recordRelational()],
   copies: describeRelationalCopies,
   headline: {
-    usual: ["promotions"],
     marks: { "out-of-transaction-numbers": "out of transaction IDs" },
-    names: {
-      commitsThrownAway: "commits rolled back",
-      acknowledgedThrownAway: "acknowledged commits rolled back",
-    },
     sentence: ({ promotions, acknowledgedThrownAway, deadlocks }) => [
       // The metric also counts the start of the first primary.
       counted(Math.max(0, (promotions?.value ?? 0) - 1), "failover"),

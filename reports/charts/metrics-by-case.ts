@@ -1,9 +1,12 @@
 /** Bars that compare metrics. They are HTML, so that the browser wraps long names. */
 
-import { measureText, plainText, shareText } from "../../properties/number-text.ts";
+import {
+  findMetricRecord,
+  formatMetric,
+  isHarmfulValue,
+} from "../../properties/metrics/metric-labels.ts";
 import type { Measure, Verdict } from "../../properties/property.ts";
 import { type Markup, markup } from "../escape.ts";
-import { isHarmfulValue, isSuccessShare } from "../metric-labels.ts";
 import { type BarScale, createBarScales } from "./bar-scales.ts";
 
 export interface MetricByCase {
@@ -75,7 +78,7 @@ const verdictWords: Readonly<Record<Verdict, string>> = {
   unknown: "unknown",
 };
 
-function drawBar({ name, heading, values }: MetricByCase, row: number, scale: BarScale): Markup {
+function drawBar({ name, values }: MetricByCase, row: number, scale: BarScale): Markup {
   const value = values[row];
   if (typeof value === "string")
     return markup`<div class="bar-line"><b class="check-answer ${value}">${verdictWords[value]}</b></div>`;
@@ -83,24 +86,11 @@ function drawBar({ name, heading, values }: MetricByCase, row: number, scale: Ba
   if (measure === undefined)
     return markup`<div class="bar-line"><span class="absent">not measured</span></div>`;
   const length = scale.getLength(measure.value);
-  const hasShortfall = isSuccessShare(name, measure) && measure.value < 1;
+  const hasShortfall = findMetricRecord(name)?.isSuccessShare && measure.value < 1;
   const isHarmful = isHarmfulValue(name, measure);
   const drawPart = (kind: string, share: number): Markup =>
     markup`<i class="${kind}" style="--length:${share.toFixed(3)}"></i>`;
   const bar = length > 0 && drawPart(length > 1 ? "amount clipped" : "amount", Math.min(length, 1));
   const shortfall = hasShortfall && drawPart("shortfall", scale.getLength(1) - length);
-  return markup`<div class="bar-line${isHarmful && " harmful"}">${bar}${shortfall}<b>${formatValue(heading, measure)}</b></div>`;
-}
-
-/** Omits a unit that the heading already states. */
-function formatValue(heading: string, measure: Measure): string {
-  const { value, unit } = measure;
-  if (unit.startsWith("share")) return shareText(value);
-  const capacityUnit = unit === "units" ? /\b[RW]CU\b/.exec(heading)?.[0] : undefined;
-  if (capacityUnit !== undefined) return `${plainText(value)}\u00a0${capacityUnit}`;
-  const isStated =
-    unit === "1/s"
-      ? heading.includes("per second")
-      : unit.length > 2 && heading.includes(unit.replace("-", ""));
-  return isStated ? plainText(value) : measureText(measure);
+  return markup`<div class="bar-line${isHarmful && " harmful"}">${bar}${shortfall}<b>${formatMetric(name, measure)}</b></div>`;
 }

@@ -4,7 +4,7 @@ import type { ComparedSystem, Comparison } from "../../properties/comparison-res
 import { countOf, lengthText } from "../../properties/number-text.ts";
 import type { Measure } from "../../properties/property.ts";
 import { getCheckResult, listCheckNames } from "./check-names.ts";
-import { formatSystemMetric } from "./metric-labels.ts";
+import { formatSystemMetric } from "./metric-text.ts";
 
 /**
  * Returns one sentence for each of the scenario's checks, followed by one sentence for each

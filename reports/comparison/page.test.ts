@@ -89,7 +89,7 @@ test("a missing metric is shown as a dash, and client values are escaped", (t) =
     { ...comparison, systems: [{ ...refusing, figures }, taking] },
     "x",
   );
-  const row = /keys that diverged in partition[\s\S]*?<\/tr>/.exec(page)?.[0] ?? "";
+  const row = /keys that diverged[\s\S]*?<\/tr>/.exec(page)?.[0] ?? "";
   t.regex(row, /<b>–<\/b>.*<b>3<\/b>/);
   const shown = page.replace(/<script[\s\S]*?<\/script>/g, "");
   t.true(shown.includes("&lt;b&gt;k&lt;/b&gt;"));

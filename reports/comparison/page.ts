@@ -1,6 +1,7 @@
 /** Renders a page that compares several databases under the same requests and faults. */
 
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
+import { comparedMetrics, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
 import { renderLegend } from "../drawing/legend.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
@@ -23,7 +24,7 @@ import {
 import { describeEvents, describeSetup, listViolatedChecks } from "./column-text.ts";
 import { summarizeComparison } from "./findings.ts";
 import { describeInapplicableFaults } from "./inapplicable-faults.ts";
-import { comparisonMetricLabels, formatSystemMetric } from "./metric-labels.ts";
+import { formatSystemMetric } from "./metric-text.ts";
 import { describeComparedOperation } from "./operation-text.ts";
 import { createScorecard } from "./scorecard.ts";
 import { renderScorecard } from "./scorecard-table.ts";
@@ -147,10 +148,13 @@ function renderMetrics({ systems }: Comparison): Markup {
     ...["linearizable", ...listCheckNames(systems)].map(
       (name): MetricRow => [name.replaceAll("-", " "), (system) => renderCheck(system, name)],
     ),
-    ...Object.entries(comparisonMetricLabels)
-      .filter(([name]) => systems.some((system) => name in system.figures))
+    ...comparedMetrics
+      .filter((name) => systems.some((system) => name in system.figures))
       .map(
-        ([name, label]): MetricRow => [label, (system) => formatSystemMetric(system, name) ?? "–"],
+        (name): MetricRow => [
+          getMetricLabel(name),
+          (system) => formatSystemMetric(system, name) ?? "–",
+        ],
       ),
   ];
   const columns: readonly HtmlColumn<MetricRow>[] = [

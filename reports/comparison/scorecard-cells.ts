@@ -5,7 +5,7 @@ import { countOf } from "../../properties/number-text.ts";
 import type { OutcomeEntry } from "../../properties/outcome/outcome.ts";
 import { capitalizeFirst } from "../panels/verdict-badge.ts";
 import { getCheckResult } from "./check-names.ts";
-import { formatSystemMetric } from "./metric-labels.ts";
+import { formatSystemMetric } from "./metric-text.ts";
 
 const minAvailable = 0.95;
 const maxUnavailable = 0.05;

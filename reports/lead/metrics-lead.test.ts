@@ -1,7 +1,6 @@
 import test from "ava";
 import type { Lead } from "../../properties/lead.ts";
 import { createCaseView } from "../case-view.ts";
-import { getMetricLabel } from "../metric-labels.ts";
 import { sampleNothing } from "../sample-recording.ts";
 import { renderMetricsLead } from "./metrics-lead.ts";
 
@@ -20,7 +19,7 @@ function render(lead: Lead, figures: readonly string[] = []): string | undefined
 
 test("the default metrics are the key metrics that differ", (t) => {
   const picture = render({}, ["retries", "lost"])!;
-  t.true(picture.includes("acknowledged writes lost"));
+  t.true(picture.includes("writes missing at the end"));
   t.false(picture.includes("retries"));
   t.regex(picture, /"row">quorum 1 <span class="case-tag">main case/);
 });
@@ -32,9 +31,4 @@ test("a scenario labels its cases and metrics", (t) => {
 
 test("there is no picture if the run has none of the metrics", (t) => {
   t.is(render({ metrics: ["constructor"] }), undefined);
-});
-
-test("labels spell out statistics and keep the workload phase", (t) => {
-  t.is(getMetricLabel("writeLatencyP50", []), "median write latency");
-  t.is(getMetricLabel("steady.writesOffered", []), "steady: writes requested per second");
 });

@@ -1,12 +1,12 @@
 /** The lead picture that compares a few metrics across all cases. */
 
 import { findLeadLabel, getCaseLabel } from "../../properties/lead.ts";
+import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { nameText } from "../../properties/number-text.ts";
 import { isControlRun } from "../../properties/outcome/expectations.ts";
 import type { CaseResult } from "../../properties/result.ts";
 import { drawMetricsByCase, type MetricByCase } from "../charts/metrics-by-case.ts";
 import { markup } from "../escape.ts";
-import { getMetricLabel } from "../metric-labels.ts";
 import type { LeadInput, LeadRenderer } from "./lead-picture.ts";
 
 /** More metrics would leave too little space for the bars. */
@@ -44,7 +44,7 @@ function selectMetrics({ result, cases }: LeadInput): readonly MetricByCase[] {
       .map((name): MetricByCase => {
         const values = cases.map(({ recording: { result: each } }) => findValue(each, name));
         const isCheck = values.some((value) => typeof value === "string");
-        const heading = isCheck ? nameText(name) : getMetricLabel(name, cases);
+        const heading = isCheck ? nameText(name) : getMetricLabel(name, result.lead);
         return { name, heading: findLeadLabel(result.lead, name) ?? heading, values };
       })
       .filter(({ values }) => values.some((value) => value !== undefined));

@@ -27,7 +27,7 @@ export function renderCaseSection(view: CaseView, run: RunResult): Markup {
   const panels = [
     renderTimelinePanel(view),
     renderChecksPanel(view),
-    renderNumbersPanel(view),
+    renderNumbersPanel(view, run),
     renderLatencyPanel(view),
     hasAdmission(view) && renderAdmissionPanel(view),
     renderStalenessPanel(view),
@@ -38,7 +38,7 @@ export function renderCaseSection(view: CaseView, run: RunResult): Markup {
   ];
   // A single case needs no heading, because the page's headline covers it.
   return markup`<article class="case" id="case-${view.number}">
-${run.cases.length > 1 && renderCaseHeading(run, result)}${renderWarnings(result)}${renderHeadline(view)}${renderTimeControls(view)}${panels}</article>
+${run.cases.length > 1 && renderCaseHeading(run, result)}${renderWarnings(result)}${renderHeadline(view, run.lead)}${renderTimeControls(view)}${panels}</article>
 `;
 }
 
@@ -76,12 +76,15 @@ function renderChecksPanel({ recording: { result }, number, window }: CaseView):
   );
 }
 
-const renderNumbersPanel = ({ recording, summary, number }: CaseView): Markup =>
+const renderNumbersPanel = (
+  { recording, summary, number }: CaseView,
+  { lead }: RunResult,
+): Markup =>
   renderCollapsedPanel(
     `case-${number}-numbers`,
     "Numbers",
     "How many requests succeeded, how fast were they, and why did the others fail?",
-    [renderNumbers(summary, recording.result.measures)],
+    [renderNumbers(summary, recording.result.measures, lead)],
   );
 
 /** Renders the sticky bar with the cursor's time and the zoom controls. It shows while a time chart is open. */

@@ -1,7 +1,13 @@
 /** The summary of a run: availability, consistency, data loss and key metrics, one row per case. */
 
-import { findLeadLabel, getCaseLabel } from "../../properties/lead.ts";
-import { valueText } from "../../properties/number-text.ts";
+import { getCaseLabel } from "../../properties/lead.ts";
+import {
+  findMetricRecord,
+  formatMetric,
+  getMetricLabel,
+  listKeyMetrics,
+  listScenarioMetrics,
+} from "../../properties/metrics/metric-labels.ts";
 import { describeVerdict, isControlRun } from "../../properties/outcome/expectations.ts";
 import {
   type CaseOutcome,
@@ -12,7 +18,6 @@ import {
 import type { CaseResult, RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
-import { getMetricLabel } from "../metric-labels.ts";
 import { renderAnnouncements } from "./announcements.ts";
 import { isAnnouncedInBanner } from "./banner.ts";
 import { type HtmlColumn, renderHtmlTable } from "./table.ts";
@@ -33,7 +38,7 @@ export function renderCaseSummary(run: RunResult, cases: readonly CaseView[]): M
     { head: "Availability", cell: ({ availability }) => renderEntry(availability, "not measured") },
     { head: "Consistency", cell: ({ consistency }) => renderEntry(consistency, "not checked") },
     { head: "Data loss", cell: ({ loss }) => renderEntry(loss, "not checked") },
-    ...selectMetrics(run, rows).map((name) => createMetricColumn(run, cases, name)),
+    ...selectMetrics(run).map((name) => createMetricColumn(run, name)),
   ];
   const note =
     !isSingle &&
@@ -61,45 +66,25 @@ const renderEntry = (entry: OutcomeEntry | undefined, absent: string): Markup =>
 /** More columns would make the rows wrap. Each case's details list all metrics. */
 const maxMetrics = 3;
 
-/** The other columns already show these. */
-const summarizedMetrics: ReadonlySet<string> = new Set([
-  "lost",
-  "lostUpdates",
-  "acknowledged",
-  "acknowledgedThrownAway",
-  "acknowledgedRolledBack",
-  "requestsServed",
-]);
-
-/** Selects the scenario's key metrics, or else the write latency. */
-function selectMetrics(
-  { lead, figures = [], capacity }: RunResult,
-  rows: readonly SummaryRow[],
-): string[] {
-  const selectMeasured = (names: readonly string[]): string[] =>
-    [...new Set(names)]
-      .filter((name) => !summarizedMetrics.has(name))
-      // The capacity answer states the cost in the table's own mode.
-      .filter((name) => capacity === undefined || !name.startsWith("onDemandCost"))
-      .filter((name) => rows.some(({ result }) => Object.hasOwn(result.measures, name)));
-  const chosen = selectMeasured([...(lead?.metrics ?? []), ...figures]).slice(0, maxMetrics);
-  return chosen.length > 0 ? chosen : selectMeasured(["writeLatencyP50", "writeLatencyP99"]);
+/** Selects the scenario's key metrics, or else two latencies. */
+function selectMetrics(run: RunResult): readonly string[] {
+  const getTopic = (name: string) => findMetricRecord(name)?.topic;
+  const chosen = listScenarioMetrics(run)
+    .filter((name) => getTopic(name) !== "outcome")
+    // The capacity answer states the cost in the table's own mode.
+    .filter((name) => run.capacity === undefined || getTopic(name) !== "on-demand-cost");
+  if (chosen.length > 0) return chosen.slice(0, maxMetrics);
+  return listKeyMetrics(run)
+    .filter((name) => getTopic(name) === "latency")
+    .slice(0, 2);
 }
 
-function createMetricColumn(
-  { lead }: RunResult,
-  cases: readonly CaseView[],
-  name: string,
-): HtmlColumn<SummaryRow> {
-  const head = findLeadLabel(lead, name) ?? getMetricLabel(name, cases);
-  return {
-    head,
-    number: true,
-    cell({ result }) {
-      const measure = result.measures[name];
-      if (measure === undefined || findEarlyStop(result) !== undefined) return "–";
-      // The heading says what a "share of eventual reads" is a share of.
-      return valueText(head, { ...measure, unit: measure.unit.replace(/^share .*/, "share") });
-    },
-  };
-}
+const createMetricColumn = ({ lead }: RunResult, name: string): HtmlColumn<SummaryRow> => ({
+  head: getMetricLabel(name, lead),
+  number: true,
+  cell({ result }) {
+    const measure = result.measures[name];
+    const isMissing = measure === undefined || findEarlyStop(result) !== undefined;
+    return isMissing ? "–" : formatMetric(name, measure);
+  },
+});

@@ -19,7 +19,7 @@ test("metrics are listed with their units", (t) => {
   const measures = { longestOutage: { value: 2_602, unit: "ms" } };
   t.regex(
     text(renderNumbers(summarizeOperations([], 1), measures).markup),
-    /longest outage 2\.60 s/,
+    /longest write outage 2\.60 s/,
   );
 });
 

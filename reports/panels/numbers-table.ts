@@ -1,12 +1,6 @@
-import {
-  countOf,
-  countText,
-  lengthText,
-  nameText,
-  shareText,
-  valueText,
-} from "../../properties/number-text.ts";
-import { hasHiddenLosses, visibleLossLabel } from "../../properties/outcome/loss.ts";
+import type { Lead } from "../../properties/lead.ts";
+import { formatMetric, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
+import { countOf, countText, lengthText, shareText } from "../../properties/number-text.ts";
 import type { Measure } from "../../properties/result.ts";
 import { type Markup, markup } from "../escape.ts";
 import type { Quantiles } from "../quantile.ts";
@@ -57,6 +51,7 @@ function renderSuccessRate({ availability: interval }: ClassSummary): Markup | s
 export function renderNumbers(
   summary: Summary,
   metrics: Readonly<Record<string, Measure>>,
+  lead?: Lead,
 ): Markup {
   const { classes, retries, finalReads } = summary;
   const requestTable =
@@ -64,7 +59,7 @@ export function renderNumbers(
       ? noRequestsNote
       : markup`<div class="wide">${renderHtmlTable({ columns, rows: classes })}</div>
 <p class="small soft note">Latencies are nearest-rank percentiles of successful requests, including retries. The range below each success rate is its 95% Wilson confidence interval. ${retries > 0 && `${countOf(retries, "attempt is a retry", "attempts are retries")} of an earlier one. `}${finalReads > 0 && `The table excludes ${countOf(finalReads, "strong read")} made after the workload to verify the final state.`}</p>`;
-  return markup`${requestTable}${renderErrorTable(classes)}${renderMetricList(metrics, classes.length > 0)}`;
+  return markup`${requestTable}${renderErrorTable(classes)}${renderMetricList(metrics, classes.length > 0, lead)}`;
 }
 
 const noRequestsNote = markup`<p>No requests were sent in this run.</p>`;
@@ -117,16 +112,15 @@ const duplicateMetrics =
 function renderMetricList(
   metrics: Readonly<Record<string, Measure>>,
   hasRequestTable: boolean,
+  lead: Lead | undefined,
 ): Markup | undefined {
   const entries = Object.entries(metrics).filter(
     ([name]) => !(hasRequestTable && duplicateMetrics.test(name)),
   );
   if (entries.length === 0) return undefined;
-  const label = (name: string): string =>
-    name === "lost" && hasHiddenLosses({ measures: metrics }) ? visibleLossLabel : nameText(name);
   const items = entries.map(
     ([name, metric]) =>
-      markup`<div><dt>${label(name)}</dt><dd>${valueText(name, metric)}</dd></div>`,
+      markup`<div><dt title="${name}">${getMetricLabel(name, lead)}</dt><dd>${formatMetric(name, metric)}</dd></div>`,
   );
   return markup`<h3 class="sub">Other metrics</h3><dl class="measures">${items}</dl>
 `;

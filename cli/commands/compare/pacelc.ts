@@ -4,7 +4,7 @@ import { describeControl, describeSetup } from "../../../reports/comparison/colu
 import {
   formatComparisonMetric,
   formatSystemMetric,
-} from "../../../reports/comparison/metric-labels.ts";
+} from "../../../reports/comparison/metric-text.ts";
 import { summarizeTradeOff } from "../../../reports/comparison/trade-offs.ts";
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";

@@ -5,6 +5,7 @@ import type {
   Interval,
   SystemOverSeeds,
 } from "../../../properties/comparison-result.ts";
+import { comparedMetrics, getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
 import {
   checkResultLabels,
   findCheck,
@@ -13,11 +14,10 @@ import {
   listCheckNames,
 } from "../../../reports/comparison/check-names.ts";
 import {
-  comparisonMetricLabels,
   formatComparisonMetric,
   formatMetricDifference,
   formatSystemMetric,
-} from "../../../reports/comparison/metric-labels.ts";
+} from "../../../reports/comparison/metric-text.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Cell,
@@ -119,10 +119,10 @@ const createMetricRows = <System>(
   systems: readonly System[],
   format: (system: System, name: string) => string | undefined,
 ): Rows =>
-  Object.entries(comparisonMetricLabels).flatMap(([name, label]) => {
+  comparedMetrics.flatMap((name) => {
     const texts = systems.map((system) => format(system, name));
     if (texts.every((text) => text === undefined)) return [];
-    return [[{ text: label }, ...texts.map((text = "–") => ({ text }))]];
+    return [[{ text: getMetricLabel(name) }, ...texts.map((text = "–") => ({ text }))]];
   });
 
 /** Creates one row for linearizability and one for each other check of the client history. */

@@ -80,7 +80,7 @@ duration: 20s`,
   t.true(out.includes(`acknowledged, ${count} lost (the final reads revealed `));
   t.true(out.includes("lost (in final reads)"));
   const mongodb = page.split('<article class="case"')[2]!.split("</article>")[0]!;
-  t.true(mongodb.includes("<dt>writes missing in final reads</dt>"));
+  t.true(mongodb.includes(">writes missing at the end</dt>"));
   t.notRegex(mongodb, /<dt>(acknowledged writes )?lost<|none lost/);
 });
 

@@ -1,4 +1,5 @@
 import { describeRunEvidence } from "../../../properties/evidence.ts";
+import { listKeyMetrics } from "../../../properties/metrics/metric-labels.ts";
 import {
   countOf,
   countText,
@@ -20,7 +21,6 @@ import {
   verdictSymbols,
   widestCell,
 } from "../../terminal/terminal.ts";
-import { selectKeyMetrics } from "./key-metrics.ts";
 import { listOutcomeFields, paintOutcome } from "./outcome-lines.ts";
 
 interface DisplayOptions {
@@ -56,7 +56,10 @@ function renderCase(
   const qualified = properties.map((each) => ({ ...each, reason: qualifyReason(each, result) }));
   const rows = verbose ? qualified : collapseInvariants(qualified);
   const checks = table([head, ...rows.map((each) => checkRow(each, canMark, paint))], width - 2);
-  const shown = verbose ? measures : selectKeyMetrics(measures, keyMetricNames);
+  const keyMetrics = listKeyMetrics({ figures: keyMetricNames, cases: [result] });
+  const shown = verbose
+    ? measures
+    : Object.fromEntries(keyMetrics.map((each) => [each, measures[each]!]));
   const hiddenCount = Object.keys(measures).filter(
     (each) => !(each in shown) && !faultLatencyMetrics.has(each),
   ).length;

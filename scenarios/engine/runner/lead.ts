@@ -2,6 +2,7 @@ import { type Lead, leadPictures } from "../../../properties/lead.ts";
 import { isControlRun } from "../../../properties/outcome/expectations.ts";
 import { describeCaseOutcome, type OutcomeTone } from "../../../properties/outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../../../properties/result.ts";
+import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { findNearestName, suggestNearest } from "../../../sim/parts/nearest.ts";
 import type { Scenario } from "../scenario.ts";
 import { isNamed } from "./answer.ts";
@@ -18,6 +19,19 @@ export function resolveLead(
   return { ...rest, cases: contrast === undefined ? [main] : [main, contrast] };
 }
 
+/** A user's own system may label its metrics. The result carries those labels in its lead. */
+function addSystemLabels(
+  lead: Lead | undefined,
+  scenario: Pick<Scenario, "cases">,
+  cases: readonly CaseResult[],
+): Lead | undefined {
+  const labels = scenario.cases
+    .flatMap(({ system }) => Object.entries(getSystemChecks(system).headline?.names ?? {}))
+    .filter(([name]) => cases.some(({ measures }) => Object.hasOwn(measures, name)));
+  if (labels.length === 0) return lead;
+  return { ...lead, labels: { ...Object.fromEntries(labels), ...lead?.labels } };
+}
+
 const severities: readonly OutcomeTone[] = ["good", "degraded", "bad"];
 
 /**
@@ -29,7 +43,7 @@ export function chooseLead(
   scenario: Pick<Scenario, "lead" | "cases">,
   cases: readonly CaseResult[],
 ): Lead | undefined {
-  const lead = scenario.lead && resolveLead(scenario.lead, cases);
+  const lead = addSystemLabels(scenario.lead && resolveLead(scenario.lead, cases), scenario, cases);
   if (scenario.lead?.cases !== undefined || cases.length < 2) return lead;
   const arePeers = scenario.cases.every(({ column }) => column !== undefined);
   const ranks = cases.map((each) => {

@@ -235,7 +235,10 @@ export function runCase(
 }
 
 /** Copies only the data fields, because recordings must be plain data. */
-const toPlainHeadings = ({ usual, names }: Headings): Headings => ({ usual, names });
+const toPlainHeadings = ({ usual = [], names = {} }: Partial<Headings>): Headings => ({
+  usual,
+  names,
+});
 
 /**
  * Runs the workload with its faults, then heals the faults, lets the system settle, and runs the

@@ -4,7 +4,7 @@ import test from "ava";
 import { readSample } from "../../../properties/samples/read-sample.test-helper.ts";
 import { getSettingValues } from "../../../properties/system-checks.ts";
 import { describeEvents } from "../../../reports/comparison/column-text.ts";
-import { formatSystemMetric } from "../../../reports/comparison/metric-labels.ts";
+import { formatSystemMetric } from "../../../reports/comparison/metric-text.ts";
 import { compare } from "../../comparison/compare.ts";
 import { loadContenders } from "../../comparison/contenders.ts";
 import { portScenario } from "../../comparison/port-scenario.ts";

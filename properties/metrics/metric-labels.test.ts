@@ -1,0 +1,55 @@
+import test from "ava";
+import {
+  formatMetric,
+  getMetricLabel,
+  isHarmfulValue,
+  listKeyMetrics,
+  listScenarioMetrics,
+} from "./metric-labels.ts";
+
+const createCase = (values: Readonly<Record<string, number>>) => ({
+  measures: Object.fromEntries(
+    Object.entries(values).map(([name, value]) => [name, { value, unit: "count" }]),
+  ),
+});
+
+test("a metric has a readable label, also with a tenant or an error in its name", (t) => {
+  t.is(getMetricLabel("writeLatencyP99"), "write p99");
+  t.is(getMetricLabel("batchesInPart"), "partial batches");
+  t.is(getMetricLabel("scanUnitsEach"), "RCU per scan");
+  t.is(getMetricLabel("before.admittedPerSecond"), "before: requests admitted per second");
+  t.is(getMetricLabel("refusedNoLeader"), "rejected (no leader)");
+  t.is(getMetricLabel("cartsAbandoned"), "carts abandoned");
+  t.is(getMetricLabel("constructor"), "constructor");
+});
+
+test("the scenario's label takes precedence", (t) => {
+  const lead = { labels: { retries: "SDK retries", "eu.lost": "lost in Europe" } };
+  t.is(getMetricLabel("retries", lead), "SDK retries");
+  t.is(getMetricLabel("us.retries", lead), "us: SDK retries");
+  t.is(getMetricLabel("eu.lost", lead), "lost in Europe");
+});
+
+test("a value omits the unit that its label states", (t) => {
+  t.is(formatMetric("scanUnitsEach", { value: 5.561, unit: "units" }), "5.56");
+  t.is(formatMetric("staleShare", { value: 0.25, unit: "share of eventual reads" }), "25\u00a0%");
+  t.is(formatMetric("cartSize", { value: 3, unit: "items" }), "3\u00a0items");
+});
+
+test("a loss is harmful, but a short pause between writes is not", (t) => {
+  t.true(isHarmfulValue("eu.lost", { value: 1, unit: "count" }));
+  t.false(isHarmfulValue("acknowledged", { value: 1, unit: "count" }));
+  t.false(isHarmfulValue("longestOutage", { value: 250, unit: "ms" }));
+  t.true(isHarmfulValue("longestOutage", { value: 251, unit: "ms" }));
+});
+
+test("the key metrics are the scenario's, followed by the standard ones that say something", (t) => {
+  const cases = [
+    createCase({ lost: 0, acknowledged: 9, failovers: 0, appliedTwice: 0, elections: 1 }),
+    createCase({ appliedTwice: 2, hintsKept: 3, deadlocks: 0 }),
+  ];
+  const run = { cases, figures: ["deadlocks", "units"], lead: { metrics: ["units|hintsKept"] } };
+  t.deepEqual(listScenarioMetrics(run), ["hintsKept", "deadlocks"]);
+  t.deepEqual(listKeyMetrics(run).slice(2), ["acknowledged", "lost", "appliedTwice"]);
+  t.deepEqual(listKeyMetrics({ cases: [createCase({ lost: 0, acknowledged: 0 })] }), []);
+});

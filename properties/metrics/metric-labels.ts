@@ -1,0 +1,95 @@
+/** Labels, formats and selects metrics for readers. It needs only a result, which may be stored. */
+
+import { findLeadLabel, type Lead } from "../lead.ts";
+import { measureText, nameText, plainText, valueText } from "../number-text.ts";
+import type { Measure, Measures } from "../property.ts";
+import { type MetricRecord, metricRecords } from "./metric-records.ts";
+
+/** Splits `eu.readLatencyP50` into the tenant and the metric. Of "a|b", the first name counts. */
+function splitMetricName(names: string): readonly [tenant: string | undefined, metric: string] {
+  const name = names.split("|")[0]!;
+  const dot = name.lastIndexOf(".");
+  return dot < 0 ? [undefined, name] : [name.slice(0, dot), name.slice(dot + 1)];
+}
+
+/** These metrics end in the name of an error, such as `refusedNoLeader`, so they cannot be listed. */
+const errorCounts = Object.entries({
+  refused: "rejected",
+  unanswered: "no response",
+  throttled: "throttled",
+});
+
+/** Returns undefined for a metric that a user's own system reports. */
+export function findMetricRecord(name: string): MetricRecord | undefined {
+  const [, metric] = splitMetricName(name);
+  const record = metricRecords.get(metric);
+  if (record !== undefined) return record;
+  const [prefix, label] = errorCounts.find(([each]) => metric.startsWith(each)) ?? [];
+  const error = metric.slice(prefix?.length);
+  return prefix !== undefined && /^[A-Z]/.test(error)
+    ? { label: `${label} (${nameText(error)})`, harmfulAbove: 0 }
+    : undefined;
+}
+
+/** Returns a metric's label, such as "write p99". The scenario's own label takes precedence. */
+export function getMetricLabel(name: string, lead?: Lead): string {
+  const ownLabel = findLeadLabel(lead, name);
+  if (ownLabel !== undefined) return ownLabel;
+  const [tenant, metric] = splitMetricName(name);
+  const label = findLeadLabel(lead, metric) ?? findMetricRecord(metric)?.label ?? nameText(metric);
+  return tenant === undefined ? label : `${nameText(tenant)}: ${label}`;
+}
+
+/** The units that a label does not include. */
+const unitsInValues: ReadonlySet<string> = new Set(
+  "µs ms s share $ µ$ 1/s count times nines".split(" "),
+);
+
+/** Formats a value for display next to its label: "RCU per scan" is 5.56, not "5.56 units". */
+export function formatMetric(name: string, measure: Measure): string {
+  if (findMetricRecord(name) === undefined) return valueText(name, measure);
+  const unit = measure.unit.replace(/^share .*/, "share");
+  const { value } = measure;
+  return unitsInValues.has(unit) || !Number.isFinite(value)
+    ? measureText({ value, unit })
+    : plainText(value);
+}
+
+/** True if the value is bad for the application. */
+export const isHarmfulValue = (name: string, { value }: Measure): boolean =>
+  value > (findMetricRecord(name)?.harmfulAbove ?? Number.POSITIVE_INFINITY);
+
+/** The parts of a `RunResult` that decide which metrics are shown. */
+interface MeasuredRun {
+  readonly lead?: Lead | undefined;
+  readonly figures?: readonly string[] | undefined;
+  readonly cases: readonly { readonly measures: Measures }[];
+}
+
+/** Lists the metrics that the scenario names and at least one case measured. */
+export function listScenarioMetrics({ lead, figures = [], cases }: MeasuredRun): readonly string[] {
+  const names = [...(lead?.metrics ?? []), ...figures].flatMap((name) => name.split("|"));
+  return [...new Set(names)].filter((name) =>
+    cases.some(({ measures }) => Object.hasOwn(measures, name)),
+  );
+}
+
+/** Lists the metrics that are shown by default: the scenario's, followed by those of every run. */
+export function listKeyMetrics(run: MeasuredRun): readonly string[] {
+  const listValues = (name: string): readonly number[] =>
+    run.cases.flatMap(({ measures }) => measures[name]?.value ?? []);
+  const isNonzero = (name: string): boolean => listValues(name).some((value) => value !== 0);
+  const hasWrites = isNonzero("writeAttempts") || isNonzero("acknowledged");
+  const standard = [...metricRecords]
+    .filter(([name, { shown }]) => {
+      if (shown === undefined || listValues(name).length === 0) return false;
+      return shown === "always" || (shown === "with-writes" ? hasWrites : isNonzero(name));
+    })
+    .map(([name]) => name);
+  return [...new Set([...listScenarioMetrics(run), ...standard])];
+}
+
+/** The metrics that `compare` shows, in display order. */
+export const comparedMetrics: readonly string[] = [...metricRecords]
+  .filter(([, { isCompared }]) => isCompared)
+  .map(([name]) => name);

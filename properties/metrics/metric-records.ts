@@ -1,0 +1,426 @@
+/**
+ * One record per metric: its label, and where it is shown. Tables list metrics in this order.
+ * `metric-labels.ts` reads the records.
+ */
+
+export interface MetricRecord {
+  /** The name for readers. It includes the unit, unless that is a time, a share or a price. */
+  readonly label: string;
+  /** Any value above this one is bad for the application. */
+  readonly harmfulAbove?: number;
+  /** The rest of this share are requests that failed. */
+  readonly isSuccessShare?: true;
+  /** When the metric is shown although the scenario does not name it. */
+  readonly shown?: "always" | "with-writes" | "if-nonzero";
+  /** `compare` has a row for the metric. */
+  readonly isCompared?: true;
+  /** "outcome" means that the outcome of a case already states the value. */
+  readonly topic?: "outcome" | "latency" | "on-demand-cost";
+  /** Set if a scenario file can put bounds on the metric. */
+  readonly bound?: MetricBound;
+}
+
+export interface MetricBound {
+  readonly unit: "count" | "share" | "time";
+  readonly meaning: string;
+  /** The names under which a run reports it, if they are not its own. The largest value counts. */
+  readonly measures?: readonly string[];
+}
+
+type MetricRecords = Readonly<Record<string, MetricRecord>>;
+
+/** Creates records that differ only in their labels. */
+const createRecords = (
+  fields: Omit<MetricRecord, "label">,
+  labels: Readonly<Record<string, string>>,
+): MetricRecords =>
+  Object.fromEntries(Object.entries(labels).map(([name, label]) => [name, { label, ...fields }]));
+
+const harmful = { harmfulAbove: 0 } as const;
+const compared = { isCompared: true } as const;
+const loss = { harmfulAbove: 0, shown: "if-nonzero", topic: "outcome" } as const;
+
+/** The longest pause between writes of a healthy system, in ms. */
+const maxNormalPause = 250;
+
+const availability: MetricRecords = {
+  ...createRecords(compared, {
+    availabilityMinority: "served in partition, minority side",
+    writeAvailabilityMinority: "writes served, minority side",
+    readAvailabilityMinority: "reads served, minority side",
+    availabilityMajority: "served in partition, majority side",
+    writeAvailabilityMajority: "writes served, majority side",
+    readAvailabilityMajority: "reads served, majority side",
+    availabilityMajorityAfterFailover: "served after failover, majority side",
+    availabilityMinorityAfter: "served after partition, minority side",
+    availabilityMajorityAfter: "served after partition, majority side",
+    availabilityDuringFaults: "served during faults",
+    availabilityAfterFaults: "served after faults",
+    availability: "served overall",
+  }),
+  longestOutage: {
+    label: "longest write outage",
+    harmfulAbove: maxNormalPause,
+    shown: "with-writes",
+    isCompared: true,
+    bound: { unit: "time", meaning: "Longest time without an acknowledged write." },
+  },
+  minorityOutage: {
+    label: "write outage, minority side",
+    harmfulAbove: maxNormalPause,
+    shown: "if-nonzero",
+    isCompared: true,
+  },
+  failovers: {
+    label: "failovers",
+    shown: "if-nonzero",
+    isCompared: true,
+    bound: { unit: "count", meaning: "Times that another node became the leader or primary." },
+  },
+  requestsServed: {
+    label: "requests served",
+    isSuccessShare: true,
+    shown: "always",
+    topic: "outcome",
+    bound: { unit: "share", meaning: "Share of requests that succeeded, after retries." },
+  },
+  writesServed: {
+    label: "writes served",
+    isSuccessShare: true,
+    bound: { unit: "share", meaning: "Share of writes that succeeded, after retries." },
+  },
+  served: { label: "attempts served", isSuccessShare: true },
+  requestsThrottled: { label: "requests throttled", ...harmful, shown: "if-nonzero" },
+  ...createRecords(
+    { ...harmful, shown: "if-nonzero" },
+    {
+      itemsTooLarge: "items too large",
+      keysTooLong: "keys too long",
+      transactionsTooLarge: "transactions too large",
+      collectionsFull: "writes to a full item collection",
+    },
+  ),
+  ...createRecords(harmful, {
+    requestsRefused: "requests rejected",
+    requestsUnanswered: "requests without a response",
+    writeRefused: "write attempts rejected",
+    writeUnknown: "writes with an unknown outcome",
+    throttled: "attempts throttled",
+    throttledShare: "attempts throttled",
+    throttledPerSecond: "attempts throttled per second",
+    writesThrottled: "writes throttled per second",
+    readsThrottled: "reads throttled per second",
+    refusedByIndex: "writes throttled by a GSI",
+    refusedOutOfTransactionNumbers: "writes rejected near ID wraparound",
+    unprocessedItems: "unprocessed items",
+    scansCanceled: "queries canceled",
+    lookUpsFailed: "DNS lookups failed",
+  }),
+  ...createRecords(
+    {},
+    {
+      requests: "requests",
+      attempts: "attempts",
+      strongReadOk: "strong reads served",
+      ninesPerMonth: "availability at one outage per month",
+      outageBegins: "start of the longest outage",
+      putsPerSecond: "puts per second",
+      writesOffered: "writes requested per second",
+      readsOffered: "reads requested per second",
+      writesAdmitted: "writes admitted per second",
+      readsAdmitted: "reads admitted per second",
+      admittedPerSecond: "requests admitted per second",
+      refusalP99: "throttled request p99",
+      firstThrottledAfter: "time until throttling",
+      batches: "batches",
+      batchesInPart: "partial batches",
+      callsThatExist: "request types",
+    },
+  ),
+};
+
+const correctness: MetricRecords = {
+  acknowledged: {
+    label: "writes acknowledged",
+    shown: "with-writes",
+    topic: "outcome",
+    bound: { unit: "count", meaning: "Acknowledged writes." },
+  },
+  ...createRecords(
+    { ...harmful, ...compared },
+    {
+      divergentKeys: "keys that diverged",
+      divergentKeysAtEnd: "keys that still differ at the end",
+      staleReads: "stale reads",
+    },
+  ),
+  // This count omits lost writes that were overwritten later, so the label says "at the end".
+  lost: {
+    label: "writes missing at the end",
+    ...loss,
+    shown: "with-writes",
+    isCompared: true,
+    bound: { unit: "count", meaning: "Acknowledged writes that the final reads show to be lost." },
+  },
+  rolledBack: {
+    label: "writes rolled back",
+    ...harmful,
+    shown: "if-nonzero",
+    bound: {
+      unit: "count",
+      meaning:
+        "Acknowledged writes that a failover rolled back, even if they were overwritten later.",
+      measures: ["acknowledgedRolledBack", "acknowledgedThrownAway"],
+    },
+  },
+  acknowledgedRolledBack: { label: "acknowledged writes rolled back", ...loss, ...compared },
+  acknowledgedThrownAway: { label: "acknowledged commits rolled back", ...loss },
+  lostUpdates: { label: "updates lost", ...loss },
+  lostIncrements: { label: "increments lost", ...harmful, ...compared },
+  appliedTwice: { label: "writes applied twice", ...harmful, ...compared, shown: "if-nonzero" },
+  ...createRecords(harmful, {
+    commitsThrownAway: "commits rolled back",
+    lostAdditions: "set additions lost",
+    lostDeletes: "deletes lost",
+    overwrittenUpdates: "updates overwritten",
+    writesMissing: "writes not replicated",
+    writesOutOfOrder: "writes applied out of order",
+    keysMostlyMissing: "keys missing on most replicas",
+    servingOverlap: "time with two serving leaders",
+    staleShare: "stale eventual reads",
+    strongUnlikeOwnWrites: "strong reads missing own write",
+    eventualUnlikeOwnWrites: "eventual reads missing own write",
+    strongBackInTime: "non-monotonic strong reads",
+    eventualBackInTime: "non-monotonic eventual reads",
+    indexBackInTime: "non-monotonic index reads",
+    monotonicWritesBroken: "monotonic-writes violations",
+    countedTwice: "documents counted twice",
+  }),
+  ...createRecords(
+    {},
+    {
+      additions: "set additions",
+      writesOrdered: "writes checked for order",
+      siblingReads: "reads with siblings",
+      mostSiblings: "max siblings per key",
+    },
+  ),
+};
+
+const sessionGuarantees = Object.entries({
+  ReadYourWrites: "read-your-writes",
+  MonotonicReads: "monotonic-reads",
+  WritesFollowReads: "writes-follow-reads",
+  Causal: "causality",
+});
+
+const sessionViolations: MetricRecords = Object.fromEntries(
+  ["strong", "eventual", "index"].flatMap((reads) =>
+    sessionGuarantees.map(([name, label]) => [
+      `${reads}${name}Broken`,
+      { label: `${label} violations, ${reads} reads`, ...harmful },
+    ]),
+  ),
+);
+
+const statistics = Object.entries({ P50: "p50", P95: "p95", P99: "p99", Max: "max" });
+
+/** Creates a record for each statistic of a distribution, such as "write p99". */
+const createStatistics = (
+  name: string,
+  label: string,
+  getFields: (suffix: string) => Omit<MetricRecord, "label"> = () => ({}),
+): MetricRecords =>
+  Object.fromEntries(
+    statistics.map(([suffix, statistic]) => [
+      `${name}${suffix}`,
+      { label: `${label} ${statistic}`, ...getFields(suffix) },
+    ]),
+  );
+
+const boundedStatistics: Readonly<Record<string, string>> = {
+  P50: "Median",
+  P99: "99th percentile of",
+  Max: "Maximum",
+};
+
+function boundLatency(kind: string, suffix: string): Pick<MetricRecord, "bound"> {
+  const statistic = boundedStatistics[suffix];
+  if (statistic === undefined) return {};
+  if (kind === "write")
+    return { bound: { unit: "time", meaning: `${statistic} latency of successful writes.` } };
+  if (kind !== "read") return {};
+  const meaning = `${statistic} latency of successful reads, for the slower of strong and eventual reads.`;
+  const measures = [`strongReadLatency${suffix}`, `eventualReadLatency${suffix}`];
+  return { bound: { unit: "time", meaning, measures } };
+}
+
+/** The fields of a request type apply to its p50 and p99. */
+const requestTypes: MetricRecords = {
+  write: { label: "write", shown: "always", isCompared: true },
+  read: { label: "read", isCompared: true },
+  strongRead: { label: "strong read", shown: "always" },
+  eventualRead: { label: "eventual read", shown: "always" },
+  query: { label: "query", isCompared: true },
+  scan: { label: "scan" },
+  transactWrite: { label: "write transaction" },
+  transactGet: { label: "read transaction" },
+};
+
+const latencies: MetricRecords = Object.assign(
+  {},
+  ...Object.entries(requestTypes).flatMap(([kind, { label, ...fields }]) => [
+    createStatistics(`${kind}Latency`, label, (suffix) => ({
+      topic: "latency",
+      ...((suffix === "P50" || suffix === "P99") && fields),
+      ...boundLatency(kind, suffix),
+    })),
+    createStatistics(`${kind}AttemptLatency`, `${label} attempt`),
+    createStatistics(`${kind}WaitServedOrNot`, `${label} (including failures)`),
+    ...["Before", "During", "After"].map((period) =>
+      createStatistics(`${kind}Latency${period}Faults`, `${label} ${period.toLowerCase()} faults`),
+    ),
+  ]),
+);
+
+const replication: MetricRecords = {
+  retries: {
+    label: "retries",
+    shown: "if-nonzero",
+    bound: { unit: "count", meaning: "Attempts after the first, except inside MongoDB's driver." },
+  },
+  ...createStatistics("commitLatency", "commit"),
+  ...createStatistics("replicaLag", "replica lag"),
+  ...createStatistics("replicationLag", "cross-Region lag"),
+  ...createStatistics("staleness", "staleness"),
+  ...createStatistics("indexLag", "index lag", (suffix) => (suffix === "P50" ? compared : {})),
+  indexUnlikeOwnWrites: { label: "index reads missing own write", ...harmful, ...compared },
+  hintsDropped: { label: "hints dropped", ...harmful },
+  ...createRecords(
+    {},
+    {
+      elections: "elections",
+      electionsStarted: "elections started",
+      electionsDropped: "elections abandoned",
+      leaderships: "leader terms",
+      promotions: "primary terms",
+      hintsKept: "hints stored",
+      handOffs: "hinted handoffs",
+      readRepairs: "read repairs",
+      replicationMerged: "changes merged in replication",
+      slackRestoredAfter: "time to regain fault tolerance",
+      fullyReplicatedAfter: "time to full replication",
+      groupsHealing: "replication groups to repair",
+      groupsHealed: "replication groups repaired",
+      indexEntries: "index entries",
+      indexBacklogMax: "max entries in GSI backlog",
+      indexBacklogEnd: "entries in GSI backlog at the end",
+      checkToAct: "delay of the stale update",
+      emptyRecord: "time without a DNS address",
+      causeToRepair: "time to repair",
+    },
+  ),
+};
+
+const transactions: MetricRecords = {
+  ...createStatistics("lockWait", "lock wait"),
+  ...createRecords(harmful, {
+    deadlocks: "deadlocks",
+    lockTimeouts: "lock wait timeouts",
+    serializationFailures: "serialization failures",
+    refusedWriteConflict: "write conflicts",
+    cancelledShare: "requests canceled",
+    transactWritesCancelledShare: "write transactions canceled",
+    transactGetsCancelledShare: "read transactions canceled",
+    singleWritesCancelledShare: "single writes in conflict",
+    singleReadsCancelledShare: "single reads in conflict",
+  }),
+  ...createRecords(
+    {},
+    {
+      lockWaits: "lock waits",
+      conditionsFailed: "failed conditions",
+      rowsDeletedByJobs: "rows deleted",
+      transactionsPerSecond: "transactions per second",
+      transactWrites: "write transactions",
+      transactWritesDone: "write transactions committed",
+      transactGets: "read transactions",
+      transactGetsDone: "read transactions completed",
+      transactWriteToWrite: "write transaction latency vs. put",
+      transactGetToGet: "read transaction latency vs. get",
+    },
+  ),
+};
+
+const streams: MetricRecords = {
+  ...createStatistics("streamLag", "stream lag"),
+  streamApplied: { label: "changes applied" },
+  expiredItems: { label: "expired items deleted" },
+  ...createRecords(harmful, {
+    streamReplayed: "changes applied twice",
+    streamMisordered: "changes out of order",
+    streamDiscarded: "changes discarded",
+    streamBacklog: "changes unprocessed at the end",
+    streamBacklogAge: "age of oldest unprocessed change",
+    streamReadsRefused: "stream reads throttled",
+  }),
+};
+
+const cost: MetricRecords = {
+  messagesPerOperation: { label: "messages per operation", ...compared },
+  bytesPerOperation: { label: "bytes per operation", ...compared },
+  onDemandCost: { label: "on-demand cost", topic: "on-demand-cost" },
+  onDemandCostPerMillion: {
+    label: "on-demand cost per million requests",
+    shown: "always",
+    topic: "on-demand-cost",
+    isCompared: true,
+  },
+  ...createRecords(
+    {},
+    {
+      provisionedCost: "provisioned cost",
+      provisionedToOnDemand: "provisioned vs. on-demand cost",
+      capacityUsed: "provisioned capacity used",
+      units: "capacity units consumed",
+      readUnits: "RCU consumed",
+      writeUnits: "WCU consumed",
+      predictedUnits: "capacity units predicted",
+      unitsUncertain: "requests of uncertain cost",
+      unitsPerPut: "WCU per put",
+      indexUnitsPerPut: "GSI WCU per put",
+      strongReadUnitsEach: "RCU per strong read",
+      eventualReadUnitsEach: "RCU per eventual read",
+      queryUnitsEach: "RCU per query",
+      scanUnitsEach: "RCU per scan",
+      queryPages: "query pages",
+      queryPagesEach: "pages per query",
+      queryItemsEach: "items per query",
+      nodesAskedEach: "nodes per query",
+      shardsAskedEach: "shards per query",
+      lookUpsPerQuery: "row lookups per query",
+      lookUpsEach: "metadata lookups per request",
+      lookUpsPerSecond: "metadata lookups per second",
+      hopsEach: "hops per request",
+      secondHopShare: "requests with a second hop",
+      pathMessagesEach: "messages per request",
+      replicationMessagesEach: "replication messages per write",
+      cacheHitShare: "route cache hits",
+      busiestPartition: "writes to the busiest partition",
+      writePartitions: "partitions written",
+    },
+  ),
+};
+
+export const metricRecords: ReadonlyMap<string, MetricRecord> = new Map(
+  [
+    availability,
+    correctness,
+    sessionViolations,
+    latencies,
+    replication,
+    transactions,
+    streams,
+    cost,
+  ].flatMap((records) => Object.entries(records)),
+);

@@ -1979,23 +1979,23 @@ sim/client/written-number:
 sim/client/zipf:
   sim/client/workload/zipf.ts: type Zipf, createZipf as zipfOf
 sim/faults/bridge:
-  sim/faults/bridge.ts: type Bridge, bridge, bridgeFault, bridgeShape, describeBridge
+  sim/faults/bridge.ts: type Bridge, bridge, bridgeFault, bridgeKind as bridgeShape, describeBridge
 sim/faults/clock-drift:
-  sim/faults/clock-drift.ts: type ClockDrift, clockDrift, clockDriftFault, clockDriftShape, describeClockDrift
+  sim/faults/clock-drift.ts: type ClockDrift, clockDrift, clockDriftFault, clockDriftKind as clockDriftShape, describeClockDrift
 sim/faults/clock-jump:
-  sim/faults/clock-jump.ts: type ClockJump, clockJump, clockJumpFault, clockJumpShape, describeClockJump
+  sim/faults/clock-jump.ts: type ClockJump, clockJump, clockJumpFault, clockJumpKind as clockJumpShape, describeClockJump
 sim/faults/clock-offset:
-  sim/faults/clock-offset.ts: type ClockOffset, clockOffset, clockOffsetFault, clockOffsetShape, describeClockOffset
+  sim/faults/clock-offset.ts: type ClockOffset, clockOffset, clockOffsetFault, clockOffsetKind as clockOffsetShape, describeClockOffset
 sim/faults/clog:
-  sim/faults/clog.ts: type Clog, clog, clogFault, clogShape, describeClog
+  sim/faults/clog.ts: type Clog, clog, clogFault, clogKind as clogShape, describeClog
 sim/faults/crash:
-  sim/faults/crash.ts: type Crash, crash, crashFault, crashShape, describeCrash
+  sim/faults/crash.ts: type Crash, crash, crashFault, crashKind as crashShape, describeCrash
 sim/faults/cut:
-  sim/faults/cut.ts: type Cut, cut, cutFault, cutShape, describeCut
+  sim/faults/cut.ts: type Cut, cut, cutFault, cutKind as cutShape, describeCut
 sim/faults/describe-fault:
-  sim/faults/describe-fault.ts: describeFault
+  sim/faults/schedule.ts: describeFault
 sim/faults/duplication:
-  sim/faults/duplication.ts: describeDuplication, type Duplication, duplication, duplicationFault, duplicationShape
+  sim/faults/duplication.ts: describeDuplication, type Duplication, duplication, duplicationFault, duplicationKind as duplicationShape
 sim/faults/field:
   sim/faults/field.ts: type Between, between, factorField as factor, type Field, flagField as flag, groupsField as groups, instantField as instant, durationField as length, machineField as machine, driftRateField as partsPerMillion, type Place, placeField as place, placeListField as places, fractionField as share, sidesField as sides, clockStepField as step, type WhenAbsent, zoneField as zone
 sim/faults/in-force:
@@ -2003,47 +2003,47 @@ sim/faults/in-force:
 sim/faults/link:
   sim/faults/link.ts: assertPlacesExist as demandPlaces, findGroupIndex as groupOf, drawFaultChance as happens, findDuplicatePlace as inTwoGroups, isInPlaces as isAt, isOnLinks as runsBetween
 sim/faults/lost-unsynced-writes:
-  sim/faults/lost-unsynced-writes.ts: describeLostUnsyncedWrites, type LostUnsyncedWrites, lostUnsyncedWrites, lostUnsyncedWritesFault, lostUnsyncedWritesShape
+  sim/faults/lost-unsynced-writes.ts: describeLostUnsyncedWrites, type LostUnsyncedWrites, lostUnsyncedWrites, lostUnsyncedWritesFault, lostUnsyncedWritesKind as lostUnsyncedWritesShape
 sim/faults/one-way-cut:
-  sim/faults/one-way-cut.ts: describeOneWayCut, type OneWayCut, oneWayCut, oneWayCutFault, oneWayCutShape
+  sim/faults/one-way-cut.ts: describeOneWayCut, type OneWayCut, oneWayCut, oneWayCutFault, oneWayCutKind as oneWayCutShape
 sim/faults/packet-loss:
-  sim/faults/packet-loss.ts: describePacketLoss, type PacketLoss, packetLoss, packetLossFault, packetLossShape
+  sim/faults/packet-loss.ts: describePacketLoss, type PacketLoss, packetLoss, packetLossFault, packetLossKind as packetLossShape
 sim/faults/pause:
-  sim/faults/pause.ts: describePause, type Pause, pause, pauseFault, pauseShape
+  sim/faults/pause.ts: describePause, type Pause, pause, pauseFault, pauseKind as pauseShape
 sim/faults/priorities:
-  sim/faults/priorities.ts: describePriorities, type Priorities, priorities, prioritiesFault, prioritiesShape
+  sim/faults/priorities.ts: describePriorities, type Priorities, priorities, prioritiesFault, prioritiesKind as prioritiesShape
 sim/faults/read-schedule:
   sim/faults/read-schedule.ts: parseFaultKind as kindOf, readSchedule
 sim/faults/reference:
   sim/faults/reference.ts: formatFaultReference as faultReference
 sim/faults/reordering:
-  sim/faults/reordering.ts: describeReordering, type Reordering, reordering, reorderingFault, reorderingShape
+  sim/faults/reordering.ts: describeReordering, type Reordering, reordering, reorderingFault, reorderingKind as reorderingShape
 sim/faults/restart:
-  sim/faults/restart.ts: describeRestart, type Restart, restart, restartFault, restartShape
+  sim/faults/restart.ts: describeRestart, type Restart, restart, restartFault, restartKind as restartShape
 sim/faults/schedule:
   sim/faults/schedule.ts: getFaultEnd as endOf, createFault as faultOf, type FaultSpec, healedAt
 sim/faults/shape:
   sim/faults/shape.ts: type FaultShape as Shape, parseFaultSpec as specFrom
 sim/faults/shapes:
-  sim/faults/shapes.ts: type FaultKindName as Kind, faultKindNames as kinds, faultShapes as shapes
+  sim/faults/kinds.ts: type FaultKindName as Kind, faultKindNames as kinds, faultKinds as shapes
 sim/faults/slow-disk:
-  sim/faults/slow-disk.ts: describeSlowDisk, type SlowDisk, slowDisk, slowDiskFault, slowDiskShape
+  sim/faults/slow-disk.ts: describeSlowDisk, type SlowDisk, slowDisk, slowDiskFault, slowDiskKind as slowDiskShape
 sim/faults/slow-link:
-  sim/faults/slow-link.ts: describeSlowLink, type SlowLink, slowLink, slowLinkFault, slowLinkShape
+  sim/faults/slow-link.ts: describeSlowLink, type SlowLink, slowLink, slowLinkFault, slowLinkKind as slowLinkShape
 sim/faults/spell:
   sim/faults/fault-interval.ts: toSimTimes as instants, checkInterval as neverLasts, type FaultInterval as Spell, intervalFields as spellFields
 sim/faults/torn-write:
-  sim/faults/torn-write.ts: describeTornWrite, type TornWrite, tornWrite, tornWriteFault, tornWriteShape
+  sim/faults/torn-write.ts: describeTornWrite, type TornWrite, tornWrite, tornWriteFault, tornWriteKind as tornWriteShape
 sim/faults/unknown-targets:
   sim/faults/unknown-targets.ts: validateFaultTargets as refuseUnknownTargets, type Targets
 sim/faults/unsynced:
   sim/faults/crash-disk-faults.ts: type CrashDiskFault as BadCrash, createCrashDiskHandlers as edgesOf
 sim/faults/wipe:
-  sim/faults/wipe.ts: describeWipe, type Wipe, wipe, wipeFault, wipeShape
+  sim/faults/wipe.ts: describeWipe, type Wipe, wipe, wipeFault, wipeKind as wipeShape
 sim/faults/words:
   sim/faults/fault-formatting.ts: formatGroups as groupsText, formatLinks as linksText, formatPlaces as listText, formatAffectedMessages as messagesText, formatExactPercent as percentText, formatFaultInterval as spellText, formatClockStep as stepText, formatExactDuration as timeText
 sim/faults/zone-outage:
-  sim/faults/zone-outage.ts: describeZoneOutage, type ZoneOutage, zoneOutage, zoneOutageFault, zoneOutageShape
+  sim/faults/zone-outage.ts: describeZoneOutage, type ZoneOutage, zoneOutage, zoneOutageFault, zoneOutageKind as zoneOutageShape
 sim/former:
   sim/kernel/pending-events.ts: PendingEvents as Agenda, eventKinds as due, duplicateFlag as isCopy, unorderedFlag as isUnordered
   sim/systems/dynamodb/admission/allocation.ts: computePartitionAllocation as allocationOf, getOnDemandMaximum as maximumOf, getCapacityMode as modeOf, partitionLimit, computeShareDivisor as partsOf, tableRate

@@ -68,10 +68,22 @@ export interface PropertyResult {
 
 /** A fault and the interval in which it was active. */
 export interface FaultBand {
+  /** The kind of fault, such as "zone-outage". */
   readonly name: string;
+  /** Its target, such as "a", "storage-a" or "a | b, c". */
   readonly about: string;
   readonly from: number;
   readonly until: number;
+  /**
+   * A complete clause without times, such as "the leader (storage-a) crashed". This field and the
+   * following ones are absent in results stored before version 0.3.0.
+   */
+  readonly summary?: string;
+  /** A noun for the kind, such as "zone outage". */
+  readonly label?: string;
+  readonly pluralLabel?: string;
+  /** Faults of one family share a color. */
+  readonly family?: string;
 }
 
 export interface SettingUsed {

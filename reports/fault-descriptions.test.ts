@@ -1,15 +1,20 @@
 import test from "ava";
-import { describeFaultBand, getFaultFamily } from "./fault-descriptions.ts";
+import { describeFaultBand, getFaultFamily, getFaultLabel } from "./fault-descriptions.ts";
 
-const fault = (name: string, about: string) => ({ name, about, from: 0, until: 1 });
+const stored = { name: "zone-outage", about: "a", from: 0, until: 1 };
+const readWording = [describeFaultBand, getFaultLabel, getFaultFamily];
 
-test("a fault is described together with its target", (t) => {
-  t.is(describeFaultBand(fault("zone-outage", "a")), "All machines in the zone down: a");
-  t.is(describeFaultBand(fault("packet-loss", "")), "Messages lost at random");
+test("a fault's wording comes from its band", (t) => {
+  const band = { ...stored, summary: "zone a was down", label: "zone outage", family: "kill" };
+  t.deepEqual(
+    readWording.map((read) => read(band)),
+    ["zone a was down", "zone outage", "kill"],
+  );
 });
 
-test("an unknown fault is described by its name", (t) => {
-  t.is(describeFaultBand(fault("constructor", "b")), "constructor: b");
-  t.is(getFaultFamily(fault("constructor", "b")), "other");
-  t.is(getFaultFamily(fault("clock-drift", "b")), "clock");
+test("a band stored before version 0.3.0 is described by its kind and target", (t) => {
+  t.deepEqual(
+    readWording.map((read) => read(stored)),
+    ["zone-outage a", "zone-outage fault", "other"],
+  );
 });

@@ -68,7 +68,16 @@ export function sampleOutage(perSecond: number): RunRecording {
         messagesPerWrite: { value: 11.62, unit: "messages" },
         load: { value: perSecond, unit: "1/s" },
       },
-      faults: [{ name: "zone-outage", about: "a", from: outage.begins, until: outage.ends }],
+      faults: [
+        {
+          name: "zone-outage",
+          about: "a",
+          summary: "zone a was down",
+          family: "kill",
+          from: outage.begins,
+          until: outage.ends,
+        },
+      ],
     },
   };
   return createRecording(

@@ -1,7 +1,7 @@
 /** Faults that are aimed at one API call of a program instead of at a point in time. */
 
-import { describeFault } from "../../sim/faults/describe-fault.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
+import { describeFault } from "../../sim/faults/schedule.ts";
 import { ms } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { formatDuration } from "../../sim/parts/duration-text.ts";

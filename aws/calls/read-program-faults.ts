@@ -1,8 +1,8 @@
 /** Validates a list of faults that a user has written. */
 
 import { isObject } from "../../scenarios/inputs/parsing.ts";
+import { faultKindNames } from "../../sim/faults/kinds.ts";
 import { readFaults } from "../../sim/faults/read-schedule.ts";
-import { faultKindNames } from "../../sim/faults/shapes.ts";
 import { findNearestName, oneOf, suggestNearest } from "../../sim/parts/nearest.ts";
 import { type CallFault, callStages, type ProgramFault } from "./call-fault.ts";
 

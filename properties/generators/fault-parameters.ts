@@ -3,7 +3,7 @@
  * TigerBeetle's simulator; its tick is 10 ms.
  */
 
-import { type FaultKindName, faultKindNames } from "../../sim/faults/shapes.ts";
+import { type FaultKindName, faultKindNames } from "../../sim/faults/kinds.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import { defaultTiming } from "../timing.ts";
 

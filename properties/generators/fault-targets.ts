@@ -1,7 +1,7 @@
 /** The machines and zones that faults can target. */
 
 import type { Between, Place } from "../../sim/faults/field.ts";
-import type { FaultKindName } from "../../sim/faults/shapes.ts";
+import type { FaultKindName } from "../../sim/faults/kinds.ts";
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import type { MachineSpec } from "../../sim/kernel/topology.ts";
 import { drawInteger, oneIn, pick, shuffled } from "./draw.ts";

@@ -137,9 +137,9 @@ function describeSettings(system: ComparedSystem): string {
 function describeFaults(faults: readonly FaultBand[]): readonly string[] {
   const [first, ...others] = faults;
   if (first === undefined) return [];
-  const more = others.length === 0 ? "" : `, and ${countOf(others.length, "more fault")}`;
+  const more = others.length === 0 ? "" : ` (and ${countOf(others.length, "more fault")})`;
   return [
-    `${describeFaultBand(first)}, from ${instantText(first.from, 1)} to ${instantText(first.until, 1)}${more}.`,
+    `From ${instantText(first.from, 1)} to ${instantText(first.until, 1)}, ${describeFaultBand(first)}${more}.`,
   ];
 }
 

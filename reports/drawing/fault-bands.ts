@@ -67,12 +67,12 @@ function placeLabels(faults: readonly FaultBand[], span: Span): readonly PlacedN
   const permanent = inside.filter((fault) => isThroughout(fault, span));
   const transientCount = inside.length - permanent.length;
   const labelPositions = new Map(
-    permanent.map((fault) => [`throughout: ${formatLabel(fault)}`, plotLeft]),
+    permanent.map((fault) => [`throughout: ${describeFaultBand(fault)}`, plotLeft]),
   );
   if (transientCount > drawn.length)
     labelPositions.set(`${countOf(transientCount, "fault")}: see the timeline`, plotLeft);
   for (const fault of drawn) {
-    const name = formatLabel(fault);
+    const name = describeFaultBand(fault);
     if (!labelPositions.has(name)) labelPositions.set(name, x(fault.from));
   }
   const space = createLabelSpace();
@@ -93,9 +93,6 @@ function placeLabels(faults: readonly FaultBand[], span: Span): readonly PlacedN
   return [...placed, { text, left: plotLeft, row: maxLines }];
 }
 
-/** Formats a fault's kind and its target (`about`). */
-const formatLabel = ({ name, about }: FaultBand): string => `${name} ${about}`.trim();
-
 function drawBand(fault: FaultBand, span: Span, { top, bottom }: BandLayout): Markup {
   const x = createTimeScale(span);
   const left = x(fault.from);
@@ -107,5 +104,5 @@ function drawBand(fault: FaultBand, span: Span, { top, bottom }: BandLayout): Ma
 /** Describes a fault and its times on one line. */
 export function formatFaultTitle(fault: FaultBand): string {
   const length = lengthText(fault.until - fault.from);
-  return `${fault.name}: ${describeFaultBand(fault)}, ${instantText(fault.from)} to ${instantText(fault.until)} (${length})`;
+  return `${describeFaultBand(fault)}, ${instantText(fault.from)} to ${instantText(fault.until)} (${length})`;
 }

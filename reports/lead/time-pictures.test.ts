@@ -55,7 +55,18 @@ const lead = (role: string, from: number, until: number, ballot: number) =>
   }) as const;
 
 const recording: CaseRecording = {
-  result: { ...emptyCase, measures: {}, faults: [{ name: "cut", about: "a | b, c", ...during }] },
+  result: {
+    ...emptyCase,
+    measures: {},
+    faults: [
+      {
+        name: "cut",
+        about: "a | b, c",
+        summary: "zone a was partitioned from zones b and c",
+        ...during,
+      },
+    ],
+  },
   operations,
   postures: [lead("storage-a", 0, 1_500_000, 1), lead("storage-b", 1_650_000, 4_000_000, 2)],
   windows: [],
@@ -103,7 +114,7 @@ test("the availability picture labels the fault and its effects", (t) => {
   t.deepEqual(
     listLabels(render(renderAvailabilityLead, recording)),
     [
-      "network partition: zone a cut off from b, c",
+      "zone a was partitioned from zones b and c",
       // From the write at 1,100 ms to the acknowledgment at 1,702 ms.
       "no write succeeded for 602 ms",
       "new leader",
@@ -143,18 +154,24 @@ test("without sides the partition picture shows availability, and without data n
     t.is(render(renderer, { ...recording, operations: [] }), undefined);
 });
 
-test("faults are grouped by kind, and a leader is named by its role", (t) => {
+test("faults are grouped by kind", (t) => {
   const faults = [
     ["crash", "storage-a"],
     ["pause", "storage-b"],
     ["pause", "storage-c"],
     ["clog", "a - b"],
     ["wipe", "storage-c"],
-  ].map(([name, about]) => ({ name: name!, about: about!, ...during }));
+  ].map(([name, about]) => ({
+    name: name!,
+    about: about!,
+    summary: `${about} crashed`,
+    pluralLabel: `${name}s`,
+    ...during,
+  }));
   const groups = groupFaults({ ...recording, result: { ...recording.result, faults } }, 3);
   t.deepEqual(
     groups.map(({ wordings }) => wordings[0]),
-    ["leader storage-a crashed", "2 pauses: storage-b, storage-c", "2 other faults"],
+    ["storage-a crashed", "2 pauses: storage-b, storage-c", "2 other faults"],
   );
 });
 
@@ -187,7 +204,7 @@ test("the lag picture gives exact quantiles, and both cases share its axis", (t)
 });
 
 test("names from a run stay text", (t) => {
-  const faults = [{ name: "crash", about: "<b>$&", ...during }];
+  const faults = [{ name: "crash", about: "<b>$&", summary: "<b>$& crashed", ...during }];
   const picture = render(renderAvailabilityLead, {
     ...recording,
     result: { ...recording.result, faults },

@@ -15,13 +15,13 @@ import {
   getSystemDriver,
   type SystemUnderTest,
 } from "../../properties/system-checks.ts";
-import { createFault, type FaultSpec } from "../../sim/faults/schedule.ts";
+import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { type Progress, runScenario } from "../engine/run.ts";
 import type { Assembled } from "../engine/runner/assemble.ts";
 import { describeClientSettings, resolveClientSettings } from "../engine/runner/client-settings.ts";
-import { toFaultBands } from "../engine/runner/fault-bands.ts";
+import { describeFaultBands } from "../engine/runner/fault-bands.ts";
 import { prepare } from "../engine/runner/prepare.ts";
 import { tool, version } from "../engine/runner/version.ts";
 import type { Scenario } from "../engine/scenario.ts";
@@ -122,7 +122,7 @@ export function planComparison(
     question: scenario.question,
     seed,
     requests: { count: script.operations.length, hash: world.hash },
-    faults: toFaultBands(script.faults.map(createFault), loadEnds),
+    faults: describeFaultBands({ ...shared.assembled, schedule: script.faults }),
     loadEnds,
     deadline: world.deadline / 1_000,
     window: world.window,
@@ -266,7 +266,7 @@ function describeSetup({
   system,
   clientSettings,
   deployment,
-  faults,
+  schedule,
   phases,
 }: Assembled): Omit<ComparedSetup, "notes"> {
   const { storage, zoneOf } = findFaultTargets(deployment.machines, []);
@@ -284,6 +284,6 @@ function describeSetup({
   return {
     machines: Object.fromEntries(machines),
     settings: Object.fromEntries(changed.map(({ name, value }) => [name, value])),
-    faults: toFaultBands(faults, phases.loadEnds),
+    faults: describeFaultBands({ schedule, deployment, phases }),
   };
 }

@@ -1,10 +1,10 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { formatFaultInterval, formatGroups } from "./fault-formatting.ts";
+import { formatFaultInterval, formatGroups, summarizePartition } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { type Between, type Place, placeField, sidesField } from "./field.ts";
 import { assertPlacesExist, findDuplicatePlace, findGroupIndex } from "./link.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Bridge {
   readonly kind: "bridge";
@@ -13,23 +13,6 @@ export interface Bridge {
   readonly from: Duration;
   readonly until: Duration;
 }
-
-/**
- * The fault's definition: `does` describes its effect, and `clash` validates its fields together.
- */
-export const bridgeShape: FaultShape<Bridge> = {
-  kind: "bridge",
-  does:
-    "A partial network partition: messages between the two sides are lost, but the bridge can reach both. A " +
-    "machine named as the bridge does not belong to its zone's side.",
-  source: "Jepsen bridge; partial partitions of Alquraan et al., OSDI '18",
-  fields: {
-    sides: sidesField("the two sides that cannot reach each other"),
-    bridge: placeField("the machine or zone that can reach both sides"),
-    ...intervalFields,
-  },
-  clash: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec),
-};
 
 const checkDuplicatePlaces = ({ sides, bridge }: Bridge): string | undefined => {
   const duplicate = findDuplicatePlace([...sides, [bridge]]);
@@ -46,7 +29,7 @@ const checkDuplicatePlaces = ({ sides, bridge }: Bridge): string | undefined => 
  * @throws RangeError if a field is invalid
  */
 export const bridge = (options: Omit<Bridge, "kind">): Bridge =>
-  parseFaultSpec(bridgeShape, options);
+  parseFaultSpec(bridgeKind, options);
 
 export function bridgeFault(spec: Bridge): Fault {
   const groups = [...spec.sides, [spec.bridge]];
@@ -68,3 +51,24 @@ export function bridgeFault(spec: Bridge): Fault {
 
 export const describeBridge = (spec: Bridge): string =>
   `partial partition ${formatGroups(spec.sides)}, bridged by ${spec.bridge}, ${formatFaultInterval(spec)}`;
+
+export const bridgeKind: FaultKind<Bridge> = {
+  kind: "bridge",
+  does:
+    "A partial network partition: messages between the two sides are lost, but the bridge can reach both. A " +
+    "machine named as the bridge does not belong to its zone's side.",
+  source: "Jepsen bridge; partial partitions of Alquraan et al., OSDI '18",
+  fields: {
+    sides: sidesField("the two sides that cannot reach each other"),
+    bridge: placeField("the machine or zone that can reach both sides"),
+    ...intervalFields,
+  },
+  clash: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec),
+  create: bridgeFault,
+  family: "cut",
+  label: "partial network partition",
+  pluralLabel: "partial network partitions",
+  describe: describeBridge,
+  summarize: (spec, name) =>
+    `${summarizePartition(spec.sides, name)}, but ${name(spec.bridge)} could reach both sides`,
+};

@@ -4,7 +4,7 @@ import { trackActiveFaults } from "./active-faults.ts";
 import { formatFaultInterval } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { driftRateField, machineField } from "./field.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface ClockDrift {
   readonly kind: "clock-drift";
@@ -14,27 +14,13 @@ export interface ClockDrift {
   readonly until: Duration;
 }
 
-export const clockDriftShape: FaultShape<ClockDrift> = {
-  kind: "clock-drift",
-  does:
-    "The machine's clock gains this many µs per second, or loses them if the value is negative. Overlapping drifts " +
-    "add up. When the fault ends, the clock runs at the correct rate again but keeps its accumulated error.",
-  source: "Jepsen with libfaketime, rate factor; FoundationDB timer(), up to 0.1 s ahead",
-  fields: {
-    machine: machineField("the machine whose clock drifts"),
-    partsPerMillion: driftRateField("the drift rate; 10000 is 1% fast"),
-    ...intervalFields,
-  },
-  clash: checkInterval,
-};
-
 /**
  * Makes a clock gain `partsPerMillion` µs per second from `from` to `until`.
  *
  * @throws RangeError if a field is invalid
  */
 export const clockDrift = (options: Omit<ClockDrift, "kind">): ClockDrift =>
-  parseFaultSpec(clockDriftShape, options);
+  parseFaultSpec(clockDriftKind, options);
 
 /** A lower bound on the total drift, so that a clock never stops or runs backward. */
 const minDrift = -999_999;
@@ -57,6 +43,29 @@ const sumDrifts = (specs: readonly ClockDrift[]): number =>
     minDrift,
   );
 
+const formatDrift = (partsPerMillion: number): string =>
+  `${Math.abs(partsPerMillion) / 10_000} % ${partsPerMillion > 0 ? "fast" : "slow"}`;
+
 export const describeClockDrift = (spec: ClockDrift): string =>
-  `the clock of ${spec.machine} ${Math.abs(spec.partsPerMillion) / 10_000} % ` +
-  `${spec.partsPerMillion > 0 ? "fast" : "slow"} ${formatFaultInterval(spec)}`;
+  `the clock of ${spec.machine} ${formatDrift(spec.partsPerMillion)} ${formatFaultInterval(spec)}`;
+
+export const clockDriftKind: FaultKind<ClockDrift> = {
+  kind: "clock-drift",
+  does:
+    "The machine's clock gains this many µs per second, or loses them if the value is negative. Overlapping drifts " +
+    "add up. When the fault ends, the clock runs at the correct rate again but keeps its accumulated error.",
+  source: "Jepsen with libfaketime, rate factor; FoundationDB timer(), up to 0.1 s ahead",
+  fields: {
+    machine: machineField("the machine whose clock drifts"),
+    partsPerMillion: driftRateField("the drift rate; 10000 is 1% fast"),
+    ...intervalFields,
+  },
+  clash: checkInterval,
+  create: clockDriftFault,
+  family: "clock",
+  label: "clock drift",
+  pluralLabel: "clock drifts",
+  describe: describeClockDrift,
+  summarize: ({ machine, partsPerMillion }, name) =>
+    `the clock of ${name(machine)} ran ${formatDrift(partsPerMillion)}`,
+};

@@ -2,7 +2,7 @@ import type { Fault } from "../kernel/fault.ts";
 import { at, type Duration } from "../kernel/time.ts";
 import { formatClockStep, formatExactDuration } from "./fault-formatting.ts";
 import { clockStepField, instantField, machineField } from "./field.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 /** A clock jump is instantaneous, so it has no `until`. */
 export interface ClockJump {
@@ -12,26 +12,13 @@ export interface ClockJump {
   readonly from: Duration;
 }
 
-export const clockJumpShape: FaultShape<ClockJump> = {
-  kind: "clock-jump",
-  does:
-    "The machine's clock jumps once, forward or (if the value is negative) backward, and is not reset, " +
-    "as when a time service corrects it.",
-  source: "Jepsen clock bump, about 11 ms to 288 s either way",
-  fields: {
-    machine: machineField("the machine whose clock jumps"),
-    by: clockStepField("the size of the jump; negative is backward"),
-    from: instantField("the time of the jump"),
-  },
-};
-
 /**
  * Makes a clock jump by `by` at time `from`.
  *
  * @throws RangeError if a field is invalid
  */
 export const clockJump = (options: Omit<ClockJump, "kind">): ClockJump =>
-  parseFaultSpec(clockJumpShape, options);
+  parseFaultSpec(clockJumpKind, options);
 
 export const clockJumpFault = (spec: ClockJump): Fault => ({
   name: spec.kind,
@@ -45,3 +32,23 @@ export const clockJumpFault = (spec: ClockJump): Fault => ({
 
 export const describeClockJump = (spec: ClockJump): string =>
   `the clock of ${spec.machine} jumps ${formatClockStep(spec.by)} at ${formatExactDuration(spec.from)}`;
+
+export const clockJumpKind: FaultKind<ClockJump> = {
+  kind: "clock-jump",
+  does:
+    "The machine's clock jumps once, forward or (if the value is negative) backward, and is not reset, " +
+    "as when a time service corrects it.",
+  source: "Jepsen clock bump, about 11 ms to 288 s either way",
+  fields: {
+    machine: machineField("the machine whose clock jumps"),
+    by: clockStepField("the size of the jump; negative is backward"),
+    from: instantField("the time of the jump"),
+  },
+  create: clockJumpFault,
+  family: "clock",
+  label: "clock jump",
+  pluralLabel: "clock jumps",
+  describe: describeClockJump,
+  summarize: ({ machine, by }, name) =>
+    `the clock of ${name(machine)} jumped ${by > 0 ? "forward" : "back"} by ${formatExactDuration(Math.abs(by) as Duration)}`,
+};

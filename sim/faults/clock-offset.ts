@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatExactDuration, formatFaultInterval } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { clockStepField, machineField } from "./field.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface ClockOffset {
   readonly kind: "clock-offset";
@@ -13,27 +13,13 @@ export interface ClockOffset {
   readonly until: Duration;
 }
 
-export const clockOffsetShape: FaultShape<ClockOffset> = {
-  kind: "clock-offset",
-  does:
-    "The machine's clock is ahead by this amount, or behind if the value is negative. It jumps when the fault " +
-    "starts and jumps back when it ends. Overlapping offsets add up.",
-  source: "Jepsen clock bump and reset, about 11 ms to 288 s",
-  fields: {
-    machine: machineField("the machine whose clock is offset"),
-    by: clockStepField("how far the clock is ahead; negative is behind"),
-    ...intervalFields,
-  },
-  clash: checkInterval,
-};
-
 /**
  * Offsets a clock by `by` from `from` to `until`.
  *
  * @throws RangeError if a field is invalid
  */
 export const clockOffset = (options: Omit<ClockOffset, "kind">): ClockOffset =>
-  parseFaultSpec(clockOffsetShape, options);
+  parseFaultSpec(clockOffsetKind, options);
 
 export const clockOffsetFault = (spec: ClockOffset): Fault => ({
   name: spec.kind,
@@ -45,6 +31,28 @@ export const clockOffsetFault = (spec: ClockOffset): Fault => ({
   end: (world) => world.jumpClock(spec.machine, -spec.by as Duration),
 });
 
+const formatOffset = (by: Duration): string =>
+  `${formatExactDuration(Math.abs(by) as Duration)} ${by > 0 ? "ahead" : "behind"}`;
+
 export const describeClockOffset = (spec: ClockOffset): string =>
-  `the clock of ${spec.machine} ${formatExactDuration(Math.abs(spec.by) as Duration)} ` +
-  `${spec.by > 0 ? "ahead" : "behind"} ${formatFaultInterval(spec)}`;
+  `the clock of ${spec.machine} ${formatOffset(spec.by)} ${formatFaultInterval(spec)}`;
+
+export const clockOffsetKind: FaultKind<ClockOffset> = {
+  kind: "clock-offset",
+  does:
+    "The machine's clock is ahead by this amount, or behind if the value is negative. It jumps when the fault " +
+    "starts and jumps back when it ends. Overlapping offsets add up.",
+  source: "Jepsen clock bump and reset, about 11 ms to 288 s",
+  fields: {
+    machine: machineField("the machine whose clock is offset"),
+    by: clockStepField("how far the clock is ahead; negative is behind"),
+    ...intervalFields,
+  },
+  clash: checkInterval,
+  create: clockOffsetFault,
+  family: "clock",
+  label: "clock offset",
+  pluralLabel: "clock offsets",
+  describe: describeClockOffset,
+  summarize: ({ machine, by }, name) => `the clock of ${name(machine)} was ${formatOffset(by)}`,
+};

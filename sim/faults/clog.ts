@@ -4,7 +4,7 @@ import { formatAffectedMessages, formatFaultInterval, formatLinks } from "./faul
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { type Between, between } from "./field.ts";
 import { assertPlacesExist, isOnLinks } from "./link.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Clog {
   readonly kind: "clog";
@@ -13,22 +13,12 @@ export interface Clog {
   readonly until: Duration;
 }
 
-export const clogShape: FaultShape<Clog> = {
-  kind: "clog",
-  does:
-    "Messages are held until the fault ends, and none is lost. They then arrive in the order in which they were " +
-    "sent, after the link's normal delay. If clogs overlap, messages wait for the last one to end.",
-  source: "FoundationDB clogPair; VOPR clogs a path for 0 to 5 s on average",
-  fields: { between, ...intervalFields },
-  clash: checkInterval,
-};
-
 /**
  * Makes links hold the messages sent from `from` onward and release them at `until`.
  *
  * @throws RangeError if a field is invalid
  */
-export const clog = (options: Omit<Clog, "kind">): Clog => parseFaultSpec(clogShape, options);
+export const clog = (options: Omit<Clog, "kind">): Clog => parseFaultSpec(clogKind, options);
 
 export function clogFault(spec: Clog): Fault {
   const { from: begins, until } = toSimTimes(spec);
@@ -50,3 +40,19 @@ export function clogFault(spec: Clog): Fault {
 
 export const describeClog = (spec: Clog): string =>
   `${formatAffectedMessages(spec.between)} held back ${formatFaultInterval(spec)}, then released`;
+
+export const clogKind: FaultKind<Clog> = {
+  kind: "clog",
+  does:
+    "Messages are held until the fault ends, and none is lost. They then arrive in the order in which they were " +
+    "sent, after the link's normal delay. If clogs overlap, messages wait for the last one to end.",
+  source: "FoundationDB clogPair; VOPR clogs a path for 0 to 5 s on average",
+  fields: { between, ...intervalFields },
+  clash: checkInterval,
+  create: clogFault,
+  family: "packet",
+  label: "period of held-back messages",
+  pluralLabel: "periods of held-back messages",
+  describe: describeClog,
+  summarize: (spec, name) => `${formatAffectedMessages(spec.between, name)} were held back`,
+};

@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatFaultInterval } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Crash {
   readonly kind: "crash";
@@ -12,22 +12,12 @@ export interface Crash {
   readonly until: Duration;
 }
 
-export const crashShape: FaultShape<Crash> = {
-  kind: "crash",
-  does:
-    "The machine loses power. Its in-memory state is lost, and only a prefix of its unflushed disk " +
-    "writes survives. When the fault ends, the machine restarts from its disk.",
-  source: "Jepsen `kill`; VOPR replica crash; FoundationDB KillInstantly",
-  fields: { machine: machineField("the machine that crashes"), ...intervalFields },
-  clash: checkInterval,
-};
-
 /**
  * Crashes a machine at `from` and restarts it from its disk at `until`.
  *
  * @throws RangeError if a field is invalid
  */
-export const crash = (options: Omit<Crash, "kind">): Crash => parseFaultSpec(crashShape, options);
+export const crash = (options: Omit<Crash, "kind">): Crash => parseFaultSpec(crashKind, options);
 
 export const crashFault = (spec: Crash): Fault => ({
   name: spec.kind,
@@ -41,3 +31,19 @@ export const crashFault = (spec: Crash): Fault => ({
 
 export const describeCrash = (spec: Crash): string =>
   `${spec.machine} down ${formatFaultInterval(spec)}`;
+
+export const crashKind: FaultKind<Crash> = {
+  kind: "crash",
+  does:
+    "The machine loses power. Its in-memory state is lost, and only a prefix of its unflushed disk " +
+    "writes survives. When the fault ends, the machine restarts from its disk.",
+  source: "Jepsen `kill`; VOPR replica crash; FoundationDB KillInstantly",
+  fields: { machine: machineField("the machine that crashes"), ...intervalFields },
+  clash: checkInterval,
+  create: crashFault,
+  family: "kill",
+  label: "crash",
+  pluralLabel: "crashes",
+  describe: describeCrash,
+  summarize: ({ machine }, name) => `${name(machine)} crashed`,
+};

@@ -1,10 +1,10 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { formatFaultInterval, formatGroups } from "./fault-formatting.ts";
+import { formatFaultInterval, formatGroups, summarizePartition } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { groupsField, type Place } from "./field.ts";
 import { assertPlacesExist, findDuplicatePlace, findGroupIndex } from "./link.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Cut {
   readonly kind: "cut";
@@ -12,20 +12,6 @@ export interface Cut {
   readonly from: Duration;
   readonly until: Duration;
 }
-
-export const cutShape: FaultShape<Cut> = {
-  kind: "cut",
-  does:
-    "A network partition: messages between different groups are lost. Messages within a group, or to and from a machine " +
-    "in no group, are delivered. A machine that is listed by name overrides the group of its zone.",
-  source:
-    "Jepsen partition specs (one, majority, minority third); VOPR partitions, 1 to 2 s or more",
-  fields: {
-    groups: groupsField("the groups of machines or zones that can still communicate internally"),
-    ...intervalFields,
-  },
-  clash: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec.groups),
-};
 
 const checkDuplicatePlaces = (placeGroups: Cut["groups"]): string | undefined => {
   const duplicate = findDuplicatePlace(placeGroups);
@@ -41,7 +27,7 @@ const checkDuplicatePlaces = (placeGroups: Cut["groups"]): string | undefined =>
  *
  * @throws RangeError if a field is invalid
  */
-export const cut = (options: Omit<Cut, "kind">): Cut => parseFaultSpec(cutShape, options);
+export const cut = (options: Omit<Cut, "kind">): Cut => parseFaultSpec(cutKind, options);
 
 export const cutFault = (spec: Cut): Fault => ({
   name: spec.kind,
@@ -63,3 +49,23 @@ export const cutFault = (spec: Cut): Fault => ({
 
 export const describeCut = (spec: Cut): string =>
   `network partition ${formatGroups(spec.groups)} ${formatFaultInterval(spec)}`;
+
+export const cutKind: FaultKind<Cut> = {
+  kind: "cut",
+  does:
+    "A network partition: messages between different groups are lost. Messages within a group, or to and from a machine " +
+    "in no group, are delivered. A machine that is listed by name overrides the group of its zone.",
+  source:
+    "Jepsen partition specs (one, majority, minority third); VOPR partitions, 1 to 2 s or more",
+  fields: {
+    groups: groupsField("the groups of machines or zones that can still communicate internally"),
+    ...intervalFields,
+  },
+  clash: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec.groups),
+  create: cutFault,
+  family: "cut",
+  label: "network partition",
+  pluralLabel: "network partitions",
+  describe: describeCut,
+  summarize: ({ groups }, name) => summarizePartition(groups, name),
+};

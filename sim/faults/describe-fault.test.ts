@@ -1,10 +1,10 @@
 import test from "ava";
 import { us } from "../kernel/time.ts";
 import { clockOffset } from "./clock-offset.ts";
-import { describeFault } from "./describe-fault.ts";
 import { everyKind } from "./every-kind.test-helper.ts";
 import { packetLoss } from "./packet-loss.ts";
 import { restart } from "./restart.ts";
+import { describeFault } from "./schedule.ts";
 
 test("every kind of fault has a plain-text description", (t) => {
   t.deepEqual(everyKind.map(describeFault), [

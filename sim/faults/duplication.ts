@@ -9,7 +9,7 @@ import {
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { type Between, between, fractionField } from "./field.ts";
 import { assertPlacesExist, drawFaultChance, isOnLinks } from "./link.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Duplication {
   readonly kind: "duplication";
@@ -19,23 +19,6 @@ export interface Duplication {
   readonly until: Duration;
 }
 
-export const duplicationShape: FaultShape<Duplication> = {
-  kind: "duplication",
-  does: "Each message is delivered twice with this probability. The duplicate has its own delay.",
-  // Other test tools inject this fault too: Jepsen duplicates 20% of messages, and VOPR
-  // (TigerBeetle's simulator) duplicates between 0% and 50%.
-  source: "Jepsen 20 %; VOPR replays 0 to 50 %",
-  fields: {
-    share: fractionField("the fraction of messages that are duplicated", {
-      value: 0.2,
-      source: "Jepsen",
-    }),
-    between,
-    ...intervalFields,
-  },
-  clash: checkInterval,
-};
-
 /**
  * Duplicates a fraction of the messages (default 0.2) from `from` to `until`.
  *
@@ -43,7 +26,7 @@ export const duplicationShape: FaultShape<Duplication> = {
  */
 export const duplication = (
   options: Omit<Duplication, "kind" | "share"> & { readonly share?: number },
-): Duplication => parseFaultSpec(duplicationShape, options);
+): Duplication => parseFaultSpec(duplicationKind, options);
 
 export const duplicationFault = (spec: Duplication): Fault => ({
   name: spec.kind,
@@ -60,3 +43,27 @@ export const duplicationFault = (spec: Duplication): Fault => ({
 
 export const describeDuplication = (spec: Duplication): string =>
   `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between)} duplicated ${formatFaultInterval(spec)}`;
+
+export const duplicationKind: FaultKind<Duplication> = {
+  kind: "duplication",
+  does: "Each message is delivered twice with this probability. The duplicate has its own delay.",
+  // Other test tools inject this fault too: Jepsen duplicates 20% of messages, and VOPR
+  // (TigerBeetle's simulator) duplicates between 0% and 50%.
+  source: "Jepsen 20 %; VOPR replays 0 to 50 %",
+  fields: {
+    share: fractionField("the fraction of messages that are duplicated", {
+      value: 0.2,
+      source: "Jepsen",
+    }),
+    between,
+    ...intervalFields,
+  },
+  clash: checkInterval,
+  create: duplicationFault,
+  family: "packet",
+  label: "period of duplicated messages",
+  pluralLabel: "periods of duplicated messages",
+  describe: describeDuplication,
+  summarize: (spec, name) =>
+    `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between, name)} were duplicated`,
+};

@@ -26,11 +26,35 @@ export const formatPlaces = (places: readonly Place[]): string => places.join(",
 export const formatGroups = (groups: readonly (readonly Place[])[]): string =>
   groups.map(formatPlaces).join(" | ");
 
+/** Names places for a reader, such as "zones a and b" or "the leader (storage-a)". */
+export type NamePlaces = (...places: readonly Place[]) => string;
+
 /** Examples: "messages between a and b, c", "messages". */
-export const formatAffectedMessages = (between: Between | undefined): string =>
+export const formatAffectedMessages = (
+  between: Between | undefined,
+  name: NamePlaces = (...places) => formatPlaces(places),
+): string =>
   between === undefined
     ? "messages"
-    : `messages between ${formatPlaces(between[0])} and ${formatPlaces(between[1])}`;
+    : `messages between ${name(...between[0])} and ${name(...between[1])}`;
+
+/** Example: "zone c was partitioned from zones a and b". */
+export function summarizePartition(
+  groups: readonly (readonly Place[])[],
+  name: NamePlaces,
+): string {
+  if (groups.length > 2) {
+    const sides = groups.map((side) => (side.length > 1 ? `(${name(...side)})` : name(...side)));
+    return `${joinWithAnd(sides)} were partitioned from one another`;
+  }
+  const [smaller = [], larger = []] = groups.toSorted((one, other) => one.length - other.length);
+  const verb = smaller.length === 1 ? "was" : "were";
+  return `${name(...smaller)} ${verb} partitioned from ${name(...larger)}`;
+}
+
+/** Example: "a, b and c". */
+export const joinWithAnd = (items: readonly string[]): string =>
+  items.length < 2 ? items.join("") : `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
 
 /** Formats the links that a fault affects, for the report's timeline. */
 export const formatLinks = (between: Between | undefined): string =>

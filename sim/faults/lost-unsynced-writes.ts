@@ -4,7 +4,7 @@ import { createCrashDiskHandlers } from "./crash-disk-faults.ts";
 import { formatFaultInterval } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { flagField, machineField } from "./field.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface LostUnsyncedWrites {
   readonly kind: "lost-unsynced-writes";
@@ -15,10 +15,29 @@ export interface LostUnsyncedWrites {
 }
 
 /**
- * The fault's definition for the schedule parser and the reference. `does` describes its effect,
- * and `clash` checks that its fields are consistent.
+ * Makes a crash between `from` and `until` lose all unflushed writes and, with `confirmedToo`, also
+ * writes that the disk reported as flushed.
+ *
+ * @throws RangeError if a field is invalid
  */
-export const lostUnsyncedWritesShape: FaultShape<LostUnsyncedWrites> = {
+export const lostUnsyncedWrites = (
+  options: Omit<LostUnsyncedWrites, "kind" | "confirmedToo"> & { readonly confirmedToo?: boolean },
+): LostUnsyncedWrites => parseFaultSpec(lostUnsyncedWritesKind, options);
+
+export const lostUnsyncedWritesFault = (spec: LostUnsyncedWrites): Fault => ({
+  name: spec.kind,
+  about: spec.machine,
+  ...toSimTimes(spec),
+  machines: [spec.machine],
+  zones: [],
+  ...createCrashDiskHandlers(spec),
+});
+
+export const describeLostUnsyncedWrites = (spec: LostUnsyncedWrites): string =>
+  `a crash of ${spec.machine} loses unflushed writes` +
+  `${spec.confirmedToo ? " and writes reported as flushed" : ""} ${formatFaultInterval(spec)}`;
+
+export const lostUnsyncedWritesKind: FaultKind<LostUnsyncedWrites> = {
   kind: "lost-unsynced-writes",
   does:
     "A crash during this fault loses all unflushed writes. With `confirmedToo`, the " +
@@ -33,27 +52,13 @@ export const lostUnsyncedWritesShape: FaultShape<LostUnsyncedWrites> = {
     ...intervalFields,
   },
   clash: checkInterval,
+  create: lostUnsyncedWritesFault,
+  family: "disk",
+  label: "disk that loses unflushed writes",
+  pluralLabel: "disks that lose unflushed writes",
+  describe: describeLostUnsyncedWrites,
+  summarize: ({ machine, confirmedToo }, name) =>
+    confirmedToo
+      ? `the disk of ${name(machine)} falsely reported writes as flushed`
+      : `the disk of ${name(machine)} was set to lose all unflushed writes in a crash`,
 };
-
-/**
- * Makes a crash between `from` and `until` lose all unflushed writes and, with `confirmedToo`, also
- * writes that the disk reported as flushed.
- *
- * @throws RangeError if a field is invalid
- */
-export const lostUnsyncedWrites = (
-  options: Omit<LostUnsyncedWrites, "kind" | "confirmedToo"> & { readonly confirmedToo?: boolean },
-): LostUnsyncedWrites => parseFaultSpec(lostUnsyncedWritesShape, options);
-
-export const lostUnsyncedWritesFault = (spec: LostUnsyncedWrites): Fault => ({
-  name: spec.kind,
-  about: spec.machine,
-  ...toSimTimes(spec),
-  machines: [spec.machine],
-  zones: [],
-  ...createCrashDiskHandlers(spec),
-});
-
-export const describeLostUnsyncedWrites = (spec: LostUnsyncedWrites): string =>
-  `a crash of ${spec.machine} loses unflushed writes` +
-  `${spec.confirmedToo ? " and writes reported as flushed" : ""} ${formatFaultInterval(spec)}`;

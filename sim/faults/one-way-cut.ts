@@ -4,7 +4,7 @@ import { formatFaultInterval, formatPlaces } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { type Place, placeListField } from "./field.ts";
 import { assertPlacesExist, isInPlaces } from "./link.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface OneWayCut {
   readonly kind: "one-way-cut";
@@ -15,31 +15,13 @@ export interface OneWayCut {
 }
 
 /**
- * The fault's definition for the schedule parser and the reference. `does` describes its effect,
- * and `clash` checks that its fields are consistent.
- */
-export const oneWayCutShape: FaultShape<OneWayCut> = {
-  kind: "one-way-cut",
-  does:
-    "An asymmetric partition: messages from the senders to the receivers are lost, but the reverse direction works. This is " +
-    "a typical gray failure, in which the two sides disagree about whether the link is up.",
-  source: "VOPR asymmetric partitions; Cloudflare's outage of 2 November 2020",
-  fields: {
-    senders: placeListField("the machines or zones whose messages are lost"),
-    receivers: placeListField("the machines or zones that do not receive those messages"),
-    ...intervalFields,
-  },
-  clash: checkInterval,
-};
-
-/**
  * Creates an asymmetric partition. With `oneWayCut({ senders: ["a"], receivers: ["b"], from, until
  * })`, messages from a to b are lost and messages from b to a arrive.
  *
  * @throws RangeError if a field is invalid
  */
 export const oneWayCut = (options: Omit<OneWayCut, "kind">): OneWayCut =>
-  parseFaultSpec(oneWayCutShape, options);
+  parseFaultSpec(oneWayCutKind, options);
 
 export const oneWayCutFault = (spec: OneWayCut): Fault => ({
   name: spec.kind,
@@ -55,3 +37,24 @@ export const oneWayCutFault = (spec: OneWayCut): Fault => ({
 
 export const describeOneWayCut = (spec: OneWayCut): string =>
   `messages from ${formatPlaces(spec.senders)} to ${formatPlaces(spec.receivers)} lost ${formatFaultInterval(spec)}`;
+
+export const oneWayCutKind: FaultKind<OneWayCut> = {
+  kind: "one-way-cut",
+  does:
+    "An asymmetric partition: messages from the senders to the receivers are lost, but the reverse direction works. This is " +
+    "a typical gray failure, in which the two sides disagree about whether the link is up.",
+  source: "VOPR asymmetric partitions; Cloudflare's outage of 2 November 2020",
+  fields: {
+    senders: placeListField("the machines or zones whose messages are lost"),
+    receivers: placeListField("the machines or zones that do not receive those messages"),
+    ...intervalFields,
+  },
+  clash: checkInterval,
+  create: oneWayCutFault,
+  family: "cut",
+  label: "one-way network partition",
+  pluralLabel: "one-way network partitions",
+  describe: describeOneWayCut,
+  summarize: ({ senders, receivers }, name) =>
+    `messages from ${name(...senders)} to ${name(...receivers)} were lost`,
+};

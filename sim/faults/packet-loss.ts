@@ -9,7 +9,7 @@ import {
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { type Between, between, fractionField } from "./field.ts";
 import { assertPlacesExist, drawFaultChance, isOnLinks } from "./link.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface PacketLoss {
   readonly kind: "packet-loss";
@@ -20,32 +20,13 @@ export interface PacketLoss {
 }
 
 /**
- * The fault's definition for the schedule parser and the reference. `does` describes its effect,
- * and `clash` checks that its fields are consistent.
- */
-export const packetLossShape: FaultShape<PacketLoss> = {
-  kind: "packet-loss",
-  does: "Each message is lost independently with this probability.",
-  source: "Jepsen 20 %; VOPR 0 to 30 %",
-  fields: {
-    share: fractionField("the fraction of messages that are lost", {
-      value: 0.2,
-      source: "Jepsen",
-    }),
-    between,
-    ...intervalFields,
-  },
-  clash: checkInterval,
-};
-
-/**
  * Drops a fraction of the messages (default 0.2) from `from` to `until`.
  *
  * @throws RangeError if a field is invalid
  */
 export const packetLoss = (
   options: Omit<PacketLoss, "kind" | "share"> & { readonly share?: number },
-): PacketLoss => parseFaultSpec(packetLossShape, options);
+): PacketLoss => parseFaultSpec(packetLossKind, options);
 
 export const packetLossFault = (spec: PacketLoss): Fault => ({
   name: spec.kind,
@@ -62,3 +43,25 @@ export const packetLossFault = (spec: PacketLoss): Fault => ({
 
 export const describePacketLoss = (spec: PacketLoss): string =>
   `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between)} lost ${formatFaultInterval(spec)}`;
+
+export const packetLossKind: FaultKind<PacketLoss> = {
+  kind: "packet-loss",
+  does: "Each message is lost independently with this probability.",
+  source: "Jepsen 20 %; VOPR 0 to 30 %",
+  fields: {
+    share: fractionField("the fraction of messages that are lost", {
+      value: 0.2,
+      source: "Jepsen",
+    }),
+    between,
+    ...intervalFields,
+  },
+  clash: checkInterval,
+  create: packetLossFault,
+  family: "packet",
+  label: "period of packet loss",
+  pluralLabel: "periods of packet loss",
+  describe: describePacketLoss,
+  summarize: (spec, name) =>
+    `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between, name)} were lost`,
+};

@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatFaultInterval } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Pause {
   readonly kind: "pause";
@@ -13,26 +13,11 @@ export interface Pause {
 }
 
 /**
- * The fault's definition for the schedule parser and the reference. `does` describes its effect,
- * and `clash` checks that its fields are consistent.
- */
-export const pauseShape: FaultShape<Pause> = {
-  kind: "pause",
-  does:
-    "The machine's processes are suspended while its clock keeps running and messages queue up. When the fault ends, they " +
-    "resume with their old state, as after a long garbage collection or the migration of a virtual " +
-    "machine.",
-  source: "Jepsen `pause` (SIGSTOP); VOPR replica pause, at least 0 to 10 s; Antithesis hang",
-  fields: { machine: machineField("the machine that is paused"), ...intervalFields },
-  clash: checkInterval,
-};
-
-/**
  * Pauses a machine at `from` and resumes it at `until`.
  *
  * @throws RangeError if a field is invalid
  */
-export const pause = (options: Omit<Pause, "kind">): Pause => parseFaultSpec(pauseShape, options);
+export const pause = (options: Omit<Pause, "kind">): Pause => parseFaultSpec(pauseKind, options);
 
 export const pauseFault = (spec: Pause): Fault => ({
   name: spec.kind,
@@ -46,3 +31,20 @@ export const pauseFault = (spec: Pause): Fault => ({
 
 export const describePause = (spec: Pause): string =>
   `${spec.machine} paused ${formatFaultInterval(spec)}`;
+
+export const pauseKind: FaultKind<Pause> = {
+  kind: "pause",
+  does:
+    "The machine's processes are suspended while its clock keeps running and messages queue up. When the fault ends, they " +
+    "resume with their old state, as after a long garbage collection or the migration of a virtual " +
+    "machine.",
+  source: "Jepsen `pause` (SIGSTOP); VOPR replica pause, at least 0 to 10 s; Antithesis hang",
+  fields: { machine: machineField("the machine that is paused"), ...intervalFields },
+  clash: checkInterval,
+  create: pauseFault,
+  family: "pause",
+  label: "pause",
+  pluralLabel: "pauses",
+  describe: describePause,
+  summarize: ({ machine }, name) => `${name(machine)} was paused`,
+};

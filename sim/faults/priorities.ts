@@ -4,7 +4,7 @@ import { formatExactDuration, formatFaultInterval, formatPlaces } from "./fault-
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { durationField, type Place, placeListField } from "./field.ts";
 import { assertPlacesExist } from "./link.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Priorities {
   readonly kind: "priorities";
@@ -14,27 +14,6 @@ export interface Priorities {
   readonly from: Duration;
   readonly until: Duration;
 }
-
-/**
- * The fault's definition for the schedule parser and the reference. `does` describes its effect,
- * and `clash` checks that its fields are consistent.
- */
-export const prioritiesShape: FaultShape<Priorities> = {
-  kind: "priorities",
-  does:
-    "Messages to machines later in `order` are delayed more: the first gets no delay, the last gets " +
-    "`delay`, and the others are spaced evenly in between. Message order on each link is preserved.",
-  source: "PCT (Burckhardt et al., ASPLOS 2010), which always runs the highest-priority thread",
-  fields: {
-    order: placeListField("machines or zones, from highest to lowest priority"),
-    delay: durationField("the delay for the lowest priority", {
-      least: 1,
-      default: { value: ms(50), source: "Jepsen's delay" },
-    }),
-    ...intervalFields,
-  },
-  clash: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec),
-};
 
 function checkDuplicatePlaces({ order }: Priorities): string | undefined {
   const duplicate = order.find((place, index) => order.indexOf(place) !== index);
@@ -51,7 +30,7 @@ function checkDuplicatePlaces({ order }: Priorities): string | undefined {
  */
 export const priorities = (
   options: Omit<Priorities, "kind" | "delay"> & { readonly delay?: Duration },
-): Priorities => parseFaultSpec(prioritiesShape, options);
+): Priorities => parseFaultSpec(prioritiesKind, options);
 
 export function prioritiesFault(spec: Priorities): Fault {
   const { order, delay } = spec;
@@ -77,3 +56,27 @@ export function prioritiesFault(spec: Priorities): Fault {
 export const describePriorities = (spec: Priorities): string =>
   `messages to ${formatPlaces(spec.order)} delayed by priority, by up to ${formatExactDuration(spec.delay)} ` +
   `for the last, ${formatFaultInterval(spec)}`;
+
+export const prioritiesKind: FaultKind<Priorities> = {
+  kind: "priorities",
+  does:
+    "Messages to machines later in `order` are delayed more: the first gets no delay, the last gets " +
+    "`delay`, and the others are spaced evenly in between. Message order on each link is preserved.",
+  source: "PCT (Burckhardt et al., ASPLOS 2010), which always runs the highest-priority thread",
+  fields: {
+    order: placeListField("machines or zones, from highest to lowest priority"),
+    delay: durationField("the delay for the lowest priority", {
+      least: 1,
+      default: { value: ms(50), source: "Jepsen's delay" },
+    }),
+    ...intervalFields,
+  },
+  clash: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec),
+  create: prioritiesFault,
+  family: "packet",
+  label: "period of delayed messages",
+  pluralLabel: "periods of delayed messages",
+  describe: describePriorities,
+  summarize: ({ delay }) =>
+    `messages to low-priority machines were delayed by up to ${formatExactDuration(delay)}`,
+};

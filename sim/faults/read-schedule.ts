@@ -1,8 +1,8 @@
 import { suggestNearest } from "../parts/nearest.ts";
 import type { Field } from "./field.ts";
-import type { FaultSpec } from "./schedule.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
-import { type FaultKindName, faultKindNames, faultShapes } from "./shapes.ts";
+import { type FaultKindName, faultKindNames } from "./kinds.ts";
+import { type FaultSpec, getFaultKind } from "./schedule.ts";
+import { parseFaultSpec } from "./shape.ts";
 import {
   expandTimelineEntry,
   isTimelineEntry,
@@ -37,8 +37,7 @@ export function readFaults(data: unknown, where: string): FaultSpec[] {
   const entry = data as RawFault;
   return (isTimelineEntry(entry) ? expandTimelineEntry(entry, where) : [entry]).map((fault) => {
     const kind = parseFaultKind(fault.kind, where);
-    // The shape matches this kind, but the union type of all shapes cannot express that.
-    const shape = faultShapes[kind] as FaultShape<FaultSpec>;
+    const shape = getFaultKind({ kind });
     const location = `${where} (${kind})`;
     return parseFaultSpec(shape, convertUnits(fault, shape.fields, location), location);
   });

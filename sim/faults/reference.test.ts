@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
-import { describeFault } from "./describe-fault.ts";
+import { faultKindNames } from "./kinds.ts";
 import { readSchedule } from "./read-schedule.ts";
 import { formatFaultReference } from "./reference.ts";
-import { faultKindNames } from "./shapes.ts";
+import { describeFault } from "./schedule.ts";
 
 const file = new URL("../../docs/faults.md", import.meta.url);
 const [begin, end] = ["<!-- reference -->\n", "<!-- /reference -->\n"];

@@ -1,7 +1,7 @@
 /** Generates the Markdown fault reference in `docs/faults.md` from the fault definitions. */
 
 import type { Field } from "./field.ts";
-import { faultKindNames, faultShapes } from "./shapes.ts";
+import { faultKindNames, faultKinds } from "./kinds.ts";
 
 /** Returns two tables, one of fault kinds and one of their fields, followed by a newline. */
 export const formatFaultReference = (): string =>
@@ -9,13 +9,13 @@ export const formatFaultReference = (): string =>
     "| kind | what it does | source |",
     "| --- | --- | --- |",
     ...faultKindNames.map((kind) =>
-      formatRow([`\`${kind}\``, faultShapes[kind].does, faultShapes[kind].source]),
+      formatRow([`\`${kind}\``, faultKinds[kind].does, faultKinds[kind].source]),
     ),
     "",
     "| kind | field | unit | default | meaning |",
     "| --- | --- | --- | --- | --- |",
     ...faultKindNames.flatMap((kind) =>
-      Object.entries<Field<unknown>>(faultShapes[kind].fields).map(([name, field]) =>
+      Object.entries<Field<unknown>>(faultKinds[kind].fields).map(([name, field]) =>
         formatRow([`\`${kind}\``, `\`${name}\``, field.unit, formatDefault(field), field.meaning]),
       ),
     ),

@@ -10,7 +10,7 @@ import {
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { type Between, between, durationField, fractionField } from "./field.ts";
 import { assertPlacesExist, drawFaultChance, isOnLinks } from "./link.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Reordering {
   readonly kind: "reordering";
@@ -20,31 +20,6 @@ export interface Reordering {
   readonly from: Duration;
   readonly until: Duration;
 }
-
-/**
- * The fault's definition for the schedule parser and the reference. `does` describes its effect,
- * and `clash` checks that its fields are consistent.
- */
-export const reorderingShape: FaultShape<Reordering> = {
-  kind: "reordering",
-  does:
-    "With this probability, a message is delayed by a random time from 1 µs to `delay`, and " +
-    "later messages on the same link may overtake it.",
-  source: "Jepsen reorders 20 % by means of a delay; VOPR reorders by random delay",
-  fields: {
-    share: fractionField("the fraction of messages that are delayed", {
-      value: 0.2,
-      source: "Jepsen",
-    }),
-    delay: durationField("the maximum added delay", {
-      least: 1,
-      default: { value: ms(50), source: "Jepsen's delay" },
-    }),
-    between,
-    ...intervalFields,
-  },
-  clash: checkInterval,
-};
 
 /**
  * Delays a fraction of the messages (default 0.2) by up to `delay` (default 50 ms) from `from` to
@@ -57,7 +32,7 @@ export const reordering = (
     readonly share?: number;
     readonly delay?: Duration;
   },
-): Reordering => parseFaultSpec(reorderingShape, options);
+): Reordering => parseFaultSpec(reorderingKind, options);
 
 export const reorderingFault = (spec: Reordering): Fault => ({
   name: spec.kind,
@@ -76,3 +51,31 @@ export const reorderingFault = (spec: Reordering): Fault => ({
 export const describeReordering = (spec: Reordering): string =>
   `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between)} delayed by up to ` +
   `${formatExactDuration(spec.delay)} and reordered ${formatFaultInterval(spec)}`;
+
+export const reorderingKind: FaultKind<Reordering> = {
+  kind: "reordering",
+  does:
+    "With this probability, a message is delayed by a random time from 1 µs to `delay`, and " +
+    "later messages on the same link may overtake it.",
+  source: "Jepsen reorders 20 % by means of a delay; VOPR reorders by random delay",
+  fields: {
+    share: fractionField("the fraction of messages that are delayed", {
+      value: 0.2,
+      source: "Jepsen",
+    }),
+    delay: durationField("the maximum added delay", {
+      least: 1,
+      default: { value: ms(50), source: "Jepsen's delay" },
+    }),
+    between,
+    ...intervalFields,
+  },
+  clash: checkInterval,
+  create: reorderingFault,
+  family: "packet",
+  label: "period of reordered messages",
+  pluralLabel: "periods of reordered messages",
+  describe: describeReordering,
+  summarize: (spec, name) =>
+    `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between, name)} were delayed and reordered`,
+};

@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatExactDuration, formatFaultInterval } from "./fault-formatting.ts";
 import { intervalFields, toSimTimes } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Restart {
   readonly kind: "restart";
@@ -13,29 +13,13 @@ export interface Restart {
 }
 
 /**
- * The fault's definition for the schedule parser and the reference. `does` describes its effect,
- * and `clash` checks that its fields are consistent.
- */
-export const restartShape: FaultShape<Restart> = {
-  kind: "restart",
-  does:
-    "The machine's processes stop and restart from its disk, as in a deployment. " +
-    "A process that supports an orderly shutdown first gets a signal, like SIGTERM, and time to hand over. " +
-    "The machine starts as soon as it has stopped if `until` equals `from`, which is the default of `restart()`.",
-  source: "FoundationDB Reboot; rolling deployments of USENIX ATC '22, §6.4",
-  fields: { machine: machineField("the machine that restarts"), ...intervalFields },
-  clash: ({ from, until }) =>
-    until >= from ? undefined : `"until" is ${until}; expected at least "from", which is ${from}`,
-};
-
-/**
  * Stops a machine at `from` and starts it at `until`, by default immediately.
  *
  * @throws RangeError if a field is invalid
  */
 export const restart = (
   options: Omit<Restart, "kind" | "until"> & { readonly until?: Duration },
-): Restart => parseFaultSpec(restartShape, { until: options.from, ...options });
+): Restart => parseFaultSpec(restartKind, { until: options.from, ...options });
 
 export const restartFault = (spec: Restart): Fault => ({
   name: spec.kind,
@@ -51,3 +35,21 @@ export const describeRestart = (spec: Restart): string =>
   spec.from === spec.until
     ? `${spec.machine} restarted at ${formatExactDuration(spec.from)}`
     : `${spec.machine} restarted, down ${formatFaultInterval(spec)}`;
+
+export const restartKind: FaultKind<Restart> = {
+  kind: "restart",
+  does:
+    "The machine's processes stop and restart from its disk, as in a deployment. " +
+    "A process that supports an orderly shutdown first gets a signal, like SIGTERM, and time to hand over. " +
+    "The machine starts as soon as it has stopped if `until` equals `from`, which is the default of `restart()`.",
+  source: "FoundationDB Reboot; rolling deployments of USENIX ATC '22, §6.4",
+  fields: { machine: machineField("the machine that restarts"), ...intervalFields },
+  clash: ({ from, until }) =>
+    until >= from ? undefined : `"until" is ${until}; expected at least "from", which is ${from}`,
+  create: restartFault,
+  family: "kill",
+  label: "restart",
+  pluralLabel: "restarts",
+  describe: describeRestart,
+  summarize: ({ machine }, name) => `${name(machine)} was shut down cleanly and restarted`,
+};

@@ -5,6 +5,7 @@ import { clockDrift } from "./clock-drift.ts";
 import { crash } from "./crash.ts";
 import { cut } from "./cut.ts";
 import { everyKind } from "./every-kind.test-helper.ts";
+import { faultKindNames } from "./kinds.ts";
 import {
   byPhase,
   faultWindow,
@@ -14,7 +15,6 @@ import {
   sent,
 } from "./ping.test-helper.ts";
 import { createFault, getFaultEnd, healedAt } from "./schedule.ts";
-import { faultKindNames } from "./shapes.ts";
 import { slowLink } from "./slow-link.ts";
 
 test("every kind creates a fault that has the right name and times and has an effect", (t) => {

@@ -1,7 +1,9 @@
+import type { Fault } from "../kernel/fault.ts";
 import { suggestNearest } from "../parts/nearest.ts";
+import type { NamePlaces } from "./fault-formatting.ts";
 import type { Field } from "./field.ts";
 
-/** The definition of one kind of fault: its effect, its source and its fields. */
+/** The part of a fault's definition that the parser and the reference read. */
 export interface FaultShape<Spec extends { readonly kind: string }> {
   /** Matches the file name, such as "zone-outage". */
   readonly kind: Spec["kind"];
@@ -17,6 +19,20 @@ export interface FaultShape<Spec extends { readonly kind: string }> {
    * consistent.
    */
   readonly clash?: (spec: Spec) => string | undefined;
+}
+
+/** The complete definition of one kind of fault. */
+export interface FaultKind<Spec extends { readonly kind: string }> extends FaultShape<Spec> {
+  readonly create: (spec: Spec) => Fault;
+  /** Faults of one family share a color in reports. */
+  readonly family: "kill" | "pause" | "cut" | "packet" | "disk" | "clock";
+  /** A noun that can follow "a", such as "zone outage". */
+  readonly label: string;
+  readonly pluralLabel: string;
+  /** Gives the fault with its times, such as "outage of zone a from 10 s to 30 s". */
+  readonly describe: (spec: Spec) => string;
+  /** Gives a complete clause in the past tense without times, such as "zone a was down". */
+  readonly summarize: (spec: Spec, name: NamePlaces) => string;
 }
 
 type RawFields = Readonly<Record<string, unknown>>;

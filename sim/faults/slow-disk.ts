@@ -4,7 +4,7 @@ import { trackActiveFaults } from "./active-faults.ts";
 import { formatFaultInterval } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { factorField, machineField } from "./field.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface SlowDisk {
   readonly kind: "slow-disk";
@@ -15,32 +15,13 @@ export interface SlowDisk {
 }
 
 /**
- * The fault's definition for the schedule parser and the reference. `does` describes its effect,
- * and `clash` checks that its fields are consistent.
- */
-export const slowDiskShape: FaultShape<SlowDisk> = {
-  kind: "slow-disk",
-  does: "Disk appends, flushes and reads take this many times as long. Overlapping factors multiply.",
-  source: "FoundationDB DiskFailureInjection, throttle",
-  fields: {
-    machine: machineField("the machine whose disk is slow"),
-    factor: factorField("the slowdown factor", {
-      value: 10,
-      source: "assumption: a worn SSD that is busy erasing blocks",
-    }),
-    ...intervalFields,
-  },
-  clash: checkInterval,
-};
-
-/**
  * Slows a disk by `factor` (default 10) from `from` to `until`.
  *
  * @throws RangeError if a field is invalid
  */
 export const slowDisk = (
   options: Omit<SlowDisk, "kind" | "factor"> & { readonly factor?: number },
-): SlowDisk => parseFaultSpec(slowDiskShape, options);
+): SlowDisk => parseFaultSpec(slowDiskKind, options);
 
 const slowDisks = trackActiveFaults<SlowDisk>();
 
@@ -59,3 +40,25 @@ const multiplyFactors = (specs: readonly SlowDisk[]): number =>
 
 export const describeSlowDisk = (spec: SlowDisk): string =>
   `the disk of ${spec.machine} ${spec.factor} times slower ${formatFaultInterval(spec)}`;
+
+export const slowDiskKind: FaultKind<SlowDisk> = {
+  kind: "slow-disk",
+  does: "Disk appends, flushes and reads take this many times as long. Overlapping factors multiply.",
+  source: "FoundationDB DiskFailureInjection, throttle",
+  fields: {
+    machine: machineField("the machine whose disk is slow"),
+    factor: factorField("the slowdown factor", {
+      value: 10,
+      source: "assumption: a worn SSD that is busy erasing blocks",
+    }),
+    ...intervalFields,
+  },
+  clash: checkInterval,
+  create: slowDiskFault,
+  family: "disk",
+  label: "slow disk",
+  pluralLabel: "slow disks",
+  describe: describeSlowDisk,
+  summarize: ({ machine, factor }, name) =>
+    `the disk of ${name(machine)} was ${factor} times slower`,
+};

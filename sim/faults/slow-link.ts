@@ -9,7 +9,7 @@ import {
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { type Between, between, durationField } from "./field.ts";
 import { assertPlacesExist, isOnLinks } from "./link.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface SlowLink {
   readonly kind: "slow-link";
@@ -21,31 +21,6 @@ export interface SlowLink {
 }
 
 const jepsenSource = "Jepsen, which draws from a normal distribution";
-
-/**
- * The fault's definition for the schedule parser and the reference. `does` describes its effect,
- * and `clash` checks that its fields are consistent.
- */
-export const slowLinkShape: FaultShape<SlowLink> = {
-  kind: "slow-link",
-  does:
-    "Every message is delayed by an additional time, drawn uniformly from `delay` minus `jitter` to `delay` plus " +
-    "`jitter`. Message order on each link is preserved.",
-  source: "Jepsen 50 ms ± 10 ms; VOPR means of 30 to 100 ms",
-  fields: {
-    delay: durationField("the mean delay added to each message", {
-      least: 1,
-      default: { value: ms(50), source: jepsenSource },
-    }),
-    jitter: durationField("the maximum deviation from the mean delay, in either direction", {
-      least: 0,
-      default: { value: ms(10), source: jepsenSource },
-    }),
-    between,
-    ...intervalFields,
-  },
-  clash: (spec) => checkInterval(spec) ?? checkJitter(spec),
-};
 
 const checkJitter = ({ delay, jitter }: SlowLink): string | undefined =>
   jitter <= delay
@@ -62,7 +37,7 @@ export const slowLink = (
     readonly delay?: Duration;
     readonly jitter?: Duration;
   },
-): SlowLink => parseFaultSpec(slowLinkShape, options);
+): SlowLink => parseFaultSpec(slowLinkKind, options);
 
 export const slowLinkFault = (spec: SlowLink): Fault => ({
   name: spec.kind,
@@ -81,3 +56,31 @@ export const slowLinkFault = (spec: SlowLink): Fault => ({
 export const describeSlowLink = (spec: SlowLink): string =>
   `${formatAffectedMessages(spec.between)} delayed by ${formatExactDuration(spec.delay)} ± ${formatExactDuration(spec.jitter)} ` +
   formatFaultInterval(spec);
+
+export const slowLinkKind: FaultKind<SlowLink> = {
+  kind: "slow-link",
+  does:
+    "Every message is delayed by an additional time, drawn uniformly from `delay` minus `jitter` to `delay` plus " +
+    "`jitter`. Message order on each link is preserved.",
+  source: "Jepsen 50 ms ± 10 ms; VOPR means of 30 to 100 ms",
+  fields: {
+    delay: durationField("the mean delay added to each message", {
+      least: 1,
+      default: { value: ms(50), source: jepsenSource },
+    }),
+    jitter: durationField("the maximum deviation from the mean delay, in either direction", {
+      least: 0,
+      default: { value: ms(10), source: jepsenSource },
+    }),
+    between,
+    ...intervalFields,
+  },
+  clash: (spec) => checkInterval(spec) ?? checkJitter(spec),
+  create: slowLinkFault,
+  family: "packet",
+  label: "slow link",
+  pluralLabel: "slow links",
+  describe: describeSlowLink,
+  summarize: (spec, name) =>
+    `${formatAffectedMessages(spec.between, name)} were delayed by ${formatExactDuration(spec.delay)}`,
+};

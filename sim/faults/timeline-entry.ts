@@ -4,7 +4,7 @@ import { parseDuration } from "../parts/duration-text.ts";
 import { suggestNearest } from "../parts/nearest.ts";
 import { endOfWorkload } from "./fault-interval.ts";
 import type { Field } from "./field.ts";
-import { type FaultKindName, faultKindNames, faultShapes } from "./shapes.ts";
+import { type FaultKindName, faultKindNames, faultKinds } from "./kinds.ts";
 
 export type RawFault = Readonly<Record<string, unknown>>;
 
@@ -33,7 +33,7 @@ export function expandTimelineEntry(entry: RawFault, where: string): readonly Ra
   const action = findAction(entry, where);
   const kind = kindAliases[action] ?? (action as FaultKindName);
   const location = `${where} (${action})`;
-  const fields: Readonly<Record<string, Field<unknown>>> = faultShapes[kind].fields;
+  const fields: Readonly<Record<string, Field<unknown>>> = faultKinds[kind].fields;
   const [main = "", ...rest] = listEntryFields(kind);
   const known = [...("until" in fields ? timeKeys : ["at"]), ...rest];
   const fault: Record<string, unknown> = { kind, ...readInterval(entry, kind, location) };
@@ -59,9 +59,7 @@ export function expandTimelineEntry(entry: RawFault, where: string): readonly Ra
 
 /** Lists a fault's fields without its times. The first one takes the value of the entry's action. */
 export function listEntryFields(kind: FaultKindName): readonly string[] {
-  const names = Object.keys(faultShapes[kind].fields).filter(
-    (name) => !/^(from|until)$/.test(name),
-  );
+  const names = Object.keys(faultKinds[kind].fields).filter((name) => !/^(from|until)$/.test(name));
   // An entry cannot have the key "bridge" twice, so the field of that name comes first.
   return names.includes(kind) ? [kind, ...names.filter((name) => name !== kind)] : names;
 }

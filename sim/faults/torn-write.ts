@@ -4,7 +4,7 @@ import { createCrashDiskHandlers } from "./crash-disk-faults.ts";
 import { formatFaultInterval } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface TornWrite {
   readonly kind: "torn-write";
@@ -14,27 +14,12 @@ export interface TornWrite {
 }
 
 /**
- * The fault's definition for the schedule parser and the reference. `does` describes its effect,
- * and `clash` checks that its fields are consistent.
- */
-export const tornWriteShape: FaultShape<TornWrite> = {
-  kind: "torn-write",
-  does:
-    "A crash during this fault leaves the record that was being written half-written. Its checksum is " +
-    "invalid, and all later records are lost. Without a crash during a write, the fault does " +
-    "nothing.",
-  source: "VOPR crash faults: 80 to 100 % of the sectors with a write pending",
-  fields: { machine: machineField("the machine whose disk is affected"), ...intervalFields },
-  clash: checkInterval,
-};
-
-/**
  * Makes a crash between `from` and `until` tear the record that is being written.
  *
  * @throws RangeError if a field is invalid
  */
 export const tornWrite = (options: Omit<TornWrite, "kind">): TornWrite =>
-  parseFaultSpec(tornWriteShape, options);
+  parseFaultSpec(tornWriteKind, options);
 
 export const tornWriteFault = (spec: TornWrite): Fault => ({
   name: spec.kind,
@@ -47,3 +32,21 @@ export const tornWriteFault = (spec: TornWrite): Fault => ({
 
 export const describeTornWrite = (spec: TornWrite): string =>
   `a crash of ${spec.machine} tears the record being written ${formatFaultInterval(spec)}`;
+
+export const tornWriteKind: FaultKind<TornWrite> = {
+  kind: "torn-write",
+  does:
+    "A crash during this fault leaves the record that was being written half-written. Its checksum is " +
+    "invalid, and all later records are lost. Without a crash during a write, the fault does " +
+    "nothing.",
+  source: "VOPR crash faults: 80 to 100 % of the sectors with a write pending",
+  fields: { machine: machineField("the machine whose disk is affected"), ...intervalFields },
+  clash: checkInterval,
+  create: tornWriteFault,
+  family: "disk",
+  label: "torn write",
+  pluralLabel: "torn writes",
+  describe: describeTornWrite,
+  summarize: ({ machine }, name) =>
+    `the disk of ${name(machine)} was set to tear its last write in a crash`,
+};

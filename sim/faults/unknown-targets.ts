@@ -1,8 +1,8 @@
 import { suggestNearest } from "../parts/nearest.ts";
 import type { Field } from "./field.ts";
+import { faultKinds } from "./kinds.ts";
 import { parseFaultKind } from "./read-schedule.ts";
 import type { FaultSpec } from "./schedule.ts";
-import { faultShapes } from "./shapes.ts";
 
 /** The machines and zones that faults can target. */
 export interface Targets {
@@ -20,7 +20,7 @@ export interface Targets {
 export function validateFaultTargets(schedule: readonly FaultSpec[], known: Targets): void {
   for (const [index, spec] of schedule.entries()) {
     const kind = parseFaultKind(spec?.kind, `Fault ${index + 1}`);
-    for (const [name, field] of Object.entries<Field<unknown>>(faultShapes[kind].fields)) {
+    for (const [name, field] of Object.entries<Field<unknown>>(faultKinds[kind].fields)) {
       if (field.names === undefined) continue;
       const where = `Fault ${index + 1} (${kind}): "${name}"`;
       // A spec has exactly the fields of its shape.
@@ -68,7 +68,7 @@ export function renameFaultTargets(
   rename: (name: string, type: "machine" | "zone" | "place") => string | readonly string[],
 ): FaultSpec {
   const renamed: Record<string, unknown> = { ...spec };
-  for (const [name, { names }] of Object.entries<Field<unknown>>(faultShapes[spec.kind].fields)) {
+  for (const [name, { names }] of Object.entries<Field<unknown>>(faultKinds[spec.kind].fields)) {
     if (names === undefined || renamed[name] === undefined) continue;
     const replace = (value: unknown): unknown =>
       Array.isArray(value)
@@ -81,7 +81,7 @@ export function renameFaultTargets(
 
 /** Lists the machine and zone names in a fault. */
 export const listFaultTargets = (spec: FaultSpec): readonly string[] =>
-  Object.entries<Field<unknown>>(faultShapes[spec.kind].fields).flatMap(([name, { names }]) =>
+  Object.entries<Field<unknown>>(faultKinds[spec.kind].fields).flatMap(([name, { names }]) =>
     names === undefined
       ? []
       : flattenStrings((spec as unknown as Readonly<Record<string, unknown>>)[name]),

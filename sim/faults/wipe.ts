@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatExactDuration } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Wipe {
   readonly kind: "wipe";
@@ -13,25 +13,11 @@ export interface Wipe {
 }
 
 /**
- * The fault's definition for the schedule parser and the reference. `does` describes its effect,
- * and `clash` checks that its fields are consistent.
- */
-export const wipeShape: FaultShape<Wipe> = {
-  kind: "wipe",
-  does:
-    "The machine loses power and all data on its disk. When the fault ends, it restarts with an empty disk, " +
-    "under the same name and configuration.",
-  source: "VOPR reformat, in 30 % of its runs; FoundationDB RebootAndDelete",
-  fields: { machine: machineField("the machine that is wiped"), ...intervalFields },
-  clash: checkInterval,
-};
-
-/**
  * Erases a machine's disk at `from` and restarts it empty at `until`.
  *
  * @throws RangeError if a field is invalid
  */
-export const wipe = (options: Omit<Wipe, "kind">): Wipe => parseFaultSpec(wipeShape, options);
+export const wipe = (options: Omit<Wipe, "kind">): Wipe => parseFaultSpec(wipeKind, options);
 
 export const wipeFault = (spec: Wipe): Fault => ({
   name: spec.kind,
@@ -48,3 +34,19 @@ export const wipeFault = (spec: Wipe): Fault => ({
 
 export const describeWipe = (spec: Wipe): string =>
   `${spec.machine} loses its disk at ${formatExactDuration(spec.from)} and restarts empty at ${formatExactDuration(spec.until)}`;
+
+export const wipeKind: FaultKind<Wipe> = {
+  kind: "wipe",
+  does:
+    "The machine loses power and all data on its disk. When the fault ends, it restarts with an empty disk, " +
+    "under the same name and configuration.",
+  source: "VOPR reformat, in 30 % of its runs; FoundationDB RebootAndDelete",
+  fields: { machine: machineField("the machine that is wiped"), ...intervalFields },
+  clash: checkInterval,
+  create: wipeFault,
+  family: "kill",
+  label: "disk wipe",
+  pluralLabel: "disk wipes",
+  describe: describeWipe,
+  summarize: ({ machine }, name) => `${name(machine)} crashed and lost its disk`,
+};

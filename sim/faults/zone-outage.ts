@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatFaultInterval } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { zoneField } from "./field.ts";
-import { type FaultShape, parseFaultSpec } from "./shape.ts";
+import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface ZoneOutage {
   readonly kind: "zone-outage";
@@ -13,26 +13,12 @@ export interface ZoneOutage {
 }
 
 /**
- * The fault's definition for the schedule parser and the reference. `does` describes its effect,
- * and `clash` checks that its fields are consistent.
- */
-export const zoneOutageShape: FaultShape<ZoneOutage> = {
-  kind: "zone-outage",
-  does:
-    "Every machine in the zone loses power, including client machines, so no message enters or " +
-    "leaves the zone. When the fault ends, they all restart from their disks.",
-  source: "FoundationDB killZone; availability of a zone in USENIX ATC '22, §6.1",
-  fields: { zone: zoneField("the zone that goes down"), ...intervalFields },
-  clash: checkInterval,
-};
-
-/**
  * Takes a whole zone down from `from` to `until`.
  *
  * @throws RangeError if a field is invalid
  */
 export const zoneOutage = (options: Omit<ZoneOutage, "kind">): ZoneOutage =>
-  parseFaultSpec(zoneOutageShape, options);
+  parseFaultSpec(zoneOutageKind, options);
 
 /** No message filter is needed, because machines without power neither send nor receive. */
 export const zoneOutageFault = (spec: ZoneOutage): Fault => ({
@@ -51,3 +37,19 @@ export const zoneOutageFault = (spec: ZoneOutage): Fault => ({
 
 export const describeZoneOutage = (spec: ZoneOutage): string =>
   `outage of zone ${spec.zone} ${formatFaultInterval(spec)}`;
+
+export const zoneOutageKind: FaultKind<ZoneOutage> = {
+  kind: "zone-outage",
+  does:
+    "Every machine in the zone loses power, including client machines, so no message enters or " +
+    "leaves the zone. When the fault ends, they all restart from their disks.",
+  source: "FoundationDB killZone; availability of a zone in USENIX ATC '22, §6.1",
+  fields: { zone: zoneField("the zone that goes down"), ...intervalFields },
+  clash: checkInterval,
+  create: zoneOutageFault,
+  family: "kill",
+  label: "zone outage",
+  pluralLabel: "zone outages",
+  describe: describeZoneOutage,
+  summarize: ({ zone }, name) => `${name(zone)} was down`,
+};

@@ -1,8 +1,8 @@
 import * as v from "valibot";
 import { clientName, indexClients } from "../../../scenarios/engine/shrinking/script.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
-import { describeFault } from "../../../sim/faults/describe-fault.ts";
 import { readSchedule } from "../../../sim/faults/read-schedule.ts";
+import { describeFault } from "../../../sim/faults/schedule.ts";
 import {
   count,
   listOf,

@@ -11,8 +11,8 @@ import type { Script, ScriptOperation } from "../../../scenarios/engine/shrinkin
 import { describeDraw } from "../../../scenarios/engine/shrinking/script-text.ts";
 import type { RunSize, ShrinkResult } from "../../../scenarios/engine/shrinking/shrink.ts";
 import type { WorkloadFlagValues } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
-import { describeFault } from "../../../sim/faults/describe-fault.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { describeFault } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";

@@ -7,6 +7,7 @@ import type {
   StatusInterval,
   TurningPoint,
 } from "../../../properties/result.ts";
+import { describeFaultBand, getFaultLabel } from "../../fault-descriptions.ts";
 
 const isLeading = ({ look, epoch }: StatusInterval): boolean =>
   look === "serving" && epoch !== undefined;
@@ -45,30 +46,6 @@ export function listTurningPoints(recording: CaseRecording): readonly TurningPoi
     .sort((one, other) => one.at - other.at);
 }
 
-/** The wording of one fault, where `@` stands for its target, and the plural for several. */
-const faultWordings = new Map<string, readonly [one: string, several: string]>([
-  ["crash", ["@ crashed", "crashes"]],
-  ["restart", ["@ restarted", "restarts"]],
-  ["wipe", ["@ lost its disk", "lost disks"]],
-  ["zone-outage", ["zone @ down", "zone outages"]],
-  ["pause", ["@ paused", "pauses"]],
-  ["cut", ["network partition: @", "network partitions"]],
-  ["one-way-cut", ["messages lost from @", "one-way network partitions"]],
-  ["bridge", ["partial network partition: @", "partial network partitions"]],
-  ["packet-loss", ["packet loss: @", "periods of packet loss"]],
-  ["duplication", ["duplicated messages: @", "periods of duplicated messages"]],
-  ["reordering", ["reordered messages: @", "periods of reordered messages"]],
-  ["clog", ["messages held back: @", "periods of held-back messages"]],
-  ["slow-link", ["slow link: @", "slow links"]],
-  ["priorities", ["delayed messages to @", "periods of delayed messages"]],
-  ["slow-disk", ["slow disk on @", "slow disks"]],
-  ["lost-unsynced-writes", ["@ loses unflushed writes", "disks that lose unflushed writes"]],
-  ["torn-write", ["torn write on @", "torn writes"]],
-  ["clock-drift", ["clock drift on @", "drifting clocks"]],
-  ["clock-offset", ["wrong clock on @", "wrong clocks"]],
-  ["clock-jump", ["clock jump on @", "clock jumps"]],
-]);
-
 export interface FaultGroup {
   readonly faults: readonly FaultBand[];
   /** From the most specific wording to the shortest. */
@@ -82,32 +59,18 @@ export function groupFaults(recording: CaseRecording, maxGroups: number): readon
   const named = kinds.length <= maxGroups ? kinds : kinds.slice(0, maxGroups - 1);
   const groups = named.map((kind) => {
     const members = faults.filter(({ name }) => name === kind);
-    return { faults: members, wordings: describeFaults(members, recording) };
+    return { faults: members, wordings: describeFaults(members) };
   });
   const others = faults.filter(({ name }) => !named.includes(name));
   if (others.length === 0) return groups;
   return [...groups, { faults: others, wordings: [countOf(others.length, "other fault")] }];
 }
 
-function describeFaults(faults: readonly FaultBand[], recording: CaseRecording): readonly string[] {
-  const { name, about, from } = faults[0]!;
-  const [one, several] = faultWordings.get(name) ?? [`${name}: @`, `${name} faults`];
-  const fill = (target: string): string => one.replace("@", () => target);
-  if (faults.length > 1) {
-    const count = `${countText(faults.length)} ${several}`;
-    const targets = [...new Set(faults.map((fault) => fault.about))];
-    const areMachines = targets.every((target) => !target.includes(" "));
-    return areMachines ? [`${count}: ${targets.join(", ")}`, count] : [count];
-  }
-  const title = findLeaderTitle(recording, [about], from);
-  const zones = recording.impact?.sides.flatMap((side) => side.zones) ?? [];
-  // Zone "a" would otherwise read as an article.
-  const target = (
-    about.includes(" ") && zones.includes(about.split(" ")[0]!) ? `zone ${about}` : about
-  )
-    .replaceAll(" | ", " cut off from ")
-    .replace(" > ", " to ")
-    .replace(" - ", " to ");
-  const short = one.includes(": @") ? one.replace(": @", "") : name.replaceAll("-", " ");
-  return [fill(title === undefined ? target : `${title} ${target}`), short];
+function describeFaults(faults: readonly FaultBand[]): readonly string[] {
+  const first = faults[0]!;
+  if (faults.length === 1) return [describeFaultBand(first), getFaultLabel(first)];
+  const count = `${countText(faults.length)} ${first.pluralLabel ?? `${getFaultLabel(first)}s`}`;
+  const targets = [...new Set(faults.map(({ about }) => about))];
+  const areMachines = targets.every((target) => !target.includes(" "));
+  return areMachines ? [`${count}: ${targets.join(", ")}`, count] : [count];
 }

@@ -12,6 +12,7 @@ import { computeStaleness } from "../../../properties/staleness/curves.ts";
 import { getSystemChecks, getSystemDriver } from "../../../properties/system-checks.ts";
 import { findTurningPoints } from "../../../properties/turning-points.ts";
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
+import type { World } from "../../../sim/kernel/observer.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import { createSimulation, type Simulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, type SimTime } from "../../../sim/kernel/time.ts";
@@ -24,7 +25,7 @@ import { collectClientImpact } from "./client-impact.ts";
 import { describeClientSettings } from "./client-settings.ts";
 import { planCloseUps, recordMidpoint } from "./close-ups.ts";
 import { recordExamples } from "./examples.ts";
-import { toFaultBands } from "./fault-bands.ts";
+import { recordFaultBands } from "./fault-bands.ts";
 import { planAnimation } from "./film/animation-plan.ts";
 import { withConsumers } from "./film/stream-consumers.ts";
 import { recordPreloadedItems } from "./preloaded-items.ts";
@@ -93,6 +94,7 @@ export function runCase(
   const midpoint = options.record ? recordMidpoint(assembled) : undefined;
   const examples = options.record ? recordExamples(assembled) : undefined;
   const hashes = recordFingerprint();
+  const faults = recordFaultBands(assembled, (): World => simulation.world);
   const lastMarked = new Map<string, number>();
   const simulation = createSimulation({
     seed: options.seed,
@@ -105,6 +107,7 @@ export function runCase(
       { onMark: (_from, name, now) => void lastMarked.set(name, now) },
       history.observer,
       hashes.observer,
+      faults.observer,
       ...recorders.flatMap(({ observer = [] }) => observer),
       ...(options.record ? [statuses.observer] : []),
       ...(coverage === undefined ? [] : [coverage.observer]),
@@ -162,7 +165,7 @@ export function runCase(
     ...buildCaseResult(
       name,
       assembled,
-      { simulation, fingerprint: fingerprint.combined },
+      { simulation, fingerprint: fingerprint.combined, faults: faults.bands() },
       measures,
       caseVerdict,
     ),
@@ -267,8 +270,12 @@ function runPhases(
 
 function buildCaseResult(
   name: string,
-  { system, faults, phases, clientSettings }: Assembled,
-  { simulation, fingerprint }: { readonly simulation: Simulation; readonly fingerprint: string },
+  { system, clientSettings }: Assembled,
+  {
+    simulation,
+    fingerprint,
+    faults,
+  }: Pick<CaseResult, "fingerprint" | "faults"> & { readonly simulation: Simulation },
   measures: Measures,
   caseVerdict: CaseVerdict,
 ): CaseResult {
@@ -282,7 +289,7 @@ function buildCaseResult(
     virtualTime: simulation.now,
     properties: caseVerdict.properties,
     measures,
-    faults: toFaultBands(faults, phases.loadEnds),
+    faults,
     settings: [...system.settings, ...describeClientSettings(system, clientSettings)],
   };
 }

@@ -6,8 +6,8 @@
 
 import { describeAny } from "../../../sim/client/describe.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";
-import { describeFault } from "../../../sim/faults/describe-fault.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { describeFault } from "../../../sim/faults/schedule.ts";
 import type { Observer, Step } from "../../../sim/kernel/observer.ts";
 import type { AnyMessage, AnyRole, Effect, Event } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";

@@ -11,7 +11,7 @@ import type {
   PropertyResult,
   RunResult,
 } from "../../../properties/result.ts";
-import { describeFault } from "../../../sim/faults/describe-fault.ts";
+import { describeFault } from "../../../sim/faults/schedule.ts";
 import type { Trace, TraceRecord } from "../../../sim/kernel/trace/trace.ts";
 import { describeTraceEvent } from "../../../sim/kernel/trace/trace-text.ts";
 import { type RunOutput, runScenario } from "../run.ts";

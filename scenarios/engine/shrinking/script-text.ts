@@ -4,8 +4,8 @@
  */
 
 import { countOf, lengthText } from "../../../properties/number-text.ts";
-import { describeFault } from "../../../sim/faults/describe-fault.ts";
 import { isInShare } from "../../../sim/faults/link.ts";
+import { describeFault } from "../../../sim/faults/schedule.ts";
 import type { Draw } from "./draw.ts";
 import { formatScriptOperation } from "./operation-text.ts";
 import type { Script, ScriptFault } from "./script.ts";

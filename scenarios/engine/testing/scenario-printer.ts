@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
-import { describeFault } from "../../../sim/faults/describe-fault.ts";
+import { describeFault } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../sim/parts/duration-text.ts";
 import type { Scenario } from "../scenario.ts";

@@ -1,7 +1,7 @@
 /** The JSON Schema of one fault, generated from the definitions that the fault reader uses. */
 
 import type { Field } from "../../../sim/faults/field.ts";
-import { type FaultKindName, faultKindNames, faultShapes } from "../../../sim/faults/shapes.ts";
+import { type FaultKindName, faultKindNames, faultKinds } from "../../../sim/faults/kinds.ts";
 import {
   kindAliases,
   listEntryFields,
@@ -50,8 +50,8 @@ const described = (description: string, ...anyOf: readonly object[]) => ({ descr
 
 function describeAction(action: string) {
   const kind = kindAliases[action] ?? (action as FaultKindName);
-  const { does } = faultShapes[kind];
-  const fields: Readonly<Record<string, Field<unknown>>> = faultShapes[kind].fields;
+  const { does } = faultKinds[kind];
+  const fields: Readonly<Record<string, Field<unknown>>> = faultKinds[kind].fields;
   const [first, ...rest] = listEntryFields(kind).map((name) => [name, fields[name]!] as const);
   const { unit, whenAbsent } = first![1];
   const takesList = unit === "name" || action === "isolate";

@@ -1,7 +1,7 @@
 import test from "ava";
 import { parse } from "yaml";
 import { getSettingValues } from "../../../properties/system-checks.ts";
-import { faultKindNames } from "../../../sim/faults/shapes.ts";
+import { faultKindNames } from "../../../sim/faults/kinds.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { applyWorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
 import { runScenario } from "../../engine/run.ts";

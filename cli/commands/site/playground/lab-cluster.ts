@@ -4,9 +4,8 @@ import { instantText } from "../../../../properties/number-text.ts";
 import type { StatusInterval } from "../../../../properties/result.ts";
 import type { LabFault, NodeStatus } from "../../../../reports/browser/lab-protocol.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/assemble.ts";
-import { describeFault } from "../../../../sim/faults/describe-fault.ts";
 import { readFaults } from "../../../../sim/faults/read-schedule.ts";
-import { type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
+import { describeFault, type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
 
 export interface ClusterNode {
   readonly name: string;

@@ -22,10 +22,10 @@ import type {
   ReplicaValueChange,
 } from "../../../../properties/result.ts";
 import { getSystemChecks } from "../../../../properties/system-checks.ts";
-import { describeFault } from "../../../../sim/faults/describe-fault.ts";
+import { describeFault } from "../../../../sim/faults/schedule.ts";
 import type { TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
 import type { Assembled } from "../assemble.ts";
-import { toFaultBands } from "../fault-bands.ts";
+import { describeFaultBands } from "../fault-bands.ts";
 import { mergeHosts, selectAnimatedRoles } from "./animated-roles.ts";
 import { planFailoverStoryline } from "./failover-storyline.ts";
 import { planRoutineStoryline } from "./routine-storyline.ts";
@@ -163,11 +163,13 @@ function buildPropagationStep(
 }
 
 /** Lists the run's faults with their descriptions, in order of start time. */
-function listDescribedFaults({ faults, schedule, phases }: Assembled): readonly DescribedFault[] {
-  const described = faults.map((fault, index) => [fault, describeFault(schedule[index]!)] as const);
-  return described
-    .flatMap(([fault, words]) =>
-      toFaultBands([fault], phases.loadEnds).map((band) => ({ ...band, words })),
+function listDescribedFaults(assembled: Assembled): readonly DescribedFault[] {
+  return assembled.schedule
+    .flatMap((spec) =>
+      describeFaultBands({ ...assembled, schedule: [spec] }).map((band) => ({
+        ...band,
+        words: describeFault(spec),
+      })),
     )
     .sort((one, other) => one.from - other.from);
 }

@@ -8,12 +8,7 @@ import { lengthText } from "../../../../properties/number-text.ts";
 import type { StatusInterval } from "../../../../properties/result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep } from "./fault-step.ts";
-import {
-  buildElectionSteps,
-  faultNouns,
-  findLeaderChange,
-  type LeaderChange,
-} from "./leader-change.ts";
+import { buildElectionSteps, findLeaderChange, type LeaderChange } from "./leader-change.ts";
 import { type RequestPath, traceLostRequestPath, traceRequestPath } from "./request-path.ts";
 import { createStepFromPath } from "./request-step.ts";
 import {
@@ -67,8 +62,8 @@ function formatTitle(run: ObservedRun, { former, fault, successor }: LeaderChang
   const cause =
     isLeaderHit && fault.name === "crash" && !isSameNode
       ? `the ${leader} crashed`
-      : faultNouns.get(fault?.name ?? "");
-  return `How ${subject} after ${cause ?? "a fault"}`;
+      : `a ${fault?.label ?? "fault"}`;
+  return `How ${subject} after ${cause}`;
 }
 
 /** A write that waited for the new leader is shown only from the end of its wait. */

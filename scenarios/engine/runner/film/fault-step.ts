@@ -35,8 +35,9 @@ function describeFaultStart(
   const noun = role ?? "node";
   switch (name) {
     case "crash":
-    case "restart":
       return { name: `${noun} crashes`, text: `${subject} crashes.` };
+    case "restart":
+      return { name: `${noun} restarts`, text: `${subject} is shut down cleanly and restarts.` };
     case "wipe":
       return { name: `${noun} loses disk`, text: `${subject} crashes and loses its disk.` };
     case "pause":

@@ -16,16 +16,8 @@ export interface LeaderChange {
   readonly successor: StatusInterval;
 }
 
-/** The faults that can take a leader away from its followers. */
-export const faultNouns = new Map([
-  ["crash", "a crash"],
-  ["restart", "a restart"],
-  ["wipe", "the loss of a disk"],
-  ["pause", "a pause"],
-  ["zone-outage", "a zone outage"],
-  ["cut", "a network partition"],
-  ["one-way-cut", "a one-way partition"],
-]);
+/** The families of faults that can take a leader away from its followers. */
+const disruptiveFamilies: readonly (string | undefined)[] = ["kill", "pause", "cut"];
 
 /**
  * Finds a change of leader after a fault, by default the first. Returns undefined if there was none.
@@ -59,7 +51,8 @@ export function findLeaderChange(
   // An unrelated fault can start between the cause and the election.
   const previous = leading.findLast(({ until }) => until <= successor.from);
   const suspects = earlier.filter(
-    ({ name, from }) => previous !== undefined && from >= previous.from && faultNouns.has(name),
+    ({ family, from }) =>
+      previous !== undefined && from >= previous.from && disruptiveFamilies.includes(family),
   );
   const fault =
     suspects.findLast(({ about }) => about === getMachine(previous!.role)) ??

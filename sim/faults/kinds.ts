@@ -1,0 +1,48 @@
+import { bridgeKind } from "./bridge.ts";
+import { clockDriftKind } from "./clock-drift.ts";
+import { clockJumpKind } from "./clock-jump.ts";
+import { clockOffsetKind } from "./clock-offset.ts";
+import { clogKind } from "./clog.ts";
+import { crashKind } from "./crash.ts";
+import { cutKind } from "./cut.ts";
+import { duplicationKind } from "./duplication.ts";
+import { lostUnsyncedWritesKind } from "./lost-unsynced-writes.ts";
+import { oneWayCutKind } from "./one-way-cut.ts";
+import { packetLossKind } from "./packet-loss.ts";
+import { pauseKind } from "./pause.ts";
+import { prioritiesKind } from "./priorities.ts";
+import { reorderingKind } from "./reordering.ts";
+import { restartKind } from "./restart.ts";
+import { slowDiskKind } from "./slow-disk.ts";
+import { slowLinkKind } from "./slow-link.ts";
+import { tornWriteKind } from "./torn-write.ts";
+import { wipeKind } from "./wipe.ts";
+import { zoneOutageKind } from "./zone-outage.ts";
+
+/** Every kind of fault, in the order of the reference. Random draws depend on this order. */
+export const faultKinds = {
+  crash: crashKind,
+  restart: restartKind,
+  pause: pauseKind,
+  wipe: wipeKind,
+  "zone-outage": zoneOutageKind,
+  cut: cutKind,
+  "one-way-cut": oneWayCutKind,
+  bridge: bridgeKind,
+  "packet-loss": packetLossKind,
+  duplication: duplicationKind,
+  reordering: reorderingKind,
+  clog: clogKind,
+  "slow-link": slowLinkKind,
+  priorities: prioritiesKind,
+  "slow-disk": slowDiskKind,
+  "lost-unsynced-writes": lostUnsyncedWritesKind,
+  "torn-write": tornWriteKind,
+  "clock-offset": clockOffsetKind,
+  "clock-drift": clockDriftKind,
+  "clock-jump": clockJumpKind,
+};
+
+export type FaultKindName = keyof typeof faultKinds;
+
+export const faultKindNames = Object.keys(faultKinds) as readonly FaultKindName[];

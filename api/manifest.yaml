@@ -423,7 +423,8 @@ properties/finals/replicas-converge:
 properties/finals/routes-converge:
   properties/dynamodb/finals/routes-converge.ts: routesConverge
 properties/former:
-  properties/generators/fault-parameters.ts: addedDelay, diskFactor, maxAffectedShare as largestShare, faultDurations as lasting, maxPriorityDelay as longestHold, maxFaultFreeTail as longestTail, lyingDiskOdds as oneLiarIn, meanFaultGap as pace, quiet, type RandomFaultKind, randomFaultKinds, recovery, toleratedClocks as tameClocks, type RandomFaultKind as WeatherKind, randomFaultKinds as weatherKinds, wildClocks
+  properties/generators/draw-fault.ts: faultDurations as lasting
+  properties/generators/fault-parameters.ts: addedDelay, diskFactor, maxAffectedShare as largestShare, maxPriorityDelay as longestHold, maxFaultFreeTail as longestTail, lyingDiskOdds as oneLiarIn, meanFaultGap as pace, quiet, type RandomFaultKind, randomFaultKinds, recovery, toleratedClocks as tameClocks, type RandomFaultKind as WeatherKind, randomFaultKinds as weatherKinds, wildClocks
   properties/result.ts: type CaseRecording, type CaseResult, type FaultBand, type Headings, type IndexTimeline as IndexCourse, type IndexTimeline, type PropertyResult, type RunChange, type RunRecording, type RunResult, type SettingUsed, type StalenessCurve, type TurningPoint, type BucketLevels, type TokenTimeline, type ConsumerProgress, type ConsumerPosition as ReadSoFar
   properties/film.ts: type ReplicaValueChange as CopyRead, type PartitionInterval as CutSeen, type Film, type FilmRole, type FilmStep, type LeaseChange as LeaseHeld
   properties/recorders/window-recorder.ts: type DiagramOptions as Drawing, type Interval, recordWindow, type Interval as Stretch, type WindowRecorder
@@ -448,7 +449,8 @@ properties/generators/fault-schedule:
 properties/generators/fault-schedules:
   properties/generators/fault-schedules.ts: faultSchedules
 properties/generators/fault-targets:
-  properties/generators/fault-targets.ts: drawBridge, drawDirection, drawGroups, drawLinks, hasTargetFor, type Machine, type FaultTargets as Targets, findFaultTargets as targetsOf
+  properties/generators/draw-fault.ts: hasTargetFor
+  properties/generators/fault-targets.ts: drawBridge, drawDirection, drawGroups, drawLinks, type Machine, type FaultTargets as Targets, findFaultTargets as targetsOf
 properties/generators/mutate-schedule:
   properties/generators/mutate-schedule.ts: type ScheduleSetting as Ground, mutateSchedule
 properties/generators/operations:

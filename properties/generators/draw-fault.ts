@@ -1,3 +1,5 @@
+/** How each kind of fault is generated at random. */
+
 import { bridge } from "../../sim/faults/bridge.ts";
 import { clockDrift } from "../../sim/faults/clock-drift.ts";
 import { clockJump } from "../../sim/faults/clock-jump.ts";
@@ -7,6 +9,7 @@ import { crash } from "../../sim/faults/crash.ts";
 import { cut } from "../../sim/faults/cut.ts";
 import { duplication } from "../../sim/faults/duplication.ts";
 import type { FaultInterval } from "../../sim/faults/fault-interval.ts";
+import type { FaultKindName } from "../../sim/faults/kinds.ts";
 import { lostUnsyncedWrites } from "../../sim/faults/lost-unsynced-writes.ts";
 import { oneWayCut } from "../../sim/faults/one-way-cut.ts";
 import { packetLoss } from "../../sim/faults/packet-loss.ts";
@@ -19,9 +22,8 @@ import { slowLink } from "../../sim/faults/slow-link.ts";
 import { tornWrite } from "../../sim/faults/torn-write.ts";
 import { wipe } from "../../sim/faults/wipe.ts";
 import { zoneOutage } from "../../sim/faults/zone-outage.ts";
-import { assertNever } from "../../sim/kernel/assert.ts";
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
-import type { Duration } from "../../sim/kernel/time.ts";
+import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import { defaultTiming, type Timing } from "../timing.ts";
 import { drawDuration, drawFraction, drawInteger, drawSign, oneIn, pick } from "./draw.ts";
 import * as parameters from "./fault-parameters.ts";
@@ -35,164 +37,244 @@ import {
 
 interface FaultLimits extends Pick<Timing, "clockStep" | "clockDrift"> {
   /** The range of added message delays. */
-  readonly delay?: { readonly min: Duration; readonly max: Duration };
+  readonly delay?: DurationRange;
+}
+
+interface DurationRange {
+  readonly min: Duration;
+  readonly max: Duration;
+}
+
+interface DrawInput {
+  readonly interval: FaultInterval;
+  readonly targets: FaultTargets;
+  readonly wild: readonly string[];
+  readonly random: RandomStream;
+  readonly limits: FaultLimits;
+}
+
+interface RandomFaultRule {
+  readonly duration: DurationRange;
+  /** The minimum numbers of targets that the deployment must have. */
+  readonly needs: { readonly servers?: number; readonly storage?: number; readonly zones?: number };
+  /** The machines that the fault takes down or whose messages it may drop. */
+  readonly disrupts: "target" | "all" | "none";
+}
+
+/**
+ * In VOPR, partitions last at least 1 to 2 s, crashes and pauses at least 0 to 10 s, and clogs 0 to
+ * 5 s on average. Disk faults that only matter in a crash last long, so that a crash is likely to
+ * overlap them.
+ */
+export const randomFaultRules: Readonly<
+  Record<FaultKindName, RandomFaultRule> &
+    Record<parameters.RandomFaultKind, { readonly draw: (input: DrawInput) => FaultSpec }>
+> = {
+  crash: {
+    duration: { min: ms(200), max: seconds(10) },
+    needs: { servers: 1 },
+    disrupts: "target",
+    draw: ({ interval, targets, random }) =>
+      crash({ machine: pick(random, targets.servers), ...interval }),
+  },
+  restart: {
+    duration: { min: ms(0), max: seconds(2) },
+    needs: { servers: 1 },
+    disrupts: "target",
+    draw: ({ interval, targets, random }) =>
+      restart({ machine: pick(random, targets.servers), ...interval }),
+  },
+  pause: {
+    duration: { min: ms(50), max: seconds(10) },
+    needs: { servers: 1 },
+    disrupts: "target",
+    draw: ({ interval, targets, random }) =>
+      pause({ machine: pick(random, targets.servers), ...interval }),
+  },
+  wipe: {
+    duration: { min: ms(500), max: seconds(5) },
+    needs: { storage: 1 },
+    disrupts: "target",
+    draw: ({ interval, targets, random }) =>
+      wipe({ machine: pick(random, targets.storage), ...interval }),
+  },
+  "zone-outage": {
+    duration: { min: seconds(1), max: seconds(10) },
+    needs: { zones: 1 },
+    disrupts: "target",
+    draw: ({ interval, targets, random }) =>
+      zoneOutage({ zone: pick(random, targets.zones), ...interval }),
+  },
+  cut: {
+    duration: { min: seconds(1), max: seconds(10) },
+    needs: { zones: 2 },
+    disrupts: "all",
+    draw: ({ interval, targets, random }) =>
+      cut({ groups: drawGroups(random, targets), ...interval }),
+  },
+  "one-way-cut": {
+    duration: { min: seconds(1), max: seconds(10) },
+    needs: { zones: 2 },
+    disrupts: "all",
+    draw: ({ interval, targets, random }) => {
+      const [senders, receivers] = drawDirection(random, targets);
+      return oneWayCut({ senders, receivers, ...interval });
+    },
+  },
+  bridge: {
+    duration: { min: seconds(1), max: seconds(10) },
+    needs: { zones: 3 },
+    disrupts: "all",
+    draw: ({ interval, targets, random }) =>
+      bridge({ ...drawBridge(random, targets), ...interval }),
+  },
+  "packet-loss": {
+    duration: { min: seconds(1), max: seconds(10) },
+    needs: { zones: 1 },
+    disrupts: "all",
+    draw: ({ interval, targets, random }) =>
+      packetLoss({
+        share: drawShare("packet-loss", random),
+        ...drawLinks(random, targets),
+        ...interval,
+      }),
+  },
+  duplication: {
+    duration: { min: seconds(1), max: seconds(10) },
+    needs: { zones: 1 },
+    disrupts: "none",
+    draw: ({ interval, targets, random }) =>
+      duplication({
+        share: drawShare("duplication", random),
+        ...drawLinks(random, targets),
+        ...interval,
+      }),
+  },
+  reordering: {
+    duration: { min: seconds(1), max: seconds(10) },
+    needs: { zones: 1 },
+    disrupts: "none",
+    draw: ({ interval, targets, random, limits }) => {
+      const share = drawShare("reordering", random);
+      const delay = drawDuration(random, limits.delay ?? parameters.addedDelay);
+      return reordering({ share, delay, ...drawLinks(random, targets), ...interval });
+    },
+  },
+  clog: {
+    duration: { min: ms(100), max: seconds(5) },
+    needs: { zones: 1 },
+    disrupts: "all",
+    draw: ({ interval, targets, random }) => clog({ ...drawLinks(random, targets), ...interval }),
+  },
+  "slow-link": {
+    duration: { min: seconds(1), max: seconds(10) },
+    needs: { zones: 1 },
+    disrupts: "none",
+    draw: ({ interval, targets, random, limits }) => {
+      const delay = drawDuration(random, limits.delay ?? parameters.addedDelay);
+      const jitter = random.below(delay + 1) as Duration;
+      return slowLink({ delay, jitter, ...drawLinks(random, targets), ...interval });
+    },
+  },
+  priorities: {
+    duration: { min: ms(100), max: seconds(30) },
+    needs: { zones: 1 },
+    disrupts: "none",
+  },
+  "slow-disk": {
+    duration: { min: seconds(1), max: seconds(10) },
+    needs: { storage: 1 },
+    disrupts: "none",
+    draw: ({ interval, targets, random }) => {
+      const { min, max } = parameters.diskFactor;
+      const machine = pick(random, targets.storage);
+      return slowDisk({ machine, factor: drawInteger(random, min, max), ...interval });
+    },
+  },
+  "lost-unsynced-writes": {
+    duration: { min: seconds(5), max: seconds(30) },
+    needs: { storage: 1 },
+    disrupts: "none",
+    draw: ({ interval, targets, random }) =>
+      lostUnsyncedWrites({
+        machine: pick(random, targets.storage),
+        confirmedToo: oneIn(random, parameters.lyingDiskOdds),
+        ...interval,
+      }),
+  },
+  "torn-write": {
+    duration: { min: seconds(5), max: seconds(30) },
+    needs: { storage: 1 },
+    disrupts: "none",
+    draw: ({ interval, targets, random }) =>
+      tornWrite({ machine: pick(random, targets.storage), ...interval }),
+  },
+  "clock-offset": {
+    duration: { min: seconds(1), max: seconds(10) },
+    needs: { servers: 1 },
+    disrupts: "none",
+    draw: (input) => clockOffset({ ...drawClockStep(input), ...input.interval }),
+  },
+  "clock-drift": {
+    duration: { min: seconds(1), max: seconds(30) },
+    needs: { servers: 1 },
+    disrupts: "none",
+    draw: ({ interval, targets, wild, random, limits }) => {
+      const machine = pick(random, targets.servers);
+      const max = wild.includes(machine)
+        ? parameters.wildClocks.partsPerMillion
+        : limits.clockDrift;
+      const partsPerMillion = drawSign(random, drawInteger(random, 1, max));
+      return clockDrift({ machine, partsPerMillion, ...interval });
+    },
+  },
+  "clock-jump": {
+    duration: { min: ms(0), max: ms(0) },
+    needs: { servers: 1 },
+    disrupts: "none",
+    draw: (input) => clockJump({ ...drawClockStep(input), from: input.interval.from }),
+  },
+};
+
+export const faultDurations = Object.fromEntries(
+  Object.entries(randomFaultRules).map(([kind, { duration }]) => [kind, duration]),
+) as Readonly<Record<FaultKindName, DurationRange>>;
+
+/** Whether the deployment has a target for this kind of fault. */
+export function hasTargetFor(kind: FaultKindName, targets: FaultTargets): boolean {
+  const { servers = 0, storage = 0, zones = 0 } = randomFaultRules[kind].needs;
+  return (
+    targets.servers.length >= servers &&
+    targets.storage.length >= storage &&
+    targets.zones.length >= zones
+  );
 }
 
 /**
  * Draws the target and parameters of a fault with the given kind and interval. `wild` lists the
  * machines whose clock error may exceed the system's tolerance.
  */
-export function drawFault(
+export const drawFault = (
   kind: parameters.RandomFaultKind,
   interval: FaultInterval,
   targets: FaultTargets,
   wild: readonly string[],
   random: RandomStream,
   limits: FaultLimits = defaultTiming,
-): FaultSpec {
-  const server = () => pick(random, targets.servers);
-  const disk = () => pick(random, targets.storage);
-  const links = () => drawLinks(random, targets);
-  switch (kind) {
-    case "crash":
-      return crash({ machine: server(), ...interval });
-    case "restart":
-      return restart({ machine: server(), ...interval });
-    case "pause":
-      return pause({ machine: server(), ...interval });
-    case "wipe":
-      return wipe({ machine: disk(), ...interval });
-    case "zone-outage":
-      return zoneOutage({ zone: pick(random, targets.zones), ...interval });
-    case "cut":
-      return cut({ groups: drawGroups(random, targets), ...interval });
-    case "one-way-cut":
-      return drawOneWayCut(interval, targets, random);
-    case "bridge":
-      return bridge({ ...drawBridge(random, targets), ...interval });
-    case "packet-loss":
-      return packetLoss({ share: drawShare(kind, random), ...links(), ...interval });
-    case "duplication":
-      return duplication({ share: drawShare(kind, random), ...links(), ...interval });
-    case "reordering":
-      return drawReordering(interval, targets, random, limits);
-    case "clog":
-      return clog({ ...links(), ...interval });
-    case "slow-link":
-      return drawSlowLink(interval, targets, random, limits);
-    case "slow-disk":
-      return drawSlowDisk(interval, disk(), random);
-    case "lost-unsynced-writes":
-      return drawLoss(interval, disk(), random);
-    case "torn-write":
-      return tornWrite({ machine: disk(), ...interval });
-    case "clock-offset":
-      return drawOffset(interval, server(), wild, random, limits);
-    case "clock-drift":
-      return drawDrift(interval, server(), wild, random, limits);
-    case "clock-jump":
-      return drawJump(interval, server(), wild, random, limits);
-    default:
-      return assertNever(kind);
-  }
-}
+): FaultSpec => randomFaultRules[kind].draw({ interval, targets, wild, random, limits });
 
 const drawShare = (kind: keyof typeof parameters.maxAffectedShare, random: RandomStream): number =>
   drawFraction(random, parameters.maxAffectedShare[kind]);
 
-function drawOneWayCut(
-  interval: FaultInterval,
-  targets: FaultTargets,
-  random: RandomStream,
-): FaultSpec {
-  const [senders, receivers] = drawDirection(random, targets);
-  return oneWayCut({ senders, receivers, ...interval });
-}
-
-function drawReordering(
-  interval: FaultInterval,
-  targets: FaultTargets,
-  random: RandomStream,
-  limits: FaultLimits,
-): FaultSpec {
-  const share = drawShare("reordering", random);
-  const delay = drawDuration(random, limits.delay ?? parameters.addedDelay);
-  return reordering({ share, delay, ...drawLinks(random, targets), ...interval });
-}
-
-function drawSlowLink(
-  interval: FaultInterval,
-  targets: FaultTargets,
-  random: RandomStream,
-  limits: FaultLimits,
-): FaultSpec {
-  const delay = drawDuration(random, limits.delay ?? parameters.addedDelay);
-  const jitter = random.below(delay + 1) as Duration;
-  return slowLink({ delay, jitter, ...drawLinks(random, targets), ...interval });
-}
-
-function drawSlowDisk(interval: FaultInterval, machine: string, random: RandomStream): FaultSpec {
-  const { min, max } = parameters.diskFactor;
-  return slowDisk({ machine, factor: drawInteger(random, min, max), ...interval });
-}
-
 /**
- * Draws a fault that loses unflushed writes. With `confirmedToo`, the disk also loses writes that
- * it reported as flushed.
+ * Draws a server and the signed size of a step of its clock. A `wild` clock may exceed the system's
+ * tolerance: its step is a base size, doubled a random number of times.
  */
-function drawLoss(interval: FaultInterval, machine: string, random: RandomStream): FaultSpec {
-  return lostUnsyncedWrites({
-    machine,
-    confirmedToo: oneIn(random, parameters.lyingDiskOdds),
-    ...interval,
-  });
-}
-
-function drawOffset(
-  interval: FaultInterval,
-  machine: string,
-  wild: readonly string[],
-  random: RandomStream,
-  limits: FaultLimits,
-): FaultSpec {
-  return clockOffset({
-    machine,
-    by: drawStep(wild.includes(machine), random, limits),
-    ...interval,
-  });
-}
-
-function drawJump(
-  { from }: FaultInterval,
-  machine: string,
-  wild: readonly string[],
-  random: RandomStream,
-  limits: FaultLimits,
-): FaultSpec {
-  return clockJump({ machine, by: drawStep(wild.includes(machine), random, limits), from });
-}
-
-/**
- * Draws the signed size of a clock step. A `wild` clock may exceed the system's tolerance: its step
- * is a base size, doubled a random number of times.
- */
-function drawStep(wild: boolean, random: RandomStream, limits: FaultLimits): Duration {
-  const { wildClocks } = parameters;
-  let size = wildClocks.jump as number;
-  if (wild) for (let left = random.below(wildClocks.doublings + 1); left > 0; left -= 1) size *= 2;
-  else size = drawInteger(random, 1, limits.clockStep);
-  return drawSign(random, size) as Duration;
-}
-
-function drawDrift(
-  interval: FaultInterval,
-  machine: string,
-  wild: readonly string[],
-  random: RandomStream,
-  limits: FaultLimits,
-): FaultSpec {
-  const { wildClocks } = parameters;
-  const max = wild.includes(machine) ? wildClocks.partsPerMillion : limits.clockDrift;
-  const partsPerMillion = drawSign(random, drawInteger(random, 1, max));
-  return clockDrift({ machine, partsPerMillion, ...interval });
+function drawClockStep({ targets, wild, random, limits }: DrawInput) {
+  const { jump, doublings } = parameters.wildClocks;
+  const machine = pick(random, targets.servers);
+  const size = wild.includes(machine)
+    ? jump * (1 << random.below(doublings + 1))
+    : drawInteger(random, 1, limits.clockStep);
+  return { machine, by: drawSign(random, size) as Duration };
 }

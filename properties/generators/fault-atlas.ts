@@ -6,6 +6,8 @@
  */
 
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
+import { listFaultTargets } from "../../sim/faults/unknown-targets.ts";
+import { randomFaultRules } from "./draw-fault.ts";
 import * as parameters from "./fault-parameters.ts";
 import type { FaultTargets, Machine } from "./fault-targets.ts";
 
@@ -82,25 +84,13 @@ function listDisruptedMachines(
   spec: FaultSpec,
   { storage, zoneOf }: FaultTargets,
 ): readonly string[] {
-  switch (spec.kind) {
-    case "crash":
-    case "restart":
-    case "pause":
-    case "wipe":
-      return storage.filter((machine) => machine === spec.machine);
-    case "lost-unsynced-writes":
-      return storage.filter((machine) => machine === spec.machine && spec.confirmedToo);
-    case "zone-outage":
-      return storage.filter((machine) => zoneOf.get(machine) === spec.zone);
-    case "cut":
-    case "one-way-cut":
-    case "bridge":
-    case "packet-loss":
-    case "clog":
-      return storage;
-    default:
-      return [];
-  }
+  const { disrupts } = randomFaultRules[spec.kind];
+  if (disrupts === "all") return storage;
+  if (disrupts === "none" && getDestroyedMachine(spec) === undefined) return [];
+  const targets = listFaultTargets(spec);
+  return storage.filter((machine) =>
+    targets.some((name) => name === machine || name === zoneOf.get(machine)),
+  );
 }
 
 /**

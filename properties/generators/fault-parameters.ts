@@ -1,10 +1,10 @@
 /**
- * The frequency, duration and severity of generated faults, with the source of each value. VOPR is
+ * The frequency and severity of generated faults, with the source of each value. VOPR is
  * TigerBeetle's simulator; its tick is 10 ms.
  */
 
 import { type FaultKindName, faultKindNames } from "../../sim/faults/kinds.ts";
-import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
+import { ms, seconds } from "../../sim/kernel/time.ts";
 import { defaultTiming } from "../timing.ts";
 
 /**
@@ -71,33 +71,3 @@ export const maxPriorityDelay = { doublings: 9 };
 
 /** The slowdown factor of a disk, from busy to failing. This is an assumption. */
 export const diskFactor = { min: 2, max: 50 };
-
-/**
- * The minimum and maximum duration of each fault kind. In VOPR, partitions last at least 1 to 2 s,
- * crashes and pauses at least 0 to 10 s, and clogs 0 to 5 s on average. Disk faults that only
- * matter in a crash last long, so that a crash is likely to overlap them.
- */
-export const faultDurations: Readonly<
-  Record<FaultKindName, { readonly min: Duration; readonly max: Duration }>
-> = {
-  crash: { min: ms(200), max: seconds(10) },
-  restart: { min: ms(0), max: seconds(2) },
-  pause: { min: ms(50), max: seconds(10) },
-  wipe: { min: ms(500), max: seconds(5) },
-  "zone-outage": { min: seconds(1), max: seconds(10) },
-  cut: { min: seconds(1), max: seconds(10) },
-  "one-way-cut": { min: seconds(1), max: seconds(10) },
-  bridge: { min: seconds(1), max: seconds(10) },
-  "packet-loss": { min: seconds(1), max: seconds(10) },
-  duplication: { min: seconds(1), max: seconds(10) },
-  reordering: { min: seconds(1), max: seconds(10) },
-  clog: { min: ms(100), max: seconds(5) },
-  "slow-link": { min: seconds(1), max: seconds(10) },
-  priorities: { min: ms(100), max: seconds(30) },
-  "slow-disk": { min: seconds(1), max: seconds(10) },
-  "lost-unsynced-writes": { min: seconds(5), max: seconds(30) },
-  "torn-write": { min: seconds(5), max: seconds(30) },
-  "clock-offset": { min: seconds(1), max: seconds(10) },
-  "clock-drift": { min: seconds(1), max: seconds(30) },
-  "clock-jump": { min: ms(0), max: ms(0) },
-};

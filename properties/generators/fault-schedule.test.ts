@@ -5,6 +5,7 @@ import { type FaultSpec, getFaultEnd, healedAt } from "../../sim/faults/schedule
 import { validateFaultTargets } from "../../sim/faults/unknown-targets.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
+import { faultDurations } from "./draw-fault.ts";
 import {
   computeMaxClockDivergence,
   destroys,
@@ -12,7 +13,7 @@ import {
   storage,
   world,
 } from "./fault-atlas.test-helper.ts";
-import { faultDurations, type RandomFaultKind, randomFaultKinds } from "./fault-parameters.ts";
+import { type RandomFaultKind, randomFaultKinds } from "./fault-parameters.ts";
 import { drawSchedule, type ScheduleOptions } from "./fault-schedule.ts";
 
 const drawn = (seed: number, options: Partial<ScheduleOptions> = {}): FaultSpec[] =>

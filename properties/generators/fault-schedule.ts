@@ -4,17 +4,16 @@ import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import { defaultTiming, type Timing } from "../timing.ts";
 import { drawDenseFaults, type FaultContext } from "./dense-faults.ts";
 import { drawDuration, drawShortDuration, oneIn, pick, shuffled } from "./draw.ts";
-import { drawFault } from "./draw-fault.ts";
+import { drawFault, faultDurations, hasTargetFor } from "./draw-fault.ts";
 import { filterEffectiveFaults } from "./fault-atlas.ts";
 import {
-  faultDurations,
   maxFaultFreeTail,
   meanFaultGap,
   quiet,
   type RandomFaultKind,
   randomFaultKinds,
 } from "./fault-parameters.ts";
-import { findFaultTargets, hasTargetFor, type Machine } from "./fault-targets.ts";
+import { findFaultTargets, type Machine } from "./fault-targets.ts";
 import { selectSafeFaults } from "./safe-faults.ts";
 
 export interface ScheduleOptions {

@@ -3,8 +3,8 @@ import fc from "fast-check";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { seconds } from "../../sim/kernel/time.ts";
+import { faultDurations } from "./draw-fault.ts";
 import { computeMaxClockDivergence, findLastCopyRisk, world } from "./fault-atlas.test-helper.ts";
-import { faultDurations } from "./fault-parameters.ts";
 import { faultSchedules } from "./fault-schedules.ts";
 
 const schedules = faultSchedules({ ...world, duration: seconds(60), intensity: 2 });

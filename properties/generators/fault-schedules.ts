@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
-import { faultDurations } from "./fault-parameters.ts";
+import { faultDurations } from "./draw-fault.ts";
 import { drawSchedule, type ScheduleOptions } from "./fault-schedule.ts";
 
 /**

@@ -1,7 +1,6 @@
 /** The machines and zones that faults can target. */
 
 import type { Between, Place } from "../../sim/faults/field.ts";
-import type { FaultKindName } from "../../sim/faults/kinds.ts";
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import type { MachineSpec } from "../../sim/kernel/topology.ts";
 import { drawInteger, oneIn, pick, shuffled } from "./draw.ts";
@@ -33,33 +32,6 @@ export function findFaultTargets(
     zoneOf: new Map(machines.map(({ name, zone }) => [name, zone])),
     zones,
   };
-}
-
-const serverFaultKinds: readonly FaultKindName[] = [
-  "crash",
-  "restart",
-  "pause",
-  "clock-offset",
-  "clock-drift",
-  "clock-jump",
-];
-const storageFaultKinds: readonly FaultKindName[] = [
-  "wipe",
-  "slow-disk",
-  "lost-unsynced-writes",
-  "torn-write",
-];
-
-/** Whether the deployment has a target for this kind of fault. */
-export function hasTargetFor(
-  kind: FaultKindName,
-  { servers, storage, zones }: FaultTargets,
-): boolean {
-  if (serverFaultKinds.includes(kind)) return servers.length > 0;
-  if (storageFaultKinds.includes(kind)) return storage.length > 0;
-  if (kind === "bridge") return zones.length >= 3;
-  if (kind === "cut" || kind === "one-way-cut") return zones.length >= 2;
-  return zones.length >= 1;
 }
 
 /**

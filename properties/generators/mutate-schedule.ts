@@ -8,8 +8,8 @@ import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
 import { defaultTiming, type Timing } from "../timing.ts";
 import { drawShortDuration, oneIn, pick } from "./draw.ts";
-import { drawFault } from "./draw-fault.ts";
-import { faultDurations, type RandomFaultKind } from "./fault-parameters.ts";
+import { drawFault, faultDurations } from "./draw-fault.ts";
+import type { RandomFaultKind } from "./fault-parameters.ts";
 import {
   computeHealDeadline,
   computeTimeScale,

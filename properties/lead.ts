@@ -33,6 +33,12 @@ export interface Lead<CaseReference = number> {
 export const findLeadLabel = (lead: Lead | undefined, name: string): string | undefined =>
   lead?.labels !== undefined && Object.hasOwn(lead.labels, name) ? lead.labels[name] : undefined;
 
+/** Returns the name of a check for readers. The scenario's own label takes precedence. */
+export const getCheckLabel = (
+  { name, label }: { readonly name: string; readonly label?: string | undefined },
+  lead?: Lead,
+): string => findLeadLabel(lead, name) ?? label ?? name;
+
 interface NamedCase {
   readonly name: string;
   readonly system: string;

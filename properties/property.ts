@@ -12,6 +12,32 @@ export type { Move, RoleView, Step, World } from "../sim/kernel/observer.ts";
 
 export type Verdict = "holds" | "broken" | "unknown";
 
+/** "staleness" is the part of consistency that weak reads give up by design. */
+export type CheckAspect = "loss" | "consistency" | "staleness" | "availability" | "other";
+
+/** What a check is about, and how to show it to a reader. Its result carries these fields. */
+export interface CheckDescription {
+  /** A readable name, such as "scans are complete". Defaults to the check's name. */
+  readonly label?: string;
+  /** What a violation harms. Defaults to "other". */
+  readonly aspect?: CheckAspect;
+  /**
+   * A violation in plain words that start in lower case, such as "wrong scan results". A noun and
+   * a predicate follow the finding's `count`: "3 writes lost".
+   */
+  readonly violation?: string | { readonly noun: string; readonly predicate: string };
+  /** Set if many different anomalies violate the check, so that others describe a failure better. */
+  readonly isGeneral?: true;
+}
+
+/** One of the ways in which a check can fail. */
+export interface FoundAnomaly {
+  /** A stable identifier, such as "G2-item". */
+  readonly name: string;
+  /** Plain words, such as "write skew". They replace the check's `violation`. */
+  readonly commonName?: string;
+}
+
 /** Checks an invariant during one run. It may keep state between steps. */
 export interface Watcher {
   /**
@@ -36,7 +62,7 @@ export interface Watcher {
 }
 
 /** A property that must hold after every step of every run. */
-export interface Invariant {
+export interface Invariant extends CheckDescription {
   readonly kind: "invariant";
   /** The same as the name of the invariant's file. */
   readonly name: string;
@@ -75,6 +101,11 @@ export interface Finding {
   readonly reason: string;
   /** The verdict is unknown because the check gave up, not because there was nothing to check. */
   readonly isIncomplete?: true;
+  /** The number of violations, if the check counts them. */
+  readonly count?: number;
+  readonly anomaly?: FoundAnomaly;
+  /** The item whose history shows the violation. */
+  readonly key?: string;
   /** The time of the first violation. */
   readonly at?: SimTime;
   /** The request numbers of the operations that show the violation. */
@@ -87,7 +118,7 @@ export interface Finding {
 }
 
 /** A property that is checked once, on the history that clients observed. */
-export interface HistoryProperty {
+export interface HistoryProperty extends CheckDescription {
   readonly kind: "history";
   /** Set if the check needs the final audit, which reads every key after all faults have healed. */
   readonly needsAudit?: true;
@@ -106,7 +137,7 @@ export interface HistoryProperty {
  * A property that is checked once, on the final state after all faults have healed and the system
  * has settled.
  */
-export interface FinalProperty {
+export interface FinalProperty extends CheckDescription {
   readonly kind: "final";
   /** @deprecated Has no effect: every check that is not numeric applies to any workload. */
   readonly isOfAnyLoad?: true;
@@ -125,7 +156,7 @@ export interface FinalProperty {
  * Requires a coverage mark (a named point in the code) to be reached at least `times` times. It
  * guards against runs that pass because nothing happened.
  */
-export interface Sometimes {
+export interface Sometimes extends CheckDescription {
   readonly kind: "sometimes";
   readonly name: string;
   readonly statement: string;
@@ -148,7 +179,7 @@ export type Measures = Readonly<Record<string, Measure>>;
  * A property that is checked on the metrics of a case (one variant of a scenario). It also receives
  * the metrics of the scenario's earlier cases, keyed by case name.
  */
-export interface Figure {
+export interface Figure extends CheckDescription {
   readonly kind: "figure";
   readonly name: string;
   readonly statement: string;

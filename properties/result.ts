@@ -15,7 +15,7 @@ import type { SkippedCheck } from "./guarantee.ts";
 import type { LagDistribution } from "./lag-distribution.ts";
 import type { Lead } from "./lead.ts";
 import type { MinimalRun } from "./minimal-run.ts";
-import type { Measure, Verdict } from "./property.ts";
+import type { CheckDescription, FoundAnomaly, Measure, Verdict } from "./property.ts";
 
 export type { DemandSeries, ResourceDemand, ThrottlingCause } from "./capacity-demand.ts";
 export type { NetworkSide, SideInPartition } from "./client-impact.ts";
@@ -39,7 +39,8 @@ export type { LagDistribution } from "./lag-distribution.ts";
 export type { DivergentEvent, MinimalRun, NearestPass } from "./minimal-run.ts";
 export type { Measure } from "./property.ts";
 
-export interface PropertyResult {
+/** Results that versions 0.1.0 and 0.2.0 stored lack the fields of `CheckDescription`. */
+export interface PropertyResult extends CheckDescription {
   readonly name: string;
   /**
    * The kind of property (see `property.ts`). "figure" checks metrics, and "sometimes" requires a
@@ -58,6 +59,9 @@ export interface PropertyResult {
   readonly reason: string;
   /** The verdict is unknown because the check gave up, not because there was nothing to check. */
   readonly isIncomplete?: true;
+  /** The number of violations, if the check counts them. */
+  readonly count?: number;
+  readonly anomaly?: FoundAnomaly;
   /** The time of the first violation, in microseconds. */
   readonly at: number | undefined;
   /** The request numbers of the operations that show the violation. */

@@ -30,6 +30,7 @@ import { addedThingsStayIn } from "./histories/added-things-stay-in.ts";
 const quorumReadsAreFresh: HistoryProperty = {
   ...noStaleReads,
   name: "dynamo-quorum-reads-are-fresh",
+  label: "quorum reads are fresh",
   statement:
     "A read returns the latest acknowledged write, or a write that is concurrent with it or later.",
   source: "DeCandia et al., SOSP 2007, §4.5 (R + W > N)",

@@ -14,6 +14,7 @@ export const above = (
 ): Figure => ({
   kind: "figure",
   name: `${measure} above ${other}`,
+  label: `${getMetricLabel(measure)} above ${getMetricLabel(other)}`,
   statement,
   source,
   judge(metrics) {

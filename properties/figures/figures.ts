@@ -4,6 +4,7 @@
  */
 
 import { counted } from "../../sim/parts/counted.ts";
+import { getMetricLabel } from "../metrics/metric-labels.ts";
 import { measureText, plainText } from "../number-text.ts";
 import type { Figure, Finding } from "../property.ts";
 import type { Measure } from "../result.ts";
@@ -22,6 +23,7 @@ export const within = (
 ): Figure => ({
   kind: "figure",
   name: `${measure} ${formatBounds(bounds)}`,
+  label: `${getMetricLabel(measure)} in the expected range`,
   statement,
   source,
   judge(metrics) {
@@ -42,6 +44,7 @@ export const timesThatOf = (
 ): Figure => ({
   kind: "figure",
   name: `${measure} ${formatBounds(bounds)} times that of "${other}"`,
+  label: `${getMetricLabel(measure)} relative to another case`,
   statement,
   source,
   judge(metrics, earlierCases) {
@@ -68,6 +71,7 @@ export const alike = (
 ): Figure => ({
   kind: "figure",
   name: `${measure} alike within ${atMost}`,
+  label: `${getMetricLabel(measure)} similar across cases`,
   statement,
   source,
   judge(metrics, earlierCases) {

@@ -13,6 +13,7 @@ const minImprovement = 1.3;
 export const splitsHelp: Figure = {
   kind: "figure",
   name: "splits-help",
+  label: "splits raise throughput",
   statement: "After a hot partition splits, more of the same workload is admitted.",
   source: "ATC '22, §4.4 (the split point follows the observed key distribution); claim H5",
 

@@ -1,4 +1,5 @@
 import { counted } from "../../sim/parts/counted.ts";
+import { nameText } from "../number-text.ts";
 import type { FinalProperty } from "../property.ts";
 
 /**
@@ -9,6 +10,9 @@ export const atMost = (mark: string, times: number, statement: string): FinalPro
   kind: "final",
   isNumeric: true,
   name: `at most ${times} ${mark}`,
+  label: `${nameText(mark)} at most ${counted(times, "time")}`,
+  aspect: "other",
+  violation: `too many "${nameText(mark)}" events`,
   statement,
   source: "counted from the run's coverage marks",
 

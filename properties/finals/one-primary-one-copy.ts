@@ -14,6 +14,9 @@ interface PrimaryBackupSpec extends Pick<FinalProperty, "name" | "source"> {
   readonly machines?: (world: World) => readonly string[];
 }
 
+const noPrimary = { name: "no-primary", commonName: "no primary at the end" };
+const splitBrain = { name: "split-brain", commonName: "several primaries at the end" };
+
 /**
  * Checks that a primary-backup system ends with exactly one primary and that all replicas agree.
  */
@@ -27,6 +30,9 @@ export const onePrimaryOneCopy = ({
 }: PrimaryBackupSpec): FinalProperty => ({
   kind: "final",
   isOfAnyLoad: true,
+  label: `${keepers} converge`,
+  aspect: "consistency",
+  violation: "replicas diverged",
   statement: `After all faults have healed, there is exactly one primary and all ${keepers} have the same ${kept}s.`,
   ...about,
 
@@ -37,11 +43,12 @@ export const onePrimaryOneCopy = ({
     const broken = (reason: string) => ({ verdict: "broken", checked, reason }) as const;
     const primaryNames = primaries(world);
     if (primaryNames.length !== 1) {
-      return broken(
-        primaryNames.length === 0
-          ? "there is no primary"
-          : `${primaryNames.join(" and ")} are primaries at the same time`,
-      );
+      return primaryNames.length === 0
+        ? { ...broken("there is no primary"), anomaly: noPrimary }
+        : {
+            ...broken(`${primaryNames.join(" and ")} are primaries at the same time`),
+            anomaly: splitBrain,
+          };
     }
     if (checked === 0) return { verdict: "unknown", checked, reason: `no ${kept} is stored` };
     const name = (index: number): string => machines?.(world)[index] ?? `copy ${index + 1}`;

@@ -19,6 +19,9 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
   kind: "history",
   needsAudit: true,
   name: "acknowledged-writes-survive",
+  label: "acknowledged writes survive",
+  aspect: "loss",
+  violation: { noun: "write", predicate: "lost" },
   statement: "No acknowledged write is lost after all faults have healed.",
   source: "ATC '22, §5.1 (durability); claims W2, F1",
 
@@ -63,6 +66,7 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
     return {
       verdict: "broken",
       checked: acknowledged,
+      count: lost.length,
       reason: `lost ${lost.length} of ${counted(acknowledged, "acknowledged write")}; ${evidence}`,
       ...(first.completed === undefined ? {} : { at: first.completed }),
       operations: lost.slice(0, 10).map(({ request }) => request),

@@ -7,6 +7,9 @@ export const allServed: HistoryProperty = {
   kind: "history",
   isNumeric: true,
   name: "all-served",
+  label: "all attempts are served",
+  aspect: "availability",
+  violation: "some attempts failed",
   statement: "Every request is served on its first attempt.",
   source: "ATC '22, §6.3 (availability: requests that succeed over requests processed)",
 

@@ -1,6 +1,7 @@
 import type { Operation } from "../../sim/client/history.ts";
 import { type Duration, toMs, toSeconds } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
+import { lengthText } from "../number-text.ts";
 import type { HistoryProperty } from "../property.ts";
 
 /**
@@ -12,6 +13,9 @@ export const answeredWithin = (limit: Duration): HistoryProperty => ({
   kind: "history",
   isNumeric: true,
   name: `answered-within-${toMs(limit)}-ms`,
+  label: `requests are served within ${lengthText(limit)}`,
+  aspect: "availability",
+  violation: { noun: "request", predicate: "exceeded the time limit" },
   statement: `Every request is served within ${toMs(limit)} ms, including retries.`,
   source: "ATC '22, §6.3, §6.4 (availability as clients see it)",
 
@@ -32,7 +36,7 @@ export const answeredWithin = (limit: Duration): HistoryProperty => ({
       verdict: late > 0 ? "broken" : "holds",
       checked: waits.length,
       reason: `${late} of ${counted(waits.length, "request")} exceeded the time limit; ${longest}`,
-      ...(late > 0 ? { at: first.invoked, operations: [first.request] } : {}),
+      ...(late > 0 ? { count: late, at: first.invoked, operations: [first.request] } : {}),
     };
   },
 });

@@ -17,6 +17,10 @@ import { describeOperation } from "./linearizable.ts";
 export const linearizableInTheLog: HistoryProperty = {
   kind: "history",
   name: "linearizable-in-the-log",
+  label: "log order is linearizable",
+  aspect: "consistency",
+  violation: "inconsistent: not linearizable",
+  isGeneral: true,
   statement:
     "The log's order of the writes and strongly consistent reads of a key respects real time and explains every response.",
   source: "Herlihy and Wing 1990; claim R3",

@@ -19,6 +19,10 @@ import { splitTransactions } from "./single-item-operations.ts";
 export const linearizable: HistoryProperty = {
   kind: "history",
   name: "linearizable",
+  label: "linearizable",
+  aspect: "consistency",
+  violation: "inconsistent: not linearizable",
+  isGeneral: true,
   statement:
     "Writes and strongly consistent reads of a key appear to take effect one at a time, each between its request and its response.",
   source: "Herlihy and Wing 1990; claim R3",
@@ -161,6 +165,7 @@ function describeViolation(
     verdict: "broken",
     checked,
     reason: `the history of ${part.name} is not linearizable: ${involved.map(describeOperation).join("; ")}`,
+    key: part.name,
     at: (stuck.completed ?? stuck.invoked) as SimTime,
     operations: involved.map(({ request }) => request),
     order: breach.order.map((index) => part.calls[index]!.request),

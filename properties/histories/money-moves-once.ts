@@ -25,6 +25,9 @@ interface Account {
 export const moneyMovesOnce: HistoryProperty = {
   kind: "history",
   name: "money-moves-once",
+  label: "transfers apply exactly once",
+  aspect: "consistency",
+  violation: "transfers not applied exactly once",
   statement: "Every account's final balance reflects each acknowledged transfer exactly once.",
   source: "claim U3",
 

@@ -22,6 +22,9 @@ const citation =
 export const neverBackInTime = (type: ReadType): HistoryProperty => ({
   kind: "history",
   name: `${type}-reads-never-go-back`,
+  label: `${type} reads are monotonic`,
+  aspect: "staleness",
+  violation: type === "index" ? "index reads went back in time" : "reads went back in time",
   statement: `${readDescriptions[type]} never returns an older version than its client has written, or has seen in an earlier read of that type.`,
   source: citation,
   judge: ({ operations }) => checkReads(operations, type, ["read-your-writes", "monotonic-reads"]),
@@ -34,6 +37,9 @@ export const neverBackInTime = (type: ReadType): HistoryProperty => ({
 export const causalReads = (type: ReadType): HistoryProperty => ({
   kind: "history",
   name: `${type}-reads-are-causal`,
+  label: `${type} reads are causal`,
+  aspect: "staleness",
+  violation: "reads violated causal order",
   statement: `${readDescriptions[type]} never returns a version older than one in its client's causal past.`,
   source: "claim U4; Ahamad et al., Causal Memory, 1995",
   judge: ({ operations }) => checkReads(operations, type, ["causal"]),
@@ -43,6 +49,9 @@ export const causalReads = (type: ReadType): HistoryProperty => ({
 export const writesInOrder: HistoryProperty = {
   kind: "history",
   name: "writes-in-order",
+  label: "writes keep session order",
+  aspect: "consistency",
+  violation: "writes out of order",
   statement:
     "A write is ordered after every version of the item that its client has already written or read.",
   source: citation,

@@ -29,6 +29,9 @@ export const noLostUpdates: HistoryProperty = {
   kind: "history",
   needsAudit: true,
   name: "no-lost-updates",
+  label: "no lost updates",
+  aspect: "consistency",
+  violation: "updates lost",
   statement: "A counter's final value includes every acknowledged increment.",
   source: "claim U2; lost updates, Berenson et al. 1995, P4",
 
@@ -50,9 +53,11 @@ export const noLostUpdates: HistoryProperty = {
     if (excess !== undefined) {
       const { key, found, acknowledged, unknown } = excess;
       const reason = `${key} is ${found}, which exceeds its increments (${acknowledged} acknowledged and ${unknown} with unknown outcome)`;
-      return { verdict: "broken", checked, reason };
+      const anomaly = { name: "applied-twice", commonName: "updates applied twice" };
+      return { verdict: "broken", checked, reason, anomaly };
     }
-    return { verdict: lost > 0 ? "broken" : "holds", checked, reason: summary };
+    if (lost === 0) return { verdict: "holds", checked, reason: summary };
+    return { verdict: "broken", checked, reason: summary, count: lost };
   },
 };
 

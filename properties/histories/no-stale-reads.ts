@@ -20,6 +20,9 @@ import { splitTransactions } from "./single-item-operations.ts";
 export const noStaleReads: HistoryProperty = {
   kind: "history",
   name: "no-stale-reads",
+  label: "no stale reads",
+  aspect: "staleness",
+  violation: "stale reads",
   statement: "No read misses a write of its key that was acknowledged before the read began.",
   source: "claims R1, R3; developer guide, read consistency",
 

@@ -6,6 +6,7 @@ import {
   toMs,
   toSeconds,
 } from "../../sim/kernel/time.ts";
+import { lengthText } from "../number-text.ts";
 import type { HistoryProperty } from "../property.ts";
 
 /** Checks that the workload never goes longer than `length` without an acknowledged write. */
@@ -13,6 +14,9 @@ export const outageAtMost = (length: Duration): HistoryProperty => ({
   kind: "history",
   isNumeric: true,
   name: `outage at most ${toMs(length)} ms`,
+  label: `write outage at most ${lengthText(length)}`,
+  aspect: "availability",
+  violation: "write outage above the limit",
   statement: `While clients are writing, no period without an acknowledged write lasts longer than ${toMs(length)} ms.`,
   source: "claims F2, O1",
 

@@ -18,6 +18,9 @@ import { splitTransactions } from "./single-item-operations.ts";
 export const queriesAgree: HistoryProperty = {
   kind: "history",
   name: "queries-agree",
+  label: "queries are correct",
+  aspect: "consistency",
+  violation: "wrong query results",
   statement:
     "A strongly consistent query returns all matching items in sort key order, with no missing or stale items.",
   source: "claim K1; developer guide, key conditions of queries",

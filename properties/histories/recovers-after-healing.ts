@@ -6,6 +6,9 @@ export const recoversAfterHealing: HistoryProperty = {
   kind: "history",
   needsAudit: true,
   name: "recovers-after-healing",
+  label: "recovers after faults",
+  aspect: "availability",
+  violation: "no recovery after the faults ended",
   statement: "After all faults have healed, the system responds to strong reads again.",
   source: "liveness after healing, as in TigerBeetle's VOPR",
 

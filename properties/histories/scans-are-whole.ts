@@ -20,6 +20,9 @@ import { splitTransactions } from "./single-item-operations.ts";
 export const scansAreWhole: HistoryProperty = {
   kind: "history",
   name: "scans-are-whole",
+  label: "scans are complete",
+  aspect: "consistency",
+  violation: "wrong scan results",
   statement:
     "A strongly consistent scan returns every item that existed throughout the scan, exactly once.",
   source: "claim K1; developer guide, Scan",

@@ -6,12 +6,13 @@
 import type { Finding, HistoryProperty } from "../property.ts";
 import { type LogOrderResult, linearizableInTheLog } from "./linearizable-in-the-log.ts";
 
-type CheckDescription = Pick<HistoryProperty, "kind" | "name" | "statement" | "source">;
-
 /** A valid log order proves that a linearization exists, so a search that finds none has a bug. */
-export const judgesAgree: CheckDescription = {
+export const judgesAgree: Omit<HistoryProperty, "judge"> = {
   kind: "history",
   name: "judges-agree",
+  label: "linearizability checkers agree",
+  aspect: "other",
+  violation: "the two linearizability checkers disagree",
   statement:
     "If the log's order is a valid linearization, the search over all orders also finds one.",
   source: "the definition of linearizability",
@@ -25,7 +26,7 @@ export const judgesAgree: CheckDescription = {
 export function crossCheckLinearizability(
   searched: Finding,
   { finding, isComplete }: LogOrderResult,
-): { readonly property: CheckDescription; readonly finding: Finding } | undefined {
+): { readonly property: Omit<HistoryProperty, "judge">; readonly finding: Finding } | undefined {
   if (finding.verdict === "unknown") return undefined;
   if (finding.verdict === "broken") {
     const isHidden = searched.verdict === "holds";

@@ -10,6 +10,9 @@ export const servedFrom = (options: {
   kind: "history",
   isNumeric: true,
   name: `served from ${toSeconds(options.from)} s`,
+  label: `attempts are served from ${toSeconds(options.from)} s on`,
+  aspect: "availability",
+  violation: "some attempts failed",
   statement: `From ${toSeconds(options.from)} s on, at least ${formatPercent(options.share)} of attempts are served.`,
   source: "ATC '22, §6.3 (availability: requests that succeed over requests processed)",
 

@@ -18,6 +18,9 @@ interface Snapshot {
 export const sumsAreConstant: HistoryProperty = {
   kind: "history",
   name: "sums-are-constant",
+  label: "account balances add up",
+  aspect: "consistency",
+  violation: "account balances do not add up",
   statement: "Every snapshot of all accounts adds up to the total that was deposited.",
   source: "claims T1, U3; Jepsen's bank test",
 

@@ -23,6 +23,14 @@ import { mergeTokenAttempts } from "./single-item-operations.ts";
 type RegisterTransaction = Transaction<RegisterOperation>;
 type ItemAccess = Pick<Operation, "kind" | "key" | "argument" | "result" | "version">;
 
+const commonNames: Readonly<Record<string, string>> = {
+  G0: "dirty write",
+  G1a: "read of an aborted write",
+  G1b: "read of an uncommitted write",
+  "lost-update": "lost update",
+  "fractured-read": "fractured read",
+};
+
 /**
  * Checks transactions together with single-item requests, each of which counts as its own
  * transaction. Real-time order is not required, because the protocol does not guarantee it.
@@ -38,6 +46,9 @@ type ItemAccess = Pick<Operation, "kind" | "key" | "argument" | "result" | "vers
 export const transactionsSerializable: HistoryProperty = {
   kind: "history",
   name: "transactions-serializable",
+  label: "serializable",
+  aspect: "consistency",
+  violation: "not serializable",
   statement:
     "Transactions and single-item requests behave as if they ran one at a time, in some order.",
   source: "ATC '23, §3.1, §3.2 (serializable with every single operation); claim T1",
@@ -60,11 +71,13 @@ export const transactionsSerializable: HistoryProperty = {
       const reason = `checked ${counted(checked, "transaction")} and ${counted(transactions.length - checked, "single-item request")}`;
       return { verdict: verdict === "broken" ? "unknown" : verdict, checked, reason };
     }
+    const commonName = worst.called ?? commonNames[worst.name];
     const first = transactions[worst.transactions[0] ?? 0];
     return {
       verdict,
       checked,
       reason: `${worst.name}${worst.called === undefined ? "" : ` (${worst.called})`}: ${worst.proof}`,
+      anomaly: { name: worst.name, ...(commonName !== undefined && { commonName }) },
       ...(first === undefined || !Number.isFinite(first.completed)
         ? {}
         : { at: first.completed as SimTime }),

@@ -13,6 +13,9 @@ export const unansweredWritesVanish: HistoryProperty = {
   isNumeric: true,
   needsAudit: true,
   name: "unanswered-writes-vanish",
+  label: "timed-out writes are absent at the end",
+  aspect: "other",
+  violation: { noun: "timed-out write", predicate: "found by the final reads" },
   statement: "A write that was never acknowledged is absent after all faults have healed.",
   source: "MongoDB's manual, write concern: a timeout does not roll back the write",
 
@@ -36,6 +39,7 @@ export const unansweredWritesVanish: HistoryProperty = {
       return { verdict: "holds", checked, reason: `checked ${countText}; none took effect` };
     return {
       verdict: "broken",
+      count: applied.length,
       checked,
       reason: `${applied.length} of ${countText} took effect; the first was r${first.request} to ${first.key}`,
       operations: applied.slice(0, 10).map(({ request }) => request),

@@ -12,6 +12,9 @@ import { computeExpectedUnits } from "./expected-units.ts";
 export const unitsAgree: HistoryProperty = {
   kind: "history",
   name: "units-counted-equal-units-computed",
+  label: "consumed capacity matches item sizes",
+  aspect: "other",
+  violation: "wrong consumed capacity",
   statement:
     "Each response's consumed capacity matches the item size: reads in 4 KB steps, and writes in 1 KB steps of the larger of the old and new item.",
   source: "claim H7; developer guide, read and write operations",

@@ -22,6 +22,9 @@ export const writesResume = (options: {
   kind: "history",
   isNumeric: true,
   name: `writes resume within ${toSeconds(options.within)} s`,
+  label: `writes resume within ${toSeconds(options.within)} s`,
+  aspect: "availability",
+  violation: "write outage above the limit",
   statement: `From ${toSeconds(options.after)} s on, no period without an acknowledged write lasts longer than ${toSeconds(options.within)} s.`,
   source: "claim F2; ATC '22, §6.2",
 

@@ -10,6 +10,9 @@ const interval = 20_000;
 export const messagesConserved: Invariant = {
   kind: "invariant",
   name: "messages-conserved",
+  label: "all messages are accounted for",
+  aspect: "other",
+  violation: "the simulator lost track of a message",
   statement: "Every message that was sent or duplicated is delivered, dropped or still in flight.",
   source: "an invariant of the simulator itself",
 

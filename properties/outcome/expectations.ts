@@ -3,7 +3,7 @@
 import { expectsFailure } from "../lead.ts";
 import type { Verdict } from "../property.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../result.ts";
-import { isPrediction } from "./violations.ts";
+import { hasInjectedBug, isPrediction } from "./violations.ts";
 
 /** Every scenario file has the check "serves-requests", so it is not its author's prediction. */
 const isMetricPrediction = ({ kind, name }: PropertyResult): boolean =>
@@ -18,9 +18,6 @@ export function describeVerdict({ verdict, cases }: Pick<RunResult, "verdict" | 
   );
   return hasPredictions ? "As the scenario predicts" : "No check failed";
 }
-
-export const hasInjectedBug = ({ settings }: Pick<CaseResult, "settings">): boolean =>
-  settings.some(({ name }) => name === "bug");
 
 /**
  * A control run is a variant without the mechanism under test, so it must fail. If the first case

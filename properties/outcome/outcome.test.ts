@@ -177,7 +177,17 @@ const examples: readonly (readonly [situation: string, result: CaseResult, label
   ["rows that a job deletes", createCase({ lost: 1, rowsDeletedByJobs: 9 }), "good: Available"],
   [
     "write skew",
-    withCheck("transactions-serializable", "G2-item (write skew): r1"),
+    createCase(
+      {},
+      {
+        properties: [
+          check("transactions-serializable", {
+            ...predicted,
+            anomaly: { name: "G2-item", commonName: "write skew" },
+          }),
+        ],
+      },
+    ),
     "bad: Write skew",
   ],
   [

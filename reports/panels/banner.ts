@@ -1,11 +1,12 @@
 import { selectLeadCases } from "../../properties/lead.ts";
 import { countText, instantText, lengthText } from "../../properties/number-text.ts";
-import { describeVerdict, hasInjectedBug } from "../../properties/outcome/expectations.ts";
+import { describeVerdict } from "../../properties/outcome/expectations.ts";
 import {
   describeCaseOutcome,
   describeOutcome,
   toneColors,
 } from "../../properties/outcome/outcome.ts";
+import { hasInjectedBug } from "../../properties/outcome/violations.ts";
 import type { RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";

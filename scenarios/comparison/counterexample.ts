@@ -13,13 +13,13 @@ import { findCounterBounds, groupByCounter } from "./counters.ts";
 /** @param stale the stale reads, which replace a conflict that consists of one operation */
 export function buildCounterexample(
   history: readonly Operation[],
-  { operations: requests = [], reason }: Finding,
+  { operations: requests = [], key: violatedKey }: Finding,
   [stale]: readonly Operation[],
 ): Pick<LinearizabilityResult, "operations" | "bounds"> {
   const operations = splitTransactions(history);
   // A transaction also has operations on other items than the one that the checker names.
   const core = operations.filter(
-    ({ request, key }) => requests.includes(request) && reason.includes(` of ${key} is `),
+    ({ request, key }) => requests.includes(request) && key === violatedKey,
   );
   const impossible = findImpossibleCount(core, history);
   if (impossible !== undefined) return impossible;

@@ -6,6 +6,9 @@ export const cassandraBatchLogDrains: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
   name: "cassandra-batch-log-drains",
+  label: "batch log drains",
+  aspect: "other",
+  violation: "logged batches left unfinished",
   statement: "After all faults have healed, every unfinished logged batch is replayed.",
   source: "Cassandra's manual, BATCH; BatchlogManager",
 

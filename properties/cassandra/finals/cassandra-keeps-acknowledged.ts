@@ -9,6 +9,9 @@ export const cassandraKeepsAcknowledged: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
   name: "cassandra-keeps-acknowledged",
+  label: "acknowledged writes keep their replicas",
+  aspect: "loss",
+  violation: "acknowledged writes missing from replicas",
   statement:
     "An acknowledged write, or a newer one, is on as many current replicas as its level requires, minus those that lost their disks or their unsynced commit log.",
   source: "Cassandra's manual, consistency levels",

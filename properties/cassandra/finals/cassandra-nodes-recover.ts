@@ -10,6 +10,9 @@ export const cassandraNodesRecover: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
   name: "cassandra-nodes-recover",
+  label: "nodes recover",
+  aspect: "availability",
+  violation: "nodes did not recover",
   statement:
     "After all faults have healed, the nodes see one another as up, agree on the ring, and have no overdue work.",
   source: "Cassandra's manual, gossip and failure detection",

@@ -16,6 +16,9 @@ export const cassandraReplicasConverge: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
   name: "cassandra-replicas-converge",
+  label: "replicas converge",
+  aspect: "consistency",
+  violation: "replicas diverged",
   statement:
     "After all faults have healed, all replicas of a key have the same row and no hints remain.",
   source: "Cassandra's manual, hints and repair",

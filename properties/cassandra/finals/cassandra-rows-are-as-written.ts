@@ -7,6 +7,9 @@ import type { FinalProperty } from "../../property.ts";
 export const cassandraRowsAreAsWritten: FinalProperty = {
   kind: "final",
   name: "cassandra-rows-are-as-written",
+  label: "rows come from one write",
+  aspect: "consistency",
+  violation: "rows mix columns of different writes",
   statement: "All columns of every stored row come from a single client write.",
   source: "Cassandra's manual, Dynamo page: the larger timestamp wins, column by column",
 

@@ -10,6 +10,9 @@ export const incrementsCountOnce: HistoryProperty = {
   kind: "history",
   needsAudit: true,
   name: "increments-count-once",
+  label: "increments apply once",
+  aspect: "consistency",
+  violation: "increments applied twice",
   statement: "No counter exceeds the sum of the requested increments, with retries counted once.",
   source: "scalar-labs/scalar-jepsen #29; Cassandra's manual, counters",
 

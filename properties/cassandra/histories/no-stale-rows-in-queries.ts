@@ -13,6 +13,9 @@ import { classifyFreshness } from "../../staleness/freshness-by-value.ts";
 export const noStaleRowsInQueries: HistoryProperty = {
   kind: "history",
   name: "no-stale-rows-in-queries",
+  label: "no stale rows in queries",
+  aspect: "staleness",
+  violation: "stale rows in index queries",
   statement:
     "An index query never returns a version of an item that is older than a write acknowledged before the query began.",
   source: "Cassandra's manual, secondary indexes; CASSANDRA-8272",

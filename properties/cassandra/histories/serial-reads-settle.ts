@@ -10,6 +10,9 @@ import { findTimedOutWrites } from "./timed-out-writes.ts";
 export const serialReadsSettle: HistoryProperty = {
   kind: "history",
   name: "serial-reads-settle",
+  label: "SERIAL reads resolve timed-out writes",
+  aspect: "consistency",
+  violation: "a timed-out write appeared after a SERIAL read",
   statement:
     "After a conditional write times out, either the next SERIAL read returns its value or no later read does.",
   source: "Cassandra's manual, lightweight transactions; CASSANDRA-12126",

@@ -9,6 +9,9 @@ import { findTimedOutWrites } from "./timed-out-writes.ts";
 export const timedOutWritesDoNothing: HistoryProperty = {
   kind: "history",
   name: "timed-out-writes-do-nothing",
+  label: "timed-out writes have no effect",
+  aspect: "other",
+  violation: { noun: "timed-out write", predicate: "took effect" },
   statement: "The value of a timed-out conditional write is never returned by a later read.",
   source: "CASSANDRA-9328: a conditional write that timed out may have been applied",
 
@@ -23,6 +26,12 @@ export const timedOutWritesDoNothing: HistoryProperty = {
     });
     const reason = `${applied.length} of ${counted(checked, "write")} that timed out ${applied.length === 1 ? "was" : "were"} read later`;
     if (applied.length === 0) return { verdict: "holds", checked, reason };
-    return { verdict: "broken", checked, reason, operations: applied.slice(0, 5).flat() };
+    return {
+      verdict: "broken",
+      checked,
+      reason,
+      count: applied.length,
+      operations: applied.slice(0, 5).flat(),
+    };
   },
 };

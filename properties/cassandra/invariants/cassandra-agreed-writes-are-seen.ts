@@ -58,6 +58,9 @@ interface Round extends RingView {
 export const cassandraAgreedWritesAreSeen: Invariant = {
   kind: "invariant",
   name: "cassandra-agreed-writes-are-seen",
+  label: "lightweight transactions see earlier commits",
+  aspect: "consistency",
+  violation: "a lightweight transaction missed a commit or its quorum",
   statement:
     "A lightweight transaction commits only after a majority accepted it, and sees every write committed under an earlier ballot.",
   source: "Lamport 2001, §2.2; Cassandra's Paxos.md",

@@ -11,6 +11,9 @@ type LoggedBatch = Extract<CassandraRecord, { readonly kind: "logged" }>;
 export const cassandraBatchesAreAtomic: Invariant = {
   kind: "invariant",
   name: "cassandra-batches-are-atomic",
+  label: "logged batches are atomic",
+  aspect: "other",
+  violation: "a logged batch was missing from the batch log",
   statement:
     "A logged batch is in the batch log from before its first write until all of its writes are on disk.",
   source: "Cassandra's manual, BATCH; BatchlogManager",

@@ -18,6 +18,9 @@ import { satisfiesLevel } from "../tracking/read-rules.ts";
 export const cassandraCountersAreBounded: Invariant = {
   kind: "invariant",
   name: "cassandra-counters-are-bounded",
+  label: "counter reads are correct",
+  aspect: "consistency",
+  violation: "wrong counter values",
   statement:
     "A counter read includes every acknowledged increment whose quorum it overlaps, and no increment twice.",
   source: "Cassandra's manual, counters",

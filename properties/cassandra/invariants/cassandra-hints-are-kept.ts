@@ -19,6 +19,9 @@ interface OwedHint {
 export const cassandraHintsAreKept: Invariant = {
   kind: "invariant",
   name: "cassandra-hints-are-kept",
+  label: "hints are kept until delivered",
+  aspect: "other",
+  violation: "a hint was dropped early or delivered late",
   statement:
     "A node keeps a hint until its target has flushed the write, and never delivers it after gc_grace_seconds.",
   source: "Cassandra's manual, hints",

@@ -11,6 +11,9 @@ import { listRows } from "../tracking/request-terms.ts";
 export const cassandraLatestWriteWins: Invariant = {
   kind: "invariant",
   name: "cassandra-latest-write-wins",
+  label: "latest timestamp wins",
+  aspect: "consistency",
+  violation: "a replica kept the wrong write",
   statement:
     "A node keeps the write with the latest timestamp for each column. In a tie, a delete wins, and then the larger value.",
   source: "Cassandra's manual, Dynamo page; Cells.java",

@@ -20,6 +20,9 @@ interface FlushedBallots {
 export const cassandraPromisesAreKept: Invariant = {
   kind: "invariant",
   name: "cassandra-promises-are-kept",
+  label: "Paxos promises are kept",
+  aspect: "other",
+  violation: "a replica broke its Paxos promise",
   statement:
     "A replica logs a Paxos promise before sending it, then accepts no earlier ballot, and remembers its synced promises and accepted proposals across restarts.",
   source: "Lamport 2001, §2.2; Cassandra's Paxos.md",

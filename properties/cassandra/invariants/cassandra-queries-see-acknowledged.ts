@@ -14,6 +14,9 @@ import { checkResult, findRequired, satisfiesLevel } from "../tracking/read-rule
 export const cassandraQueriesSeeAcknowledged: Invariant = {
   kind: "invariant",
   name: "cassandra-queries-see-acknowledged",
+  label: "quorum queries see acknowledged writes",
+  aspect: "consistency",
+  violation: "wrong query results",
   statement:
     "An index query returns matching rows in token order, and reflects every acknowledged write whose quorum it overlaps.",
   source: "Cassandra's manual, secondary indexes; CASSANDRA-8272",

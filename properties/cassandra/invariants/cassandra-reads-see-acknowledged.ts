@@ -22,6 +22,9 @@ import { checkResult, findRequired, satisfiesLevel } from "../tracking/read-rule
 export const cassandraReadsSeeAcknowledged: Invariant = {
   kind: "invariant",
   name: "cassandra-reads-see-acknowledged",
+  label: "quorum reads see acknowledged writes",
+  aspect: "staleness",
+  violation: "stale quorum reads",
   statement:
     "A read whose quorum overlaps that of an acknowledged write or an earlier read returns that value or a newer one.",
   source: "Cassandra's manual, Dynamo page: W + R > RF; read repair: monotonic quorum reads",

@@ -10,6 +10,9 @@ import { getTracker } from "../tracking/cluster-tracker.ts";
 export const cassandraRingChangesKeepData: Invariant = {
   kind: "invariant",
   name: "cassandra-ring-changes-keep-data",
+  label: "ring changes keep data",
+  aspect: "loss",
+  violation: "writes missing from replicas after a ring change",
   statement:
     "When a node finishes joining or leaving, every acknowledged write is on enough of the new replicas.",
   source: "Cassandra's manual, topology changes",

@@ -8,6 +8,9 @@ import { listRows } from "../tracking/request-terms.ts";
 export const cassandraStoresOnlyClientWrites: Invariant = {
   kind: "invariant",
   name: "cassandra-stores-only-client-writes",
+  label: "replicas store only client writes",
+  aspect: "consistency",
+  violation: "a replica stored data that no client wrote",
   statement:
     "Every stored cell and tombstone has the value, timestamp and expiry of a client write that was not rejected.",
   source: "Cassandra's manual, Dynamo page and hints",

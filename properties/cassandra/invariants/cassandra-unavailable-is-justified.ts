@@ -8,6 +8,9 @@ import { qualifyKey, resolveLevel } from "../tracking/request-terms.ts";
 export const cassandraUnavailableIsJustified: Invariant = {
   kind: "invariant",
   name: "cassandra-unavailable-is-justified",
+  label: "Unavailable errors are justified",
+  aspect: "availability",
+  violation: "requests rejected despite enough live replicas",
   statement:
     "A coordinator rejects a plain read or write as unavailable only if it sees too few live replicas for the level.",
   source: "Cassandra's manual, consistency levels",

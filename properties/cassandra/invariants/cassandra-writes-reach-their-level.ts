@@ -11,6 +11,9 @@ import { satisfiesLevel } from "../tracking/read-rules.ts";
 export const cassandraWritesReachTheirLevel: Invariant = {
   kind: "invariant",
   name: "cassandra-writes-reach-their-level",
+  label: "writes reach their consistency level",
+  aspect: "other",
+  violation: "writes acknowledged by too few replicas",
   statement:
     "When a write is acknowledged, as many replicas as its consistency level requires have it or a newer write in their commit logs.",
   source: "Cassandra's manual, consistency levels",

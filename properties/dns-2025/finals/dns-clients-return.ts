@@ -14,6 +14,9 @@ import {
 export const dnsClientsReturn: FinalProperty = {
   kind: "final",
   name: "dns-clients-return",
+  label: "clients recover after the DNS repair",
+  aspect: "availability",
+  violation: "clients still failed after the DNS repair",
   statement:
     "After the DNS record is restored, clients are served as soon as their cached empty responses expire.",
   source: "PES25 (restored at 02:25, caches expired by 02:40)",

@@ -16,6 +16,9 @@ import {
 export const dnsRecordsNeverGoBack: FinalProperty = {
   kind: "final",
   name: "dns-records-never-go-back",
+  label: "DNS plans apply in order",
+  aspect: "other",
+  violation: "records replaced by older ones",
   statement: "A DNS plan never replaces a newer plan in an endpoint's record.",
   source: "claim O4; PES25 (an enactor's check keeps older plans from being applied)",
 

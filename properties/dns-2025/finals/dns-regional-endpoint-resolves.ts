@@ -12,6 +12,9 @@ import {
 export const dnsRegionalEndpointResolves: FinalProperty = {
   kind: "final",
   name: "dns-regional-endpoint-resolves",
+  label: "regional endpoint resolves",
+  aspect: "other",
+  violation: "the regional endpoint had no address",
   statement: "The regional endpoint always resolves to an address.",
   source: "claim O4; PES25",
 

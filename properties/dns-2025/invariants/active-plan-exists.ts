@@ -6,6 +6,9 @@ import type { Invariant } from "../../property.ts";
 export const activePlanExists: Invariant = {
   kind: "invariant",
   name: "active-plan-exists",
+  label: "active DNS plan exists",
+  aspect: "other",
+  violation: "the active DNS plan was deleted",
   statement: "Every DNS record refers to a plan that still exists, so no record is empty.",
   source: "claim O4; PES25 (the active plan was deleted)",
   watches: [dnsService],

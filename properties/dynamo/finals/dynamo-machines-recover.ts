@@ -7,6 +7,9 @@ export const dynamoMachinesRecover: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
   name: "dynamo-machines-recover",
+  label: "nodes recover",
+  aspect: "availability",
+  violation: "nodes did not recover",
   statement:
     "After all faults have healed, no machine considers another failed, holds a hint, or has an overdue request.",
   source: "DeCandia et al., SOSP 2007, §4.6 and §4.8.3",

@@ -7,6 +7,9 @@ export const dynamoReplicasConverge: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
   name: "dynamo-replicas-converge",
+  label: "replicas converge",
+  aspect: "consistency",
+  violation: "replicas diverged",
   statement:
     "After all faults have healed, N machines have the same versions of each key and no hints remain.",
   source: "DeCandia et al., SOSP 2007, §4.6 and §4.7",

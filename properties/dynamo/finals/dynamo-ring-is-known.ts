@@ -6,6 +6,9 @@ export const dynamoRingIsKnown: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
   name: "dynamo-ring-is-known",
+  label: "ring membership converges",
+  aspect: "other",
+  violation: "nodes disagree about the ring",
   statement:
     "After all faults have healed, every machine knows about every machine that joined the ring.",
   source: "DeCandia et al., SOSP 2007, §4.8.1 (an eventually consistent view of membership)",

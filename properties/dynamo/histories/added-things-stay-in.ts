@@ -9,6 +9,9 @@ export const addedThingsStayIn: HistoryProperty = {
   kind: "history",
   needsAudit: true,
   name: "added-things-stay-in",
+  label: "set additions survive",
+  aspect: "loss",
+  violation: { noun: "added item", predicate: "lost" },
   statement:
     "An item added to a cart is still in it after all faults have healed, unless a client removed it.",
   source: "DeCandia et al., SOSP 2007, §4.4 (an 'add to cart' is never lost); claim D2",
@@ -25,6 +28,7 @@ export const addedThingsStayIn: HistoryProperty = {
     const { thing, write } = first;
     return {
       verdict: "broken",
+      count: lost.length,
       checked,
       reason: `${reason}; the first was ${thing}, added to ${write.key} at ${toSeconds(write.invoked)} s`,
       operations: lost.slice(0, 10).map((each) => each.write.request),

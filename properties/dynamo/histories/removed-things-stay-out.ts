@@ -7,6 +7,9 @@ import { getCartItems, isSuccessfulRead, listCartChanges } from "./cart-changes.
 export const removedThingsStayOut: HistoryProperty = {
   kind: "history",
   name: "removed-things-stay-out",
+  label: "set removals survive",
+  aspect: "loss",
+  violation: { noun: "removed item", predicate: "came back" },
   statement: "An item removed from a cart does not reappear unless a client adds it again.",
   source: "DeCandia et al., SOSP 2007, §4.4 (deleted items can resurface); claim D2",
 
@@ -37,6 +40,7 @@ export const removedThingsStayOut: HistoryProperty = {
     const { thing, write, read } = first;
     return {
       verdict: "broken",
+      count: reappeared.length,
       checked,
       reason: `${reason}; the first was ${thing}, removed from ${write.key} at ${toSeconds(write.invoked)} s and read again at ${toSeconds(read.invoked)} s`,
       at: read.completed ?? read.invoked,

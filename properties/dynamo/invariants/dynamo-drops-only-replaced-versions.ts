@@ -15,6 +15,9 @@ import { findDropped } from "../rules/version-replacement.ts";
 export const dynamoDropsOnlyReplacedVersions: Invariant = {
   kind: "invariant",
   name: "dynamo-drops-only-replaced-versions",
+  label: "only replaced versions are dropped",
+  aspect: "other",
+  violation: "a node dropped a current version",
   statement:
     "A machine keeps a version that it stored or confirmed until a newer one replaces it or its handoff is confirmed.",
   source: "DeCandia et al., SOSP 2007, §4.4 and §4.6",

@@ -24,6 +24,9 @@ interface AcknowledgedVersion extends WrittenVersion {
 export const dynamoKeepsAcknowledged: Invariant = {
   kind: "invariant",
   name: "dynamo-keeps-acknowledged",
+  label: "acknowledged versions survive",
+  aspect: "loss",
+  violation: "acknowledged versions lost",
   statement:
     "An acknowledged version, or one that replaces it, survives unless all machines that held it lose their disks.",
   source: "DeCandia et al., SOSP 2007, §4.4 (no update is lost) and §4.6",

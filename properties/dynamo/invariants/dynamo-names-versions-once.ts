@@ -6,6 +6,9 @@ import { findStoredVersion } from "../new-versions.ts";
 export const dynamoNamesVersionsOnce: Invariant = {
   kind: "invariant",
   name: "dynamo-names-versions-once",
+  label: "version IDs are unique",
+  aspect: "other",
+  violation: "two writes got the same version",
   statement: "No two writes create versions with the same coordinator name and counter.",
   source: "DeCandia et al., SOSP 2007, §4.4: counters distinguish a node's versions",
   watches: [node],

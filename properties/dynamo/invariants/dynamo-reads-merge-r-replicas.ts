@@ -40,6 +40,9 @@ type NodeMove = Move<NodeState, DynamoMessage, DynamoRecord>;
 export const dynamoReadsMergeRReplicas: Invariant = {
   kind: "invariant",
   name: "dynamo-reads-merge-r-replicas",
+  label: "reads merge R replicas",
+  aspect: "consistency",
+  violation: "a read did not match its replicas",
   statement:
     "A read returns exactly the newest versions that at least R machines hold, with a matching context, and repairs stale replicas.",
   source: "DeCandia et al., SOSP 2007, §4.5 and §5",

@@ -9,6 +9,9 @@ import { findCreatedVersion } from "../new-versions.ts";
 export const dynamoRejectionsAreJustified: Invariant = {
   kind: "invariant",
   name: "dynamo-rejections-are-justified",
+  label: "rejections are justified",
+  aspect: "other",
+  violation: "a request was wrongly rejected",
   statement:
     "A machine rejects a request only if it can reach too few machines, and a rejected write is never stored.",
   source: "DeCandia et al., SOSP 2007, §4.6",

@@ -6,6 +6,9 @@ import { descendsFrom } from "../rules/vector-clock.ts";
 export const dynamoSiblingsAreConcurrent: Invariant = {
   kind: "invariant",
   name: "dynamo-siblings-are-concurrent",
+  label: "siblings are concurrent",
+  aspect: "other",
+  violation: "a replaced version was kept as a sibling",
   statement:
     "The versions of a key that a machine keeps are concurrent: none descends from another.",
   source: "DeCandia et al., SOSP 2007, §4.4; claim D2",

@@ -18,6 +18,9 @@ import { findCreatedVersion, findStoredVersion } from "../new-versions.ts";
 export const dynamoWritesDescendFromWhatWasRead: Invariant = {
   kind: "invariant",
   name: "dynamo-writes-descend-from-what-was-read",
+  label: "vector clocks match the read context",
+  aspect: "other",
+  violation: "a write got the wrong vector clock",
   statement:
     "The vector clock of a new version covers exactly the client's context and the version itself.",
   source: "DeCandia et al., SOSP 2007, §4.1 and §4.4",

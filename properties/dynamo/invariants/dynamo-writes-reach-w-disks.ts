@@ -13,6 +13,9 @@ import { accountsFor } from "../rules/version-replacement.ts";
 export const dynamoWritesReachWDisks: Invariant = {
   kind: "invariant",
   name: "dynamo-writes-reach-w-disks",
+  label: "writes reach W disks",
+  aspect: "other",
+  violation: "writes acknowledged before they were durable",
   statement: "When a write is acknowledged to the client, W machines have it on disk.",
   source: "DeCandia et al., SOSP 2007, §4.5 and §5",
   watches: [node],

@@ -12,6 +12,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const acknowledgedRecordsWereReceived: Invariant = {
   kind: "invariant",
   name: "acknowledged-records-were-received",
+  label: "followers acknowledge only received records",
+  aspect: "other",
+  violation: "a follower acknowledged a record that it lacked",
   statement:
     "A follower acknowledges an uncommitted position only after it has received that position in the same ballot.",
   source: "Lamport 2001, §2.2 (an acceptor accepts a proposal for one ballot)",

@@ -17,6 +17,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const backfillsAreComplete: Invariant = {
   kind: "invariant",
   name: "backfills-are-complete",
+  label: "GSI backfills are complete",
+  aspect: "consistency",
+  violation: "a GSI backfill missed items",
   statement: "A GSI backfill ends only after the index has committed all preexisting items.",
   source: "developer guide, managing GSIs (backfilling)",
   watches: [replica],

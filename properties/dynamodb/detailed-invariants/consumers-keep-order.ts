@@ -6,6 +6,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const consumersKeepOrder: Invariant = {
   kind: "invariant",
   name: "consumers-keep-order",
+  label: "stream consumers keep order",
+  aspect: "consistency",
+  violation: "stream records processed out of order",
   statement:
     "A stream consumer processes each item's changes in the order in which they were made, apart from repeats after a crash.",
   source: "developer guide, Streams (a parent shard is processed before its children)",

@@ -10,6 +10,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const indexWritesStayPending: Invariant = {
   kind: "invariant",
   name: "index-writes-stay-pending",
+  label: "GSI writes stay pending until confirmed",
+  aspect: "other",
+  violation: "an unconfirmed GSI write was dropped",
   statement: "A leader counts a write as pending until the GSI has confirmed all of its entries.",
   source: "developer guide, GSIs (a change of the index key takes two writes)",
   watches: [replica],

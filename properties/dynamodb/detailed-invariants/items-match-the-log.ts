@@ -19,6 +19,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const itemsMatchTheLog: Invariant = {
   kind: "invariant",
   name: "items-match-the-log",
+  label: "items match the log",
+  aspect: "consistency",
+  violation: "a replica's items do not match its log",
   statement: "Every replica stores exactly what the writes up to its commit position produce.",
   source: "ATC '22, §3, §5.3",
   watches: [replica],

@@ -17,6 +17,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const leasesAreGranted: Invariant = {
   kind: "invariant",
   name: "leases-are-granted",
+  label: "followers honor leases",
+  aspect: "other",
+  violation: "a leader relied on a lease that followers had dropped",
   statement: "Followers remember a lease for at least as long as their leader relies on it.",
   source: "ATC '22, §3, §6.2",
   watches: [replica],

@@ -7,6 +7,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const onlyLeadersCommit: Invariant = {
   kind: "invariant",
   name: "only-leaders-commit",
+  label: "only leaders commit",
+  aspect: "other",
+  violation: "a follower applied an uncommitted record",
   statement: "A follower never applies a record before a leader has committed it.",
   source: "ATC '22, §3",
   watches: [replica],

@@ -6,6 +6,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const quorumReadsRespectLeases: Invariant = {
   kind: "invariant",
   name: "quorum-reads-respect-leases",
+  label: "strong reads agree across Regions",
+  aspect: "consistency",
+  violation: "strong reads disagreed across Regions",
   statement:
     "A strong read in one Region never returns a write that a serving leader in another would not return yet.",
   source: "developer guide, global tables (multi-Region strong consistency)",

@@ -25,6 +25,9 @@ interface ItemRead {
 export const readTransactionsAreValidated: Invariant = {
   kind: "invariant",
   name: "read-transactions-are-validated",
+  label: "read transactions see a snapshot",
+  aspect: "consistency",
+  violation: "a read transaction saw no single snapshot",
   statement:
     "A two-phase read transaction returns only versions that it read both before and after one common moment.",
   source: "ATC '23, §3.4",

@@ -23,6 +23,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const readsMatchTheItems: Invariant = {
   kind: "invariant",
   name: "reads-match-the-items",
+  label: "reads return committed items",
+  aspect: "consistency",
+  violation: "wrong read results",
   statement:
     "A read returns only committed items of a replica that may serve it, and an LSI matches its table.",
   source: "developer guide, read consistency (read committed) and LSIs",

@@ -13,6 +13,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const recordsFollowTheirPredecessors: Invariant = {
   kind: "invariant",
   name: "records-follow-their-predecessors",
+  label: "records commit in ballot order",
+  aspect: "other",
+  violation: "a record committed after one from a later leader",
   statement: "A record never commits after a record that a later leader created.",
   source: "primary order (Junqueira, Reed and Serafini, Zab, DSN 2011)",
   watches: [replica],

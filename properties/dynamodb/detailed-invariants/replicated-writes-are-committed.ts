@@ -15,6 +15,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const replicatedWritesAreCommitted: Invariant = {
   kind: "invariant",
   name: "replicated-writes-are-committed",
+  label: "replication skips no write",
+  aspect: "other",
+  violation: "replication to another Region skipped a write",
   statement:
     "A replicator moves past a write only after the other Region has committed it or a newer one.",
   source: "developer guide, global tables (every write is replicated to all Regions)",

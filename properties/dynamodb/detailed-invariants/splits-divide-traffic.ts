@@ -5,6 +5,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const splitsDivideTraffic: Invariant = {
   kind: "invariant",
   name: "splits-divide-traffic",
+  label: "splits divide traffic",
+  aspect: "other",
+  violation: "a split did not divide the traffic",
   statement: "A hot partition is split at a point among the keys that were requested.",
   source: "ATC '22, §4.4 (the split point follows the observed key distribution)",
   watches: [storageNode],

@@ -8,6 +8,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const streamImagesMatch: Invariant = {
   kind: "invariant",
   name: "stream-images-match",
+  label: "stream images are correct",
+  aspect: "consistency",
+  violation: "wrong images in stream records",
   statement: "A stream record has the old and new images that the stream's view type specifies.",
   source: "developer guide, Streams (StreamViewType)",
   watches: [replica],

@@ -8,6 +8,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const transactionsReleaseItems: Invariant = {
   kind: "invariant",
   name: "transactions-release-items",
+  label: "transactions release their items",
+  aspect: "other",
+  violation: "a finished transaction kept an item locked",
   statement: "A leader that accepts a commit or a cancel releases the item from that transaction.",
   source: "ATC '23, §3.3, Listing 4",
   watches: [replica],

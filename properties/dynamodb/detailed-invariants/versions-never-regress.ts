@@ -14,6 +14,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const versionsNeverRegress: Invariant = {
   kind: "invariant",
   name: "versions-never-regress",
+  label: "versions never regress",
+  aspect: "consistency",
+  violation: "items replaced by older versions",
   statement: "A GSI entry or an item of a global table is never replaced by an older version.",
   source: "developer guide, GSIs and global tables (last writer wins)",
   watches: [replica],

@@ -14,6 +14,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const votesAreValid: Invariant = {
   kind: "invariant",
   name: "votes-are-valid",
+  label: "votes are valid",
+  aspect: "other",
+  violation: "a replica sent an invalid promise or acknowledgment",
   statement:
     "A replica sends a promise only after it is on disk, and acknowledges only records that match the leader's log.",
   source: "Lamport 2001, §2.2 and §2.5",

@@ -11,6 +11,9 @@ import { countingWatcher } from "./counting-watcher.ts";
 export const writesFollowReaders: Invariant = {
   kind: "invariant",
   name: "writes-follow-readers",
+  label: "write timestamps follow reads",
+  aspect: "other",
+  violation: "a write was ordered before an earlier read",
   statement: "After a timestamped read of an item, no write to it takes an earlier timestamp.",
   source: "ATC '23, §4; timestamp ordering (Bernstein and Goodman 1981)",
   watches: [replica],

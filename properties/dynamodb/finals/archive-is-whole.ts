@@ -10,6 +10,9 @@ import { listReplicationGroups, type ReplicaView } from "../groups/replication-g
 export const archiveIsWhole: FinalProperty = {
   kind: "final",
   name: "archive-is-whole",
+  label: "log archive is complete",
+  aspect: "other",
+  violation: "log archive incomplete",
   statement: "A partition's archived log has no gaps and matches the logs of its replicas.",
   source: "ATC '22, §5.1, §5.2 (archived logs are checked before they are uploaded)",
 

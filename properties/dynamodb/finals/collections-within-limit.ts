@@ -11,6 +11,9 @@ import { owns } from "../rules/key-range.ts";
 export const collectionsWithinLimit: FinalProperty = {
   kind: "final",
   name: "collections-within-limit",
+  label: "item collections stay within the limit",
+  aspect: "other",
+  violation: "item collection above its size limit",
   statement:
     "No item collection (the items and LSI entries of one partition key) exceeds the size limit.",
   source: "developer guide, item collections (10 GB)",

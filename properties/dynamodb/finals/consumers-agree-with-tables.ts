@@ -20,6 +20,9 @@ import { findNewestReplica, listReplicationGroups } from "../groups/replication-
 export const consumersAgreeWithTables: FinalProperty = {
   kind: "final",
   name: "consumers-agree-with-tables",
+  label: "stream consumers match the table",
+  aspect: "consistency",
+  violation: "stream consumer does not match the table",
   statement:
     "A stream consumer's aggregate matches the table, and an archiving consumer has every stream record.",
   source: "developer guide, Streams (each change once, in order); claim S2",

@@ -11,6 +11,9 @@ import type { FinalProperty, World } from "../../property.ts";
 export const consumersCaughtUp: FinalProperty = {
   kind: "final",
   name: "consumers-caught-up",
+  label: "stream consumers catch up",
+  aspect: "other",
+  violation: "stream consumer stuck",
   statement: "Every stream consumer has read every shard of its table to the end.",
   source: "Lambda developer guide, with DynamoDB (a failing batch blocks its shard); claim S2",
 

@@ -13,6 +13,9 @@ import { getItemExpiry } from "../rules/item-expiry.ts";
 export const expiredItemsAreGone: FinalProperty = {
   kind: "final",
   name: "expired-items-are-gone",
+  label: "expired items are deleted",
+  aspect: "other",
+  violation: "expired items not deleted",
   statement: "TTL deletes every expired item from all replicas within the maximum deletion delay.",
   source: "developer guide, TTL (removed within a few days)",
 

@@ -13,6 +13,9 @@ import { type FleetGroup, listFleetGroups } from "../groups/fleet-groups.ts";
 export const groupsAreWhole: FinalProperty = {
   kind: "final",
   name: "groups-are-whole",
+  label: "replication groups cover every key",
+  aspect: "other",
+  violation: "replication groups disagree about keys or members",
   statement:
     "At the end of the run, every key belongs to exactly one replication group, and the members of each group agree.",
   source: "ATC '22, §3 (partitions are contiguous and cover the table), §4.4; claims W5, F5",

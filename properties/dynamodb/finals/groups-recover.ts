@@ -10,6 +10,9 @@ export const groupsRecover: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
   name: "groups-recover",
+  label: "replication groups recover",
+  aspect: "availability",
+  violation: "a replication group did not recover",
   statement:
     "After all faults have healed, every group has a leader that has committed its whole log, and no member is still recovering.",
   source: "ATC '22, §5.1, §6",

@@ -18,6 +18,9 @@ import { owns } from "../rules/key-range.ts";
 export const indexesConverge: FinalProperty = {
   kind: "final",
   name: "indexes-converge",
+  label: "GSIs converge",
+  aspect: "consistency",
+  violation: "index does not match the table",
   statement: "Every GSI eventually matches its table, with no missing, stale or extra entries.",
   source: "developer guide, GSI (eventually consistent with the table); claims K3, K5",
 

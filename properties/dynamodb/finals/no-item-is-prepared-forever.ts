@@ -10,6 +10,9 @@ import type { FinalProperty } from "../../property.ts";
 export const noItemIsPreparedForever: FinalProperty = {
   kind: "final",
   name: "no-item-is-prepared-forever",
+  label: "transactions finish",
+  aspect: "other",
+  violation: "items locked by unfinished transactions",
   statement: "After all faults have healed, no item is still prepared for a transaction.",
   source: "ATC '23, §3.5 (recovery); claim T1",
 

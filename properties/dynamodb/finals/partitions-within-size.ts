@@ -15,6 +15,9 @@ const computePartitionSize = ({ items, ballast }: Readonly<ReplicaState>): numbe
 export const partitionsWithinSize: FinalProperty = {
   kind: "final",
   name: "partitions-within-size",
+  label: "partitions stay within the size limit",
+  aspect: "other",
+  violation: "partition above its size limit",
   statement: "At the end of the run, no partition is larger than 10 GB.",
   source: "developer guide, service quotas; claim W5",
 

@@ -18,6 +18,9 @@ import { isLater } from "../rules/last-writer.ts";
 export const regionsConverge: FinalProperty = {
   kind: "final",
   name: "regions-converge",
+  label: "Regions converge",
+  aspect: "consistency",
+  violation: "Regions diverged",
   statement:
     "All Regions of a global table converge to the same items, each with the write that has the latest timestamp.",
   source: "developer guide, global tables (the last writer wins)",

@@ -17,6 +17,9 @@ export const replicasConverge: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
   name: "replicas-converge",
+  label: "replicas converge",
+  aspect: "consistency",
+  violation: "replicas diverged",
   statement: "After all faults have healed, all replicas have applied the same writes.",
   source: "ATC '22, §5.3 (scrub: replicas agree with each other); claim F5",
 

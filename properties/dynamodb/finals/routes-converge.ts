@@ -12,6 +12,9 @@ import { listFleetGroups } from "../groups/fleet-groups.ts";
 export const routesConverge: FinalProperty = {
   kind: "final",
   name: "routes-converge",
+  label: "routes converge",
+  aspect: "other",
+  violation: "metadata servers kept wrong routes",
   statement:
     "At the end of the run, every metadata server has the correct key range for every partition.",
   source: "ATC '22, §6.6 (storage nodes are the authority; changes reach all metadata servers)",

@@ -22,6 +22,9 @@ interface ExpectedThrottling {
 export const refusedByName = (expected: ExpectedThrottling): HistoryProperty => ({
   kind: "history",
   name: "refused-by-name",
+  label: "throttling errors are correct",
+  aspect: "other",
+  violation: "wrong or late throttling errors",
   statement: `Every throttled request fails with ${expected.exception} and the correct reason within ${toSeconds(expected.within) * 1_000} ms.`,
   source: "developer guide, throttling diagnostics and programming errors",
 

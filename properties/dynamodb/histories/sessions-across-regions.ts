@@ -33,6 +33,9 @@ const citation = "Terry et al., Session Guarantees for Weakly Consistent Replica
 export const keepTheirReads = (customers: Customers): HistoryProperty => ({
   kind: "history",
   name: `${customers.name}-customers-never-go-back`,
+  label: `${customers.name} customers' reads are monotonic`,
+  aspect: "staleness",
+  violation: "reads went back in time",
   statement: `A ${customers.name} customer never reads an older value than one they have already written or read.`,
   source: citation,
   judge: ({ operations }) => findUnsupportedWrites(operations) ?? checkReads(operations, customers),
@@ -42,6 +45,9 @@ export const keepTheirReads = (customers: Customers): HistoryProperty => ({
 export const keepTheirWrites = (customers: Customers): HistoryProperty => ({
   kind: "history",
   name: `${customers.name}-customers-writes-stay`,
+  label: `${customers.name} customers' writes survive`,
+  aspect: "loss",
+  violation: "writes overwritten by older values",
   statement: `A ${customers.name} customer's write is never overwritten by a value that they had already written or read.`,
   source: citation,
   judge: ({ operations }) =>

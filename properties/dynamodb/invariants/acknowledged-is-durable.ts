@@ -18,6 +18,9 @@ type View = RoleView<ReplicaState, DiskRecord>;
 export const acknowledgedIsDurable: Invariant = {
   kind: "invariant",
   name: "acknowledged-is-durable",
+  label: "acknowledged writes are durable",
+  aspect: "other",
+  violation: "writes acknowledged before they were durable",
   statement:
     "When a write is acknowledged to the client, a majority of its replication group has the log record on disk.",
   source: "ATC '22, §3: acknowledged once a quorum of peers persists the log record",

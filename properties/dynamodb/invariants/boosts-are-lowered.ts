@@ -26,6 +26,9 @@ import { getCapacityDirection } from "../rules/request-price.ts";
 export const boostsAreLowered: Invariant = {
   kind: "invariant",
   name: "boosts-are-lowered",
+  label: "adaptive capacity boosts end",
+  aspect: "other",
+  violation: "adaptive capacity kept a boost too long",
   statement:
     "When a table exceeds its provisioned capacity, adaptive capacity lowers its boosts within a bounded time.",
   source: "ATC '22, §4.1.2",

@@ -31,6 +31,9 @@ import { getCapacityDirection } from "../rules/request-price.ts";
 export const burstsHaveRoom: Invariant = {
   kind: "invariant",
   name: "bursts-have-room",
+  label: "bursts use only spare capacity",
+  aspect: "other",
+  violation: "a partition burst on a full node",
   statement:
     "A partition bursts above its allocation only while its storage node has spare capacity.",
   source: "ATC '22, §4.1.1; claim H2",

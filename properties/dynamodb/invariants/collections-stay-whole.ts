@@ -12,6 +12,9 @@ const hashDigits = 32;
 export const collectionsStayWhole: Invariant = {
   kind: "invariant",
   name: "collections-stay-whole",
+  label: "item collections are never split",
+  aspect: "other",
+  violation: "an item collection was split",
   statement:
     "In a table with LSIs, the items of one partition key are never split across partitions.",
   source: "developer guide, burst and adaptive capacity (no split of a collection), LSI",

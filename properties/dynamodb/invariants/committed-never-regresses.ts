@@ -9,6 +9,9 @@ import { watchEachGroup } from "../groups/per-group-watcher.ts";
 export const committedNeverRegresses: Invariant = {
   kind: "invariant",
   name: "committed-never-regresses",
+  label: "commit position never regresses",
+  aspect: "other",
+  violation: "a replica lost its commit position",
   statement:
     "A replica's commit position never decreases, and its log always reaches that position.",
   source: "ATC '22, §3; Paxos: a chosen value never changes",

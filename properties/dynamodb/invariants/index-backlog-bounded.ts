@@ -19,6 +19,9 @@ import { computeIndexQueueCapacity } from "../rules/capacity.ts";
 export const indexBacklogBounded: Invariant = {
   kind: "invariant",
   name: "index-backlog-bounded",
+  label: "GSI backlog is bounded",
+  aspect: "other",
+  violation: "GSI backlog above its limit",
   statement: "The backlog between a partition and a GSI never exceeds the capacity of their queue.",
   source: "developer guide, GSI throttling; AWS hands-on lab on GSI back pressure; claim K5",
   watches: [replica],

@@ -10,6 +10,9 @@ import { trackEntries } from "../indexes/entry-tracker.ts";
 export const indexShowsWhatWasWritten: Invariant = {
   kind: "invariant",
   name: "index-shows-what-was-written",
+  label: "GSI entries match committed writes",
+  aspect: "consistency",
+  violation: "a GSI entry matches no write",
   statement: "Every GSI entry matches a committed write to the table.",
   source: "developer guide, GSI (propagated from the table; sparse indexes)",
   watches: [replica],

@@ -24,6 +24,9 @@ interface ServedRange {
 export const keysHaveOneOwner: Invariant = {
   kind: "invariant",
   name: "keys-have-one-owner",
+  label: "each key has one owner",
+  aspect: "consistency",
+  violation: "two partitions served one key",
   statement:
     "At any time, at most one replication group can serve writes and strongly consistent reads of a key.",
   source: "ATC '22, §3 (a partition is a contiguous part of the key range), §4.4; claim W5",

@@ -12,6 +12,9 @@ import { isServingLeader } from "./lease-exclusion.ts";
 export const leaderHasAllCommitted: Invariant = {
   kind: "invariant",
   name: "leader-has-all-committed",
+  label: "new leaders have all commits",
+  aspect: "other",
+  violation: "a new leader lacked committed writes",
   statement: "A new leader has committed everything that earlier leaders committed while serving.",
   source: "claim F1; ATC '22, §3; Raft's leader completeness (Ongaro 2014, §3.6.3)",
   watches: [replica],

@@ -12,6 +12,9 @@ import { watchEachGroup } from "../groups/per-group-watcher.ts";
 export const leaseExclusion: Invariant = {
   kind: "invariant",
   name: "lease-exclusion",
+  label: "one serving leader at a time",
+  aspect: "consistency",
+  violation: "two leaders at once",
   statement:
     "At any time, at most one replica of a group can serve writes and strongly consistent reads.",
   source: "ATC '22, §3, §6.2 (a new leader waits until the old lease has expired)",

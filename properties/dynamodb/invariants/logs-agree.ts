@@ -14,6 +14,9 @@ const windowSize = 1 << 15;
 export const logsAgree: Invariant = {
   kind: "invariant",
   name: "logs-agree",
+  label: "replica logs agree",
+  aspect: "consistency",
+  violation: "replicas diverged",
   statement: "All replicas commit the same record at each log position.",
   source: "ATC '22, §3 (followers apply in the leader's order); Paxos: one value per position",
   watches: [replica],

@@ -16,6 +16,9 @@ import type { Invariant, Step } from "../../property.ts";
 export const newestRouteWins: Invariant = {
   kind: "invariant",
   name: "newest-route-wins",
+  label: "newest route wins",
+  aspect: "other",
+  violation: "an old route replaced a newer one",
   statement:
     "A metadata server or router never keeps an older route than the newest one it has received.",
   source: "ATC '22, §6.6 (storage nodes are the authority; caches catch up with them)",

@@ -10,6 +10,9 @@ import { watchEachGroup } from "../groups/per-group-watcher.ts";
 export const oneChangeAtATime: Invariant = {
   kind: "invariant",
   name: "one-change-at-a-time",
+  label: "one membership change at a time",
+  aspect: "other",
+  violation: "membership changes overlapped",
   statement:
     "A leader adds or removes one member at a time, and only after the previous membership change has committed.",
   source: "Ongaro 2014, §4.1 (single-server changes, and the correction of 2015); claim F5",

@@ -8,6 +8,9 @@ import { watchEachGroup } from "../groups/per-group-watcher.ts";
 export const oneLeaderPerBallot: Invariant = {
   kind: "invariant",
   name: "one-leader-per-ballot",
+  label: "one leader per ballot",
+  aspect: "consistency",
+  violation: "two leaders in one ballot",
   statement: "Each ballot has at most one leader.",
   source: "ATC '22, §3 (Multi-Paxos); Lamport 2001, §2.2",
   watches: [replica],

@@ -13,6 +13,9 @@ import { followCommitted } from "../recorders/committed-records.ts";
 export const oneTransactionPerItem: Invariant = {
   kind: "invariant",
   name: "one-transaction-per-item",
+  label: "one transaction per item",
+  aspect: "other",
+  violation: "conflicting transactions prepared one item",
   statement:
     "An item is prepared for at most one transaction at a time, unless all of them unconditionally overwrite or delete it.",
   source: "ATC '23, §3.3, rule 4; Listings 3 and 4",

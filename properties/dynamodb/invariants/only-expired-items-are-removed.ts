@@ -21,6 +21,9 @@ import { getItemExpiry } from "../rules/item-expiry.ts";
 export const onlyExpiredItemsAreRemoved: Invariant = {
   kind: "invariant",
   name: "only-expired-items-are-removed",
+  label: "TTL deletes only expired items",
+  aspect: "loss",
+  violation: "items deleted before they expired",
   statement:
     "TTL deletes only items that exist and whose current expiry time passed within the last five years.",
   source: "developer guide, TTL",

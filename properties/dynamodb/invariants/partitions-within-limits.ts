@@ -12,6 +12,9 @@ import { mayAdmit } from "../admission/reference-bucket.ts";
 export const partitionsWithinLimits: Invariant = {
   kind: "invariant",
   name: "partitions-within-limits",
+  label: "partitions stay within throughput limits",
+  aspect: "other",
+  violation: "partition above its throughput limit",
   statement:
     "No replica serves more than the per-partition throughput limit, regardless of the table's capacity.",
   source:

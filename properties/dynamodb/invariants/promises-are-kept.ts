@@ -12,6 +12,9 @@ import { sendsPromise } from "../groups/promise-messages.ts";
 export const promisesAreKept: Invariant = {
   kind: "invariant",
   name: "promises-are-kept",
+  label: "election promises are kept",
+  aspect: "other",
+  violation: "a replica broke its election promise",
   statement: "An active replica never reverts to a lower ballot than one it has promised.",
   source: "Lamport 2001, §2.2: acceptors must remember their promises",
   watches: [replica],

@@ -12,6 +12,9 @@ import type { Invariant } from "../../property.ts";
 export const shardsServeTwoReaders: Invariant = {
   kind: "invariant",
   name: "shards-serve-two-readers",
+  label: "stream shards limit their readers",
+  aspect: "other",
+  violation: "a stream shard served too many readers",
   statement: "In any second, a stream shard serves no more readers than its limit.",
   source: "developer guide, quotas (2 readers per shard); claim S3",
   watches: [streamServer],

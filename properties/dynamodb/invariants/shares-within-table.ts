@@ -27,6 +27,9 @@ import { getCapacityDirection } from "../rules/request-price.ts";
 export const sharesWithinTable: Invariant = {
   kind: "invariant",
   name: "shares-within-table",
+  label: "partition allocations fit the table",
+  aspect: "other",
+  violation: "partitions served more than the table's capacity",
   statement:
     "With static allocation, a table's partitions together never serve more than its provisioned capacity plus burst.",
   source: "ATC '22, §4: even division; a split halves the parent's allocation",

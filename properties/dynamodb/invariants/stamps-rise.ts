@@ -11,6 +11,9 @@ import { followCommitted } from "../recorders/committed-records.ts";
 export const stampsRise: Invariant = {
   kind: "invariant",
   name: "stamps-rise",
+  label: "item timestamps increase",
+  aspect: "other",
+  violation: "an item's timestamp went back",
   statement:
     "An item is never written with an earlier timestamp than that of its last write or delete.",
   source: "ATC '23, §3.2, §3.3 (timestamp ordering; maximum delete timestamp)",

@@ -22,6 +22,9 @@ import { readInitialItems } from "../recorders/initial-items.ts";
 export const streamIsExact: Invariant = {
   kind: "invariant",
   name: "stream-is-exact",
+  label: "stream has each change once",
+  aspect: "consistency",
+  violation: "stream does not match the table's changes",
   statement:
     "A partition's stream contains every committed change exactly once, in order, and nothing else.",
   source: "developer guide, Streams (exactly once, in the order of modification); claim S1",

@@ -11,6 +11,9 @@ import { mustAdmit } from "../admission/reference-bucket.ts";
 export const throttledOnlyAtTheLimit: Invariant = {
   kind: "invariant",
   name: "throttled-only-at-the-limit",
+  label: "throttling starts only at the limit",
+  aspect: "availability",
+  violation: "requests throttled below the limit",
   statement:
     "A partition throttles a read or write only when it has reached its own read or write limit.",
   source: "ATC '22, §4.2; developer guide: limits of reads and writes are independent; claim H4",

@@ -32,6 +32,9 @@ import { getCapacityDirection } from "../rules/request-price.ts";
 export const tokensWithinCapacity: Invariant = {
   kind: "invariant",
   name: "tokens-within-capacity",
+  label: "tables stay within capacity",
+  aspect: "other",
+  violation: "a table served more than its capacity",
   statement:
     "In any time window, a table serves no more than its provisioned capacity for that window plus its burst capacity.",
   source: "ATC '22, §4.2; token sums never exceed capacity and burst; claims H3 and H4",

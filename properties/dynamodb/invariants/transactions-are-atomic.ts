@@ -28,6 +28,9 @@ interface ItemOutcomes {
 export const transactionsAreAtomic: Invariant = {
   kind: "invariant",
   name: "transactions-are-atomic",
+  label: "transactions are atomic",
+  aspect: "consistency",
+  violation: "transactions not atomic",
   statement:
     "A transaction writes all of its items or none, and has finished all of them when its ledger entry is marked completed.",
   source: "ATC '23, §3.3 (atomicity); claim T1",

@@ -37,6 +37,9 @@ interface RecoveryOptions {
 export const metadataFleetRecovers = (options: RecoveryOptions): FinalProperty => ({
   kind: "final",
   name: "metadata-fleet-recovers",
+  label: "storage servers recover",
+  aspect: "other",
+  violation: "storage servers stayed out of service",
   statement: `From ${toSeconds(options.within)} s after the disruption, at least 95% of the storage servers are in service.`,
   source: "claim O3; PES15",
 

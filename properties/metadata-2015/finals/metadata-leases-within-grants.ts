@@ -17,6 +17,9 @@ import {
 export const metadataLeasesWithinGrants: FinalProperty = {
   kind: "final",
   name: "metadata-leases-within-grants",
+  label: "leases end within their grants",
+  aspect: "other",
+  violation: "a lease outlasted its grant",
   statement: "A storage server's lease expires no later than the metadata service's record of it.",
   source: "the definition of a lease (Gray and Cheriton, SOSP '89)",
 

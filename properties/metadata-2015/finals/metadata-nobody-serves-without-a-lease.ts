@@ -7,6 +7,9 @@ import { getMetadataFleet, isFinding } from "./fleet-metrics.ts";
 export const metadataNobodyServesWithoutALease: FinalProperty = {
   kind: "final",
   name: "metadata-nobody-serves-without-a-lease",
+  label: "servers stop when their leases expire",
+  aspect: "other",
+  violation: "a server kept serving without a lease",
   statement: "A storage server takes itself out of service when its lease expires.",
   source: "PES15 (servers that could not get their membership removed themselves)",
 

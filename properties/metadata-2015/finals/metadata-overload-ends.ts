@@ -25,6 +25,9 @@ export const metadataOverloadEnds = (options: {
 }): FinalProperty => ({
   kind: "final",
   name: "metadata-overload-ends",
+  label: "metadata overload ends",
+  aspect: "other",
+  violation: "the metadata service stayed overloaded",
   statement: `From ${toSeconds(options.within)} s after the disruption, the load on the metadata service is below its capacity.`,
   source: "claim O3; Bronson et al., HotOS '21 (metastable failures)",
 

@@ -27,6 +27,9 @@ export const metadataWorkIsConstant = (options: {
 }): FinalProperty => ({
   kind: "final",
   name: "metadata-work-is-constant",
+  label: "metadata load is constant",
+  aspect: "other",
+  violation: "the metadata load varied",
   statement: `The load on the metadata service is the same in every ${toSeconds(options.stretch)} s interval.`,
   source: "claim O3; ATC '22, §6.6 (constant work)",
 

@@ -14,6 +14,9 @@ import { isWriteMajority } from "../rules/write-concern.ts";
 export const mongodbCommitPointIsSafe: Invariant = {
   kind: "invariant",
   name: "mongodb-commit-point-is-safe",
+  label: "commit point is safe",
+  aspect: "other",
+  violation: "unsafe commit point",
   statement:
     "Each member's commit point is in its own oplog, has reached a majority in the term that wrote it, and is in the oplog of every later primary.",
   source: "MongoDB's manual, read concern majority; Ongaro and Ousterhout 2014, §5.4",

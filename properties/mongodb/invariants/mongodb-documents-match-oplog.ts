@@ -14,6 +14,9 @@ import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 export const mongodbDocumentsMatchOplog: Invariant = {
   kind: "invariant",
   name: "mongodb-documents-match-oplog",
+  label: "documents match the oplog",
+  aspect: "consistency",
+  violation: "a member's documents do not match its oplog",
   statement:
     "Each member's documents are exactly the result of the oplog entries that it has applied, and a restart loses no journaled entry.",
   source: "MongoDB's manual, replica set oplog, journaling and rollbacks",

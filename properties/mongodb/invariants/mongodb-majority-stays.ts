@@ -8,6 +8,9 @@ import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 export const mongodbMajorityStays: Invariant = {
   kind: "invariant",
   name: "mongodb-majority-stays",
+  label: "majority writes survive",
+  aspect: "loss",
+  violation: "majority-committed writes lost",
   statement:
     "A write that was acknowledged or read with concern majority is never rolled back, and every later primary has it.",
   source: "MongoDB's manual, rollbacks during replica set failover, and read concern majority",

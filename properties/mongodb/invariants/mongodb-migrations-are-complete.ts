@@ -26,6 +26,9 @@ interface ShardContents {
 export const mongodbMigrationsAreComplete: Invariant = {
   kind: "invariant",
   name: "mongodb-migrations-are-complete",
+  label: "range migrations are complete",
+  aspect: "consistency",
+  violation: "a range migration was incomplete",
   statement:
     "When a donor asks to commit a migration, the recipient has exactly its documents and their transaction records, and the donor stops serving the range until it knows the outcome.",
   source: "MongoDB's manual, range migration procedure",

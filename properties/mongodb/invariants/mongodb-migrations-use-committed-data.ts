@@ -12,6 +12,9 @@ import { trackOplogs } from "../oplog-tree.ts";
 export const mongodbMigrationsUseCommittedData: Invariant = {
   kind: "invariant",
   name: "mongodb-migrations-use-committed-data",
+  label: "migrations use committed data",
+  aspect: "other",
+  violation: "a range migration used uncommitted data",
   statement:
     "Config servers publish only majority-committed routing tables, and a recipient shard confirms only majority-committed documents.",
   source: "MongoDB's manual, config servers, and range migration procedure",

@@ -6,6 +6,9 @@ import { getReplicaSetName } from "../entry-times.ts";
 export const mongodbOnePrimaryATerm: Invariant = {
   kind: "invariant",
   name: "mongodb-one-primary-a-term",
+  label: "one primary per term",
+  aspect: "consistency",
+  violation: "two primaries in one term",
   statement: "In each term at most one member becomes the primary.",
   source: "MongoDB's manual, replica set elections; Ongaro and Ousterhout 2014 (election safety)",
   watches: [member],

@@ -10,6 +10,9 @@ import type { Invariant } from "../../property.ts";
 export const mongodbPrimaryReachesAMajority: Invariant = {
   kind: "invariant",
   name: "mongodb-primary-reaches-a-majority",
+  label: "isolated primaries step down",
+  aspect: "other",
+  violation: "an isolated primary did not step down",
   statement:
     "A primary that cannot reach a majority of the replica set, counting itself, steps down within twice the election timeout.",
   source: "MongoDB's manual, replica set primary",

@@ -4,6 +4,9 @@ import type { Invariant } from "../../property.ts";
 export const mongodbPriority0NeverLeads: Invariant = {
   kind: "invariant",
   name: "mongodb-priority-0-never-leads",
+  label: "priority 0 members are never elected",
+  aspect: "other",
+  violation: "an ineligible member became the primary",
   statement: "Arbiters and members with priority 0 never become the primary.",
   source: "MongoDB's manual, priority 0 replica set members",
   watches: [member],

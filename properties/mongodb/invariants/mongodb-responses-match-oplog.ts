@@ -14,6 +14,9 @@ import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 export const mongodbResponsesMatchOplog: Invariant = {
   kind: "invariant",
   name: "mongodb-responses-match-oplog",
+  label: "responses match the oplog",
+  aspect: "consistency",
+  violation: "responses do not match the oplog",
   statement:
     "Reads, queries and scans return what their read concern allows, writes are logged as requested, and transactions have snapshot isolation.",
   source: "MongoDB's manual, read concern, and transactions",

@@ -12,6 +12,9 @@ import { formatOpTime } from "../entry-times.ts";
 export const mongodbSessionsAreCausal: Invariant = {
   kind: "invariant",
   name: "mongodb-sessions-are-causal",
+  label: "sessions are causal",
+  aspect: "staleness",
+  violation: "reads violated causal order",
   statement:
     "A read in a causally consistent session is served at or after the newest operation time that the session has seen.",
   source: "MongoDB's manual, causal consistency and read and write concerns",

@@ -10,6 +10,9 @@ import type { Invariant } from "../../property.ts";
 export const mongodbTransactionsExpire: Invariant = {
   kind: "invariant",
   name: "mongodb-transactions-expire",
+  label: "transactions expire",
+  aspect: "other",
+  violation: "a transaction outlived its limit",
   statement:
     "A primary aborts a transaction within one heartbeat interval after its lifetime limit.",
   source: "MongoDB's manual, transactionLifetimeLimitSeconds",

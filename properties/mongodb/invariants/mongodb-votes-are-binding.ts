@@ -13,6 +13,9 @@ import type { Invariant } from "../../property.ts";
 export const mongodbVotesAreBinding: Invariant = {
   kind: "invariant",
   name: "mongodb-votes-are-binding",
+  label: "votes are binding",
+  aspect: "other",
+  violation: "an election broke the voting rules",
   statement:
     "A member votes once per term for a candidate that is not behind it, stores the vote before it counts, and remembers it after a restart. A primary has the votes of a majority.",
   source: "MongoDB's manual, replica set elections; Ongaro and Ousterhout 2014, §5.2",

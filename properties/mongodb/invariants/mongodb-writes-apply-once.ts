@@ -12,6 +12,9 @@ import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 export const mongodbWritesApplyOnce: Invariant = {
   kind: "invariant",
   name: "mongodb-writes-apply-once",
+  label: "writes apply once",
+  aspect: "consistency",
+  violation: "writes applied twice",
   statement:
     "No write is applied twice, even if its driver retries it after a timeout, a failover or a range migration.",
   source: "MongoDB's manual, retryable writes",

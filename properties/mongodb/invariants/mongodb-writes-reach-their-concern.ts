@@ -12,6 +12,9 @@ import { satisfiesWriteConcern } from "../rules/write-concern.ts";
 export const mongodbWritesReachTheirConcern: Invariant = {
   kind: "invariant",
   name: "mongodb-writes-reach-their-concern",
+  label: "writes reach their write concern",
+  aspect: "other",
+  violation: "writes acknowledged by too few members",
   statement:
     "When a write is acknowledged, as many members as its write concern requires have it in their journals.",
   source: "MongoDB's manual, write concern",

@@ -4,6 +4,9 @@ import type { FinalProperty } from "../../property.ts";
 export const relationalIndexesWhole: FinalProperty = {
   kind: "final",
   name: "relational-indexes-whole",
+  label: "indexes match their tables",
+  aspect: "consistency",
+  violation: "index does not match the table",
   statement: "On every server, each secondary index exactly matches the rows of its table.",
   source: "MySQL manual, clustered and secondary indexes; claim K8",
 

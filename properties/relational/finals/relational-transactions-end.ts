@@ -9,6 +9,9 @@ import type { FinalProperty } from "../../property.ts";
 export const relationalTransactionsEnd: FinalProperty = {
   kind: "final",
   name: "relational-transactions-end",
+  label: "transactions finish",
+  aspect: "other",
+  violation: "transactions stuck",
   statement:
     "After all faults have healed, no commit waits for standbys that already have it, and no transaction outlives its timeouts.",
   source: "PostgreSQL manual, synchronous replication and idle_in_transaction_session_timeout",

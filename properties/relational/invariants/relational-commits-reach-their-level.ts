@@ -17,6 +17,9 @@ import { trackSemiSyncFallback } from "../semi-sync.ts";
 export const relationalCommitsReachTheirLevel: Invariant = {
   kind: "invariant",
   name: "relational-commits-reach-their-level",
+  label: "commits reach their durability level",
+  aspect: "other",
+  violation: "commits acknowledged before they were durable",
   statement:
     "When a commit is acknowledged, it is on every disk that its synchronous_commit level requires.",
   source:

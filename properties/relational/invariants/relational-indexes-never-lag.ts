@@ -9,6 +9,9 @@ import { getLsn } from "../log-positions.ts";
 export const relationalIndexesNeverLag: Invariant = {
   kind: "invariant",
   name: "relational-indexes-never-lag",
+  label: "indexes never lag",
+  aspect: "consistency",
+  violation: "an index lagged behind a commit",
   statement:
     "When a commit is acknowledged, every index lists the changed rows under their new values only.",
   source: "MySQL manual, clustered and secondary indexes; claim K8",

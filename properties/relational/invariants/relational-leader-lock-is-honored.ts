@@ -11,6 +11,9 @@ import type { Invariant } from "../../property.ts";
 export const relationalLeaderLockIsHonored: Invariant = {
   kind: "invariant",
   name: "relational-leader-lock-is-honored",
+  label: "leader lock is honored",
+  aspect: "other",
+  violation: "the leader lock was not honored",
   statement:
     "A server that has renewed the leader lock renews it for no other server until it expires or its holder releases it, even after a restart. A primary relies only on renewals by a majority.",
   source: "Patroni, how it works; Gray and Cheriton 1989 (leases)",

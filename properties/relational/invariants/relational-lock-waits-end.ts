@@ -10,6 +10,9 @@ import type { Invariant } from "../../property.ts";
 export const relationalLockWaitsEnd: Invariant = {
   kind: "invariant",
   name: "relational-lock-waits-end",
+  label: "lock waits end",
+  aspect: "other",
+  violation: "a lock or a lock wait was stuck",
   statement:
     "Every lock belongs to an open transaction, every waiting statement has a blocker, and deadlocks are detected.",
   source:

@@ -5,6 +5,9 @@ import type { Invariant } from "../../property.ts";
 export const relationalNewestPrimaryAnswers: Invariant = {
   kind: "invariant",
   name: "relational-newest-primary-answers",
+  label: "old primaries are fenced",
+  aspect: "consistency",
+  violation: "an old primary kept serving",
   statement:
     "With fencing, an old primary never serves a request after a newer primary has served one.",
   source: "Patroni, how it works",

@@ -5,6 +5,9 @@ import type { Invariant } from "../../property.ts";
 export const relationalOnePrimaryATimeline: Invariant = {
   kind: "invariant",
   name: "relational-one-primary-a-timeline",
+  label: "one primary per timeline",
+  aspect: "consistency",
+  violation: "two primaries on one timeline",
   statement: "Each timeline has at most one primary.",
   source: "PostgreSQL manual, timelines",
   watches: [server],

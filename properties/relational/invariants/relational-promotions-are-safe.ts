@@ -18,6 +18,9 @@ import { formatWalPosition, toWalPosition } from "../log-positions.ts";
 export const relationalPromotionsAreSafe: Invariant = {
   kind: "invariant",
   name: "relational-promotions-are-safe",
+  label: "promotions are safe",
+  aspect: "other",
+  violation: "unsafe promotion",
   statement:
     "Only an eligible server with the stored votes of a majority is promoted, and a restart forgets no vote. With fencing, only one primary holds the leader lock at a time.",
   source: "Patroni, how it works, and replication modes",

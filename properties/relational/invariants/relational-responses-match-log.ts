@@ -8,6 +8,9 @@ import { ReferenceServer } from "../reference-server.ts";
 export const relationalResponsesMatchLog: Invariant = {
   kind: "invariant",
   name: "relational-responses-match-log",
+  label: "responses match the log",
+  aspect: "consistency",
+  violation: "responses do not match the log",
   statement:
     "Each server's rows, reads, queries and scans match its visible commits, and each transaction gets what its isolation level promises.",
   source: "PostgreSQL manual, transaction isolation; MySQL manual, transaction isolation levels",

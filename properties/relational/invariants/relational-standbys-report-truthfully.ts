@@ -12,6 +12,9 @@ import type { Invariant } from "../../property.ts";
 export const relationalStandbysReportTruthfully: Invariant = {
   kind: "invariant",
   name: "relational-standbys-report-truthfully",
+  label: "standbys report correct positions",
+  aspect: "other",
+  violation: "a standby reported records that it lacked",
   statement:
     "A standby reports as written, flushed or applied only records of its primary that it has in that state, and a restart loses no flushed record.",
   source: "PostgreSQL manual, streaming replication protocol",

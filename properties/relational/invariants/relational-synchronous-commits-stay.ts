@@ -8,6 +8,9 @@ import { trackSemiSyncFallback } from "../semi-sync.ts";
 export const relationalSynchronousCommitsStay: Invariant = {
   kind: "invariant",
   name: "relational-synchronous-commits-stay",
+  label: "synchronous commits survive",
+  aspect: "loss",
+  violation: "synchronous commits lost",
   statement: "A commit that was acknowledged as synchronously replicated is never lost.",
   source: "PostgreSQL manual, synchronous replication",
   watches: [server],

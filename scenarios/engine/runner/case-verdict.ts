@@ -306,6 +306,9 @@ function reportEarlyStop({ stopped, cutShort }: CaseEvidence): PropertyResult[] 
   return [
     {
       name: "assertions",
+      label: "protocol assertions hold",
+      aspect: "other",
+      violation: "a protocol assertion failed",
       kind: "invariant",
       statement: "No assertion in the protocol's own code fails.",
       source: "assertions in the protocol code",

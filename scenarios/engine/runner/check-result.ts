@@ -1,15 +1,16 @@
 /** Converts the finding of a check into a row of the case's results. */
 
-import type { Finding, Property } from "../../../properties/property.ts";
+import type { CheckDescription, Finding, Property } from "../../../properties/property.ts";
 import type { PropertyResult } from "../../../properties/result.ts";
 
 export function toPropertyResult(
-  { name, kind, statement, source }: Pick<Property, "name" | "kind" | "statement" | "source">,
+  check: CheckDescription & Pick<Property, "name" | "kind" | "statement" | "source">,
   finding: Finding,
   expectedVerdict: "holds" | "broken",
   because: string | undefined,
 ): PropertyResult {
-  const { verdict, checked, reason, at, operations = [], order = [] } = finding;
+  const { name, kind, statement, source, label, aspect, violation } = check;
+  const { verdict, checked, reason, count, anomaly, at, operations = [], order = [] } = finding;
   return {
     name,
     kind,
@@ -23,6 +24,12 @@ export function toPropertyResult(
     at,
     operations,
     order,
+    ...(label !== undefined && { label }),
+    ...(aspect !== undefined && { aspect }),
+    ...(violation !== undefined && { violation }),
+    ...(check.isGeneral && { isGeneral: true }),
+    ...(count !== undefined && { count }),
+    ...(anomaly !== undefined && { anomaly }),
     ...(finding.isIncomplete && { isIncomplete: true }),
   };
 }

@@ -8,6 +8,7 @@ import { noLostUpdates } from "../../../properties/histories/no-lost-updates.ts"
 import { outageAtMost } from "../../../properties/histories/outage-at-most.ts";
 import { recoversAfterHealing } from "../../../properties/histories/recovers-after-healing.ts";
 import { transactionsSerializable } from "../../../properties/histories/transactions-serializable.ts";
+import { getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
 import { measureText } from "../../../properties/number-text.ts";
 import type { Figure, Property } from "../../../properties/property.ts";
 import { getSystemChecks } from "../../../properties/system-checks.ts";
@@ -112,6 +113,7 @@ function readBounds(entry: Entry): FileExpectation {
   const check: Figure = {
     kind: "figure",
     name: `${name} ${range}`,
+    label: `${getMetricLabel(name)} ${range}`,
     statement: `${meaning} It must be ${range}.`,
     source: "the scenario file",
     judge(measures) {

@@ -24,6 +24,7 @@ const reasonMetric = /^(refused|unanswered)([A-Z]\w*)$/;
 export const servesRequests: Figure = {
   kind: "figure",
   name: "serves-requests",
+  label: "serves requests",
   statement: "The system serves at least one request, unless the file expects failures.",
   source: "guard against a run that tests nothing",
   judge(measures) {

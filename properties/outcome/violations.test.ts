@@ -1,0 +1,68 @@
+import test from "ava";
+import { toPropertyResult } from "../../scenarios/engine/runner/check-result.ts";
+import { leaseExclusion } from "../dynamodb/invariants/lease-exclusion.ts";
+import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../histories/linearizable.ts";
+import { noStaleReads } from "../histories/no-stale-reads.ts";
+import { transactionsSerializable } from "../histories/transactions-serializable.ts";
+import { getCheckLabel } from "../lead.ts";
+import { mongodbMajorityStays } from "../mongodb/invariants/mongodb-majority-stays.ts";
+import type { Finding } from "../property.ts";
+import type { PropertyResult, SettingUsed } from "../result.ts";
+import { listViolations } from "./violations.ts";
+
+const fail = (
+  check: Parameters<typeof toPropertyResult>[0],
+  finding: Partial<Finding> = {},
+  expected: "holds" | "broken" = "broken",
+): PropertyResult =>
+  toPropertyResult(check, { verdict: "broken", checked: 9, reason: "", ...finding }, expected, "");
+
+const describe = (properties: readonly PropertyResult[], settings: readonly SettingUsed[] = []) =>
+  listViolations({ properties, settings }).map(
+    ({ aspect, tone, text }) => `${aspect}, ${tone}: ${text}`,
+  );
+
+const unnamed = { kind: "history", statement: "", source: "" } as const;
+
+test("a violation is worded from the check's declaration and the finding's fields", (t) => {
+  t.deepEqual(describe([fail(mongodbMajorityStays)]), [
+    "loss, bad: majority-committed writes lost",
+  ]);
+  const lost = fail(acknowledgedWritesSurvive, { count: 1_200, reason: "lost 3 of 9" });
+  t.deepEqual(describe([lost]), ["loss, bad: 1,200 writes lost"]);
+  const anomaly = { name: "G2-item", commonName: "write skew" };
+  t.deepEqual(describe([fail(linearizable), fail(transactionsSerializable, { anomaly })]), [
+    "consistency, bad: write skew",
+    "consistency, bad: inconsistent: not linearizable",
+  ]);
+});
+
+test("a user's check needs no description, and may have one", (t) => {
+  const own = { ...unnamed, name: "stock-is-positive" };
+  t.deepEqual(describe([fail(own)]), ['other, bad: check "stock-is-positive" failed']);
+  const described = { ...own, aspect: "consistency", violation: "oversold" } as const;
+  t.deepEqual(describe([fail(described)]), ["consistency, bad: oversold"]);
+  t.is(getCheckLabel(own), "stock-is-positive");
+  t.is(getCheckLabel(noStaleReads), "no stale reads");
+  t.is(getCheckLabel(noStaleReads, { labels: { "no-stale-reads": "fresh" } }), "fresh");
+});
+
+test("a result of an earlier release is classified by its check's name", (t) => {
+  const stored = ["no-stale-reads", "acknowledged-writes-survive", "outage at most 500 ms"];
+  t.deepEqual(describe(stored.map((name) => fail({ ...unnamed, name }))), [
+    "staleness, degraded: stale reads",
+    "loss, bad: writes lost",
+    "availability, degraded: write outage above the limit",
+  ]);
+});
+
+test("a level that does not promise linearizability looks no worse than a weaker level", (t) => {
+  const getTone = (properties: readonly PropertyResult[], settings: readonly SettingUsed[] = []) =>
+    listViolations({ properties, settings })[0]?.tone;
+  t.is(getTone([fail(noStaleReads)]), "degraded");
+  t.is(getTone([fail(linearizable)]), "degraded");
+  t.is(getTone([fail(linearizable, {}, "holds")]), "bad", "it was promised");
+  t.is(getTone([fail(linearizable), fail(leaseExclusion)]), "bad", "the protocol failed");
+  t.is(getTone([fail(linearizable)], [{ name: "bug" } as SettingUsed]), "bad");
+});

@@ -472,7 +472,9 @@ properties/groups/replication-groups:
 properties/groups/tells-of-promise:
   properties/dynamodb/groups/promise-messages.ts: sendsPromise as tellsOfPromise
 properties/histories/acknowledged-writes-survive:
-  properties/histories/acknowledged-writes-survive.ts: acknowledgedWritesSurvive, findFinalReads as finalReads, summarizeLostWrites as lostInParts, findLostWrites as lostWrites
+  properties/histories/acknowledged-writes-survive.ts: acknowledgedWritesSurvive
+  properties/histories/durability.ts: summarizeLostWrites as lostInParts, findLostWrites as lostWrites
+  properties/histories/final-values.ts: findFinalReads as finalReads
 properties/histories/all-served:
   properties/histories/all-served.ts: allServed
 properties/histories/answered-within:
@@ -502,7 +504,7 @@ properties/histories/no-stale-reads:
 properties/histories/outage-at-most:
   properties/histories/outage-at-most.ts: outageAtMost
 properties/histories/overwritten-updates:
-  properties/histories/overwritten-updates.ts: countOverwrittenUpdates as overwrittenUpdates
+  properties/histories/durability.ts: countOverwrittenUpdates as overwrittenUpdates
 properties/histories/parts-as-operations:
   properties/histories/expected-units.ts: toItemOperations as partsAsOperations, listTransactionWrites as writesOf
 properties/histories/positions:

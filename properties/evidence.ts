@@ -152,7 +152,7 @@ const describeWrites = ({
     : [
         [
           "writes",
-          `${countText(writesAcknowledged)} acknowledged, ${countText(writesReadBack)} of them to items that were read back at the end`,
+          `${countText(writesAcknowledged)} acknowledged, ${countText(writesReadBack)} of them read back at the end`,
         ],
       ];
 

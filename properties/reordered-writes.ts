@@ -3,7 +3,7 @@
 import type { History, Operation } from "../sim/client/history.ts";
 import type { FaultSpec } from "../sim/faults/schedule.ts";
 import type { SimTime } from "../sim/kernel/time.ts";
-import { summarizeLostWrites } from "./histories/acknowledged-writes-survive.ts";
+import { summarizeLostWrites } from "./histories/durability.ts";
 
 /** An upper bound, in µs, on how far the faults move any two clocks apart. */
 export function boundClockSkew(faults: readonly FaultSpec[]): number {
@@ -35,6 +35,7 @@ export const isLossExplainedBy = (
 ): boolean =>
   summarizeLostWrites(history).length > 0 &&
   summarizeLostWrites({
+    ...history,
     operations: history.operations.map((each) => (each.kind === "get" ? each : relax(each))),
   }).length === 0;
 

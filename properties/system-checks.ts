@@ -4,7 +4,7 @@
  */
 
 import { type Driver, plainDriver } from "../sim/client/driver.ts";
-import type { History } from "../sim/client/history.ts";
+import type { FinalState, History } from "../sim/client/history.ts";
 import type { ItemKey } from "../sim/client/item-key.ts";
 import type { Done } from "../sim/client/operation.ts";
 import type { Observer, RoleView, Step, World } from "../sim/kernel/observer.ts";
@@ -16,7 +16,7 @@ import type { Placement } from "../sim/kernel/topology.ts";
 import type { Value } from "../sim/parts/condition.ts";
 import type { Usage } from "./bills.ts";
 import type { VersionRecorder } from "./examples/key-history.ts";
-import type { Guarantee, SettingValues } from "./guarantee.ts";
+import type { Guarantee, RunConditions, SettingValues } from "./guarantee.ts";
 import type { LagDistribution } from "./lag-distribution.ts";
 import type { Invariant, Measures } from "./property.ts";
 import type {
@@ -57,6 +57,12 @@ export interface SystemChecks {
   readonly invariants: readonly Invariant[];
   /** Checked at the end of every run. */
   readonly guarantees?: readonly Guarantee[];
+  /**
+   * Reads the replicas at the end of a run, so that durability is checked for every item. The result
+   * must not refer to `world`, whose states are released. If omitted, only the items of the final
+   * reads are checked.
+   */
+  readFinalState?(run: Pick<RunConditions, "world" | "faults">): Omit<FinalState, "at">;
   /** The system's timeouts at these settings. Missing fields come from `defaultTiming`. */
   timing?(settings: SettingValues): Partial<Timing>;
   /**

@@ -2,6 +2,7 @@ import { node } from "../../sim/systems/cassandra/node.ts";
 import { recordDiskBacklog } from "../disk-backlog.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { describeCassandraCopies } from "./copies.ts";
+import { readFinalState } from "./final-state.ts";
 import { cassandraGuarantees } from "./guarantees.ts";
 import { cassandraAgreedWritesAreSeen } from "./invariants/cassandra-agreed-writes-are-seen.ts";
 import { cassandraBatchesAreAtomic } from "./invariants/cassandra-batches-are-atomic.ts";
@@ -37,6 +38,7 @@ export const cassandraChecks: SystemChecks = {
     cassandraUnavailableIsJustified,
   ],
   guarantees: cassandraGuarantees,
+  readFinalState,
   timing: cassandraTiming,
   recorders: () => [recordCassandra(), recordDiskBacklog(node)],
   copies: (world) => describeCassandraCopies(world.playing(node)),

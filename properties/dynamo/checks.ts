@@ -2,6 +2,7 @@ import { node } from "../../sim/systems/dynamo/node.ts";
 import { recordDiskBacklog } from "../disk-backlog.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { describeDynamoCopies } from "./copies.ts";
+import { readFinalState } from "./final-state.ts";
 import { dynamoGuarantees } from "./guarantees.ts";
 import { dynamoDropsOnlyReplacedVersions } from "./invariants/dynamo-drops-only-replaced-versions.ts";
 import { dynamoKeepsAcknowledged } from "./invariants/dynamo-keeps-acknowledged.ts";
@@ -29,6 +30,7 @@ export const dynamoChecks: SystemChecks = {
     dynamoRejectionsAreJustified,
   ],
   guarantees: dynamoGuarantees,
+  readFinalState,
   timing: dynamoTiming,
   recorders: () => [recordDynamo(), recordDiskBacklog(node)],
   copies: (world) => describeDynamoCopies(world.playing(node)),

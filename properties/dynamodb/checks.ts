@@ -11,6 +11,7 @@ import { readCommits } from "./commits.ts";
 import { watchDemand } from "./demand/demand-recorder.ts";
 import { invariants } from "./every-invariant.ts";
 import { createGroupEnvironment } from "./exploration/group-environment.ts";
+import { readFinalState } from "./final-state.ts";
 import { listReplicationGroups } from "./groups/replication-groups.ts";
 import { dynamodbGuarantees } from "./guarantees.ts";
 import { headline } from "./headline.ts";
@@ -31,6 +32,7 @@ import * as pictures from "./visualization.ts";
 export const dynamodbChecks: SystemChecks = {
   invariants,
   guarantees: dynamodbGuarantees,
+  readFinalState,
   timing: dynamodbTiming,
   readCommits,
   recorders: (loadEnds) => [

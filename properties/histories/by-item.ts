@@ -6,6 +6,6 @@ import { iterateInGroups } from "../../sim/parts/stored-list.ts";
  * memory of checks that examine one item at a time. There is only one part if the history fits in
  * memory or contains transactions, queries or scans.
  */
-export function* splitHistoryByItem({ operations }: History): Generator<History, void> {
-  for (const part of iterateInGroups(operations)) yield { operations: part };
+export function* splitHistoryByItem(history: History): Generator<History, void> {
+  for (const operations of iterateInGroups(history.operations)) yield { ...history, operations };
 }

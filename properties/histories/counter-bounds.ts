@@ -1,4 +1,5 @@
 import type { Operation } from "../../sim/client/history.ts";
+import type { FinalValue } from "./final-values.ts";
 import { findPossibleWrites, getEffectDeadline } from "./possible-writes.ts";
 
 /**
@@ -7,7 +8,7 @@ import { findPossibleWrites, getEffectDeadline } from "./possible-writes.ts";
  * that certainly came after the base must be included. Additions with an unknown order or outcome
  * may be included, which gives a range of valid values.
  */
-export function fitsCounterBounds(writes: readonly Operation[], finalRead: Operation): boolean {
+export function fitsCounterBounds(writes: readonly Operation[], finalRead: FinalValue): boolean {
   const additions = writes.filter(({ kind, outcome }) => kind === "update" && outcome !== "fail");
   const sets = writes.filter(({ kind }) => kind !== "update");
   // `untouched` is true if it is possible that no put or delete has happened yet, so the base can
@@ -15,9 +16,9 @@ export function fitsCounterBounds(writes: readonly Operation[], finalRead: Opera
   const { writes: bases, untouched } = findPossibleWrites(
     sets,
     finalRead.invoked,
-    getEffectDeadline(finalRead),
+    finalRead.completed ?? finalRead.invoked,
   );
-  const finalValue = Number(finalRead.result ?? 0);
+  const finalValue = Number(finalRead.values[0] ?? 0);
   // Without subtractions, too high a value means a repeated write, not a lost one.
   const hasUpperBound = additions.some(({ argument }) => Number(argument) < 0);
 

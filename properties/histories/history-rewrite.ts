@@ -10,5 +10,5 @@ export const onRewrittenHistory = (
   rewrite: (operations: readonly Operation[]) => readonly Operation[],
 ): HistoryProperty => ({
   ...property,
-  judge: ({ operations }) => property.judge({ operations: rewrite(operations) }),
+  judge: (history) => property.judge({ ...history, operations: rewrite(history.operations) }),
 });

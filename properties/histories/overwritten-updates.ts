@@ -3,36 +3,23 @@
  * from another. Last writer wins permits this, but the application loses those increments.
  */
 
-import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
-import { findFinalReads } from "./acknowledged-writes-survive.ts";
-import { getRegionlessItemName } from "./global-item-name.ts";
-import { splitTransactions } from "./single-item-operations.ts";
+import type { Operation } from "../../sim/client/history.ts";
+import type { WrittenItem } from "./final-values.ts";
 
 /**
- * Returns the minimum number of overwritten increments that explains the final reads, or undefined
- * if no item was incremented in several Regions. Items whose last put overlapped another write are
- * skipped.
+ * Returns the minimum number of overwritten increments that explains the item's final value.
+ * Returns undefined if the item was not incremented in several Regions, or if its last put
+ * overlapped another write.
  */
-export function countOverwrittenUpdates(history: History): number | undefined {
-  const byItem = new Map<string, Operation[]>();
-  for (const operation of splitTransactions(history.operations)) {
-    if (!isWrite(operation) || operation.outcome === "fail") continue;
-    const item = getRegionlessItemName(operation);
-    if (item === operation.key) continue;
-    const writes = byItem.get(item);
-    if (writes === undefined) byItem.set(item, [operation]);
-    else writes.push(operation);
-  }
-  let missing: number | undefined;
-  const countedItems = new Set<string>();
-  for (const finalRead of byItem.size === 0 ? [] : findFinalReads(history).values()) {
-    const item = getRegionlessItemName(finalRead);
-    const sums = listAdditions(byItem.get(item) ?? []);
-    if (sums === undefined || countedItems.has(item)) continue;
-    countedItems.add(item);
-    missing = (missing ?? 0) + countMinLost(sums.added, sums.total - Number(finalRead.result ?? 0));
-  }
-  return missing;
+export function countOverwrittenAdditions({
+  writes,
+  finalValues,
+}: WrittenItem): number | undefined {
+  const finalValue = finalValues.at(-1);
+  if (finalValue === undefined || writes.every(({ key }) => key === writes[0]!.key))
+    return undefined;
+  const sums = listAdditions(writes.filter(({ outcome }) => outcome !== "fail"));
+  return sums && countMinLost(sums.added, sums.total - Number(finalValue.values[0] ?? 0));
 }
 
 /** Returns the increments made in several Regions since the last put, and the expected total. */

@@ -1,6 +1,6 @@
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
-import { findFinalReads } from "./acknowledged-writes-survive.ts";
+import { findFinalReads } from "./final-values.ts";
 
 /**
  * Checks the common but false assumption that a timed-out write has no effect. No database

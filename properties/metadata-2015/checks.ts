@@ -1,3 +1,5 @@
+import { itemName } from "../../sim/client/item-key.ts";
+import { storageServer } from "../../sim/systems/metadata-2015/storage-server.ts";
 import { computeCapacityMetrics } from "../metrics/capacity-metrics.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import * as pictures from "./visualization.ts";
@@ -8,6 +10,15 @@ import * as pictures from "./visualization.ts";
  */
 export const metadata2015Checks: SystemChecks = {
   invariants: [],
+  readFinalState({ world }) {
+    const servers = world.playing(storageServer).map(({ state }) => state.items);
+    return {
+      read(item) {
+        const values = servers.flatMap((items) => items.get(itemName(item))?.value ?? []);
+        return values.length === 0 ? [undefined] : values;
+      },
+    };
+  },
   ...pictures,
   recorders: () => [{ measures: computeCapacityMetrics, isOfHistory: true }],
 };

@@ -7,8 +7,7 @@ import type { History } from "../../sim/client/history.ts";
 import { longestOutage } from "../../sim/client/outage.ts";
 import type { Traffic } from "../../sim/kernel/observer.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import { summarizeLostWrites } from "../histories/acknowledged-writes-survive.ts";
-import { countOverwrittenUpdates } from "../histories/overwritten-updates.ts";
+import { assessDurability } from "../histories/durability.ts";
 import { minOutage } from "../outcome/availability.ts";
 import type { Measure } from "../result.ts";
 import { computeStalenessMetrics } from "../staleness/staleness-metrics.ts";
@@ -51,7 +50,6 @@ export function computeRunMetrics(observed: Observed): Readonly<Record<string, M
       outage.length >= minOutage * 1_000 && { unfinishedOutages: toCount(1) }),
     acknowledged: toCount(writes.outcomes.ok + transactions.itemsWritten),
     ...measureLostWrites(history),
-    ...measureOverwrittenUpdates(history),
     ...writes.metrics("write"),
     ...strongReads.metrics("strongRead"),
     ...eventualReads.metrics("eventualRead"),
@@ -78,20 +76,19 @@ export function computeRunMetrics(observed: Observed): Readonly<Record<string, M
   };
 }
 
-/** `lostDeletes` counts the deletes among the lost writes, and is omitted if there are none. */
-function measureLostWrites(history: History): Record<string, Measure> {
-  const lost = summarizeLostWrites(history);
-  const deletes = lost.filter(({ kind }) => kind === "delete").length;
-  return { lost: toCount(lost.length), ...(deletes > 0 && { lostDeletes: toCount(deletes) }) };
-}
-
 /**
- * Counts the increments lost to last writer wins. Omitted unless an item was incremented in several
- * Regions.
+ * `lostDeletes` counts the deletes among the lost writes, and is omitted if there are none.
+ * `overwrittenUpdates` is omitted unless an item was incremented in several Regions.
  */
-function measureOverwrittenUpdates(history: History): Record<string, Measure> {
-  const value = countOverwrittenUpdates(history);
-  return value === undefined ? {} : { overwrittenUpdates: { value, unit: "count" } };
+function measureLostWrites(history: History): Record<string, Measure> {
+  const { lost, readBack, overwrittenUpdates } = assessDurability(history);
+  const deletes = lost.filter(({ kind }) => kind === "delete").length;
+  return {
+    lost: toCount(lost.length),
+    ...(deletes > 0 && { lostDeletes: toCount(deletes) }),
+    writesReadBack: toCount(readBack),
+    ...(overwrittenUpdates !== undefined && { overwrittenUpdates: toCount(overwrittenUpdates) }),
+  };
 }
 
 const toCount = (value: number): Measure => ({ value, unit: "count" });

@@ -1,5 +1,6 @@
 import type { SystemChecks } from "../system-checks.ts";
 import { describeMongodbCopies } from "./copies.ts";
+import { readFinalState } from "./final-state.ts";
 import { mongodbGuarantees, mongodbTiming } from "./guarantees.ts";
 import { mongodbCommitPointIsSafe } from "./invariants/mongodb-commit-point-is-safe.ts";
 import { mongodbDocumentsMatchOplog } from "./invariants/mongodb-documents-match-oplog.ts";
@@ -37,6 +38,7 @@ export const mongodbChecks: SystemChecks = {
     mongodbMigrationsAreComplete,
   ],
   guarantees: mongodbGuarantees,
+  readFinalState,
   timing: mongodbTiming,
   recorders: () => [recordMongodb()],
   copies: describeMongodbCopies,

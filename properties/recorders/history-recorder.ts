@@ -11,7 +11,7 @@ import type {
   TransactionCharged,
   TransactionSteps,
 } from "../../sim/client/facts.ts";
-import type { History, PartOperation } from "../../sim/client/history.ts";
+import type { FinalState, History, PartOperation } from "../../sim/client/history.ts";
 import { toItemKey } from "../../sim/client/item-key.ts";
 import type { Done, PartDone, Rejected } from "../../sim/client/operation.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
@@ -38,6 +38,8 @@ export interface HistoryRecorder {
   readonly observer: Observer;
   /** The history so far. Operations without a response are still open. */
   history(): History;
+  /** Completes the history with the final contents of the replicas. */
+  finish(finalState: FinalState): void;
 }
 
 /**
@@ -66,6 +68,7 @@ export function recordHistory(
     const onlyAttempt = open.get(request);
     return byToken.get(token) ?? (onlyAttempt === undefined ? [] : [onlyAttempt]);
   };
+  let finished: History | undefined;
   return {
     observer: {
       ...(commits && {
@@ -138,7 +141,10 @@ export function recordHistory(
         }
       },
     },
-    history: () => ({ operations: operations.all() }),
+    history: () => finished ?? { operations: operations.all() },
+    finish(finalState) {
+      finished = { operations: operations.all(), finalState };
+    },
   };
 }
 

@@ -1,6 +1,7 @@
 import { counted } from "../../sim/parts/counted.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { describeRelationalCopies } from "./copies.ts";
+import { readFinalState, recordJobCommits } from "./final-state.ts";
 import { relationalGuarantees, relationalTiming } from "./guarantees.ts";
 import { relationalCommitsReachTheirLevel } from "./invariants/relational-commits-reach-their-level.ts";
 import { relationalIndexesNeverLag } from "./invariants/relational-indexes-never-lag.ts";
@@ -30,8 +31,9 @@ export const relationalChecks: SystemChecks = {
     relationalLeaderLockIsHonored,
   ],
   guarantees: relationalGuarantees,
+  readFinalState,
   timing: relationalTiming,
-  recorders: () => [recordRelational()],
+  recorders: () => [recordRelational(), recordJobCommits()],
   copies: describeRelationalCopies,
   headline: {
     marks: { "out-of-transaction-numbers": "out of transaction IDs" },

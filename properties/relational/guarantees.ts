@@ -78,7 +78,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
     withHints: ({ world }) =>
       onRewrittenHistory(linearizableGivenLog(readFinalLog(world)), asPrimaryHistory),
     scope: `Applies to reads on the primary, with fencing and a clock error below 5% of lockLasts. It covers ${commitScope}.`,
-    exemption: (run) => explainLostCommits(run) ?? explainStaleReads(run),
+    exemption: (run) => explainJobs(run) ?? explainLostCommits(run) ?? explainStaleReads(run),
     covers: ["strong-reads-never-go-back", "queries-agree", "scans-are-whole"],
   },
   {
@@ -88,11 +88,14 @@ export const relationalGuarantees: readonly Guarantee[] = [
       "Applies to serializable transactions, and across failovers under the same conditions as linearizability. Every isolation level is always checked on each primary.",
     isRelevant: ({ history }) => history.operations.some(({ parts }) => parts !== undefined),
     exemption: (run) =>
-      explainWeakIsolation(run) ?? explainLostCommits(run) ?? explainStaleReads(run),
+      explainWeakIsolation(run) ??
+      explainJobs(run) ??
+      explainLostCommits(run) ??
+      explainStaleReads(run),
   },
   {
     kind: "durability",
-    property: onRewrittenHistory(acknowledgedWritesSurvive, asPrimaryHistory),
+    property: acknowledgedWritesSurvive,
     scope: commitScope,
     exemption: (run) => explainLostCommits(run) ?? explainNoRecovery(run),
     covers: ["no-lost-updates"],
@@ -130,11 +133,13 @@ export const relationalGuarantees: readonly Guarantee[] = [
  */
 const hadFailover = ({ marks }: RunConditions): boolean => (marks.get("promoted") ?? 0) > 1;
 
+const explainJobs = ({ world }: RunConditions): string | undefined =>
+  world.playing(server).some(({ state }) => state.setup.jobs.length > 0)
+    ? "the client history does not contain the writes of scheduled jobs"
+    : undefined;
+
 function explainLostCommits(run: RunConditions): string | undefined {
   const { settings, marks, history, world } = run;
-  if (world.playing(server).some(({ state }) => state.setup.jobs.length > 0)) {
-    return "the client history does not contain the writes of scheduled jobs";
-  }
   if (!hadFailover(run)) return undefined;
   const isAlone = world.playing(server).filter(({ state }) => !state.isWitness).length === 1;
   for (const operation of history.operations) {

@@ -28,6 +28,10 @@ const noCommits: readonly CommittedWrite[] = [];
 export const singleCopyChecks: SystemChecks = {
   invariants: [],
   readCommits,
+  readFinalState({ world }) {
+    const stores = world.playing(store).map(({ state }) => state.items);
+    return { read: (item) => stores.map((items) => items.get(itemName(item))?.value) };
+  },
   copyAt: (world, at, item) => {
     const items = world.at(at, store)?.state.items;
     return items && String(items.get(itemName(item))?.value ?? "nothing");

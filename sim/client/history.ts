@@ -143,7 +143,7 @@ export interface PageRange {
 }
 
 /** True for a single-item write. */
-export const isWrite = ({ kind }: Pick<Operation, "kind">): boolean =>
+export const isWrite = ({ kind }: Pick<Operation | PartOperation, "kind">): boolean =>
   kind === "put" || kind === "update" || kind === "delete";
 
 /** True if the operation's consistency level guarantees linearizability. */
@@ -175,4 +175,22 @@ export const isPaged = ({ kind }: Pick<Operation, "kind">): boolean =>
 /** All operations of a run, in order of invocation. */
 export interface History {
   readonly operations: readonly Operation[];
+  /** Absent if the run stopped early, or if the system cannot report what its replicas hold. */
+  readonly finalState?: FinalState;
+}
+
+/** What the replicas hold at the end of a run. Durability checks compare it with the writes. */
+export interface FinalState {
+  readonly at: SimTime;
+  /**
+   * Returns the item's value, or its concurrent values. The value of an absent item is undefined.
+   * The list is empty if no replica can report the item.
+   */
+  read(item: ItemKey): readonly (Value | undefined)[];
+  /** If every write expires, the shortest time for which it is visible, in µs. */
+  readonly timeToLive?: number;
+  /** Puts and deletes that the system made itself and that are not among the operations. */
+  readonly serviceWrites?: readonly Operation[];
+  /** True if the system has no idempotency tokens, so each attempt is a transaction of its own. */
+  readonly ignoresTokens?: true;
 }

@@ -1,5 +1,5 @@
 import { counted } from "../../../sim/parts/counted.ts";
-import { findFinalReads } from "../../histories/acknowledged-writes-survive.ts";
+import { findFinalReads } from "../../histories/final-values.ts";
 import type { HistoryProperty } from "../../property.ts";
 
 /**

@@ -1,7 +1,7 @@
 import type { History } from "../../../sim/client/history.ts";
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/counted.ts";
-import { findFinalReads } from "../../histories/acknowledged-writes-survive.ts";
+import { findFinalReads } from "../../histories/final-values.ts";
 import type { HistoryProperty } from "../../property.ts";
 import { type CartChange, getCartItems, listCartChanges } from "./cart-changes.ts";
 

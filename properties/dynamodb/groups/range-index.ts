@@ -26,6 +26,12 @@ export class RangeIndex<Entry extends { readonly range: KeyRange }> {
     if (this.sorted[position] === entry) this.sorted.splice(position, 1);
   }
 
+  /** Returns the most recently added entry whose range contains the key. */
+  findOwner(key: string): Entry | undefined {
+    const entry = this.sorted[this.findFirstEndingAfter(key)];
+    return entry !== undefined && entry.range.from <= key ? entry : undefined;
+  }
+
   private findFirstEndingAfter(key: string): number {
     let [low, high] = [0, this.sorted.length];
     while (low < high) {

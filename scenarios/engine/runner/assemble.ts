@@ -82,7 +82,6 @@ export interface Assembled {
   readonly randomFaults?: number;
   readonly faults: readonly Fault[];
   readonly phases: Phases;
-  readonly readsBackWrites?: true;
 }
 
 /**
@@ -189,7 +188,6 @@ export function assemble(
     ...(wantsRandomFaults && { randomFaults: drawn.length + (scenario.guidedFaults ?? 0) }),
     faults: schedule.map(createRunFault),
     phases,
-    ...(scenario.readsBackWrites && { readsBackWrites: true }),
   };
 }
 

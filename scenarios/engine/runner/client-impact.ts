@@ -1,7 +1,7 @@
 /** Records which reads were stale, which writes were lost, and the sides of network partitions. */
 
 import type { ClientImpact } from "../../../properties/client-impact.ts";
-import { summarizeLostWrites } from "../../../properties/histories/acknowledged-writes-survive.ts";
+import { summarizeLostWrites } from "../../../properties/histories/durability.ts";
 import { listStaleReads } from "../../../properties/histories/no-stale-reads.ts";
 import type { CaseResult } from "../../../properties/result.ts";
 import { type History, isWeak } from "../../../sim/client/history.ts";
@@ -47,8 +47,7 @@ function findLosses(
   { measures }: CaseResult,
   rolledBack: readonly number[],
 ): Pick<ClientImpact, "lostWrites" | "undoneDeletes"> {
-  // A server-side job changes rows without appearing in the history, which looks like a loss.
-  const missing = (measures.rowsDeletedByJobs?.value ?? 0) > 0 ? 0 : (measures.lost?.value ?? 0);
+  const missing = measures.lost?.value ?? 0;
   if (missing === 0 || rolledBack.length > missing)
     return { lostWrites: rolledBack, undoneDeletes: [] };
   const lost = summarizeLostWrites(history);

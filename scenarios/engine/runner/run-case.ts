@@ -123,6 +123,9 @@ export function runCase(
   const stopped = runPhases(simulation, assembled, options);
   const { world, marks: finalMarks } = simulation;
   const invariants = monitor.findings(world);
+  const finalState =
+    stopped === undefined && checks.readFinalState?.({ world, faults: assembled.schedule });
+  if (finalState) history.finish({ ...finalState, at: simulation.now });
   const outcome = { lastMarked, history: history.history(), world, marks: finalMarks };
   const { expect, guarantees, skipped } = selectChecks(scenarioCase, assembled, outcome);
   const finals =

@@ -1,8 +1,8 @@
 import { filterEffectiveFaults } from "../../../properties/generators/fault-atlas.ts";
 import type { SkippedCheck } from "../../../properties/guarantee.ts";
-import { findFinalReads } from "../../../properties/histories/acknowledged-writes-survive.ts";
+import { assessDurability } from "../../../properties/histories/durability.ts";
 import type { RunEvidence } from "../../../properties/result.ts";
-import type { History } from "../../../sim/client/history.ts";
+import { type History, isWrite } from "../../../sim/client/history.ts";
 import type { Assembled } from "./assemble.ts";
 
 /**
@@ -17,20 +17,12 @@ export function collectEvidence(
   now: number,
   skipped: readonly SkippedCheck[],
 ): RunEvidence {
-  const readBack = findFinalReads(history);
-  let [requestsServed, writesAttempted, writesAcknowledged, writesReadBack] = [0, 0, 0, 0];
+  const { acknowledged: writesAcknowledged, readBack: writesReadBack } = assessDurability(history);
+  let [requestsServed, writesAttempted] = [0, 0];
   for (const operation of history.operations) {
     if (operation.phase !== "load") continue;
-    const isServed = operation.outcome === "ok";
-    if (isServed) requestsServed += 1;
-    for (const { kind, key } of operation.parts ?? [operation]) {
-      if (kind !== "put" && kind !== "update" && kind !== "delete") continue;
-      writesAttempted += 1;
-      if (!isServed) continue;
-      writesAcknowledged += 1;
-      const acknowledgedAt = operation.completed ?? operation.invoked;
-      if (acknowledgedAt < (readBack.get(key)?.invoked ?? 0)) writesReadBack += 1;
-    }
+    if (operation.outcome === "ok") requestsServed += 1;
+    for (const part of operation.parts ?? [operation]) if (isWrite(part)) writesAttempted += 1;
   }
   const started = schedule.filter(({ from }) => from < Math.min(now, phases.loadEnds));
   const faults = filterEffectiveFaults(started, deployment.machines).length;

@@ -1,6 +1,5 @@
 /** Computes the metrics of a run, both the common ones and the system-specific ones. */
 
-import { countWritesReadBack } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import { computeRunMetrics } from "../../../properties/metrics/measures.ts";
 import { computeNines } from "../../../properties/metrics/nines.ts";
 import { computeRequestMetrics } from "../../../properties/metrics/request-metrics.ts";
@@ -31,7 +30,7 @@ export function collectSystemMetrics(
 /** Returns all metrics of the run: the common ones merged with `systemMetrics`. */
 export function numbersOf(
   { world, now }: Simulation,
-  { phases: { loadEnds }, clientGroups, faults, readsBackWrites }: Assembled,
+  { phases: { loadEnds }, clientGroups, faults }: Assembled,
   recorder: HistoryRecorder,
   systemMetrics: readonly Measures[],
   staleness?: Measures,
@@ -52,7 +51,6 @@ export function numbersOf(
     commonMetrics,
     computeNines(commonMetrics),
     computeRequestMetrics(history),
-    readsBackWrites && { writesReadBack: { value: countWritesReadBack(history), unit: "count" } },
     ...systemMetrics,
   ) as Measures;
 }

@@ -1,6 +1,7 @@
 /** Decides which checks a finished run gets: the scenario's expectations and the system's guarantees. */
 
 import type { Guarantee, RunConditions, SkippedCheck } from "../../../properties/guarantee.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import {
   getSettingValues,
   getSystemChecks,
@@ -22,7 +23,10 @@ export interface SelectedChecks {
 
 type Skip = Required<Omit<SkippedCheck, "name">>;
 
-/** Most history checkers hold the whole history in memory, which a long request log does not allow. */
+/**
+ * A long request log does not fit in memory. Only the durability check can examine a history in
+ * parts.
+ */
 const maxOperations = 200_000;
 
 export function selectChecks(
@@ -111,7 +115,9 @@ const explainLongHistory = (
   { property }: Guarantee,
   { history }: RunConditions,
 ): Skip | undefined =>
-  property.kind === "history" && history.operations.length > maxOperations
+  property.kind === "history" &&
+  property !== acknowledgedWritesSurvive &&
+  history.operations.length > maxOperations
     ? {
         cause: "too-large",
         reason:

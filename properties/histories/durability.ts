@@ -1,0 +1,172 @@
+/**
+ * Finds the acknowledged writes that were lost. The durability check, the loss metrics and the
+ * evidence of a run all use this result.
+ */
+
+import type { History, Operation } from "../../sim/client/history.ts";
+import { splitHistoryByItem } from "./by-item.ts";
+import { fitsCounterBounds } from "./counter-bounds.ts";
+import { type FinalValue, listWrittenItems, type WrittenItem } from "./final-values.ts";
+import { countOverwrittenAdditions } from "./overwritten-updates.ts";
+import { getEffectDeadline } from "./possible-writes.ts";
+
+export interface Durability {
+  /** The item writes of the workload that were acknowledged. */
+  readonly acknowledged: number;
+  /** The acknowledged writes whose loss a final read or the final replicas would have shown. */
+  readonly readBack: number;
+  /** The preloaded items whose loss would have been shown. */
+  readonly preloaded: number;
+  /** The items that the writes of `readBack` and `preloaded` went to. */
+  readonly items: number;
+  /** In the order of invocation. */
+  readonly lost: readonly LostWrite[];
+  /**
+   * Increments that a write from another Region overwrote. They are not in `lost`. Undefined if no
+   * item was incremented in several Regions.
+   */
+  readonly overwrittenUpdates: number | undefined;
+}
+
+/** Only a summary, because holding the operations would keep a long history in memory. */
+type LostWrite = Pick<Operation, "request" | "kind" | "key" | "invoked" | "completed"> & {
+  /** The item is checked by its sum, so this write only stands in for one that is missing. */
+  readonly isCounter: boolean;
+};
+
+/** A history with a final state no longer changes, so it is examined only once. */
+const cache = new WeakMap<History, Durability>();
+
+export function assessDurability(history: History): Durability {
+  const cached = cache.get(history);
+  if (cached !== undefined) return cached;
+  const counts = { acknowledged: 0, readBack: 0, preloaded: 0, items: 0 };
+  const lost: LostWrite[] = [];
+  let overwrittenUpdates: number | undefined;
+  for (const item of iterateItems(history)) {
+    const found = checkItem(item, history);
+    const overwritten = countOverwrittenAdditions(item);
+    if (overwritten !== undefined) overwrittenUpdates = (overwrittenUpdates ?? 0) + overwritten;
+    const checkedUntil = overwritten === undefined ? found.checkedUntil : Number.POSITIVE_INFINITY;
+    const before = counts.readBack + counts.preloaded;
+    for (const write of item.writes) {
+      if (write.outcome !== "ok") continue;
+      if (write.phase === "load") counts.acknowledged += 1;
+      if (getEffectDeadline(write) >= checkedUntil) continue;
+      if (write.phase === "load") counts.readBack += 1;
+      else if (isPreload(write)) counts.preloaded += 1;
+    }
+    if (counts.readBack + counts.preloaded > before) counts.items += 1;
+    for (const { request, kind, key, invoked, completed } of found.lost) {
+      lost.push({ request, kind, key, invoked, completed, isCounter: isCounter(item.writes) });
+    }
+  }
+  const durability = { ...counts, lost: lost.sort(byInvocation), overwrittenUpdates };
+  if (history.finalState !== undefined) cache.set(history, durability);
+  return durability;
+}
+
+export const summarizeLostWrites = (history: History): readonly LostWrite[] =>
+  assessDurability(history).lost;
+
+export const countOverwrittenUpdates = (history: History): number | undefined =>
+  assessDurability(history).overwrittenUpdates;
+
+/** Like `summarizeLostWrites`, but returns the whole operations. */
+export const findLostWrites = (history: History): Operation[] =>
+  [...iterateItems(history)]
+    .flatMap((item) => [...checkItem(item, history).lost])
+    .sort(byInvocation);
+
+function* iterateItems(history: History): Generator<WrittenItem, void> {
+  for (const part of splitHistoryByItem(history)) yield* listWrittenItems(part);
+}
+
+/** Preloaded items appear in the history as puts at time 0 that no client sent. */
+const isPreload = ({ phase, invoked }: Operation): boolean => phase === "service" && invoked === 0;
+
+const isCounter = (writes: readonly Operation[]): boolean =>
+  writes.some(({ kind }) => kind === "update");
+
+const byInvocation = (one: Omit<LostWrite, "isCounter">, two: typeof one): number =>
+  one.invoked - two.invoked || one.request - two.request;
+
+/** Checks the writes that were acknowledged before `checkedUntil` against each final value. */
+function checkItem(item: WrittenItem, { finalState }: History) {
+  const timeToLive = finalState?.timeToLive ?? Number.POSITIVE_INFINITY;
+  const lost = new Set<Operation>();
+  let checkedUntil = Number.NEGATIVE_INFINITY;
+  for (const finalValue of item.finalValues) {
+    const end = finalValue.completed ?? finalValue.invoked;
+    const writes = item.writes.filter(({ invoked }) => invoked <= end);
+    const expiredUntil = end - timeToLive;
+    const isSum = isCounter(writes);
+    if (isSum && !canCheckSum(writes, finalValue, expiredUntil)) continue;
+    checkedUntil = Math.max(checkedUntil, finalValue.invoked);
+    const missing = isSum
+      ? findLostAdditions(writes, finalValue)
+      : findSupersedingWrites(writes, finalValue, expiredUntil);
+    // Two final values of a counter may lack the same number of additions but name different ones.
+    if (isSum && missing.length <= lost.size) continue;
+    if (isSum) lost.clear();
+    for (const write of missing) lost.add(write);
+  }
+  return { lost, checkedUntil };
+}
+
+/** A sum can be checked only if it is a single number in a single Region and has not expired. */
+const canCheckSum = (
+  writes: readonly Operation[],
+  { values }: FinalValue,
+  expiredUntil: number,
+): boolean =>
+  values.length === 1 &&
+  writes.every(
+    ({ kind, key, argument, invoked }) =>
+      key === writes[0]!.key &&
+      invoked > expiredUntil &&
+      (kind === "delete" || typeof argument === "number"),
+  );
+
+/** Whether the final value must reflect this write or a later one. */
+const isAcknowledgedBefore = (write: Operation, { invoked }: FinalValue): boolean =>
+  getEffectDeadline(write) < invoked && (write.phase !== "service" || isPreload(write));
+
+/** Lists the acknowledged writes that began after every write that can explain the final value. */
+function findSupersedingWrites(
+  writes: readonly Operation[],
+  finalValue: FinalValue,
+  expiredUntil: number,
+): Operation[] {
+  const { values } = finalValue;
+  const isAbsent = values.includes(undefined);
+  // The item was absent before the first write.
+  let latest = Number.NEGATIVE_INFINITY;
+  for (const write of writes) {
+    if (write.outcome === "fail") continue;
+    const leavesNoItem = write.kind === "delete" || write.invoked <= expiredUntil;
+    if ((isAbsent && leavesNoItem) || (write.kind === "put" && values.includes(write.argument)))
+      latest = Math.max(latest, getEffectDeadline(write));
+  }
+  return writes.filter(
+    (write) => isAcknowledgedBefore(write, finalValue) && write.invoked > latest,
+  );
+}
+
+/**
+ * Returns the additions that a counter's final value lacks. A sum does not show which additions are
+ * missing, so the most recent ones are reported.
+ */
+function findLostAdditions(writes: readonly Operation[], finalValue: FinalValue): Operation[] {
+  const acknowledged = writes.filter((write) => isAcknowledgedBefore(write, finalValue));
+  const onlyAdds = writes.every(({ kind, argument }) => kind === "update" && Number(argument) > 0);
+  if (!onlyAdds) return fitsCounterBounds(writes, finalValue) ? [] : acknowledged.slice(-1);
+  const minTotal = acknowledged.reduce((sum, { argument }) => sum + Number(argument), 0);
+  let missing = minTotal - Number(finalValue.values[0] ?? 0);
+  let first = acknowledged.length;
+  while (missing > 0 && first > 0) {
+    first -= 1;
+    missing -= Number(acknowledged[first]!.argument);
+  }
+  return acknowledged.slice(first);
+}

@@ -7,8 +7,8 @@ import type { History, Operation } from "../../sim/client/history.ts";
 import { splitHistoryByItem } from "./by-item.ts";
 import { fitsCounterBounds } from "./counter-bounds.ts";
 import { type FinalValue, listWrittenItems, type WrittenItem } from "./final-values.ts";
-import { countOverwrittenAdditions } from "./overwritten-updates.ts";
-import { getEffectDeadline } from "./possible-writes.ts";
+import { countOverwrittenAdditions, isMultiRegionCounter } from "./overwritten-updates.ts";
+import { getEffectDeadline, mayProduce } from "./possible-writes.ts";
 
 export interface Durability {
   /** The item writes of the workload that were acknowledged. */
@@ -22,8 +22,8 @@ export interface Durability {
   /** In the order of invocation. */
   readonly lost: readonly LostWrite[];
   /**
-   * Increments that a write from another Region overwrote. They are not in `lost`. Undefined if no
-   * item was incremented in several Regions.
+   * Increments that a later write from another Region overwrote. They are not in `lost`. Undefined
+   * if no incremented item was written in several Regions.
    */
   readonly overwrittenUpdates: number | undefined;
 }
@@ -47,18 +47,17 @@ export function assessDurability(history: History): Durability {
     const found = checkItem(item, history);
     const overwritten = countOverwrittenAdditions(item);
     if (overwritten !== undefined) overwrittenUpdates = (overwrittenUpdates ?? 0) + overwritten;
-    const checkedUntil = overwritten === undefined ? found.checkedUntil : Number.POSITIVE_INFINITY;
     const before = counts.readBack + counts.preloaded;
     for (const write of item.writes) {
       if (write.outcome !== "ok") continue;
       if (write.phase === "load") counts.acknowledged += 1;
-      if (getEffectDeadline(write) >= checkedUntil) continue;
+      if (getEffectDeadline(write) >= found.checkedUntil) continue;
       if (write.phase === "load") counts.readBack += 1;
       else if (isPreload(write)) counts.preloaded += 1;
     }
     if (counts.readBack + counts.preloaded > before) counts.items += 1;
     for (const { request, kind, key, invoked, completed } of found.lost) {
-      lost.push({ request, kind, key, invoked, completed, isCounter: isCounter(item.writes) });
+      lost.push({ request, kind, key, invoked, completed, isCounter: found.isSum });
     }
   }
   const durability = { ...counts, lost: lost.sort(byInvocation), overwrittenUpdates };
@@ -85,8 +84,13 @@ function* iterateItems(history: History): Generator<WrittenItem, void> {
 /** Preloaded items appear in the history as puts at time 0 that no client sent. */
 const isPreload = ({ phase, invoked }: Operation): boolean => phase === "service" && invoked === 0;
 
+/**
+ * Whether the item is checked by its sum. Regions exchange whole items, so an update of an item
+ * that several Regions write is checked as a put of its result.
+ */
 const isCounter = (writes: readonly Operation[]): boolean =>
-  writes.some(({ kind }) => kind === "update");
+  writes.some(({ kind, outcome }) => kind === "update" && outcome !== "fail") &&
+  !isMultiRegionCounter(writes);
 
 const byInvocation = (one: Omit<LostWrite, "isCounter">, two: typeof one): number =>
   one.invoked - two.invoked || one.request - two.request;
@@ -94,13 +98,13 @@ const byInvocation = (one: Omit<LostWrite, "isCounter">, two: typeof one): numbe
 /** Checks the writes that were acknowledged before `checkedUntil` against each final value. */
 function checkItem(item: WrittenItem, { finalState }: History) {
   const timeToLive = finalState?.timeToLive ?? Number.POSITIVE_INFINITY;
+  const isSum = isCounter(item.writes);
   const lost = new Set<Operation>();
   let checkedUntil = Number.NEGATIVE_INFINITY;
   for (const finalValue of item.finalValues) {
     const end = finalValue.completed ?? finalValue.invoked;
     const writes = item.writes.filter(({ invoked }) => invoked <= end);
     const expiredUntil = end - timeToLive;
-    const isSum = isCounter(writes);
     if (isSum && !canCheckSum(writes, finalValue, expiredUntil)) continue;
     checkedUntil = Math.max(checkedUntil, finalValue.invoked);
     const missing = isSum
@@ -111,7 +115,7 @@ function checkItem(item: WrittenItem, { finalState }: History) {
     if (isSum) lost.clear();
     for (const write of missing) lost.add(write);
   }
-  return { lost, checkedUntil };
+  return { lost, checkedUntil, isSum };
 }
 
 /** A sum can be checked only if it is a single number in a single Region and has not expired. */
@@ -144,8 +148,10 @@ function findSupersedingWrites(
   let latest = Number.NEGATIVE_INFINITY;
   for (const write of writes) {
     if (write.outcome === "fail") continue;
-    const leavesNoItem = write.kind === "delete" || write.invoked <= expiredUntil;
-    if ((isAbsent && leavesNoItem) || (write.kind === "put" && values.includes(write.argument)))
+    const hasExpired = isAbsent && write.invoked <= expiredUntil;
+    // A response lacks the result of an update if another coordinator finished its transaction.
+    const isUnknown = write.kind === "update" && write.result === undefined && !isAbsent;
+    if (hasExpired || isUnknown || values.some((value) => mayProduce(write, value)))
       latest = Math.max(latest, getEffectDeadline(write));
   }
   return writes.filter(

@@ -4,28 +4,35 @@
  */
 
 import type { Operation } from "../../sim/client/history.ts";
+import { fitsCounterBounds } from "./counter-bounds.ts";
 import type { WrittenItem } from "./final-values.ts";
 
 /**
- * Returns the minimum number of overwritten increments that explains the item's final value.
- * Returns undefined if the item was not incremented in several Regions, or if its last put
- * overlapped another write.
+ * For an item that was incremented and that was written in several Regions, returns the minimum
+ * number of overwritten writes that explains its final value.
  */
 export function countOverwrittenAdditions({
   writes,
   finalValues,
 }: WrittenItem): number | undefined {
   const finalValue = finalValues.at(-1);
-  if (finalValue === undefined || writes.every(({ key }) => key === writes[0]!.key))
-    return undefined;
+  if (finalValue === undefined || !isMultiRegionCounter(writes)) return undefined;
   const sums = listAdditions(writes.filter(({ outcome }) => outcome !== "fail"));
-  return sums && countMinLost(sums.added, sums.total - Number(finalValue.values[0] ?? 0));
+  if (sums === undefined) return fitsCounterBounds(writes, finalValue) ? 0 : 1;
+  return countMinLost(sums.added, sums.total - Number(finalValue.values[0] ?? 0));
 }
 
-/** Returns the increments made in several Regions since the last put, and the expected total. */
+export const isMultiRegionCounter = (writes: readonly Operation[]): boolean =>
+  writes.some(({ kind, outcome }) => kind === "update" && outcome !== "fail") &&
+  writes.some(({ key }) => key !== writes[0]!.key) &&
+  writes.every(({ kind, argument }) => kind === "delete" || typeof argument === "number");
+
+/**
+ * Returns the increments since the last put and the expected total, or undefined if the order or
+ * the outcome of the writes is not known exactly.
+ */
 function listAdditions(writes: readonly Operation[]) {
   const updates = writes.filter(({ kind }) => kind === "update");
-  if (new Set(updates.map(({ key }) => key)).size < 2) return undefined;
   if (writes.some(({ outcome, kind }) => outcome === "info" || kind === "delete")) return undefined;
   const puts = writes.filter(({ kind }) => kind === "put");
   const lastPut = puts.reduce<Operation | undefined>(

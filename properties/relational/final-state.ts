@@ -31,29 +31,43 @@ export const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ wo
 /** Scheduled jobs have negative request IDs. */
 const isJobCommit = ({ request }: WalRecord): boolean => request !== undefined && request < 0;
 
-/** For each run, the times at which jobs committed, by log position. */
-const jobCommitTimes = new WeakMap<World, Map<number, SimTime>>();
+/** A commit takes effect between its log record and the time at which readers see it. */
+interface CommitTimes {
+  readonly logged: SimTime;
+  visible?: SimTime;
+}
+
+/** For each run, the times of the commits of jobs, by log position. */
+const jobCommitTimes = new WeakMap<World, Map<number, CommitTimes>>();
 
 export function recordJobCommits(): Recorder {
-  const times = new Map<number, SimTime>();
+  const times = new Map<number, CommitTimes>();
+  const pending = new Set<WalRecord>();
   return {
     measures: () => ({}),
     observer: {
       watches: [server],
       onStep(step, world) {
         const state = step.by(server)?.who.state;
-        if (state === undefined || state.setup.jobs.length === 0) return;
-        const record = recordAt(state.wal.log, state.wal.log.last);
-        if (record === undefined || !isJobCommit(record) || times.has(toWalPosition(record)))
-          return;
-        jobCommitTimes.set(world, times.set(toWalPosition(record), world.now));
+        if (state?.leading === undefined || state.setup.jobs.length === 0) return;
+        const last = recordAt(state.wal.log, state.wal.log.last);
+        if (last !== undefined && isJobCommit(last) && !times.has(toWalPosition(last))) {
+          jobCommitTimes.set(world, times.set(toWalPosition(last), { logged: world.now }));
+          pending.add(last);
+        }
+        for (const record of pending) {
+          const isCommitting = state.leading.committing.some(({ lsn }) => lsn === record.lsn);
+          if (isCommitting || record.timeline !== state.timeline) continue;
+          times.get(toWalPosition(record))!.visible = world.now;
+          pending.delete(record);
+        }
       },
     },
   };
 }
 
-/** If the time of the commit is unknown, its writes may have taken effect at any time. */
-const toWrites = ({ request, changes }: WalRecord, at: SimTime | undefined): Operation[] =>
+/** A commit that was not seen to finish may take effect at any later time. */
+const toWrites = ({ request, changes }: WalRecord, times?: CommitTimes): Operation[] =>
   changes.map(({ key, value }) => ({
     request: request!,
     client: -1,
@@ -62,9 +76,9 @@ const toWrites = ({ request, changes }: WalRecord, at: SimTime | undefined): Ope
     key,
     argument: value,
     phase: "service",
-    invoked: at ?? (0 as SimTime),
-    completed: at,
-    outcome: at === undefined ? "info" : "ok",
+    invoked: times?.logged ?? (0 as SimTime),
+    completed: times?.visible,
+    outcome: times?.visible === undefined ? "info" : "ok",
     attempt: 0,
     retryOf: undefined,
     consistency: undefined,

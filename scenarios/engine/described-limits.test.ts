@@ -153,11 +153,9 @@ test("a scan that is under way when the workload ends reads all of its pages", (
   t.regex(result.sentence, /^\d+ scan pages answered/);
 });
 
-test("the final reads cover written items, and the summary says how many writes", (t) => {
+test("every acknowledged write is read back, however many items the workload writes", (t) => {
   const load = { writes: 1, keys: keys(1e6), items: 400, length: seconds(2) };
-  const few = runTable(t, {}, load);
-  t.is(few.metrics.writesReadBack, few.metrics.acknowledged);
-  const { metrics, result } = runTable(t, {}, { ...load, rate: perSecond(300) });
-  t.true(metrics.writesReadBack! >= 400 && metrics.writesReadBack! < metrics.acknowledged!);
-  t.true(result.sentence.includes(`${metrics.writesReadBack} of them read back`));
+  const { metrics } = runTable(t, {}, { ...load, rate: perSecond(300) });
+  t.true(metrics.acknowledged! > 500);
+  t.is(metrics.writesReadBack, metrics.acknowledged);
 });

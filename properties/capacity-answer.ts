@@ -9,6 +9,12 @@ export interface CapacityAnswer {
   readonly sentence: string;
 }
 
+export const getAnswerWord = (isYes: boolean): string => (isYes ? "Yes." : "No.");
+
+/** Returns the sentences after the answer's first word, for outputs that show that word apart. */
+export const getExplanation = ({ isYes, sentence }: CapacityAnswer): string =>
+  sentence.slice(getAnswerWord(isYes).length + 1);
+
 /** The limits that a user accepts. Without `maxThrottled`, no request may be throttled. */
 export interface CapacityTargets {
   /** The fraction of requests that may still be throttled after their retries. */
@@ -125,7 +131,7 @@ function conclude(
   const behindAt = plan?.stream?.fallsBehindAt;
   const isTooExpensive = plan !== undefined && plan.monthlyCost > maxCost;
   const isYes = isServed && behindAt === undefined && !isTooExpensive;
-  const parts = [isYes ? "Yes." : "No.", ...sentences];
+  const parts = [getAnswerWord(isYes), ...sentences];
   if (behindAt !== undefined) {
     parts.push(`The stream consumer falls behind ${formatStart(behindAt)} and does not catch up.`);
   }

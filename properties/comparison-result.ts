@@ -131,6 +131,7 @@ export interface CheckOutcome {
 export interface ComparedCheck extends CheckOutcome {
   /** A check name such as "money-moves-once". */
   readonly name: string;
+  readonly label?: string;
   readonly statement: string;
 }
 
@@ -184,6 +185,8 @@ export interface SystemOverSeeds
   extends Pick<ComparedSystem, "name" | "setup" | "notComparable" | "atLeast"> {
   /** For each check, the number of seeds with each result. */
   readonly results?: Readonly<Record<string, Readonly<Record<CheckResult, number>>>>;
+  /** The labels of the checks in `results`. */
+  readonly checkLabels?: Readonly<Record<string, string>>;
   /** The assumption that decided a verdict, and the number of seeds on which it did. */
   readonly control?: Pick<ControlRun, "setting" | "assumed" | "value"> & { readonly seeds: number };
   /** The number of seeds with each verdict. */

@@ -33,11 +33,18 @@ export interface Lead<CaseReference = number> {
 export const findLeadLabel = (lead: Lead | undefined, name: string): string | undefined =>
   lead?.labels !== undefined && Object.hasOwn(lead.labels, name) ? lead.labels[name] : undefined;
 
+interface NamedCheck {
+  readonly name: string;
+  readonly label?: string | undefined;
+}
+
 /** Returns the name of a check for readers. The scenario's own label takes precedence. */
-export const getCheckLabel = (
-  { name, label }: { readonly name: string; readonly label?: string | undefined },
-  lead?: Lead,
-): string => findLeadLabel(lead, name) ?? label ?? name;
+export const getCheckLabel = ({ name, label }: NamedCheck, lead?: Lead): string =>
+  findLeadLabel(lead, name) ?? label ?? name;
+
+/** Names a check inside a sentence. A label is a clause, so it needs quotation marks. */
+export const quoteCheckLabel = (name: string, label = name): string =>
+  label === name ? name : `"${label}"`;
 
 interface NamedCase {
   readonly name: string;

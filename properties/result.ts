@@ -227,6 +227,8 @@ export interface CaseRecording {
 export interface TurningPoint {
   readonly at: number;
   readonly text: string;
+  /** The coverage mark that reported the event. */
+  readonly mark?: string;
 }
 
 /** How reports present the metrics of a user's own system, which `metric-records.ts` lacks. */

@@ -137,6 +137,8 @@ export interface RoleStatus {
   readonly state: "serving" | "standby" | "electing" | "recovering";
   /** Distinguishes this status from others with the same `state`. */
   readonly pattern?: "striped" | "underlined" | "dashed";
+  /** Set for a member that only votes, such as an arbiter. */
+  readonly holdsNoData?: true;
   /** The legend entry. Defaults to `text`. */
   readonly meaning?: string;
   /**

@@ -20,6 +20,6 @@ export function findTurningPoints(
     if (text === undefined) return [];
     const previousTime = lastTimes.get(name) ?? Number.NEGATIVE_INFINITY;
     lastTimes.set(name, at);
-    return at - previousTime < mergeWindow ? [] : [{ at, text }];
+    return at - previousTime < mergeWindow ? [] : [{ at, text, mark: name }];
   });
 }

@@ -80,3 +80,13 @@ test("a run in which nothing happened has no highlight", (t) => {
 test("a close-up that would cover most of the run is omitted", (t) => {
   t.is(chooseHighlight(outage, { from: 5_000_000, until: 55_000_000 }), undefined);
 });
+
+test("an outage limit that the scenario exceeds on purpose is not a violation to jump to", (t) => {
+  const failed = { verdict: "broken", at: 40_000_000, aspect: "availability" } as const;
+  const explain = (expected: "holds" | "broken") => {
+    const properties = [createSampleCheck("limit", "history", "", { ...failed, expected })];
+    return chooseHighlight({ ...outage, result: { ...outage.result, properties } }, gap)?.why;
+  };
+  t.is(explain("broken"), "around the longest write outage");
+  t.is(explain("holds"), "around the violation: limit");
+});

@@ -1,5 +1,7 @@
 /** Chooses the part of a run to show as a close-up. */
 
+import { getCheckLabel } from "../properties/lead.ts";
+import { addStoredDescription } from "../properties/outcome/stored-checks.ts";
 import type { CaseRecording, PropertyResult } from "../properties/result.ts";
 import type { Span } from "./bins.ts";
 import type { WriteOutage } from "./summary.ts";
@@ -13,18 +15,24 @@ export interface Highlight extends Span {
 export interface Violation {
   readonly at: number;
   readonly name: string;
+  readonly label: string;
   readonly reason: string;
   /** True if the scenario expects this violation. */
   readonly meant: boolean;
+  /** The check only limits an outage, and the scenario exceeds the limit to show that it can fail. */
+  readonly isOutageControl?: true;
 }
 
 export function listViolations(properties: readonly PropertyResult[]): readonly Violation[] {
   return properties
-    .flatMap(({ verdict, at, name, reason, expected }) =>
-      verdict === "broken" && at !== undefined
-        ? [{ at, name, reason, meant: expected === "broken" }]
-        : [],
-    )
+    .flatMap((check): Violation[] => {
+      const { verdict, at, name, reason, expected } = check;
+      if (verdict !== "broken" || at === undefined) return [];
+      const meant = expected === "broken";
+      const isOutageControl = meant && addStoredDescription(check).aspect === "availability";
+      const label = getCheckLabel(check);
+      return [{ at, name, label, reason, meant, ...(isOutageControl && { isOutageControl }) }];
+    })
     .sort((one, other) => one.at - other.at || (one.name < other.name ? -1 : 1));
 }
 
@@ -38,11 +46,11 @@ export function chooseHighlight(
   writeOutage: WriteOutage | undefined,
 ): Highlight | undefined {
   const { result } = recording;
-  const violations = listViolations(result.properties);
+  const violations = listViolations(result.properties).filter((each) => !each.isOutageControl);
   const violation = violations.find(({ meant }) => !meant) ?? violations[0];
   if (violation !== undefined) {
-    const { at, name } = violation;
-    const why = `around ${violation.meant ? "the expected violation" : "the violation"}: ${name}`;
+    const { at, label } = violation;
+    const why = `around ${violation.meant ? "the expected violation" : "the violation"}: ${label}`;
     const violationSpan = findViolationSpan(violation, recording, writeOutage);
     return (
       roundCloseUp(result.virtualTime, { ...padSpan(violationSpan), why }) ??

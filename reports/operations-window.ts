@@ -3,6 +3,7 @@
  * highlighted interval.
  */
 
+import { quoteCheckLabel } from "../properties/lead.ts";
 import type { CaseRecording, PropertyResult } from "../properties/result.ts";
 import { consumesWriteUnits, type Operation } from "../sim/client/history.ts";
 import type { Span } from "./bins.ts";
@@ -93,7 +94,7 @@ function selectViolationWindow(
   );
   return {
     span,
-    why: `the operations on ${[...keys].join(", ")} around the violation of ${violatedCheck.name}`,
+    why: `the operations on ${[...keys].join(", ")} around the violation of ${quoteCheckLabel(violatedCheck.name, violatedCheck.label)}`,
     operations: kept.map(leaveOpenIfUnknown),
     ringed: circled,
     shows: violatedCheck,

@@ -2,9 +2,9 @@
  * Renders a run as a single HTML file that opens from disk. The same seed produces the same bytes.
  */
 
-import { getCaseLabel, selectLeadCases } from "../properties/lead.ts";
+import { findLeadLabel, getCaseLabel, type Lead, selectLeadCases } from "../properties/lead.ts";
 import { describeOutcome } from "../properties/outcome/outcome.ts";
-import type { RunRecording } from "../properties/result.ts";
+import type { CaseRecording, RunRecording } from "../properties/result.ts";
 import { type CaseView, createCaseView } from "./case-view.ts";
 import { type Markup, markup } from "./escape.ts";
 import { chooseBestAnimation, renderAnimationSection } from "./film/film-section.ts";
@@ -30,14 +30,19 @@ export function renderReport(
 ): string {
   const { result } = recording;
   const cases = recording.cases.map((one, index) =>
-    createCaseView(one, index + 1, result.figures, recording.cases.length),
+    createCaseView(
+      applyCheckLabels(one, result.lead),
+      index + 1,
+      result.figures,
+      recording.cases.length,
+    ),
   );
   const lead = renderLeadSection(result, cases);
   const title = `${describeOutcome(result).label} – ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
   const content = [
     renderBanner(result, cases),
     lead?.content,
-    recording.leastRun && renderFailureExplanation(recording.leastRun),
+    recording.leastRun && renderFailureExplanation(recording.leastRun, result),
     renderCaseSummary(result, cases),
     renderReplay(result),
     renderDetails(recording, cases, lead?.picture === "animation"),
@@ -53,7 +58,7 @@ function renderDetails(
   cases: readonly CaseView[],
   isAnimationShown: boolean,
 ): Markup {
-  const film = isAnimationShown ? undefined : chooseBestAnimation(recordings);
+  const film = isAnimationShown ? undefined : chooseBestAnimation(recordings, result.lead);
   const labels = recordings.map((each) => getCaseLabel(result, each.result));
   const runPanels = [
     film &&
@@ -71,3 +76,12 @@ ${cases.length > 1 ? markup`<div class="run-panels"><p class="eyebrow">For all c
 
 const footer: Markup = markup`<footer>All times are simulated. The same version, seed and configuration reproduce this page byte for byte. On a timeline, the arrow keys move the cursor, + and - zoom, and Escape resets the zoom. A link such as <code>#t=12.480</code> or <code>#op=381</code> jumps to a time or an operation.</footer>
 `;
+
+/** Gives the checks the scenario's own labels, so that the panels of a case need not know them. */
+function applyCheckLabels(recording: CaseRecording, lead: Lead | undefined): CaseRecording {
+  const properties = recording.result.properties.map((check) => {
+    const label = findLeadLabel(lead, check.name);
+    return label === undefined ? check : { ...check, label };
+  });
+  return { ...recording, result: { ...recording.result, properties } };
+}

@@ -40,7 +40,7 @@ function describeMember({
           };
     case "secondary":
     case "arbiter":
-      return { text: role, state: "standby" };
+      return { text: role, state: "standby", ...(role === "arbiter" && { holdsNoData: true }) };
     case "rolling-back":
       return { text: "rolling back", state: "recovering", pattern: "striped" };
     case "initial-sync":

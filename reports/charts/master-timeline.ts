@@ -1,5 +1,6 @@
 /** The main timeline chart, which shows faults, server states and request success over time. */
 
+import { quoteCheckLabel } from "../../properties/lead.ts";
 import { instantText, lengthText } from "../../properties/number-text.ts";
 import type { ConsumerProgress, FaultBand, StatusInterval } from "../../properties/result.ts";
 import type { Bin, Span } from "../bins.ts";
@@ -196,9 +197,9 @@ function drawViolationMarks(timeline: TimelineChart, top: number, bottom: number
   const space = createLabelSpace();
   const visibleViolations = violations.filter((violation) => isInSpan(violation, span));
   for (const { at } of visibleViolations) space.claim([nameBox(x(at) - 6, x(at) + 6)]);
-  return visibleViolations.map(({ at, name, reason, meant }) => {
+  return visibleViolations.map(({ at, name, label, reason, meant }) => {
     const left = x(at);
-    const width = estimateTextWidth(name) + 4;
+    const width = estimateTextWidth(label) + 4;
     // `side` is 0 if the label fits on the right, 1 if it fits on the left, and otherwise
     // undefined.
     const side = space.claim([
@@ -208,8 +209,8 @@ function drawViolationMarks(timeline: TimelineChart, top: number, bottom: number
     const id = linkedCase !== undefined && !linkedTimes.has(at) && timeId(linkedCase, at);
     linkedTimes.add(at);
     // `meant` is true if the scenario expects this violation.
-    const title = `${name} violated at ${instantText(at)}${meant ? ", as expected" : ""}: ${reason}`;
-    return markup`<g class="violation" tabindex="0" data-t="${at}"${id && markup` id="${id}"`}><title>${title}</title><path class="line" d="M${left} ${top - 6}V${bottom}"/><path class="glyph" d="M${left - 5} ${top - 18}l10 10m0 -10l-10 10"/>${side !== undefined && markup`<text x="${side === 0 ? left + 10 : left - 10}" y="${top - 9}"${side === 1 && markup` text-anchor="end"`}>${name}</text>`}</g>
+    const title = `${quoteCheckLabel(name, label)} violated at ${instantText(at)}${meant ? ", as expected" : ""}: ${reason}`;
+    return markup`<g class="violation" tabindex="0" data-t="${at}"${id && markup` id="${id}"`}><title>${title}</title><path class="line" d="M${left} ${top - 6}V${bottom}"/><path class="glyph" d="M${left - 5} ${top - 18}l10 10m0 -10l-10 10"/>${side !== undefined && markup`<text x="${side === 0 ? left + 10 : left - 10}" y="${top - 9}"${side === 1 && markup` text-anchor="end"`}>${label}</text>`}</g>
 `;
   });
 }

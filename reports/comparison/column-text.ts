@@ -1,11 +1,13 @@
 /** Describes what one column of a comparison ran and what happened in it, for pages and terminals. */
 
 import type {
+  ComparedCheck,
   ComparedSystem,
   Comparison,
   ControlRun,
   Leadership,
 } from "../../properties/comparison-result.ts";
+import { getCheckLabel } from "../../properties/lead.ts";
 import { countOf, instantText, shareText } from "../../properties/number-text.ts";
 import type { FaultBand } from "../../properties/result.ts";
 
@@ -48,11 +50,11 @@ export function describeEvents(
   );
   const unknown = [{ ...linearizable, name: "linearizable" }, ...checks]
     .filter(({ verdict }) => verdict === "unknown")
-    .map(({ name, reason }) => `"${name.replaceAll("-", " ")}" is unknown: ${reason}`);
+    .map((check) => `"${getCheckLabel(check)}" is unknown: ${check.reason}`);
   return [
     ...describeOwnFaults(setup?.faults ?? [], faults),
     ...(leadership === undefined ? [] : [describeLeadership(leadership, faults.length > 0)]),
-    ...(control === undefined ? [] : [describeControl(control)]),
+    ...(control === undefined ? [] : [describeControl(control, checks)]),
     ...(reasons.length === 0 ? [] : [`not guaranteed: ${[...new Set(reasons)].join("; ")}`]),
     ...unknown,
   ];
@@ -77,14 +79,19 @@ function describeLeadership({ title, first, takeovers }: Leadership, hasFaults: 
   return `${start}; ${listFirst(events)}`;
 }
 
-export function describeControl({ setting, assumed, value, decides, figures }: ControlRun): string {
+export function describeControl(
+  { setting, assumed, value, decides, figures }: ControlRun,
+  compared: readonly ComparedCheck[] = [],
+): string {
   const { lost, staleReads } = figures;
   const metrics = [
     ...(lost === undefined ? [] : [`${countOf(lost.value, "write")} lost`]),
     ...(staleReads === undefined ? [] : [`${shareText(staleReads.value)} stale reads`]),
   ];
   const measured = metrics.length === 0 ? "" : ` (${metrics.join(", ")})`;
-  const checks = decides.map((name) => `"${name.replaceAll("-", " ")}"`).join(" and ");
+  const checks = decides
+    .map((name) => `"${getCheckLabel(compared.find((each) => each.name === name) ?? { name })}"`)
+    .join(" and ");
   return decides.length === 0
     ? `assumes ${setting}=${assumed}; a control run with ${value} has the same violations${measured}`
     : `* assumes ${setting}=${assumed}; a control run with ${value} does not violate ${checks}${measured}`;
@@ -94,4 +101,4 @@ export function describeControl({ setting, assumed, value, decides, figures }: C
 export const listViolatedChecks = ({ checks }: ComparedSystem): readonly string[] =>
   checks
     .filter(({ verdict }) => verdict === "broken")
-    .map(({ name, reason }) => `violates "${name.replaceAll("-", " ")}": ${reason}`);
+    .map((check) => `violates "${getCheckLabel(check)}": ${check.reason}`);

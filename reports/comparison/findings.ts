@@ -3,7 +3,7 @@
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import { countOf, lengthText } from "../../properties/number-text.ts";
 import type { Measure } from "../../properties/property.ts";
-import { getCheckResult, listCheckNames } from "./check-names.ts";
+import { findCheckLabel, getCheckResult, listCheckNames } from "./check-names.ts";
 import { formatSystemMetric } from "./metric-text.ts";
 
 /**
@@ -27,7 +27,7 @@ export function summarizeComparison({ systems }: Comparison): readonly string[] 
   ];
 }
 
-/** For example, "Money moves once: violated on cassandra:ONE." */
+/** For example, "No lost updates: violated on cassandra:ONE." */
 function describeCheck(name: string, systems: readonly ComparedSystem[]): readonly string[] {
   const listSystemsWithVerdict = (wanted: string) =>
     systems
@@ -35,8 +35,8 @@ function describeCheck(name: string, systems: readonly ComparedSystem[]): readon
       .map((system) => system.name);
   const [holding, broken] = [listSystemsWithVerdict("holds"), listSystemsWithVerdict("broken")];
   if (holding.length + broken.length === 0) return [];
-  const spacedName = name.replaceAll("-", " ");
-  const sentence = `${spacedName[0]!.toUpperCase()}${spacedName.slice(1)}`;
+  const label = findCheckLabel(systems, name);
+  const sentence = `${label[0]!.toUpperCase()}${label.slice(1)}`;
   if (broken.length === 0) return [`${sentence}: not violated on any database in this run.`];
   const names = systems
     .filter((system) => broken.includes(system.name))

@@ -56,7 +56,9 @@ test("the page lists the findings, and databases that behaved the same share a s
 
 test("the scenario's checks come first and name the databases that violate them", (t) => {
   const moves = (verdict: "holds" | "broken") => ({
-    checks: [{ name: "money-moves-once", statement: "", verdict, reason: "" }],
+    checks: [
+      { name: "money-moves-once", label: "money moves once", statement: "", verdict, reason: "" },
+    ],
   });
   const said = (verdict: "holds" | "broken") =>
     summarizeComparison({

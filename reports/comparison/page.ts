@@ -17,6 +17,7 @@ import { availabilityChartTitle, drawAvailabilityChart } from "./availability-ch
 import {
   checkResultLegend,
   findCheck,
+  findCheckLabel,
   formatCheckResult,
   getCheckResult,
   listCheckNames,
@@ -146,7 +147,7 @@ function renderCheck(system: ComparedSystem, name: string): MarkupPart {
 function renderMetrics({ systems }: Comparison): Markup {
   const rows: readonly MetricRow[] = [
     ...["linearizable", ...listCheckNames(systems)].map(
-      (name): MetricRow => [name.replaceAll("-", " "), (system) => renderCheck(system, name)],
+      (name): MetricRow => [findCheckLabel(systems, name), (system) => renderCheck(system, name)],
     ),
     ...comparedMetrics
       .filter((name) => systems.some((system) => name in system.figures))

@@ -4,7 +4,7 @@ import type { CheckOutcome, ComparedSystem } from "../../properties/comparison-r
 import { countOf } from "../../properties/number-text.ts";
 import type { OutcomeEntry } from "../../properties/outcome/outcome.ts";
 import { capitalizeFirst } from "../panels/verdict-badge.ts";
-import { getCheckResult } from "./check-names.ts";
+import { findCheckLabel, getCheckResult } from "./check-names.ts";
 import { formatSystemMetric } from "./metric-text.ts";
 
 const minAvailable = 0.95;
@@ -64,7 +64,8 @@ const adjectives: Readonly<Record<string, string>> = {
   "transactions-serializable": "serializable",
 };
 
-const quoteCheck = (name: string): string => `"${name.replaceAll("-", " ")}"`;
+const quoteCheck = (system: ComparedSystem, name: string): string =>
+  `"${findCheckLabel([system], name)}"`;
 
 const markAssumption = ({ control }: ComparedSystem, check: string): string =>
   control?.decides.includes(check) ? "*" : "";
@@ -84,7 +85,8 @@ export function describeConsistency(system: ComparedSystem): OutcomeEntry {
   const [violation, ...others] = checks
     .filter(({ verdict }) => verdict === "broken")
     .map(({ name }) => {
-      const text = name in adjectives ? `not ${adjectives[name]}` : `violates ${quoteCheck(name)}`;
+      const text =
+        name in adjectives ? `not ${adjectives[name]}` : `violates ${quoteCheck(system, name)}`;
       return `${text}${markAssumption(system, name)}`;
     });
   if (violation !== undefined) {
@@ -107,7 +109,7 @@ export function describeConsistency(system: ComparedSystem): OutcomeEntry {
   if (passed.length === 0) return { tone: "unknown", text: "Inconclusive" };
   const unknown = checks
     .filter(({ verdict }) => verdict === "unknown")
-    .map(({ name }) => `${quoteCheck(name)} is inconclusive`);
+    .map(({ name }) => `${quoteCheck(system, name)} is inconclusive`);
   return {
     tone: "good",
     text: capitalizeFirst(passed.map(({ name }) => adjectives[name]).join(", ")),

@@ -1,3 +1,4 @@
+import { getCaseLabel, type Lead } from "../../properties/lead.ts";
 import { instantText } from "../../properties/number-text.ts";
 import type { CaseRecording, Film } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
@@ -32,11 +33,15 @@ const subjectsByPriority: readonly Film["about"][] = [
 /**
  * Chooses the most informative animation among a run's cases. Returns undefined if no case has one.
  */
-export function chooseBestAnimation(cases: readonly CaseRecording[]): AnimationInput | undefined {
+export function chooseBestAnimation(
+  cases: readonly CaseRecording[],
+  lead?: Lead,
+): AnimationInput | undefined {
+  const run = { ...(lead && { lead }), cases: cases.map(({ result }) => result) };
   const films = cases.flatMap(({ film, operations, result }) =>
     film === undefined
       ? []
-      : [{ film, operations, ...(cases.length > 1 && { caseName: result.name }) }],
+      : [{ film, operations, ...(cases.length > 1 && { caseName: getCaseLabel(run, result) }) }],
   );
   const rank = ({ film }: AnimationInput): number => subjectsByPriority.indexOf(film.about);
   return [...films].sort((one, other) => rank(one) - rank(other))[0];

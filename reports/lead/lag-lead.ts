@@ -1,6 +1,7 @@
 /** The "lag" picture: the distribution of each replication lag, on one logarithmic axis. */
 
 import { scaleLog } from "d3-scale";
+import { getCaseLabel } from "../../properties/lead.ts";
 import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
 import type { CaseRecording, LagDistribution, StalenessCurve } from "../../properties/result.ts";
 import { findEnclosingDecades } from "../drawing/axis.ts";
@@ -48,7 +49,7 @@ export const renderLagLead: LeadRenderer = (input) => {
       });
       return renderPlot({
         id: `lead-lag-${view.number}`,
-        title: `${title}: ${view.recording.result.name}`,
+        title: `${title}: ${getCaseLabel(input.result, view.recording.result)}`,
         about: `${own.flatMap((each) => each?.wordings[0] ?? []).join(". ")}.`,
         width,
         height: keys.length * height + timeAxisHeight,

@@ -1,8 +1,7 @@
 /** The lead picture that compares a few metrics across all cases. */
 
-import { findLeadLabel, getCaseLabel } from "../../properties/lead.ts";
+import { getCaseLabel, getCheckLabel } from "../../properties/lead.ts";
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
-import { nameText } from "../../properties/number-text.ts";
 import { isControlRun } from "../../properties/outcome/expectations.ts";
 import type { CaseResult } from "../../properties/result.ts";
 import { drawMetricsByCase, type MetricByCase } from "../charts/metrics-by-case.ts";
@@ -39,13 +38,16 @@ function findValue({ measures, properties }: CaseResult, name: string) {
 }
 
 function selectMetrics({ result, cases }: LeadInput): readonly MetricByCase[] {
+  const checks = cases.flatMap(({ recording }) => recording.result.properties);
   const readMetrics = (names: readonly string[] = []): readonly MetricByCase[] =>
     names
       .map((name): MetricByCase => {
         const values = cases.map(({ recording: { result: each } }) => findValue(each, name));
-        const isCheck = values.some((value) => typeof value === "string");
-        const heading = isCheck ? nameText(name) : getMetricLabel(name, result.lead);
-        return { name, heading: findLeadLabel(result.lead, name) ?? heading, values };
+        const check = checks.find((each) => each.name === name);
+        const heading = check
+          ? getCheckLabel(check, result.lead)
+          : getMetricLabel(name, result.lead);
+        return { name, heading, values };
       })
       .filter(({ values }) => values.some((value) => value !== undefined));
   const chosen = readMetrics(result.lead?.metrics);

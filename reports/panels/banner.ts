@@ -1,3 +1,4 @@
+import { getExplanation } from "../../properties/capacity-answer.ts";
 import { selectLeadCases } from "../../properties/lead.ts";
 import { countText, instantText, lengthText } from "../../properties/number-text.ts";
 import { describeVerdict } from "../../properties/outcome/expectations.ts";
@@ -59,7 +60,7 @@ export function renderOutcomeHeadline(
 /** For a user's table, the capacity answer replaces the sentence. The label already has its "Yes" or "No". */
 function selectSentences({ capacity, verdict, sentence, cause }: RunResult) {
   if (capacity === undefined || verdict !== "holds") return [sentence, cause] as const;
-  return [capacity.sentence.replace(/^(Yes|No)\. /, ""), undefined] as const;
+  return [getExplanation(capacity), undefined] as const;
 }
 
 /** A bug that only other cases have does not affect the headline, so the summary announces it. */
@@ -163,7 +164,7 @@ function renderViolationLink(
   main: CaseView | undefined,
 ): Markup | undefined {
   const all = cases.flatMap(({ number, violations }) =>
-    violations.map((violation) => ({ number, violation })),
+    violations.filter((each) => !each.isOutageControl).map((violation) => ({ number, violation })),
   );
   const first =
     all.find(({ violation }) => !violation.meant) ??

@@ -44,10 +44,10 @@ function renderCheckRow(
   { symbol, text, color, rank }: CheckStatus,
   context: CheckTableContext,
 ): Markup {
-  const { name, kind, statement, expected, verdict, checked } = property;
+  const { name, label, kind, statement, expected, verdict, checked } = property;
   const attentionClass = rank < 2 ? ` off ${color}` : "";
   return markup`<tr class="check${attentionClass}"><td><span class="${color === undefined ? "soft" : `badge ${color}`}">${symbol && markup`<span aria-hidden="true">${getVerdictGlyph(symbol)}</span>`}${text}</span></td>
-<td>${statement}<span class="under"><code>${name}</code> · ${kindLabels[kind]}</span></td>
+<td>${label !== undefined && markup`<b>${label}</b><br>`}${statement}<span class="under"><code>${name}</code> · ${kindLabels[kind]}</span></td>
 <td>${expected === "broken" ? markup`<span class="meant">expected to fail</span>` : expected}</td><td>${verdict}</td>
 <td class="number">${countText(checked)}</td>
 <td class="number">${renderFirstViolation(property, context)}</td>

@@ -38,7 +38,9 @@ export function renderCaseSummary(run: RunResult, cases: readonly CaseView[]): M
     { head: "Availability", cell: ({ availability }) => renderEntry(availability, "not measured") },
     { head: "Consistency", cell: ({ consistency }) => renderEntry(consistency, "not checked") },
     { head: "Data loss", cell: ({ loss }) => renderEntry(loss, "not checked") },
-    ...selectMetrics(run).map((name) => createMetricColumn(run, name)),
+    ...selectMetrics({ ...run, cases: rows.map(({ result }) => result) }).map((name) =>
+      createMetricColumn(run, name),
+    ),
   ];
   const note =
     !isSingle &&

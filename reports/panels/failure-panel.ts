@@ -1,5 +1,11 @@
+import { getCaseLabel, getCheckLabel, quoteCheckLabel } from "../../properties/lead.ts";
 import { countOf, instantText } from "../../properties/number-text.ts";
-import type { DivergentEvent, MinimalRun, NearestPass } from "../../properties/result.ts";
+import type {
+  DivergentEvent,
+  MinimalRun,
+  NearestPass,
+  RunResult,
+} from "../../properties/result.ts";
 import { type Markup, markup } from "../escape.ts";
 import { drawOperationOrder } from "../film/film-operations.ts";
 import { renderCollapsedPanel } from "./collapsed-panel.ts";
@@ -9,17 +15,25 @@ import { renderHtmlTable } from "./table.ts";
  * Explains a failure with the minimal failing run, its conflicting operations, and the nearest run
  * that passes.
  */
-export const renderFailureExplanation = (run: MinimalRun): Markup =>
-  renderCollapsedPanel(
+export function renderFailureExplanation(run: MinimalRun, result: RunResult): Markup {
+  const failedCase = result.cases.find(({ name }) => name === run.case);
+  const failedCheck = failedCase?.properties.find(({ name }) => name === run.property);
+  const check = quoteCheckLabel(
+    run.property,
+    failedCheck && getCheckLabel(failedCheck, result.lead),
+  );
+  const caseLabel = failedCase === undefined ? run.case : getCaseLabel(result, failedCase);
+  return renderCollapsedPanel(
     "why",
     "Why it failed",
-    `${run.isLeast ? "A minimal" : "A smaller"} run with ${formatRunSize(run.requests.length, run.faults.length)} still violates ${run.property}. What makes it fail?`,
+    `${run.isLeast ? "A minimal" : "A smaller"} run with ${formatRunSize(run.requests.length, run.faults.length)} still violates ${check}. What makes it fail?`,
     [
-      renderMinimalRun(run),
+      renderMinimalRun(run, check, caseLabel),
       renderViolation(run),
       run.nearestPass && renderNearestPass(run.nearestPass),
     ],
   );
+}
 
 /** Longer lists are unlikely to be read. */
 const maxRows = 12;
@@ -28,8 +42,8 @@ const maxRows = 12;
  * Lists the settings, faults and requests of the minimal run. `isLeast` is true if the search
  * finished, so that every fault and request is necessary.
  */
-function renderMinimalRun(run: MinimalRun): Markup {
-  const { requests, faults, settings, isLeast, before, runs, property } = run;
+function renderMinimalRun(run: MinimalRun, check: string, caseLabel: string): Markup {
+  const { requests, faults, settings, isLeast, before, runs } = run;
   const necessary = isLeast ? "yes" : "unknown";
   const rows: readonly (readonly [necessary: string, kind: string, what: string])[] = [
     ...settings.map(
@@ -39,7 +53,7 @@ function renderMinimalRun(run: MinimalRun): Markup {
     ...requests.map((text) => [necessary, "request", text] as const),
   ];
   const hidden = rows.length - maxRows;
-  return markup`<p class="finding"><b>${formatRunSize(requests.length, faults.length)} reproduce the failure.</b> The original run had ${formatRunSize(before.operations, before.faults)} before ${property} failed in ${run.case}. ${isLeast ? "The check passes if any one of them is removed" : "A smaller run may exist, because the search ended early"}; ${countOf(runs, "smaller run was", "smaller runs were")} tried.</p>
+  return markup`<p class="finding"><b>${formatRunSize(requests.length, faults.length)} reproduce the failure.</b> The original run had ${formatRunSize(before.operations, before.faults)} before ${check} failed in ${caseLabel}. ${isLeast ? "The check passes if any one of them is removed" : "A smaller run may exist, because the search ended early"}; ${countOf(runs, "smaller run was", "smaller runs were")} tried.</p>
 <div class="wide">${renderHtmlTable({
     columns: [
       { head: "Necessary", cell: ([isNecessary]) => isNecessary },

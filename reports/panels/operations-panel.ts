@@ -1,3 +1,4 @@
+import { getCheckLabel } from "../../properties/lead.ts";
 import { countOf, countText, instantText, lengthText } from "../../properties/number-text.ts";
 import { qualifyReason } from "../../properties/outcome/loss.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
@@ -65,7 +66,7 @@ function renderWitnesses(
   ];
   const rows = ringed.map((operation, index) => [getWitnessLetter(index), operation] as const);
   const omittedCount = shows.operations.length - ringed.length;
-  return markup`<p class="finding"><b>${shows.name}</b>: ${qualifyReason(shows, recording.result)}</p><div class="wide witness">${renderHtmlTable({ columns, rows })}</div>${omittedCount > 0 && markup`<p class="small soft note">${countOf(omittedCount, "more operation")} in the results.</p>`}
+  return markup`<p class="finding"><b>${getCheckLabel(shows)}</b>: ${qualifyReason(shows, recording.result)}</p><div class="wide witness">${renderHtmlTable({ columns, rows })}</div>${omittedCount > 0 && markup`<p class="small soft note">${countOf(omittedCount, "more operation")} in the results.</p>`}
 `;
 }
 

@@ -4,6 +4,7 @@ import type { Bills } from "../../properties/bills.ts";
 import {
   type CapacityTargets,
   formatPlanAnswer,
+  getExplanation,
   isThrottled,
 } from "../../properties/capacity-answer.ts";
 import type { CapacityPlan } from "../../properties/capacity-plan.ts";
@@ -60,7 +61,7 @@ export function renderPlanContent(plan: CapacityPlan, options: PlanPageOptions):
   return markup`<div class="plan"><header>
 <p class="eyebrow">quorate · <b>plan</b></p>
 <h1>Can ${plan.table} handle this workload, and what does it cost?</h1>
-<div class="verdict ${tone}">${badge}<div><p class="answer">${sentence.replace(/^(?:Yes|No)\. /, "")}</p>${warnings.map((warning) => markup`<p class="cause">${warning}</p>`)}</div></div>
+<div class="verdict ${tone}">${badge}<div><p class="answer">${getExplanation({ isYes, sentence })}</p>${warnings.map((warning) => markup`<p class="cause">${warning}</p>`)}</div></div>
 ${renderCommand(options.command, "reproduces this plan")}</header>
 ${renderCapacityPanel(plan)}${renderHotKeys(plan)}${plan.stream && renderStreamPanel(plan, plan.stream)}${renderBill(plan, options.pricing)}${renderAlternatives(plan, options)}${renderAssumptions(plan, options)}
 <footer>The plan counts requests per partition and time step. It does not check consistency or measure latency. The same version, seed and options reproduce this page.</footer></div>`;

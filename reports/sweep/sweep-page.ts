@@ -108,8 +108,11 @@ function encodeCells(cells: readonly GridSquare[]) {
   };
 }
 
-const formatCheckName = ({ property, case: caseName }: Omit<FailedCheck, "scenario">): string =>
-  caseName === "" ? property : `${property} (${caseName})`;
+const formatCheckName = ({
+  property,
+  label = property,
+  case: caseName,
+}: Omit<FailedCheck, "scenario">): string => (caseName === "" ? label : `${label} (${caseName})`);
 
 /**
  * The maximum number of failure kinds on the page. Hundreds of kinds most likely share one cause,

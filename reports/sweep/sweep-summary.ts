@@ -1,4 +1,5 @@
 import { explainEmptySearch } from "../../properties/evidence.ts";
+import { quoteCheckLabel } from "../../properties/lead.ts";
 import { countOf, countText } from "../../properties/number-text.ts";
 import type { FailureKind, SeedResult, SweepView, SweptScenario } from "./sweep-view.ts";
 
@@ -28,7 +29,7 @@ export function summarizeSweep(view: SweepView): string {
   }
   // `idle` lists the checks that should have failed in a control run but passed on every seed.
   if (idle.length > 0) {
-    return `All checks passed ${scope}, but ${idle[0]!.property} was expected to fail in a control run and never did.`;
+    return `All checks passed ${scope}, but ${quoteCheckLabel(idle[0]!.property, idle[0]!.label)} was expected to fail in a control run and never did.`;
   }
   const emptySearchReason = view.evidence && explainEmptySearch(view.evidence);
   return emptySearchReason === undefined
@@ -61,7 +62,9 @@ function describeFailedChecks({ failures }: SweepView, { runs }: SweptScenario):
   const seedCounts = new Map<string, number>();
   for (const { failures: indexes } of runs) {
     const names = indexes.map((failureIndex) => failures[failureIndex]!).filter(isBroken);
-    for (const name of new Set(names.map(({ property }) => property))) {
+    for (const name of new Set(
+      names.map(({ property, label }) => quoteCheckLabel(property, label)),
+    )) {
       seedCounts.set(name, (seedCounts.get(name) ?? 0) + 1);
     }
   }

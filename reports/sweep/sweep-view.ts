@@ -54,6 +54,8 @@ export interface FailedCheck {
   readonly scenario: string;
   readonly case: string;
   readonly property: string;
+  /** The check's name for readers. Defaults to `property`. */
+  readonly label?: string;
 }
 
 /** A group of failures that probably have the same cause. */

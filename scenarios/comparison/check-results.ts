@@ -66,8 +66,13 @@ export function runComparedChecks(run: ColumnRun): Pick<ComparedSystem, "lineari
   return {
     linearizable: { ...linearizability, ...classify(linearizability, notLinearizable) },
     checks: (hasWritten(load) ? [...distinct.values()] : []).map((property): ComparedCheck => {
-      const { name, statement } = property;
-      return { name, statement, ...classify(check(property, run), explain(property)) };
+      const { name, label, statement } = property;
+      return {
+        name,
+        ...(label !== undefined && { label }),
+        statement,
+        ...classify(check(property, run), explain(property)),
+      };
     }),
   };
 }

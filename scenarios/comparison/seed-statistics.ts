@@ -88,6 +88,7 @@ function addDetails(earlier: SeedDetails, system: ComparedSystem): SeedDetails {
     const counts = results[name] ?? { guaranteed: 0, violated: 0, "not-seen": 0, unknown: 0 };
     results[name] = { ...counts, [result]: counts[result] + 1 };
   }
+  const labels = checks.flatMap(({ name, label }) => (label === undefined ? [] : [[name, label]]));
   const bounded = [...new Set([...(earlier.atLeast ?? []), ...atLeast])];
   const { setting = "", assumed = "", value = "", decides = [] } = control ?? {};
   const seeds = (earlier.control?.seeds ?? 0) + 1;
@@ -96,6 +97,7 @@ function addDetails(earlier: SeedDetails, system: ComparedSystem): SeedDetails {
     ...(notComparable && { notComparable }),
     ...earlier,
     results,
+    checkLabels: { ...earlier.checkLabels, ...Object.fromEntries(labels) },
     ...(bounded.length > 0 && { atLeast: bounded }),
     ...(decides.length > 0 && { control: { setting, assumed, value, seeds } }),
   };

@@ -9,6 +9,7 @@ import { comparedMetrics, getMetricLabel } from "../../../properties/metrics/met
 import {
   checkResultLabels,
   findCheck,
+  findCheckLabel,
   formatCheckResult,
   getCheckResult,
   listCheckNames,
@@ -128,7 +129,7 @@ const createMetricRows = <System>(
 /** Creates one row for linearizability and one for each other check of the client history. */
 const createCheckRows = (systems: readonly ComparedSystem[], paint: Paint): Rows =>
   ["linearizable", ...listCheckNames(systems)].map((name) => [
-    { text: name.replaceAll("-", " ") },
+    { text: findCheckLabel(systems, name) },
     ...systems.map((system): Cell => {
       const outcome = findCheck(system, name);
       if (outcome === undefined) return { text: "–" };
@@ -142,7 +143,7 @@ const createCheckRows = (systems: readonly ComparedSystem[], paint: Paint): Rows
 
 const createSeedCheckRows = (systems: readonly SystemOverSeeds[]): Rows =>
   [...new Set(systems.flatMap(({ results = {} }) => Object.keys(results)))].map((name) => [
-    { text: name.replaceAll("-", " ") },
+    { text: systems.map(({ checkLabels }) => checkLabels?.[name]).find(Boolean) ?? name },
     ...systems.map(({ results }) => ({ text: formatSeedResults(results?.[name]) })),
   ]);
 

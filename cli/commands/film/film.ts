@@ -102,6 +102,7 @@ function selectAnimation(
   }
   const film = chooseBestAnimation(
     cases.filter(({ result }) => [undefined, result.name].includes(caseName)),
+    recording.result.lead,
   );
   if (film !== undefined) return film;
   throw new UsageError(

@@ -4,6 +4,8 @@ import {
   type CapacityAnswer,
   describeShortfall,
   formatLongTime,
+  getAnswerWord,
+  getExplanation,
   isThrottled,
 } from "../../../properties/capacity-answer.ts";
 import type { CapacityPlan, CapacitySeries } from "../../../properties/capacity-plan.ts";
@@ -30,10 +32,10 @@ export interface PlanDisplay {
   readonly worstMomentCommand: string;
 }
 
-export function renderAnswerLine({ isYes, sentence }: CapacityAnswer, paint: Paint): string {
-  const [word = "", ...rest] = sentence.split(" ");
+export function renderAnswerLine(answer: CapacityAnswer, paint: Paint): string {
+  const { isYes } = answer;
   const color = paint.verdict[isYes ? "holds" : "broken"];
-  return `answer: ${color(paint.bold(word))} ${printable(rest.join(" "))}\n`;
+  return `answer: ${color(paint.bold(getAnswerWord(isYes)))} ${printable(getExplanation(answer))}\n`;
 }
 
 /** Quiet output keeps the notes and caveats, because they qualify the answer. */

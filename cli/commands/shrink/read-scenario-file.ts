@@ -32,7 +32,7 @@ const scenarioFileSchema = looseObjectSchema({
   changes: texts,
   table: v.exactOptional(userTableSchema),
   load: v.exactOptional(texts),
-  breaks: looseObjectSchema({ property: text, reason: text }),
+  breaks: looseObjectSchema({ property: text, label: v.exactOptional(text), reason: text }),
   fingerprint: text,
   shrunkFrom: looseObjectSchema({
     operations: count,

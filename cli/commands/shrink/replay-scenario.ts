@@ -1,3 +1,4 @@
+import { quoteCheckLabel } from "../../../properties/lead.ts";
 import type { CaseResult } from "../../../properties/result.ts";
 import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
@@ -59,8 +60,8 @@ export function replayScenario(baseScenario: Scenario, file: ScenarioFile): Scen
   const identical = found !== undefined && isSame;
   const sentence =
     found === undefined
-      ? describePass(property, result)
-      : `${property} fails again, ${phrase}: ${found.reason}.`;
+      ? describePass(breaks, result)
+      : `${quoteCheckLabel(property, breaks.label)} fails again, ${phrase}: ${found.reason}.`;
   return {
     reproduced: found !== undefined,
     identical,
@@ -94,14 +95,17 @@ function listChecks({ system }: Case, { properties, evidence }: CaseResult): str
  * Describes a check that did not fail again. A check that could not run is reported as unchecked,
  * not as passed.
  */
-function describePass(property: string, { properties, evidence }: CaseResult): string {
+function describePass(
+  { property, label }: ScenarioFile["breaks"],
+  { properties, evidence }: CaseResult,
+): string {
   const unchecked = [
     ...properties.filter(({ verdict }) => verdict === "unknown"),
     ...(evidence?.skipped ?? []),
   ].find(({ name }) => name === property);
   return unchecked === undefined
-    ? `${property} no longer fails.`
-    : `${property} could not be checked: ${unchecked.reason}.`;
+    ? `${quoteCheckLabel(property, label)} no longer fails.`
+    : `${quoteCheckLabel(property, label)} could not be checked: ${unchecked.reason}.`;
 }
 
 function rerunScript(scenario: Scenario, chosen: Case, file: ScenarioFile) {

@@ -43,6 +43,8 @@ export interface ScenarioFile {
   /** The check that fails. */
   readonly breaks: {
     readonly property: string;
+    /** Absent if the check has no label. */
+    readonly label?: string;
     readonly at: number | null;
     readonly reason: string;
   };
@@ -110,7 +112,12 @@ export function createScenarioFile(
     changes,
     ...(table === undefined ? {} : { table }),
     ...(load === undefined ? {} : { load }),
-    breaks: { property: failedCheck.name, at: failedCheck.at ?? null, reason: failedCheck.reason },
+    breaks: {
+      property: failedCheck.name,
+      ...(failedCheck.label !== undefined && { label: failedCheck.label }),
+      at: failedCheck.at ?? null,
+      reason: failedCheck.reason,
+    },
     fingerprint: result.fingerprint,
     events: result.events,
     shrunkFrom: originalSize,

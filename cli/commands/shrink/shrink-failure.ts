@@ -1,3 +1,4 @@
+import { quoteCheckLabel } from "../../../properties/lead.ts";
 import { withExtraFaults } from "../../../scenarios/engine/guided-search/guide.ts";
 import { resolveScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
 import { describeScript } from "../../../scenarios/engine/shrinking/script-text.ts";
@@ -49,7 +50,7 @@ export function formatShrunkScenario(file: ScenarioFile): string {
   const { faults, breaks, shrunkFrom } = file;
   const lines = [
     ...describeScript(toScript(file), shrunkFrom, (index) => faults[index]!.necessary),
-    `  ${breaks.property} fails: ${breaks.reason}`,
+    `  ${quoteCheckLabel(breaks.property, breaks.label)} fails: ${breaks.reason}`,
     ...(file.failsWithoutBug ? ["The check also fails without the injected bug."] : []),
     ...(file.isUnfinished
       ? ["Shrinking reached its event limit, so a smaller run may exist."]

@@ -13,7 +13,7 @@ test("a failing seed is shrunk to a file that reproduces it and describes each o
   t.regex(out, /\n {2}[\d.]+ ms client-[abc]-1 put key-\d \(r\d+\)\n/);
   t.regex(
     out,
-    /\nreplay: npx quorate replay least\.json\nverdict: broken — acknowledged-is-durable/,
+    /\nreplay: npx quorate replay least\.json\nverdict: broken — "acknowledged writes are durable"/,
   );
   const replay = await type("replay", "least.json", "--json");
   t.is(replay.code, 0);
@@ -36,7 +36,7 @@ test("a shrunk scenario passes once its cause is removed", async (t) => {
   mend((file) => ({ ...file, changes: {} }));
   const { code, out } = await type("replay", "least.json", "--quiet");
   t.is(code, 1);
-  t.is(out, "not reproduced — acknowledged-is-durable no longer fails.\n");
+  t.is(out, 'not reproduced — "acknowledged writes are durable" no longer fails.\n');
   mend((file) => ({ ...file, faults: [{ says: "", fault: { kind: "crush" } }] }));
   const damaged = await type("replay", "least.json");
   t.is(damaged.code, 254);
@@ -119,7 +119,7 @@ test("pinned draws in an edited file take effect, and invalid ones are reported"
   }
   const { code, out } = await replay({ breaks: { property: "assertions", reason: "" } });
   t.is(code, 1, "a fixed assertion has no row in the result, but is a valid check");
-  t.regex(out, /assertions no longer fails/);
+  t.regex(out, /"protocol assertions hold" no longer fails/);
 });
 
 test("a failure that the injected bug did not cause is reported as such", async (t) => {

@@ -1,5 +1,6 @@
 import { join, resolve } from "node:path";
 import { linearizableInTheLog } from "../../../properties/histories/linearizable-in-the-log.ts";
+import { quoteCheckLabel } from "../../../properties/lead.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
@@ -189,7 +190,7 @@ function renderResult(
   paint: Paint,
 ): string {
   const replay = `replay: npx quorate replay ${printable(shellQuote(displayPath(io, path)))}\n`;
-  const reason = `${file.breaks.property} fails: ${file.breaks.reason}.`;
+  const reason = `${quoteCheckLabel(file.breaks.property, file.breaks.label)} fails: ${file.breaks.reason}.`;
   const verdictLine = `verdict: ${paint.verdict.broken(paint.bold("broken"))} — ${printable(reason)}\n`;
   return `${flags.quiet ? "" : formatShrunkScenario(file)}${replay}${verdictLine}`;
 }

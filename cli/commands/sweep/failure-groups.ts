@@ -15,6 +15,7 @@ export interface FailureGroup {
   /** Empty for a crash, which has no case. The `property` of a crash is its error message. */
   readonly case: string;
   readonly property: string;
+  readonly label?: string;
   /** The number of runs with this failure. */
   readonly runs: number;
   /** The first ten failing seeds. */
@@ -79,7 +80,7 @@ export function listRunFailures({ broken, unknown, crash }: SeedLine): readonly 
 function withFailure(
   known: FailureGroup | undefined,
   { scenario, seed, faults, broken }: SeedLine,
-  { kind, case: caseName, property, reason, at }: KindedFailure,
+  { kind, case: caseName, property, label, reason, at }: KindedFailure,
   plan: SweepPlan,
 ): FailureGroup {
   const before = known?.shortest;
@@ -100,6 +101,7 @@ function withFailure(
     scenario,
     case: caseName,
     property,
+    ...(label !== undefined && { label }),
     runs: (known?.runs ?? 0) + 1,
     seeds: seeds.length < maxSeeds ? [...seeds, seed] : seeds,
     shortest: before !== undefined && before.at <= at ? before : example,

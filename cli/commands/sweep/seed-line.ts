@@ -2,6 +2,8 @@
 
 import * as v from "valibot";
 import { type SeedEvidence, seedEvidence } from "../../../properties/evidence.ts";
+import { skipCauses } from "../../../properties/guarantee.ts";
+import { getCheckLabel } from "../../../properties/lead.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
 import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
@@ -71,6 +73,8 @@ export interface SometimesResult extends CaseProperty {
 export interface CaseProperty {
   readonly case: string;
   readonly property: string;
+  /** The check's name for readers. Absent if it is the same as `property`. */
+  readonly label?: string;
 }
 
 export interface Failure extends CaseProperty {
@@ -92,8 +96,8 @@ export function createSeedLine(
   reached?: readonly string[],
 ): SeedLine {
   const { configHash, fingerprint, events, cases } = result;
-  const failures = selectProperties(cases, ({ expected }) => expected === "holds");
-  const controlChecks = selectProperties(cases, ({ expected }) => expected === "broken");
+  const failures = selectProperties(result, ({ expected }) => expected === "holds");
+  const controlChecks = selectProperties(result, ({ expected }) => expected === "broken");
   return {
     scenario,
     seed,
@@ -134,25 +138,28 @@ export const createCrashLine = ({ scenario, seed }: SweepUnit, error: unknown): 
 
 /** Returns a function that lists the selected properties of all cases that have a given verdict. */
 const selectProperties =
-  (cases: readonly CaseResult[], isWanted: (property: PropertyResult) => boolean) =>
+  (
+    { cases, lead }: Pick<RunResult, "cases" | "lead">,
+    isWanted: (property: PropertyResult) => boolean,
+  ) =>
   (wantedVerdict: Verdict): Failure[] =>
     cases.flatMap(({ name, virtualTime, properties }) =>
       properties
         .filter((each) => each.verdict === wantedVerdict && isWanted(each))
-        .map(({ name: property, reason, at = virtualTime }) => ({
-          case: name,
-          property,
-          reason,
-          at,
-        })),
+        .map((check) => {
+          const { name: property, reason, at = virtualTime } = check;
+          const label = getCheckLabel(check, lead);
+          return { case: name, property, ...(label !== property && { label }), reason, at };
+        }),
     );
 
-const toCaseProperty = ({ case: name, property }: Failure): CaseProperty => ({
+const toCaseProperty = ({ case: name, property, label }: Failure): CaseProperty => ({
   case: name,
   property,
+  ...(label !== undefined && { label }),
 });
 
-const casePropertyFields = { case: text, property: text };
+const casePropertyFields = { case: text, property: text, label: v.exactOptional(text) };
 const failures = listOf(
   looseObjectSchema({ ...casePropertyFields, reason: text, at: v.number("a time in µs") }),
 );
@@ -177,7 +184,13 @@ const lineSchema = looseObjectSchema({
       writesAcknowledged: count,
       writesReadBack: count,
       checks: listOf(text),
-      skipped: listOf(looseObjectSchema({ name: text, reason: text })),
+      skipped: listOf(
+        looseObjectSchema({
+          name: text,
+          cause: v.exactOptional(oneOfThese(skipCauses)),
+          reason: text,
+        }),
+      ),
     }),
   ),
   reached: v.exactOptional(listOf(text)),

@@ -1,6 +1,7 @@
 /** Summarizes a sweep from its plan and result lines alone. */
 
 import type { SearchEvidence } from "../../../properties/evidence.ts";
+import { quoteCheckLabel } from "../../../properties/lead.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import { decideSearch } from "../../../scenarios/engine/search-verdict.ts";
 import { counted } from "../../../sim/parts/counted.ts";
@@ -107,7 +108,7 @@ function describeVerdict(
     return `${crashes.length} of ${counted(runs, "run")} threw an exception; the first was ${crashes[0]}`;
   if (unknown > 0) return `a check was undecided in ${unknown} of ${counted(runs, "run")}.`;
   if (idle !== undefined) {
-    return `${idle.property} was expected to fail in ${idle.scenario}, but did not fail on any seed.`;
+    return `${quoteCheckLabel(idle.property, idle.label)} was expected to fail in ${idle.scenario}, but did not fail on any seed.`;
   }
   return `no check failed in any of ${counted(runs, "run")}.`;
 }

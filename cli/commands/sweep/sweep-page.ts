@@ -95,7 +95,7 @@ function splitReplayCommand(scenario: string, plan: SweepPlan): readonly [string
 }
 
 function failureView(group: FailureGroup, { place, shrunk }: SweepPageContext): FailureKind {
-  const { kind, scenario, case: inCase, property, runs, seeds, shortest } = group;
+  const { kind, scenario, case: inCase, property, label, runs, seeds, shortest } = group;
   // Find the shrunk scenario for the group's earliest failure (`shortest`). `breaks` names the
   // check that the file fails.
   const shrunkEntry = [...shrunk].find(
@@ -116,6 +116,7 @@ function failureView(group: FailureGroup, { place, shrunk }: SweepPageContext): 
     scenario,
     case: inCase,
     property,
+    ...(label !== undefined && { label }),
     runs,
     smallestSeed: seeds[0]!,
     soonest: shortest,

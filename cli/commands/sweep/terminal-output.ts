@@ -1,6 +1,7 @@
 /** The maximum number of failure groups to print. */
 
 import { describeSearchEvidence } from "../../../properties/evidence.ts";
+import { quoteCheckLabel } from "../../../properties/lead.ts";
 import { countOf, countText, instantText } from "../../../properties/number-text.ts";
 import { formatFailureRate } from "../../failure-rate.ts";
 import { printable } from "../../terminal/printable.ts";
@@ -43,14 +44,14 @@ export function renderFailureGroups({ verdict, groups, idle }: Summary, paint: P
   // `idle` lists the control runs that were expected to fail but never did. They are omitted if the
   // sweep failed, because they would distract from the real failures.
   const passingControlRuns = (verdict === "broken" ? [] : idle).map(
-    ({ scenario, case: inCase, property }) =>
-      `\n${paint.verdict.unknown(verdictSymbols.unknown)} ${printable(`${scenario}: ${property} was expected to fail on at least one seed, but never did (${inCase})`)}\n`,
+    ({ scenario, case: inCase, property, label }) =>
+      `\n${paint.verdict.unknown(verdictSymbols.unknown)} ${printable(`${scenario}: ${quoteCheckLabel(property, label)} was expected to fail on at least one seed, but never did (${inCase})`)}\n`,
   );
   return [...shown, ...omittedNote, ...passingControlRuns].join("");
 }
 
 function renderGroup(
-  { kind, scenario, property, runs, seeds, shortest, ...group }: FailureGroup,
+  { kind, scenario, property, label, runs, seeds, shortest, ...group }: FailureGroup,
   paint: Paint,
 ) {
   const verdict = kind === "unknown" ? "unknown" : "broken";
@@ -58,7 +59,9 @@ function renderGroup(
   const more = runs > seeds.length ? ", …" : "";
   const failureTime = kind === "crash" ? "" : `, at ${instantText(shortest.at)}`;
   return [
-    `\n${paint.verdict[verdict](`${verdictSymbols[verdict]} ${kind}`)} ${paint.bold(printable(`${scenario}: ${property}`))}${printable(caseSuffix)}\n`,
+    `\n${paint.verdict[verdict](`${verdictSymbols[verdict]} ${kind}`)} ${paint.bold(printable(`${scenario}: ${label ?? property}`))}${printable(caseSuffix)}\n`,
+    // `shrink --property` takes the name.
+    label === undefined ? "" : `  check: ${printable(property)}\n`,
     `  in ${countOf(runs, "run")}: ${seeds.length === 1 ? "seed" : "seeds"} ${seeds.join(", ")}${more}\n`,
     group.follows === undefined
       ? ""

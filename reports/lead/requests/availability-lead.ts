@@ -1,6 +1,7 @@
 /** The "availability" picture: requests over time by outcome, with faults and their effects. */
 
 import { scaleLinear } from "d3-scale";
+import { getCaseLabel } from "../../../properties/lead.ts";
 import type { CaseView } from "../../case-view.ts";
 import { markup } from "../../escape.ts";
 import { getPaneWidth, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
@@ -94,7 +95,7 @@ export const renderAvailabilityLead: LeadRenderer = (input) => {
       const index = shown.indexOf(view);
       return renderPlot({
         id: `lead-availability-${view.number}`,
-        title: `${title}: ${view.recording.result.name}`,
+        title: `${title}: ${getCaseLabel(input.result, view.recording.result)}`,
         about: `${cases[index]!.served}.`,
         width,
         height: bottom + timeAxisHeight,

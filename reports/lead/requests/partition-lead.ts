@@ -1,5 +1,6 @@
 /** The "partition" picture: what the clients on each side of a network partition were served. */
 
+import { getCaseLabel } from "../../../properties/lead.ts";
 import { countText, shareText } from "../../../properties/number-text.ts";
 import type { NetworkSide } from "../../../properties/result.ts";
 import type { CaseView } from "../../case-view.ts";
@@ -114,7 +115,7 @@ export const renderPartitionLead: LeadRenderer = (input) => {
       );
       return renderPlot({
         id: `lead-partition-${view.number}`,
-        title: `${title}: ${view.recording.result.name}`,
+        title: `${title}: ${getCaseLabel(input.result, view.recording.result)}`,
         about: `${totals[index]!.join(". ")}.`,
         width,
         height: bottom + timeAxisHeight + totalsHeight,

@@ -131,7 +131,7 @@ function drawRow(
   const limitLine = limit?.values.map((value) => Math.min(value, scale.max));
   const splits =
     choice.part === "busiest" || choice.part === "second"
-      ? turningPoints.filter(({ at, text }) => text === "split" && at < loadEnds)
+      ? turningPoints.filter(({ at, mark }) => mark === "split-applied" && at < loadEnds)
       : [];
   const annotate = (y: (value: number) => number): MarkupPart => {
     const drawMark = (at: number, style: string, text: string | false): Markup => {

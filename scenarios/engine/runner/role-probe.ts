@@ -121,7 +121,7 @@ export class RoleProbe {
       this.simulation.world.playing(role).flatMap(({ machine, state }) => {
         const status = this.checks.status?.(role, state);
         // An arbiter votes but holds no data, so it is not a follower.
-        if (status === undefined || status.text === "arbiter") return [];
+        if (status === undefined || status.holdsNoData) return [];
         return [{ machine, status, group: member?.role === role ? member.group(state) : "" }];
       }),
     );

@@ -31,11 +31,11 @@ export function listViolations(result: CheckedCase): readonly Violation[] {
     .map(addStoredDescription)
     .sort((one, other) => rankViolation(one) - rankViolation(other));
   // A level that does not promise linearizability must not look worse than a weaker level, whose
-  // reads are not even checked for it. With a bug or a specific anomaly, the failure is more than that.
+  // reads are not even checked for it. A bug, a broken invariant or a specific anomaly is worse.
   const isWeakByDesign =
     !hasInjectedBug(result) &&
     checks
-      .filter(({ aspect }) => aspect === "consistency")
+      .filter(({ aspect, kind }) => aspect === "consistency" || kind === "invariant")
       .every(({ isGeneral, expected }) => isGeneral && expected === "broken");
   return checks.map((check) => {
     const { aspect: declared = "other", expected } = check;

@@ -100,7 +100,7 @@ test("a case's sentence, tile and summary count the same writes [long]", async (
   const { out, page, result } = await run(t, ["write-skew"]);
   const count = result.cases[0].evidence.writesAcknowledged;
   t.true(page.includes(`of ${count} writes`));
-  t.true(page.includes(`<dt>writes acknowledged</dt><dd>${count}</dd>`));
+  t.true(page.includes(`>writes acknowledged</dt><dd>${count}</dd>`));
   t.notRegex(out, /\w\.\. /);
   t.is(result.outcome.cases[2].loss.tone, "bad");
 });

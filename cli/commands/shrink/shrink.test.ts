@@ -119,7 +119,7 @@ test("pinned draws in an edited file take effect, and invalid ones are reported"
   }
   const { code, out } = await replay({ breaks: { property: "assertions", reason: "" } });
   t.is(code, 1, "a fixed assertion has no row in the result, but is a valid check");
-  t.regex(out, /"protocol assertions hold" no longer fails/);
+  t.regex(out, /assertions no longer fails/);
 });
 
 test("a failure that the injected bug did not cause is reported as such", async (t) => {

@@ -137,7 +137,7 @@ module.exports = {
         "^properties/(property|result|evidence|comparison-result|number-text|bills|bill-text|capacity-plan|capacity-answer|metrics/(quantile|metric-labels)|examples/example-data|lead|outcome/[a-z-]+)\\.ts$",
         "^sim/client/(history|operation|outage|request-latency)\\.ts$",
         "^sim/kernel/(time|trace/trace)\\.ts$",
-        "^sim/parts/condition\\.ts$",
+        "^sim/parts/(condition|options)\\.ts$",
       ],
       "A report knows no system. It draws what properties/result.ts holds: add there what it lacks, and let systems tell it by properties/system-checks.ts.",
     ),

@@ -43,7 +43,7 @@ export { type ClockJump, clockJump } from "../sim/faults/clock-jump.ts";
 export { type ClockOffset, clockOffset } from "../sim/faults/clock-offset.ts";
 export { type Clog, clog } from "../sim/faults/clog.ts";
 export { type Crash, crash } from "../sim/faults/crash.ts";
-export { type Cut, cut } from "../sim/faults/cut.ts";
+export { type Cut, cut, networkPartition } from "../sim/faults/cut.ts";
 export { type Duplication, duplication } from "../sim/faults/duplication.ts";
 export { type LostUnsyncedWrites, lostUnsyncedWrites } from "../sim/faults/lost-unsynced-writes.ts";
 export { type OneWayCut, oneWayCut } from "../sim/faults/one-way-cut.ts";
@@ -91,7 +91,7 @@ export type { CaseResult, PropertyResult, RunResult } from "../properties/result
 export { type FuzzOptions, fuzz } from "../scenarios/engine/fuzz/fuzz.ts";
 export type { FuzzGenerator, FuzzRun } from "../scenarios/engine/fuzz/fuzz-scenario.ts";
 export { type RunOptions, type RunOutput, runScenario } from "../scenarios/engine/run.ts";
-export { BrokenPromise } from "../scenarios/engine/testing/broken-promise.ts";
+export { BrokenPromise, CheckFailure } from "../scenarios/engine/testing/check-failure.ts";
 export {
   everyScenarioHolds,
   type GeneratedOptions,
@@ -149,13 +149,12 @@ export type { WrittenRequest } from "../sim/client/request-log/written-log.ts";
 // Your own protocol
 
 export type { Guarantee, RunConditions } from "../properties/guarantee.ts";
-export {
-  type CommitReader,
-  type CommittedWrite,
-  type Recorder,
-  type SystemChecks,
-  type SystemUnderTest,
-  underTest,
+export type {
+  CommitReader,
+  CommittedWrite,
+  Recorder,
+  SystemChecks,
+  SystemUnderTest,
 } from "../properties/system-checks.ts";
 export type { Timing } from "../properties/timing.ts";
 export {
@@ -164,12 +163,15 @@ export {
   conformanceOf,
 } from "../scenarios/engine/testing/conformance.ts";
 export { type Protocol, protocol } from "../scenarios/engine/testing/protocol.ts";
+export {
+  validatedPlace as place,
+  validatedUnderTest as underTest,
+} from "../scenarios/engine/testing/validate-declarations.ts";
 export type { Driver } from "../sim/client/driver.ts";
 export type { Request, RequestId, Response } from "../sim/client/operation.ts";
 export type { Observer, Step, World } from "../sim/kernel/observer.ts";
 export type { Address, Effects, Event, Role, Survived } from "../sim/kernel/role.ts";
 export type { Deployment, Plan, PostureNow, System, Zone } from "../sim/kernel/system.ts";
-export { place } from "../sim/kernel/topology.ts";
 export { carryOut, emptyStore, type ItemStore } from "../sim/parts/item-store.ts";
 export { executeMeteredRequest as answer } from "../sim/parts/metered-request.ts";
 export { count, duration, onOff, share } from "../sim/parts/setting.ts";

@@ -1681,7 +1681,7 @@ scenarios/testing/api:
   sim/kernel/role.ts: type Address, type Effects, type Event, type Role, type Survived
   sim/parts/metered-request.ts: executeMeteredRequest as answer
   scenarios/engine/scenario.ts: breaks, type Case, type Expectation, holds, reached, type Scenario, scenario, type Tenant, type Topology
-  scenarios/engine/testing/broken-promise.ts: BrokenPromise
+  scenarios/engine/testing/check-failure.ts: BrokenPromise
   sim/client/call.ts: type Call
   sim/parts/item-store.ts: carryOut, emptyStore, type ItemStore
   properties/result.ts: type CaseResult, type PropertyResult, type RunResult
@@ -1718,7 +1718,7 @@ scenarios/testing/api:
   sim/client/workload/keys.ts: uniformKeys, zipf
   sim/client/request-log/written-log.ts: type WrittenRequest
 scenarios/testing/broken-promise:
-  scenarios/engine/testing/broken-promise.ts: type FailedCheck as Broken, findFailedCheck as brokenIn, BrokenPromise, type FailedRun as Failing
+  scenarios/engine/testing/check-failure.ts: type FailedCheck as Broken, findFailedCheck as brokenIn, BrokenPromise, type FailedRun as Failing
 scenarios/testing/conformance:
   scenarios/engine/testing/conformance.ts: conformanceOf, type ConformanceOptions, type ConformanceResult
 scenarios/testing/every-scenario-holds:

@@ -16,6 +16,7 @@ import {
   isUnresolved,
   type TableResource,
 } from "../scenarios/inputs/tables/table-resource.ts";
+import { type OptionKeys, validateOptions } from "../sim/parts/options.ts";
 import { hclParser } from "./hcl-parser.ts";
 import { ApiError } from "./operations/api-error.ts";
 import { validateConstraints } from "./operations/shapes/constraints.ts";
@@ -43,6 +44,8 @@ export interface ParseTableOptions {
   readonly readModuleFiles?: () => Readonly<Record<string, string>>;
 }
 
+const optionKeys: OptionKeys<ParseTableOptions> = { from: true, name: true, readModuleFiles: true };
+
 const loadYaml = (): typeof import("yaml") => createRequire(import.meta.url)("yaml");
 
 const listTables = (text: string, from: string, { readModuleFiles }: ParseTableOptions) =>
@@ -55,6 +58,7 @@ const listTables = (text: string, from: string, { readModuleFiles }: ParseTableO
  * @throws InputError if the table is invalid, or if there are several and `name` selects none
  */
 export function parseTable(text: string, options: ParseTableOptions = {}): TableDefinition {
+  validateOptions("parseTable", options, optionKeys);
   const { from = "the input", name } = options;
   return validateTable(selectTable(listTables(text, from, options), from, name), from);
 }
@@ -64,6 +68,7 @@ export function parseTables(
   text: string,
   options: ParseTableOptions = {},
 ): readonly TableDefinition[] {
+  validateOptions("parseTables", options, optionKeys);
   const { from = "the input", name } = options;
   if (name !== undefined) return [parseTable(text, options)];
   return listTables(text, from, options).map((table) => validateTable(table, from));

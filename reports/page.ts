@@ -5,6 +5,7 @@
 import { findLeadLabel, getCaseLabel, type Lead, selectLeadCases } from "../properties/lead.ts";
 import { describeOutcome } from "../properties/outcome/outcome.ts";
 import type { CaseRecording, RunRecording } from "../properties/result.ts";
+import { validateOptions } from "../sim/parts/options.ts";
 import { type CaseView, createCaseView } from "./case-view.ts";
 import { type Markup, markup } from "./escape.ts";
 import { chooseBestAnimation, renderAnimationSection } from "./film/film-section.ts";
@@ -28,6 +29,7 @@ export function renderReport(
   recording: RunRecording,
   options?: PageOptions & { readonly reportOnly?: boolean },
 ): string {
+  validateOptions("renderReport", options ?? {}, { navigation: true, reportOnly: true });
   const { result } = recording;
   const cases = recording.cases.map((one, index) =>
     createCaseView(

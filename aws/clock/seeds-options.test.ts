@@ -4,7 +4,7 @@ import type { SeedsOptions } from "./seeds-options.ts";
 
 const target = { process: "program", call: 1 };
 const invalidOptions: readonly (readonly [object, RegExp])[] = [
-  [{ fault: "none" }, /unknown option "fault": did you mean faults\?/],
+  [{ fault: "none" }, /unknown option "fault" for everySeedPasses\(\): did you mean faults\?/],
   [{ faults: "off" }, /invalid faults "off": expected random, strict, hard or none/],
   [{ faults: "strikt" }, /did you mean strict\?/],
   [{ faults: false }, /invalid faults false/],

@@ -1,9 +1,9 @@
 /** The options of `everySeedPasses` and their validation. */
 
 import { inspect } from "node:util";
-import { isObject } from "../../scenarios/inputs/parsing.ts";
 import { toMs } from "../../sim/kernel/time.ts";
 import { didYouMean } from "../../sim/parts/nearest.ts";
+import { acceptKeys, validateOptions } from "../../sim/parts/options.ts";
 import type { ProgramFault } from "../calls/call-fault.ts";
 import { readProgramFaults } from "../calls/read-program-faults.ts";
 import { loadTables, type TableSource } from "../table-files.ts";
@@ -67,7 +67,8 @@ const rules: Readonly<Record<keyof SeedsOptions, OptionRule>> = {
 
 /** @throws RangeError that names the invalid option */
 export function readSeedsOptions(options: SeedsOptions) {
-  validateOptions(options);
+  validateOptions("everySeedPasses", options, acceptKeys(rules));
+  validateValues(options);
   const { tables = [], seeds = 100, faults = "random", lag, atMost = "1h" } = options;
   const { calm = false, page, quiet = false } = options;
   if (typeof faults === "string" && !faultModes.includes(faults))
@@ -84,14 +85,11 @@ export function readSeedsOptions(options: SeedsOptions) {
   };
 }
 
-function validateOptions(options: unknown): void {
-  if (!isObject(options))
-    throw new RangeError(`invalid options ${inspect(options)}: expected an object`);
+function validateValues(options: SeedsOptions): void {
   for (const [name, value] of Object.entries(options)) {
-    if (!Object.hasOwn(rules, name))
-      throw new RangeError(`unknown option "${name}"${didYouMean(name, Object.keys(rules))}`);
+    if (value === undefined) continue;
     const [expected, isValid] = rules[name as keyof SeedsOptions];
-    if (value !== undefined && !isValid(value))
+    if (!isValid(value))
       throw new RangeError(`invalid ${name} ${inspect(value)}: expected ${expected}`);
   }
 }

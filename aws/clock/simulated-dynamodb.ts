@@ -1,3 +1,4 @@
+import { validateOptions } from "../../sim/parts/options.ts";
 import { openServedRegion, type ServedRegion } from "../http/served-region.ts";
 import { loadTables, type TableSource } from "../table-files.ts";
 import { parseDurationOption } from "./duration-option.ts";
@@ -22,6 +23,12 @@ export interface SimulatedOptions {
  * Region, whose clock advances in real time.
  */
 export function simulatedDynamoDB(options: SimulatedOptions = {}): SdkConfiguration {
+  validateOptions("simulatedDynamoDB", options, {
+    tables: true,
+    seed: true,
+    lag: true,
+    calm: true,
+  });
   const { seed = 1, lag, calm = false } = options;
   const tables = loadTables(options.tables ?? []);
   const consistency = {

@@ -1,8 +1,7 @@
 /** The options of `streamHandler`, which are named after those of a Lambda event source mapping. */
 
 import { inspect } from "node:util";
-import { isObject } from "../../scenarios/inputs/parsing.ts";
-import { didYouMean } from "../../sim/parts/nearest.ts";
+import { acceptKeys, validateOptions } from "../../sim/parts/options.ts";
 
 export interface StreamHandlerOptions {
   /** The name of the function and of its process. Defaults to "TABLE-handler". */
@@ -38,16 +37,11 @@ export function readHandlerOptions(
   table: string,
   options: StreamHandlerOptions = {},
 ): Required<StreamHandlerOptions> {
-  if (!isObject(options as unknown)) {
-    throw new RangeError(`invalid streamHandler options ${inspect(options)}: expected an object`);
-  }
+  validateOptions("streamHandler", options, acceptKeys(rules));
   for (const [name, value] of Object.entries(options)) {
-    if (!Object.hasOwn(rules, name)) {
-      const suggestion = didYouMean(name, Object.keys(rules));
-      throw new RangeError(`unknown streamHandler option "${name}"${suggestion}`);
-    }
+    if (value === undefined) continue;
     const [expected, isValid] = rules[name as keyof StreamHandlerOptions];
-    if (value !== undefined && !isValid(value)) {
+    if (!isValid(value)) {
       throw new RangeError(`invalid ${name} ${inspect(value)}: expected ${expected}`);
     }
   }

@@ -14,7 +14,7 @@ import networkPartition from "quorate/scenarios/network-partition";
 
 const scenarios = generatedScenarios({
   system: dynamodb(),
-  promises: [linearizable, acknowledgedWritesSurvive],
+  checks: [linearizable, acknowledgedWritesSurvive],
   settings: { names: ["leaderLease", "heartbeat", "detection"] },
   faults: { intensity: 3 },
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import {
-  BrokenPromise,
+  CheckFailure,
   dynamodb,
   everySeedHolds,
   holds,
@@ -63,13 +63,13 @@ test("a leader serves no stale reads after a pause", () =>
   void everySeedHolds(counters, { seeds: 2 }));
 
 test("an injected bug is detected and the failure is shrunk", () => {
-  const changes = { bug: "no-lease-wait" };
+  const bug = "no-lease-wait";
   assert.throws(
-    () => everySeedHolds(counters, { seeds: 2, changes }),
+    () => everySeedHolds(counters, { seeds: 2, bug }),
     (error) => {
-      assert.ok(error instanceof BrokenPromise);
+      assert.ok(error instanceof CheckFailure);
       assert.match(error.message, /storage-a paused .* \(necessary\)/);
-      const again = simulate(error.least, { seed: error.seed, changes });
+      const again = simulate(error.shrunk, { seed: error.seed, bug });
       assert.equal(again.verdict, "broken");
       return true;
     },

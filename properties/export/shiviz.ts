@@ -1,4 +1,5 @@
 import type { Trace, TraceRecord } from "../../sim/kernel/trace/trace.ts";
+import { validateOptions } from "../../sim/parts/options.ts";
 
 /** Selects the trace records to export. */
 export interface Interval {
@@ -17,10 +18,12 @@ type VectorClock = Readonly<Record<string, number>>;
  * line with its role and clock, and one line with its description. Events before the interval are
  * treated as known to all roles.
  */
-export function* formatShivizLines(
-  trace: Trace,
-  { from, until, most }: Interval,
-): Generator<string> {
+export function formatShivizLines(trace: Trace, interval: Interval): Generator<string> {
+  validateOptions("exportShiviz", interval, { from: true, until: true, most: true });
+  return generateLines(trace, interval);
+}
+
+function* generateLines(trace: Trace, { from, until, most }: Interval): Generator<string> {
   const clocks = new Map<string, VectorClock>();
   const clocksByEvent = new Map<number, VectorClock>();
   let count = 0;

@@ -2,8 +2,10 @@ import fc from "fast-check";
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
+import { validateOptions } from "../../sim/parts/options.ts";
 import { faultDurations } from "./draw-fault.ts";
 import { drawSchedule, type ScheduleOptions } from "./fault-schedule.ts";
+import { scheduleKeys } from "./schedule-keys.ts";
 
 /**
  * A fast-check arbitrary for the schedules of `drawSchedule`. A failing schedule shrinks by
@@ -11,10 +13,17 @@ import { drawSchedule, type ScheduleOptions } from "./fault-schedule.ts";
  * satisfies the safety rules in `fault-atlas.ts`. Some faults are already shortened before
  * shrinking starts.
  */
-export const faultSchedules = (
+export function faultSchedules(
   options: Omit<ScheduleOptions, "random">,
-): fc.Arbitrary<FaultSpec[]> =>
-  fc
+): fc.Arbitrary<FaultSpec[]> {
+  validateOptions("faultSchedules", options, {
+    ...scheduleKeys,
+    machines: true,
+    zones: true,
+    duration: true,
+    planned: true,
+  });
+  return fc
     .noShrink(fc.nat())
     .map((seed) => drawSchedule({ ...options, random: createStreams(seed)("fault schedule") }))
     .chain((schedule) =>
@@ -22,6 +31,7 @@ export const faultSchedules = (
         .tuple(...schedule.map(() => fc.integer({ min: 0, max: 2 * fullShare })))
         .map((shares) => schedule.flatMap((spec, index) => shortenFault(spec, shares[index]!))),
     );
+}
 
 /**
  * The share at which a fault keeps its full length. Shares are drawn up to twice this value, so

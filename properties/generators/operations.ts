@@ -3,6 +3,7 @@ import type { Call } from "../../sim/client/call.ts";
 import type { ItemKey } from "../../sim/client/item-key.ts";
 import type { Consistency } from "../../sim/client/operation.ts";
 import type { MixKind } from "../../sim/client/workload/mix.ts";
+import { type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
 
 /** Request kinds, named as in a workload's mix. */
 export type OperationClass = Exclude<
@@ -35,12 +36,20 @@ export interface OperationOptions {
   readonly table?: string;
 }
 
+export const operationKeys: OptionKeys<OperationOptions> = {
+  classes: true,
+  keys: true,
+  bytes: true,
+  table: true,
+};
+
 /**
  * A fast-check arbitrary for requests. The client adds values and request IDs when it sends them.
  * Shrinks to a request of the first class for the first item. Throws a RangeError if there are no
  * classes or no keys.
  */
 export function operations(options: OperationOptions = {}): fc.Arbitrary<Call> {
+  validateOptions("operations", options, operationKeys);
   const { classes = singleItemClasses, keys = 3 } = options;
   if (classes.length === 0) throw new RangeError("expected at least one operation class, got 0");
   if (!(Number.isInteger(keys) && keys >= 1)) {

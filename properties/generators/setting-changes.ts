@@ -2,6 +2,7 @@ import fc from "fast-check";
 import type { SettingInForce, System } from "../../sim/kernel/system.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { formatDuration, parseDuration } from "../../sim/parts/duration-text.ts";
+import { validateOptions } from "../../sim/parts/options.ts";
 
 export interface ChangeOptions {
   /** The settings that may change, named as in `quorate run --verbose`. */
@@ -13,6 +14,8 @@ export interface ChangeOptions {
   readonly most?: number;
 }
 
+export const changeKeys = { names: true, least: true, most: true };
+
 /**
  * A fast-check arbitrary for setting overrides, as strings by name, in the form that `system.with`
  * and `simulate` accept. Each value may omit some settings, and it shrinks to no overrides.
@@ -22,8 +25,10 @@ export interface ChangeOptions {
  */
 export function settingChanges(
   system: Pick<System, "name" | "settings">,
-  { names, least = 0.5, most = 2 }: ChangeOptions,
+  options: ChangeOptions,
 ): fc.Arbitrary<Readonly<Record<string, string>>> {
+  validateOptions("settingChanges", options, changeKeys);
+  const { names, least = 0.5, most = 2 } = options;
   if (!(least > 0 && most >= least)) {
     throw new RangeError(
       `expected positive scale factors with least <= most, got ${least} and ${most}`,

@@ -13,9 +13,11 @@ import {
   type RecordedWorkload,
 } from "../../sim/client/workload/workload.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
+import { validateOptions } from "../../sim/parts/options.ts";
 import {
   type OperationClass,
   type OperationOptions,
+  operationKeys,
   operations,
   singleItemClasses,
 } from "./operations.ts";
@@ -36,17 +38,24 @@ export interface WrittenOptions extends OperationOptions {
  * a RangeError if there are no clients.
  */
 export function writtenWorkloads(options: WrittenOptions): fc.Arbitrary<RecordedWorkload> {
-  const { clients, duration, most = 60 } = options;
+  validateOptions("writtenWorkloads", options, {
+    ...operationKeys,
+    clients: true,
+    duration: true,
+    most: true,
+  });
+  const { clients, duration, most = 60, ...operationOptions } = options;
+  const { table } = options;
   if (!(clients >= 1)) throw new RangeError(`expected at least 1 client, got ${clients}`);
   return classSubsets(options).chain((classes) => {
     const request = fc.record({
       at: arrivalTimes(duration),
       client: fc.nat(clients - 1),
-      call: operations({ ...options, classes }),
+      call: operations({ ...operationOptions, classes }),
     });
     return fc
       .array(request, { maxLength: most, size: "max" })
-      .map((requests) => writtenWorkload(requests, options));
+      .map((requests) => writtenWorkload(requests, table === undefined ? {} : { table }));
   });
 }
 
@@ -67,19 +76,23 @@ const arrivalTimes = (duration: Duration): fc.Arbitrary<number> =>
 const burstLength = ms(20);
 
 /** Builds a workload from requests given in any order. */
-export const writtenWorkload = (
+export function writtenWorkload(
   requests: readonly WrittenRequest[],
-  { table }: Pick<OperationOptions, "table"> = {},
-): RecordedWorkload => ({
-  arrivals: {
-    kind: "recorded",
-    log: writtenLog(requests.toSorted((one, other) => one.at - other.at)),
-    scale: 1,
-  },
-  reads: "strong",
-  ...(table === undefined ? {} : { table }),
-  retries: true,
-});
+  options: Pick<OperationOptions, "table"> = {},
+): RecordedWorkload {
+  validateOptions("writtenWorkload", options, { table: true });
+  const { table } = options;
+  return {
+    arrivals: {
+      kind: "recorded",
+      log: writtenLog(requests.toSorted((one, other) => one.at - other.at)),
+      scale: 1,
+    },
+    reads: "strong",
+    ...(table === undefined ? {} : { table }),
+    retries: true,
+  };
+}
 
 /** Options for workloads whose requests are drawn during the run. */
 export interface DrawnOptions extends OperationOptions {
@@ -92,6 +105,10 @@ export interface DrawnOptions extends OperationOptions {
  * mix and key skew. These suit long runs, but individual requests cannot be shrunk.
  */
 export function drawnWorkloads(options: DrawnOptions = {}): fc.Arbitrary<DrawnWorkload> {
+  validateOptions("drawnWorkloads", options, {
+    ...operationKeys,
+    perSecond: { min: true, max: true },
+  });
   const { keys = 3, bytes = 100, table, perSecond = { min: 10, max: 200 } } = options;
   const mixes = classSubsets(options).chain((classes) =>
     fc.record(

@@ -5,6 +5,7 @@ import {
   type SimTime,
   toSeconds,
 } from "../../sim/kernel/time.ts";
+import { validateOptions } from "../../sim/parts/options.ts";
 import type { HistoryProperty } from "../property.ts";
 
 /** @public */
@@ -15,10 +16,15 @@ export { longestOutage };
  * Checks that no period without an acknowledged write lasts longer than `within`. The check starts
  * at `after`, the time of the fault.
  */
-export const writesResume = (options: {
+export function writesResume(options: {
   readonly after: Duration;
   readonly within: Duration;
-}): HistoryProperty => ({
+}): HistoryProperty {
+  validateOptions("writesResume", options, { after: true, within: true });
+  return createCheck(options);
+}
+
+const createCheck = (options: Parameters<typeof writesResume>[0]): HistoryProperty => ({
   kind: "history",
   isNumeric: true,
   name: `writes resume within ${toSeconds(options.within)} s`,

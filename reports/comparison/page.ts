@@ -3,6 +3,7 @@
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import { comparedMetrics, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
+import { validateOptions } from "../../sim/parts/options.ts";
 import { renderLegend } from "../drawing/legend.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { type PageOptions, renderChartPage } from "../html-page.ts";
@@ -35,17 +36,19 @@ import { renderScorecard } from "./scorecard-table.ts";
  *
  * @param replay the command that repeats the comparison
  */
-export const renderComparison = (
+export function renderComparison(
   comparison: Comparison,
   replay: string,
   options?: PageOptions,
-): string =>
-  renderChartPage(
+): string {
+  validateOptions("renderComparison", options ?? {}, { navigation: true });
+  return renderChartPage(
     `${comparison.scenario}, seed ${comparison.seed}: ${comparison.systems.map(({ name }) => name).join(", ")} compared`,
     markup`${renderBanner(comparison)}<article class="case" id="case-1">${renderAvailabilityPanel(comparison)}${renderReplay(comparison, replay)}
 <section id="details">${renderCaseSwitcher()}${renderFindings(comparison)}${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}${renderRawResults(comparison)}</section></article>${renderFooter(comparison)}`,
     options,
   ).markup;
+}
 
 function renderBanner(comparison: Comparison): Markup {
   const { tool, scenario, question } = comparison;

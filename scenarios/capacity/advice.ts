@@ -3,9 +3,11 @@
 import type { RegionalPrices } from "../../properties/bills.ts";
 import type { CapacityPlan } from "../../properties/capacity-plan.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
+import { validateOptions } from "../../sim/parts/options.ts";
 import type { DescribedTable } from "../engine/described-table.ts";
 import type { Metrics } from "../inputs/metrics/metrics-file.ts";
 import type { WorkloadFlagValues } from "../inputs/workload/workload-flag-parser.ts";
+import { planKeys } from "./plan/options.ts";
 import { planCapacity } from "./plan/plan.ts";
 import { defaultMaxThrottled, searchCapacity, type TriedConfiguration } from "./search.ts";
 import { toCacheKey } from "./trials.ts";
@@ -69,6 +71,8 @@ export interface AdviceOptions {
   /** Multiplies the rates of `metrics`. Default: 1. */
   readonly scale?: number | undefined;
   /** Settings, as for `--set`. */
+  readonly settings?: Readonly<Record<string, string>> | undefined;
+  /** @deprecated Use `settings`. */
   readonly changes?: Readonly<Record<string, string>> | undefined;
   /** The highest acceptable fraction of requests that are throttled after retries. Default: 0.001. */
   readonly maxThrottled?: number | undefined;
@@ -88,7 +92,14 @@ export interface AdviceOptions {
  * @throws InputError for an invalid flag, or RangeError for flags that do not fit the table
  */
 export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
-  const { maxThrottled = defaultMaxThrottled, onTrial, skipsLatency, ...given } = options;
+  validateOptions("adviseOnCapacity", options, {
+    ...planKeys,
+    maxThrottled: true,
+    skipsLatency: true,
+    onTrial: true,
+  });
+  const { maxThrottled = defaultMaxThrottled, onTrial, skipsLatency, settings, ...rest } = options;
+  const given = { ...rest, changes: settings ?? rest.changes };
   // A plan models only global admission control. The event simulation tests the other kinds.
   const { admission = "gac", ...changes } = given.changes ?? {};
   const isSimulated = admission !== "gac";

@@ -34,7 +34,8 @@ export interface Column {
 
 /** @throws RangeError with a user-facing message for an invalid setting */
 export function setUpColumn(scenario: Scenario, contender: Contender): Column {
-  const { level = {}, changes = {} } = contender;
+  const { level = {} } = contender;
+  const changes = contender.settings ?? contender.changes ?? {};
   const ownCase =
     contender.ownCase ??
     (contender.unlisted ? undefined : findDefaultsReplacement(scenario, contender.system));

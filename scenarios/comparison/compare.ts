@@ -18,6 +18,7 @@ import {
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import { type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
 import { type Progress, runScenario } from "../engine/run.ts";
 import type { Assembled } from "../engine/runner/assemble.ts";
 import { describeClientSettings, resolveClientSettings } from "../engine/runner/client-settings.ts";
@@ -25,6 +26,7 @@ import { describeFaultBands } from "../engine/runner/fault-bands.ts";
 import { prepare } from "../engine/runner/prepare.ts";
 import { tool, version } from "../engine/runner/version.ts";
 import type { Scenario } from "../engine/scenario.ts";
+import { caseKeys, readScenario } from "../engine/scenario.ts";
 import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
 import {
   computeSettleTime,
@@ -64,6 +66,17 @@ export interface CompareOptions {
   onProgress?(contender: string, done: Progress): void;
 }
 
+const contenderKeys: OptionKeys<Contender> = {
+  name: true,
+  system: true,
+  settings: true,
+  table: true,
+  level: { reads: true, writes: true },
+  ownCase: caseKeys,
+  unlisted: false,
+  changes: "settings",
+};
+
 /** Number of time windows in the report's timeline. */
 const windowCount = 100;
 
@@ -87,7 +100,16 @@ export function compare(
   contenders: readonly Contender[],
   options: CompareOptions,
 ): Comparison {
-  const { run, finish } = planComparison(input, contenders, options);
+  validateOptions("compare", options, {
+    seed: true,
+    keepsFaults: true,
+    keepsLength: true,
+    references: true,
+    deadline: true,
+    onProgress: true,
+  });
+  validateOptions("compare", { contenders }, { contenders: contenderKeys });
+  const { run, finish } = planComparison(readScenario(input), contenders, options);
   return finish(contenders.map((_, index) => run(index)));
 }
 

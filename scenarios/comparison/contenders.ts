@@ -40,6 +40,8 @@ export interface Contender {
   /** Consistency level of all requests. Defaults to the scenario's. */
   readonly level?: ConsistencyLevel;
   /** Setting overrides as strings. Client settings have the prefix "client.". */
+  readonly settings?: Readonly<Record<string, string>>;
+  /** @deprecated Use `settings`. */
   readonly changes?: Readonly<Record<string, string>>;
   /** The scenario's case that this contender stands for. It supplies the client settings. */
   readonly ownCase?: Case;

@@ -1,6 +1,7 @@
 /** A user's description of a table, independent of the file format that it came from. */
 
 import type { Duration } from "../../sim/kernel/time.ts";
+import type { OptionKeys } from "../../sim/parts/options.ts";
 
 export interface DescribedTable {
   readonly name: string;
@@ -120,3 +121,55 @@ export interface DescribedReader {
 }
 
 export type StreamView = "keys-only" | "new-image" | "old-image" | "new-and-old-images";
+
+const scalingKeys: OptionKeys<DescribedScaling> = { least: true, most: true, target: true };
+
+const capacityKeys: OptionKeys<DescribedCapacity> = {
+  mode: true,
+  read: true,
+  write: true,
+  warmRead: true,
+  warmWrite: true,
+  maxRead: true,
+  maxWrite: true,
+  scaling: { read: scalingKeys, write: scalingKeys },
+};
+
+export const describedTableKeys: OptionKeys<DescribedTable> = {
+  name: true,
+  partitionKey: true,
+  sortKey: true,
+  bytes: true,
+  itemCount: true,
+  tableClass: true,
+  start: true,
+  notes: true,
+  stream: true,
+  expiry: true,
+  regions: true,
+  transactions: true,
+  everywhere: true,
+  capacity: capacityKeys,
+  indexes: {
+    name: true,
+    kind: true,
+    partitionKey: true,
+    sortKey: true,
+    projection: true,
+    bytes: true,
+    coverage: true,
+    capacity: capacityKeys,
+  },
+  reader: {
+    batch: true,
+    window: true,
+    parallel: true,
+    only: true,
+    retries: true,
+    bisect: true,
+    partial: true,
+    poison: true,
+  },
+  updates: { at: true, onDemand: true, read: true, write: true },
+  strong: { witness: true },
+};

@@ -10,12 +10,13 @@ import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import { combineFingerprints } from "../../sim/kernel/trace/fingerprint.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
+import { type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
 import { buildAnswer } from "./runner/answer.ts";
 import type { CaseFingerprint } from "./runner/case-fingerprint.ts";
 import { worstVerdict } from "./runner/case-verdict.ts";
 import { computeConfigHash } from "./runner/config-hash.ts";
 import { chooseLead } from "./runner/lead.ts";
-import { type PreparedCase, prepare } from "./runner/prepare.ts";
+import { type PreparedCase, type PrepareOptions, prepare } from "./runner/prepare.ts";
 import { type CaseRun, runCase } from "./runner/run-case.ts";
 import { tool, version } from "./runner/version.ts";
 import type { Scenario } from "./scenario.ts";
@@ -26,7 +27,9 @@ export interface RunOptions {
    * Setting overrides as strings. Names such as "client.timeout" are client settings, and all
    * others are system settings.
    */
-  readonly changes: Readonly<Record<string, string>>;
+  readonly settings?: Readonly<Record<string, string>>;
+  /** @deprecated Use `settings`. */
+  readonly changes?: Readonly<Record<string, string>>;
   readonly mode: "fast" | "check";
   /** Keeps the data that a report needs: operations, role timelines, event windows and traces. */
   readonly record: boolean;
@@ -43,6 +46,21 @@ export interface RunOptions {
   /** Also hashes the private state of the roles, to detect nondeterminism. Defaults to `record`. */
   readonly hashStates?: boolean;
 }
+
+const optionKeys: OptionKeys<RunOptions> = {
+  seed: true,
+  settings: true,
+  mode: true,
+  record: true,
+  workload: true,
+  onProgress: true,
+  scratch: true,
+  maxEvents: true,
+  coverage: true,
+  usage: true,
+  hashStates: true,
+  changes: "settings",
+};
 
 export interface Progress {
   readonly caseName: string;
@@ -66,7 +84,9 @@ export interface RunOutput {
 
 /** @throws RangeError with a user-facing message if a setting does not exist */
 export function runScenario(scenario: Scenario, options: RunOptions): RunOutput {
-  const prepared = prepare(scenario, options);
+  validateOptions("runScenario", options, optionKeys);
+  const input = { ...options, changes: options.settings ?? options.changes ?? {} };
+  const prepared = prepare(scenario, input);
   const earlierMetrics = new Map<string, Measures>();
   const runs = prepared.map(({ chosen, name, assembled }) => {
     const run = runCase(chosen, name, assembled, {
@@ -90,7 +110,7 @@ export function runScenario(scenario: Scenario, options: RunOptions): RunOutput 
   const reached = sortFeatures(runs.flatMap((run) => run.reached));
   const fingerprints = runs.map((run) => run.fingerprint);
   return {
-    recording: buildRecording(scenario, options, prepared, runs),
+    recording: buildRecording(scenario, input, prepared, runs),
     traces,
     fingerprints,
     reached,
@@ -99,7 +119,7 @@ export function runScenario(scenario: Scenario, options: RunOptions): RunOutput 
 
 function buildRecording(
   scenario: Scenario,
-  { seed, changes }: RunOptions,
+  { seed, changes }: PrepareOptions,
   prepared: readonly PreparedCase[],
   runs: readonly CaseRun[],
 ): RunRecording {

@@ -4,17 +4,23 @@
  */
 
 import type { ScheduleOptions } from "../../properties/generators/fault-schedule.ts";
+import { scheduleKeys } from "../../properties/generators/schedule-keys.ts";
 import type { SkippedCheck } from "../../properties/guarantee.ts";
 import type { Lead } from "../../properties/lead.ts";
 import type { Property } from "../../properties/property.ts";
 import type { ClientSettings } from "../../sim/client/settings.ts";
+import { clientSettings } from "../../sim/client/settings.ts";
 import type { RateStep } from "../../sim/client/workload/arrivals.ts";
+import { rateStepKeys } from "../../sim/client/workload/arrivals.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
+import { workloadKeys } from "../../sim/client/workload/workload.ts";
+import { faultKinds } from "../../sim/faults/kinds.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { Distribution } from "../../sim/kernel/random/distribution.ts";
 import type { DrawSource } from "../../sim/kernel/random/draw-source.ts";
 import type { System, Zone } from "../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
 import type { Topic } from "../catalog/topics.ts";
 import type { DescribedTable } from "./described-table.ts";
 import type { Figures, ScenarioAnswer } from "./runner/answer.ts";
@@ -132,10 +138,12 @@ export interface Scenario {
   readonly client?: Partial<ClientSettings>;
   readonly faults: readonly FaultSpec[];
   /** Adds random faults drawn from the seed. `intensity` scales them, and 1 is the normal level. */
-  readonly swarm?: { readonly intensity: number } & Pick<
+  readonly randomFaults?: { readonly intensity: number } & Pick<
     ScheduleOptions,
     "kinds" | "dense" | "timing" | "tail" | "wildClocks" | "destructive"
   >;
+  /** @deprecated Use `randomFaults`. */
+  readonly swarm?: NonNullable<Scenario["randomFaults"]>;
   /**
    * Gives the servers random scheduling priorities (PCT), which change `priorities - 1` times
    * during the run.
@@ -186,13 +194,17 @@ export interface Scenario {
 export const resolveScenario = (
   scenario: Scenario,
   { seed, changes }: { readonly seed: number; readonly changes: Readonly<Record<string, string>> },
-): Scenario => scenario.generate?.(seed, changes) ?? scenario;
+): Scenario => readScenario(scenario.generate?.(seed, changes) ?? scenario);
 
 /** Applies a transformation to a scenario and to every scenario that it generates. */
 export function mapScenario(scenario: Scenario, transform: (each: Scenario) => Scenario): Scenario {
-  const { generate, ...sample } = scenario;
-  if (generate === undefined) return transform(scenario);
-  return { ...transform(sample), generate: (seed, changes) => transform(generate(seed, changes)) };
+  const whole = readScenario(scenario);
+  const { generate, ...sample } = whole;
+  if (generate === undefined) return transform(whole);
+  return {
+    ...transform(sample),
+    generate: (seed, changes) => transform(readScenario(generate(seed, changes))),
+  };
 }
 
 export const defaultSettle = seconds(10);
@@ -208,8 +220,120 @@ const defaults = {
 /** A scenario in which the fields that have a default may be left out. */
 export type ScenarioInput = Omit<Scenario, keyof typeof defaults> & Partial<Scenario>;
 
-/** Defines a scenario. By default it has no faults and uses seeds 1 to 100. */
-export const scenario = (value: ScenarioInput): Scenario => ({ ...defaults, ...value });
+/**
+ * Defines a scenario. By default it has no faults and uses seeds 1 to 100.
+ *
+ * @throws RangeError for an unknown field
+ */
+export function scenario(value: ScenarioInput): Scenario {
+  const defined = readScenario({ ...defaults, ...value });
+  if (defined.swarm === undefined) return defined;
+  const swarm = { ...defined.swarm };
+  definedRandomFaults.add(swarm);
+  // The property is not enumerable, so that a spread of the scenario has only one of the two names.
+  return Object.defineProperty({ ...defined, swarm }, "randomFaults", { value: swarm });
+}
+
+/** The `swarm` values that `scenario()` returned. In a spread, `randomFaults` may replace them. */
+const definedRandomFaults = new WeakSet<object>();
+
+/**
+ * Validates the fields of a scenario, which may be a spread that never went through `scenario()`.
+ * Moves `randomFaults` to `swarm`, which the engine and released programs read.
+ */
+export function readScenario(value: Scenario): Scenario {
+  const given = { ...value };
+  if (given.swarm !== undefined && definedRandomFaults.has(given.swarm)) delete given.swarm;
+  validateOptions("scenario", given, scenarioKeys);
+  const { randomFaults, ...fields } = given;
+  return randomFaults === undefined ? value : { ...fields, swarm: randomFaults };
+}
+
+const topologyKeys: OptionKeys<Topology> = {
+  withinZone: true,
+  acrossZones: true,
+  pairs: true,
+  bandwidth: true,
+  zones: { name: true, machines: true, clients: true },
+};
+
+const clientKeys: OptionKeys<ClientSettings> = {
+  ...acceptKeys(clientSettings),
+  retryUnknown: true,
+  batchAttempts: true,
+  transactionAttempts: true,
+  adaptive: true,
+  sdk: true,
+};
+
+const faultKeys = new Map<unknown, object>(
+  Object.values(faultKinds).map(({ kind, fields }) => [
+    kind,
+    { kind: true, ...acceptKeys(fields) },
+  ]),
+);
+
+/** An unknown kind is reported when the run is assembled. */
+const selectFaultKeys = ({ kind }: Readonly<Record<string, unknown>>) => faultKeys.get(kind);
+
+const tenantKeys: OptionKeys<Tenant> = {
+  name: true,
+  zones: true,
+  from: true,
+  until: true,
+  workload: workloadKeys,
+  client: clientKeys,
+  rates: rateStepKeys,
+};
+
+/** A case from a scenario file also says how to set up databases that the file does not list. */
+const fileColumnKeys = { forOthers: false };
+
+export const caseKeys: OptionKeys<Case> = {
+  name: true,
+  system: true,
+  duration: true,
+  breaksInvariants: true,
+  expect: true,
+  faults: selectFaultKeys,
+  workload: workloadKeys,
+  tenants: tenantKeys,
+  client: clientKeys,
+  column: { ...fileColumnKeys, name: true, level: { reads: true, writes: true } },
+  isUnderAnotherLoad: false,
+  modified: false,
+};
+
+const scenarioKeys: OptionKeys<Scenario> = {
+  name: true,
+  topic: true,
+  question: true,
+  answer: true,
+  source: true,
+  claims: true,
+  figures: true,
+  priorities: true,
+  duration: true,
+  settle: true,
+  finalReads: true,
+  drain: true,
+  readsBackWrites: true,
+  about: true,
+  generate: true,
+  lead: { picture: true, cases: true, metrics: true, labels: true },
+  topology: topologyKeys,
+  workload: workloadKeys,
+  tenants: tenantKeys,
+  client: clientKeys,
+  faults: selectFaultKeys,
+  randomFaults: scheduleKeys,
+  seeds: { first: true, count: true },
+  cases: caseKeys,
+  compared: caseKeys,
+  guidedFaults: false,
+  draws: false,
+  swarm: "randomFaults",
+};
 
 /** Expects the check to pass on every seed. */
 export const holds = (property: Property): Expectation => ({

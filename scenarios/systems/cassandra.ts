@@ -7,6 +7,7 @@ import {
   underTest,
 } from "../../properties/system-checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
+import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
 import { cassandraDriver } from "../../sim/systems/cassandra/driver.ts";
 import {
   type ReadLevel,
@@ -14,14 +15,19 @@ import {
   type SerialLevel,
 } from "../../sim/systems/cassandra/levels.ts";
 import type { Config } from "../../sim/systems/cassandra/settings.ts";
+import { settings } from "../../sim/systems/cassandra/settings.ts";
 import { cassandra as bare } from "../../sim/systems/cassandra/system.ts";
+
+const optionKeys: OptionKeys<Config> = { ...acceptKeys(settings), bugs: true };
 
 /**
  * A Cassandra ring.
  * The options are the settings in docs/settings.md.
  */
-export const cassandra = (changes: Partial<Config> = {}): SystemUnderTest =>
-  withChecksAndDriver(bare(changes));
+export function cassandra(changes: Partial<Config> = {}): SystemUnderTest {
+  validateOptions("cassandra", changes, optionKeys);
+  return withChecksAndDriver(bare(changes));
+}
 
 /** Rebuilds the driver whenever the settings change, because the guarantees depend on them. */
 const withChecksAndDriver = (system: System): SystemUnderTest => ({

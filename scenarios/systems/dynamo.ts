@@ -2,13 +2,19 @@
 
 import { dynamoChecks } from "../../properties/dynamo/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
 import { dynamoDriver } from "../../sim/systems/dynamo/driver.ts";
 import type { Config } from "../../sim/systems/dynamo/settings.ts";
+import { settings } from "../../sim/systems/dynamo/settings.ts";
 import { dynamo as bare } from "../../sim/systems/dynamo/system.ts";
+
+const optionKeys: OptionKeys<Config> = { ...acceptKeys(settings), bugs: true };
 
 /**
  * A ring of Dynamo (2007) nodes.
  * The options are the settings in docs/settings.md.
  */
-export const dynamo = (changes: Partial<Config> = {}): SystemUnderTest =>
-  underTest(bare(changes), dynamoChecks, dynamoDriver);
+export function dynamo(changes: Partial<Config> = {}): SystemUnderTest {
+  validateOptions("dynamo", changes, optionKeys);
+  return underTest(bare(changes), dynamoChecks, dynamoDriver);
+}

@@ -2,9 +2,11 @@
 
 import { dynamodbChecks } from "../../properties/dynamodb/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import { validateOptions } from "../../sim/parts/options.ts";
 import { dynamodbDriver } from "../../sim/systems/dynamodb/driver.ts";
 import { type FleetOptions, fleet as fleetAlone } from "../../sim/systems/dynamodb/fleet.ts";
 import { type DynamoOptions, dynamodb as groupAlone } from "../../sim/systems/dynamodb/system.ts";
+import { dynamodbKeys, fleetKeys } from "./dynamodb/option-keys.ts";
 
 export type { DynamoOptions, FleetOptions };
 
@@ -12,8 +14,12 @@ export type { DynamoOptions, FleetOptions };
  * One DynamoDB partition with its replicas and request routers, such as `dynamodb({ leaderLease: seconds(1) })`.
  * The options are the settings in docs/settings.md.
  */
-export const dynamodb = (options: DynamoOptions = {}): SystemUnderTest =>
-  underTest(groupAlone(options), dynamodbChecks, dynamodbDriver);
+export function dynamodb(options: DynamoOptions = {}): SystemUnderTest {
+  validateOptions("dynamodb", options, dynamodbKeys);
+  return underTest(groupAlone(options), dynamodbChecks, dynamodbDriver);
+}
 
-export const fleet = (options: FleetOptions): SystemUnderTest =>
-  underTest(fleetAlone(options), dynamodbChecks, dynamodbDriver);
+export function fleet(options: FleetOptions): SystemUnderTest {
+  validateOptions("fleet", options, fleetKeys);
+  return underTest(fleetAlone(options), dynamodbChecks, dynamodbDriver);
+}

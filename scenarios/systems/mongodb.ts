@@ -3,15 +3,21 @@
 import { mongodbChecks } from "../../properties/mongodb/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
+import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
 import { mongodbDriver } from "../../sim/systems/mongodb/driver.ts";
+import { settings } from "../../sim/systems/mongodb/settings.ts";
 import { mongodb as bare, type Options } from "../../sim/systems/mongodb/system.ts";
+
+const optionKeys: OptionKeys<Options> = { ...acceptKeys(settings), bugs: true, firstPrimary: true };
 
 /**
  * A MongoDB replica set or sharded cluster, such as `mongodb({ writes: "majority" })`.
  * The options are the settings in docs/settings.md.
  */
-export const mongodb = (options: Options = {}): SystemUnderTest =>
-  withChecksAndDriver(bare(options));
+export function mongodb(options: Options = {}): SystemUnderTest {
+  validateOptions("mongodb", options, optionKeys);
+  return withChecksAndDriver(bare(options));
+}
 
 /** Rebuilds the driver whenever the settings change, because the guarantees depend on them. */
 const withChecksAndDriver = (system: System): SystemUnderTest => ({

@@ -3,15 +3,29 @@
 import { relationalChecks } from "../../properties/relational/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
+import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
 import { relationalDriver } from "../../sim/systems/relational/driver.ts";
+import { settings } from "../../sim/systems/relational/settings.ts";
 import { relational as bare, type Options } from "../../sim/systems/relational/system.ts";
+
+const optionKeys: OptionKeys<Options> = {
+  ...acceptKeys(settings),
+  bugs: true,
+  firstPrimary: true,
+  witnesses: true,
+  neverPromoted: true,
+  indexes: { name: true, key: true, table: true },
+  jobs: { every: true, isolation: true, equals: true, adds: true },
+};
 
 /**
  * A relational primary with standbys, modeled on PostgreSQL and MySQL.
  * The options are the settings in docs/settings.md.
  */
-export const relational = (options: Options = {}): SystemUnderTest =>
-  withChecksAndDriver(bare(options));
+export function relational(options: Options = {}): SystemUnderTest {
+  validateOptions("relational", options, optionKeys);
+  return withChecksAndDriver(bare(options));
+}
 
 /** Rebuilds the driver whenever the settings change, because the guarantees depend on them. */
 const withChecksAndDriver = (system: System): SystemUnderTest => ({

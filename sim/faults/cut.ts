@@ -22,11 +22,15 @@ const checkDuplicatePlaces = (placeGroups: Cut["groups"]): string | undefined =>
 };
 
 /**
- * Creates a network partition. `cut({ groups: [["a"], ["b", "c"]], from, until })` separates zone a
+ * Creates a network partition. `networkPartition({ groups: [["a"], ["b", "c"]], from, until })` separates zone a
  * from the other two.
  *
  * @throws RangeError if a field is invalid
  */
+export const networkPartition = (options: Omit<Cut, "kind">): Cut =>
+  parseFaultSpec(cutKind, options, "networkPartition");
+
+/** @deprecated Use `networkPartition`. */
 export const cut = (options: Omit<Cut, "kind">): Cut => parseFaultSpec(cutKind, options);
 
 export const cutFault = (spec: Cut): Fault => ({

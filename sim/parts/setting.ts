@@ -7,6 +7,7 @@
 import { type Duration, minutes } from "../kernel/time.ts";
 import { formatDuration, parseDuration } from "./duration-text.ts";
 import { nearestSuffix } from "./nearest.ts";
+import { type OptionKeys, validateOptions } from "./options.ts";
 
 interface SettingDefinition<T> {
   readonly default: T;
@@ -51,79 +52,109 @@ interface Bounds<T> {
   readonly most?: T;
 }
 
+const definitionKeys = {
+  default: true,
+  meaning: true,
+  source: true,
+  caution: true,
+  native: true,
+  bareUnit: true,
+  unit: false,
+  format: false,
+  parse: false,
+} satisfies OptionKeys<Setting<unknown>>;
+
 /**
  * The default maximum duration. It is far longer than any run, but its sums and multiples are still
  * exact.
  */
 const maxDuration = minutes(6_000_000);
 
-export const duration = ({
-  least: min,
-  most: max = maxDuration,
-  orNever = false,
-  unlimited,
-  ...definition
-}: SettingDefinition<Duration> &
-  Bounds<Duration> & {
-    /** Also accepts 0, meaning "never", regardless of the minimum. */
-    readonly orNever?: boolean;
-    /** The value that "-1" stands for, if the real system accepts that for "no limit". */
-    readonly unlimited?: Duration;
-  }): Setting<Duration> => ({
-  ...definition,
-  unit: "time",
-  format: formatDuration,
-  parse(input) {
-    if (input === "-1" && unlimited !== undefined) return { value: unlimited };
-    const value = parseDuration(input);
-    if (value === undefined) return { expected: "a duration such as 2s, 150ms or 20us" };
-    if (min !== undefined && value < min && !(orNever && value === 0)) {
-      return { expected: `at least ${formatDuration(min)}${orNever ? ", or 0s" : ""}` };
-    }
-    if (value > max) return { expected: `at most ${formatDuration(max)}` };
-    return { value };
-  },
-});
+export function duration(
+  options: SettingDefinition<Duration> &
+    Bounds<Duration> & {
+      /** Also accepts 0, meaning "never", regardless of the minimum. */
+      readonly orNever?: boolean;
+      /** The value that "-1" stands for, if the real system accepts that for "no limit". */
+      readonly unlimited?: Duration;
+    },
+): Setting<Duration> {
+  validateOptions("duration", options, {
+    ...definitionKeys,
+    least: true,
+    most: true,
+    orNever: true,
+    unlimited: true,
+  });
+  const {
+    least: min,
+    most: max = maxDuration,
+    orNever = false,
+    unlimited,
+    ...definition
+  } = options;
+  return {
+    ...definition,
+    unit: "time",
+    format: formatDuration,
+    parse(input) {
+      if (input === "-1" && unlimited !== undefined) return { value: unlimited };
+      const value = parseDuration(input);
+      if (value === undefined) return { expected: "a duration such as 2s, 150ms or 20us" };
+      if (min !== undefined && value < min && !(orNever && value === 0)) {
+        return { expected: `at least ${formatDuration(min)}${orNever ? ", or 0s" : ""}` };
+      }
+      if (value > max) return { expected: `at most ${formatDuration(max)}` };
+      return { value };
+    },
+  };
+}
 
-export const count = ({
-  least: min = 0,
-  most: max,
-  ...definition
-}: SettingDefinition<number> & Bounds<number>): Setting<number> => ({
-  ...definition,
-  unit: "count",
-  format: String,
-  parse(input) {
-    if (!/^\d{1,15}$/.test(input)) return { expected: "a whole number such as 64" };
-    const value = Number(input);
-    if (value < min) return { expected: `at least ${min}` };
-    return max !== undefined && value > max ? { expected: `at most ${max}` } : { value };
-  },
-});
+export function count(options: SettingDefinition<number> & Bounds<number>): Setting<number> {
+  validateOptions("count", options, { ...definitionKeys, least: true, most: true });
+  const { least: min = 0, most: max, ...definition } = options;
+  return {
+    ...definition,
+    unit: "count",
+    format: String,
+    parse(input) {
+      if (!/^\d{1,15}$/.test(input)) return { expected: "a whole number such as 64" };
+      const value = Number(input);
+      if (value < min) return { expected: `at least ${min}` };
+      return max !== undefined && value > max ? { expected: `at most ${max}` } : { value };
+    },
+  };
+}
 
 /** Defines a setting that is a fraction from 0 to 1. */
-export const share = (definition: SettingDefinition<number>): Setting<number> => ({
-  ...definition,
-  unit: "share",
-  format: (value) => String(Number(value.toPrecision(4))),
-  parse(input) {
-    const value = Number(input);
-    return /^[\d.]+$/.test(input) && value >= 0 && value <= 1
-      ? { value }
-      : { expected: "a fraction between 0 and 1, such as 0.25" };
-  },
-});
+export function share(definition: SettingDefinition<number>): Setting<number> {
+  validateOptions("share", definition, definitionKeys);
+  return {
+    ...definition,
+    unit: "share",
+    format: (value) => String(Number(value.toPrecision(4))),
+    parse(input) {
+      const value = Number(input);
+      return /^[\d.]+$/.test(input) && value >= 0 && value <= 1
+        ? { value }
+        : { expected: "a fraction between 0 and 1, such as 0.25" };
+    },
+  };
+}
 
-export const onOff = (definition: SettingDefinition<boolean>): Setting<boolean> => ({
-  ...definition,
-  unit: "on or off",
-  format: (value) => (value ? "on" : "off"),
-  parse(input) {
-    if (input === "on" || input === "true") return { value: true };
-    if (input === "off" || input === "false") return { value: false };
-    return { expected: "on or off" };
-  },
-});
+export function onOff(definition: SettingDefinition<boolean>): Setting<boolean> {
+  validateOptions("onOff", definition, definitionKeys);
+  return {
+    ...definition,
+    unit: "on or off",
+    format: (value) => (value ? "on" : "off"),
+    parse(input) {
+      if (input === "on" || input === "true") return { value: true };
+      if (input === "off" || input === "false") return { value: false };
+      return { expected: "on or off" };
+    },
+  };
+}
 
 /** Defines a setting with a fixed list of values. The default need not be the first one. */
 export const choice = <Word extends string>(

@@ -72,8 +72,18 @@ const wrong: readonly (readonly [string, string, RegExp])[] = [
   ["no default export", mine.replace("default", "const x ="), /expected `export default scenario/],
   [
     "a missing field",
-    mine.replace("duration", "length"),
+    mine.replace("duration: seconds(1),", ""),
     /is not a valid scenario: expected `duration`/,
+  ],
+  [
+    "a misspelled field",
+    mine.replace("faults", "fault"),
+    /mine\.mjs:4: RangeError: unknown option "fault" for scenario\(\): did you mean faults\?/,
+  ],
+  [
+    "a misspelled field of a plain object",
+    mine.replace("faults", "fault").replace("default scenario(", "default ("),
+    /mine\.mjs: unknown option "fault" for scenario\(\): did you mean faults\?/,
   ],
   [
     "a system in place of a scenario",

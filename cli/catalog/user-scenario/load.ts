@@ -6,7 +6,7 @@ import { dirname, extname, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { validateLead } from "../../../scenarios/engine/runner/lead.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
-import { type Scenario, scenario } from "../../../scenarios/engine/scenario.ts";
+import { type Scenario, type ScenarioInput, scenario } from "../../../scenarios/engine/scenario.ts";
 import { UsageError } from "../../usage-error.ts";
 import { findScenarioShapeError } from "./scenario-shape.ts";
 import { describeLoadError, describeUserCodeError } from "./user-code-error.ts";
@@ -19,10 +19,10 @@ import { describeLoadError, describeUserCodeError } from "./user-code-error.ts";
  */
 export async function loadUserScenario(directory: string, path: string): Promise<Scenario> {
   const module = await importUserModule(directory, path);
-  const exported = scenario(getDefaultExport(module) as Scenario);
-  const reason = findScenarioShapeError(exported, module);
+  const exported = getDefaultExport(module) as ScenarioInput;
+  const reason = findScenarioShapeError({ faults: [], ...exported }, module);
   if (reason !== undefined) throw new UsageError(`${path} ${reason}`);
-  return { ...validateUserScenario(directory, path, () => exported), name: path };
+  return { ...validateUserScenario(directory, path, () => scenario(exported)), name: path };
 }
 
 /** Builds and deploys a scenario, and reports any error as an error in the user's file. */

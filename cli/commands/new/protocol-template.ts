@@ -7,6 +7,7 @@ import {
   acknowledgedWritesSurvive,
   answer,
   conformanceOf,
+  crash,
   emptyStore,
   holds,
   linearizable,
@@ -19,7 +20,6 @@ import {
   seconds,
   uniformKeys,
 } from "quorate";
-import { crash } from "quorate/sim/faults/crash";
 
 // The network may deliver a request twice. The second copy gets the first response.
 const applyOnce = (state, request) => (state.responses[request.request] ??= answer(state, request));

@@ -6,6 +6,7 @@ export const scenarioTemplate = (name: string): string => `import {
   acknowledgedWritesSurvive,
   fleet,
   holds,
+  networkPartition,
   openLoop,
   poisson,
   reached,
@@ -14,7 +15,6 @@ export const scenarioTemplate = (name: string): string => `import {
   seconds,
   zipf,
 } from "quorate";
-import { cut } from "quorate/sim/faults/cut";
 
 export default scenario({
   name: ${JSON.stringify(name)},
@@ -41,7 +41,7 @@ export default scenario({
   }),
 
   // Times are relative to the start of the run. docs/faults.md lists every fault; use [] for none.
-  faults: [cut({ groups: [["a"], ["b", "c"]], from: seconds(2), until: seconds(4) })],
+  faults: [networkPartition({ groups: [["a"], ["b", "c"]], from: seconds(2), until: seconds(4) })],
   duration: seconds(6),
   // The default seeds for \`quorate sweep\`.
   seeds: { first: 1, count: 100 },

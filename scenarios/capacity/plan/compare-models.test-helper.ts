@@ -99,7 +99,8 @@ const toFlags = ({ load, phases, mix }: DrawnCase) => ({
 
 export function compareModels(drawn: DrawnCase): Comparison {
   const events = runEvents({ ...drawn, load: toFlags(drawn) });
-  const plan = planCapacity({ ...drawn, load: toFlags(withDrawnCounts(drawn, events.requests)) });
+  const { phases: _, mix: __, ...options } = drawn;
+  const plan = planCapacity({ ...options, load: toFlags(withDrawnCounts(drawn, events.requests)) });
   const { throttledShare: share, served, requests } = events;
   const shareNoise = 3 * Math.sqrt((share * (1 - share)) / requests.length);
   const unitNoise = (kind: "read" | "write"): number => {

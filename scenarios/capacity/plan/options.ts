@@ -7,12 +7,15 @@ import {
   isRecorded,
   type RecordedWorkload,
   type Workload,
+  workloadKeys,
 } from "../../../sim/client/workload/workload.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
+import type { OptionKeys } from "../../../sim/parts/options.ts";
 import { type Config, configure } from "../../../sim/systems/dynamodb/config.ts";
 import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
 import myTable, { defaultTable } from "../../catalog/general/my-table.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
+import { describedTableKeys } from "../../engine/described-table.ts";
 import {
   applyWorkloadOverrides,
   type WorkloadOverrides,
@@ -43,12 +46,26 @@ export interface PlanOptions extends PlanDemand {
   /** The table before the flags are applied. Default: an on-demand table without indexes. */
   readonly table?: Partial<DescribedTable> | undefined;
   /** Settings, as for `--set`. */
+  readonly settings?: Readonly<Record<string, string>> | undefined;
+  /** @deprecated Use `settings`. */
   readonly changes?: Readonly<Record<string, string>> | undefined;
   /** Chooses how long each partition split takes. Default: 1. */
   readonly seed?: number | undefined;
   /** Default: the prices of us-east-1. */
   readonly prices?: RegionalPrices | undefined;
 }
+
+export const planKeys: OptionKeys<PlanOptions> = {
+  load: true,
+  metrics: true,
+  scale: true,
+  settings: true,
+  seed: true,
+  prices: true,
+  table: describedTableKeys,
+  workload: workloadKeys,
+  changes: "settings",
+};
 
 export interface PlanInput {
   /** The table after the flags are applied. */
@@ -88,10 +105,9 @@ const metricsFlags = "keys itemBytes shards sortKeys attributes reads clients".s
  * @param described the table after the flags are applied
  * @throws InputError for an invalid flag, or RangeError for options that do not fit together
  */
-export function resolveInput(
-  described: Partial<DescribedTable>,
-  { load = {}, metrics, workload: given, scale = 1, changes = {} }: PlanOptions,
-): PlanInput {
+export function resolveInput(described: Partial<DescribedTable>, options: PlanOptions): PlanInput {
+  const { load = {}, metrics, workload: given, scale = 1 } = options;
+  const changes = options.settings ?? options.changes ?? {};
   const table = { ...defaultTable, ...described };
   const overrides = parseWorkloadFlags(load).load;
   validateSources(overrides, { metrics, workload: given, scale });

@@ -5,12 +5,13 @@
 
 import type { CapacityPlan, HotKey, StreamBacklog } from "../../../properties/capacity-plan.ts";
 import { defaultPrices, priceUsage } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import { validateOptions } from "../../../sim/parts/options.ts";
 import { applyTableOverrides } from "../../inputs/workload/table-overrides.ts";
 import { parseWorkloadFlags } from "../../inputs/workload/workload-flag-parser.ts";
 import { listAssumptions } from "./assumptions.ts";
 import { listCaveats } from "./caveats.ts";
 import { listReachedLimits, roundRate } from "./limits.ts";
-import { type PlanOptions, resolveInput } from "./options.ts";
+import { type PlanOptions, planKeys, resolveInput } from "./options.ts";
 import type { Resource } from "./resource.ts";
 import { chooseWindow, toCapacitySeries } from "./series.ts";
 import { createPlanState, type PlanState } from "./setup.ts";
@@ -28,6 +29,7 @@ export type { PlanOptions };
  * @throws InputError for an invalid flag, or RangeError for options that do not fit the table
  */
 export function planCapacity(options: PlanOptions = {}): CapacityPlan {
+  validateOptions("planCapacity", options, { ...worstMomentKeys, ...planKeys });
   const { table: described = {}, load = {}, seed = 1, prices = defaultPrices } = options;
   const input = resolveInput(
     applyTableOverrides(described, parseWorkloadFlags(load).table),
@@ -110,3 +112,6 @@ function describeStream({ stream, backlogs }: PlanState): StreamBacklog {
     ...(isFallingBehind && { fallsBehindAt: toMicroseconds(behindSince ?? 0) }),
   };
 }
+
+/** A plan's `worstMoment` can be spread into the options of another plan. */
+const worstMomentKeys = { at: false };

@@ -15,7 +15,7 @@ import { lognormal } from "../../../sim/kernel/random/distribution.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { System, Zone } from "../../../sim/kernel/system.ts";
 import { type Duration, ms, toSeconds } from "../../../sim/kernel/time.ts";
-import { type Case, type Expectation, holds, type Scenario } from "../scenario.ts";
+import { type Case, type Expectation, holds, readScenario, type Scenario } from "../scenario.ts";
 import { drawNetwork } from "./draw-network.ts";
 import type { FuzzGenerator } from "./fuzz-scenario.ts";
 
@@ -43,7 +43,7 @@ export function customGenerator(target: CustomTarget): FuzzGenerator {
       };
     };
   }
-  const template: Template = "deploy" in target ? defaultTemplate(target) : target;
+  const template: Template = "deploy" in target ? defaultTemplate(target) : readScenario(target);
   const cases = template.cases.filter((each) => !isControlRun(each));
   if (cases.length === 0) {
     throw new RangeError(

@@ -16,7 +16,7 @@ export function runExplicit(
     system,
     expect = [],
     ...run
-  }: Pick<FuzzRun, "system" | "workload"> & Partial<Omit<FuzzRun, "swarm">>,
+  }: Pick<FuzzRun, "system" | "workload"> & Partial<Omit<FuzzRun, "randomFaults" | "swarm">>,
   seed = 1,
 ): CaseResult {
   const explicit = scenario({

@@ -4,6 +4,7 @@ import { drawInteger, oneIn } from "../../../properties/generators/draw.ts";
 import { getSystemTiming } from "../../../properties/system-checks.ts";
 import { createStreams, type RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
+import { validateOptions } from "../../../sim/parts/options.ts";
 import { modifyCase } from "../overrides/modified-case.ts";
 import { prepare } from "../runner/prepare.ts";
 import type { Case, Scenario } from "../scenario.ts";
@@ -16,7 +17,9 @@ export interface FuzzRun
     Pick<Case, "system">,
     Partial<Pick<Case, "expect">> {
   /** Overrides for the random faults. */
-  readonly swarm?: Partial<NonNullable<Scenario["swarm"]>>;
+  readonly randomFaults?: Partial<NonNullable<Scenario["randomFaults"]>>;
+  /** @deprecated Use `randomFaults`. */
+  readonly swarm?: Partial<NonNullable<Scenario["randomFaults"]>>;
 }
 
 /**
@@ -49,9 +52,10 @@ export function fuzzScenario(target: string, generator: FuzzGenerator): Scenario
 
 function toScenario(
   target: string,
-  { system, expect = [], swarm, ...run }: FuzzRun,
+  { system, expect = [], swarm, randomFaults, ...run }: FuzzRun,
   random: RandomStream,
 ): Scenario {
+  validateOptions("fuzz", { randomFaults, swarm }, { randomFaults: true, swarm: "randomFaults" });
   const { recovery } = getSystemTiming(system);
   return {
     name: `${fuzzPrefix}${target}`,
@@ -62,7 +66,7 @@ function toScenario(
     faults: [],
     settle: recovery,
     finalReads: recovery,
-    swarm: { intensity: 1, dense: true, ...swarm },
+    swarm: { intensity: 1, dense: true, ...(randomFaults ?? swarm) },
     ...(oneIn(random, 5) && { priorities: drawInteger(random, 2, 4) }),
     ...run,
     cases: [modifyCase({ system, expect }, "faults")],

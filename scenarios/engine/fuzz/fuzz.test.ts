@@ -1,7 +1,7 @@
 import test from "ava";
 import anyWeather from "../../catalog/general/random-faults.ts";
 import { singleCopy } from "../../systems/single-copy.ts";
-import { BrokenPromise } from "../testing/broken-promise.ts";
+import { CheckFailure } from "../testing/check-failure.ts";
 import { simulate } from "../testing/simulate.ts";
 import { fuzzGenerators } from "./databases.ts";
 import { fuzz } from "./fuzz.ts";
@@ -16,10 +16,10 @@ test("a passing search returns its evidence", (t) => {
 
 test("a failure comes with a scenario that reproduces it", (t) => {
   const error = t.throws(() => fuzz("dynamodb", { bug: "ack-before-quorum", shrinkBudget: 0 }), {
-    instanceOf: BrokenPromise,
+    instanceOf: CheckFailure,
   });
   t.regex(error.message, /replay: fuzz\("dynamodb", \{"bug":"ack-before-quorum"/);
-  t.is(simulate(error.least, { seed: error.seed, changes: error.changes }).verdict, "broken");
+  t.is(simulate(error.shrunk, { seed: error.seed, settings: error.settings }).verdict, "broken");
 });
 
 test("a search that stops early does not pass", (t) => {

@@ -1,6 +1,6 @@
 import test from "ava";
 import {
-  BrokenPromise,
+  CheckFailure,
   dynamodb,
   everySeedHolds,
   type HistoryProperty,
@@ -58,9 +58,9 @@ test("a missing write-back shrinks to one write, two reads and the lost messages
   );
 });
 
-test("error.least carries its draws, so it fails again, also in check mode [long]", (t) => {
+test("error.shrunk carries its draws, so it fails again, also in check mode [long]", (t) => {
   const { least, message } = t.throws(() => everySeedHolds(abd, { seeds: [42], weather: 3 }), {
-    instanceOf: BrokenPromise,
+    instanceOf: CheckFailure,
   });
   t.regex(message, /\nShrunk to 3 requests and 1 fault in /);
   t.is(simulate(least, { seed: 42, check: true }).verdict, "broken");

@@ -27,6 +27,7 @@ import { constant, lognormal } from "../../../sim/kernel/random/distribution.ts"
 import type { System } from "../../../sim/kernel/system.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/counted.ts";
+import { validateOptions } from "../../../sim/parts/options.ts";
 import { runScenario } from "../run.ts";
 import type { CaseFingerprint } from "../runner/case-fingerprint.ts";
 import { type Expectation, holds, scenario } from "../scenario.ts";
@@ -55,6 +56,7 @@ export function conformanceOf(
   system: System,
   options: ConformanceOptions = {},
 ): readonly ConformanceResult[] {
+  validateOptions("conformanceOf", options, { machines: true, table: true, seeds: true });
   const run = createRunner(system, options);
   const rows = [
     checkResponds(run),

@@ -5,7 +5,7 @@ import { linearizable } from "../../../properties/histories/linearizable.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
-import { BrokenPromise } from "./broken-promise.ts";
+import { CheckFailure } from "./check-failure.ts";
 import { everyScenarioHolds } from "./every-scenario-holds.ts";
 import { generatedScenarios } from "./generated-scenarios.ts";
 
@@ -23,7 +23,7 @@ test("a correct system passes", (t) => {
 test("a bug is found, shrunk to one write, and reproduced by seed and path", (t) => {
   const find = (options: { seed: number; path?: string }) =>
     t.throws(() => everyScenarioHolds(of("ack-before-quorum"), options), {
-      instanceOf: BrokenPromise,
+      instanceOf: CheckFailure,
     });
   const error = find({ seed: 2 });
   t.regex(error.message, /^acknowledged-is-durable fails on seed \d+ of generated: /);

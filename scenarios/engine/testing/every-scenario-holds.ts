@@ -1,6 +1,7 @@
 import fc from "fast-check";
+import { validateOptions } from "../../../sim/parts/options.ts";
 import type { Scenario } from "../scenario.ts";
-import { BrokenPromise, findFailedCheck } from "./broken-promise.ts";
+import { CheckFailure, findFailedCheck } from "./check-failure.ts";
 import { defaultShrinkBudget } from "./every-seed-holds.ts";
 import { simulate } from "./simulate.ts";
 
@@ -21,13 +22,19 @@ export interface GeneratedOptions {
 /**
  * Asserts that no generated scenario fails a check.
  *
- * @throws BrokenPromise with the shrunk run and the seed and path that reproduce it
+ * @throws CheckFailure with the shrunk run and the seed and path that reproduce it
  * @throws Error if every run was inconclusive
  */
 export function everyScenarioHolds(
   scenarios: fc.Arbitrary<Scenario>,
   options: GeneratedOptions = {},
 ): void {
+  validateOptions("everyScenarioHolds", options, {
+    runs: true,
+    seed: true,
+    path: true,
+    shrinkBudget: true,
+  });
   const { runs = 50, seed = 1, path, shrinkBudget: budget = defaultShrinkBudget } = options;
   let conclusiveRuns = 0;
   const { counterexample, counterexamplePath, errorInstance } = fc.check(
@@ -48,7 +55,7 @@ export function everyScenarioHolds(
     `everyScenarioHolds(scenarios, { seed: ${seed}, path: ${JSON.stringify(counterexamplePath)} })`,
   ];
   const failing = { scenario, seed: runSeed, changes: {}, result, replay, budget };
-  throw new BrokenPromise(failing, broken);
+  throw new CheckFailure(failing, broken);
 }
 
 /** Seeds are not shrunk, because a small seed is no simpler than a large one. */

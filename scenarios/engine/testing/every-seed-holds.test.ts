@@ -5,7 +5,7 @@ import { ms, seconds } from "../../../sim/kernel/time.ts";
 import leaderCrash from "../../catalog/failover/leader-crash.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 import { breaks, holds, reached, type Scenario, scenario } from "../scenario.ts";
-import { BrokenPromise } from "./broken-promise.ts";
+import { CheckFailure } from "./check-failure.ts";
 import { everySeedHolds } from "./every-seed-holds.ts";
 import { simulate } from "./simulate.ts";
 
@@ -31,7 +31,7 @@ test("the results of all seeds are returned if every check passes", (t) => {
 test("a failed check is reported with its minimal run and replay instructions", (t) => {
   const changes = { bug: "ack-before-quorum" };
   const error = t.throws(() => everySeedHolds(brief, { seeds: [3], changes }), {
-    instanceOf: BrokenPromise,
+    instanceOf: CheckFailure,
   });
   const [first, size, ...more] = error.message.split("\n");
   t.regex(first!, /^acknowledged-is-durable fails on seed 3 of leader-crash: storage-\w ack/);
@@ -41,13 +41,13 @@ test("a failed check is reported with its minimal run and replay instructions", 
   );
   t.regex(more[0]!, /^ {2}[\d.]+ ms client-\w-\d \w+ key-\d+/);
   t.deepEqual(more.slice(-2), [
-    'replay: everySeedHolds(scenario, { seeds: [3], changes: {"bug":"ack-before-quorum"} })',
+    'replay: everySeedHolds(scenario, { seeds: [3], bug: "ack-before-quorum" })',
     "replay: npx quorate run leader-crash --seed 3 --set bug=ack-before-quorum (built-in scenarios only)",
   ]);
-  const again = simulate(error.least, { seed: error.seed, changes: error.changes });
+  const again = simulate(error.shrunk, { seed: error.seed, settings: error.settings });
   t.is(again.verdict, "broken");
   t.true(again.events < error.result.events / 2);
-  t.is(simulate(error.least, { seed: error.seed }).verdict === "broken", false, "without the bug");
+  t.is(simulate(error.shrunk, { seed: error.seed }).verdict === "broken", false, "without the bug");
 });
 
 test("a check of something that never happened does not pass", (t) => {

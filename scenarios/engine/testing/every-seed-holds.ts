@@ -1,10 +1,17 @@
 import { explainEmptySearch } from "../../../properties/evidence.ts";
 import type { RunResult } from "../../../properties/result.ts";
 import { counted } from "../../../sim/parts/counted.ts";
+import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
 import { decideSearch, seedOutcome } from "../search-verdict.ts";
-import { BrokenPromise, findFailedCheck } from "./broken-promise.ts";
-import { applyRandomFaultOption, type SimulateOptions, simulate } from "./simulate.ts";
+import { CheckFailure, findFailedCheck } from "./check-failure.ts";
+import {
+  applyRandomFaultOption,
+  collectSettings,
+  type SimulateOptions,
+  simulate,
+  simulationKeys,
+} from "./simulate.ts";
 
 export interface SeedOptions extends Omit<SimulateOptions, "seed"> {
   /** The number of seeds, starting at the scenario's first, or a list of seeds. Default 10. */
@@ -13,19 +20,26 @@ export interface SeedOptions extends Omit<SimulateOptions, "seed"> {
   readonly shrinkBudget?: number;
 }
 
+export const seedKeys: OptionKeys<SeedOptions> = {
+  seeds: true,
+  ...simulationKeys,
+  shrinkBudget: true,
+};
+
 export const defaultShrinkBudget = 5_000_000;
 
 /**
  * Asserts that every check of a scenario passes on every seed, and that each expected failure
  * occurs on at least one. Returns the results of all runs.
  *
- * @throws BrokenPromise with the minimal failing run and replay instructions
+ * @throws CheckFailure with the minimal failing run and replay instructions
  * @throws Error if the runs were inconclusive or an expected failure never occurred
  */
 export function everySeedHolds(
   scenario: Scenario,
   options: SeedOptions = {},
 ): readonly RunResult[] {
+  validateOptions("everySeedHolds", options, seedKeys);
   const results = listSeeds(scenario, options).map((seed) =>
     checkSeed(scenario, seed, options, formatReplayLines(scenario, seed, options)),
   );
@@ -33,20 +47,21 @@ export function everySeedHolds(
   return results;
 }
 
-/** Runs one seed, and throws a `BrokenPromise` that ends with the `replay` lines if a check fails. */
+/** Runs one seed, and throws a `CheckFailure` that ends with the `replay` lines if a check fails. */
 export function checkSeed(
   source: Scenario,
   seed: number,
   options: SeedOptions,
   replay: readonly string[],
 ): RunResult {
-  const { shrinkBudget: budget = defaultShrinkBudget, changes = {} } = options;
+  const { shrinkBudget: budget = defaultShrinkBudget, seeds: _, ...runOptions } = options;
+  const changes = collectSettings(options);
   const resolved = resolveScenario(source, { seed, changes });
-  const result = simulate(resolved, { ...options, seed });
+  const result = simulate(resolved, { ...runOptions, seed });
   const scenario = applyRandomFaultOption(resolved, options);
   const broken = findFailedCheck(scenario, result);
   if (broken === undefined) return result;
-  throw new BrokenPromise({ scenario, seed, changes, result, replay, budget }, broken);
+  throw new CheckFailure({ scenario, seed, changes, result, replay, budget }, broken);
 }
 
 export function listSeeds(
@@ -61,22 +76,23 @@ export function listSeeds(
   throw new RangeError(`expected at least one seed for ${name}, got 0`);
 }
 
-/**
- * Returns the replay lines: one for a test, and a shell command that works for built-in scenarios.
- * `weather` is the intensity of random faults.
- */
+/** Returns the replay lines: one for a test, and a shell command that works for built-in scenarios. */
 function formatReplayLines(
   { name }: Scenario,
   seed: number,
-  { changes = {}, weather }: SeedOptions,
+  options: SeedOptions,
 ): readonly string[] {
+  const { weather, randomFaults = weather } = options;
+  const changes = collectSettings(options);
+  const { bug, ...settings } = changes;
   const optionTexts = [
     `seeds: [${seed}]`,
-    ...(Object.keys(changes).length === 0 ? [] : [`changes: ${JSON.stringify(changes)}`]),
-    ...(weather === undefined ? [] : [`weather: ${weather}`]),
+    ...(Object.keys(settings).length === 0 ? [] : [`settings: ${JSON.stringify(settings)}`]),
+    ...(bug === undefined ? [] : [`bug: ${JSON.stringify(bug)}`]),
+    ...(randomFaults === undefined ? [] : [`randomFaults: ${randomFaults}`]),
   ];
   const setFlags = Object.entries(changes).map(([setting, text]) => ` --set ${setting}=${text}`);
-  const faultFlag = weather === undefined ? "" : ` --faults random:${weather}`;
+  const faultFlag = randomFaults === undefined ? "" : ` --faults random:${randomFaults}`;
   return [
     `everySeedHolds(scenario, { ${optionTexts.join(", ")} })`,
     `npx quorate run ${name} --seed ${seed}${faultFlag}${setFlags.join("")} (built-in scenarios only)`,

@@ -1,6 +1,8 @@
 import fc from "fast-check";
+import { scheduleKeys } from "../../../properties/generators/schedule-keys.ts";
 import {
   type ChangeOptions,
+  changeKeys,
   settingChanges,
 } from "../../../properties/generators/setting-changes.ts";
 import { writtenWorkloads } from "../../../properties/generators/workloads.ts";
@@ -9,6 +11,7 @@ import type { Workload } from "../../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
+import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
 import { holds, type Scenario, scenario, type Topology } from "../scenario.ts";
 import { type RandomFaultOptions, randomFaults } from "./random-faults.ts";
 import { withReadableOutput } from "./scenario-printer.ts";
@@ -17,7 +20,9 @@ import { topologies } from "./topologies.ts";
 export interface ScenarioOptions {
   readonly system: System;
   /** Checks that must pass in every run. Invariants are always checked as well. */
-  readonly promises: readonly Property[];
+  readonly checks?: readonly Property[];
+  /** @deprecated Use `checks`. */
+  readonly promises?: readonly Property[];
   /** Default: `topologies()`. */
   readonly topology?: fc.Arbitrary<Topology>;
   /** Default: `writtenWorkloads` of up to 60 requests. */
@@ -29,6 +34,17 @@ export interface ScenarioOptions {
   /** Length of the workload. Default 5 s. */
   readonly duration?: Duration;
 }
+
+const optionKeys: OptionKeys<ScenarioOptions> = {
+  system: true,
+  checks: true,
+  topology: true,
+  workload: true,
+  duration: true,
+  faults: scheduleKeys,
+  settings: changeKeys,
+  promises: "checks",
+};
 
 /** The parameters for which a workload is generated. */
 export interface LoadPlace {
@@ -43,6 +59,9 @@ export interface LoadPlace {
  * shorter faults.
  */
 export function generatedScenarios(options: ScenarioOptions): fc.Arbitrary<Scenario> {
+  validateOptions("generatedScenarios", options, optionKeys);
+  if ((options.checks ?? options.promises) === undefined)
+    throw new RangeError('generatedScenarios() needs the option "checks", such as [linearizable]');
   const { system, settings } = options;
   const changes = settings === undefined ? fc.constant({}) : settingChanges(system, settings);
   return fc
@@ -61,7 +80,7 @@ export function generatedScenarios(options: ScenarioOptions): fc.Arbitrary<Scena
 const defaultDuration = seconds(5);
 
 function createBaseScenario(
-  { promises, duration = defaultDuration }: ScenarioOptions,
+  { promises = [], checks = promises, duration = defaultDuration }: ScenarioOptions,
   topology: Topology,
   system: System,
 ): Scenario {
@@ -74,7 +93,7 @@ function createBaseScenario(
     faults: [],
     duration,
     seeds: { first: 1, count: 1 },
-    cases: [{ system, expect: promises.map(holds) }],
+    cases: [{ system, expect: checks.map(holds) }],
   });
 }
 

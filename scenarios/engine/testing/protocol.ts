@@ -7,16 +7,23 @@ import {
   underTest,
 } from "../../../properties/system-checks.ts";
 import type { Timing } from "../../../properties/timing.ts";
+import { defaultTiming } from "../../../properties/timing.ts";
 import type { Driver } from "../../../sim/client/driver.ts";
 import type { Deployment, Plan, System } from "../../../sim/kernel/system.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { acceptKeys, type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
 import {
   defaults,
   listDisplayedSettings,
   type Settings,
   type Values,
 } from "../../../sim/parts/setting.ts";
-import { validateDeclarations } from "./validate-declarations.ts";
+import {
+  checkKeys,
+  driverKeys,
+  guaranteeKeys,
+  validateDeclarations,
+} from "./validate-declarations.ts";
 
 /** The definition of a user-written protocol. Only `name` and `deploy` are required. */
 export interface Protocol<Table extends Settings> {
@@ -48,6 +55,26 @@ export interface Protocol<Table extends Settings> {
   readonly driver?: Driver;
 }
 
+const protocolKeys: OptionKeys<Protocol<Settings>> = {
+  name: true,
+  settings: true,
+  deploy: true,
+  status: true,
+  posture: false,
+  checks: checkKeys,
+  guarantees: guaranteeKeys,
+  timing: acceptKeys(defaultTiming),
+  driver: driverKeys,
+};
+
+/** `deploy` is called as a method, so a protocol may have other fields that it reads from `this`. */
+function listOwnFields(spec: object): Readonly<Record<string, false>> {
+  const methods = Object.values(spec).filter((value) => typeof value === "function");
+  const uses = methods.join().matchAll(/\bthis\.(\w+)|\{([^{}]*)\}\s*=\s*this\b/g);
+  const names = [...uses].flatMap(([, one, several]) => (one ?? several!).match(/\w+/g) ?? []);
+  return Object.fromEntries(names.map((name) => [name, false]));
+}
+
 /**
  * The default group of roles for the model checker (`explore`): every role, with clients at the
  * deployment's entry addresses.
@@ -66,6 +93,10 @@ export function protocol<Table extends Settings = Record<never, never>>(
   spec: Protocol<Table>,
 ): SystemUnderTest {
   const { name, settings: table = {} as Table, posture, status, guarantees, timing } = spec;
+  validateOptions<Protocol<Settings>>("protocol", spec, {
+    ...listOwnFields(spec),
+    ...protocolKeys,
+  });
   validateDeclarations(spec);
   const withValues = (values: Values<Table>): System => ({
     name,

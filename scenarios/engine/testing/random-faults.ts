@@ -1,8 +1,10 @@
 import type fc from "fast-check";
 import type { ScheduleOptions } from "../../../properties/generators/fault-schedule.ts";
 import { faultSchedules } from "../../../properties/generators/fault-schedules.ts";
+import { scheduleKeys } from "../../../properties/generators/schedule-keys.ts";
 import { getSystemTiming } from "../../../properties/system-checks.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { validateOptions } from "../../../sim/parts/options.ts";
 import type { Scenario } from "../scenario.ts";
 
 /**
@@ -24,6 +26,7 @@ export function randomFaults(
   scenario: Scenario,
   options: RandomFaultOptions = {},
 ): fc.Arbitrary<FaultSpec[]> {
+  validateOptions("randomFaults", options, scheduleKeys);
   const [first] = scenario.cases;
   if (first === undefined)
     throw new RangeError(`scenario ${scenario.name} has no cases: expected at least one`);

@@ -1,45 +1,74 @@
 import type { RunResult } from "../../../properties/result.ts";
+import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
 import { underRandomFaults } from "../overrides/under-random-faults.ts";
 import { runScenario } from "../run.ts";
-import type { Scenario } from "../scenario.ts";
+import { readScenario, type Scenario } from "../scenario.ts";
 
 export interface SimulateOptions {
   /** The seed for all randomness. Default 1. */
   readonly seed?: number;
-  /**
-   * Setting overrides as strings, such as { leaderLease: "1s", "client.timeout": "500ms" }. `bug`
-   * injects a bug.
-   */
-  readonly changes?: Readonly<Record<string, string>>;
+  /** Setting overrides as strings, such as { leaderLease: "1s", "client.timeout": "500ms" }. */
+  readonly settings?: Readonly<Record<string, string>>;
+  /** A bug to inject, such as "ack-before-quorum". */
+  readonly bug?: string;
   /** Adds random faults of this intensity (1 is normal). Numeric expectations are then dropped. */
-  readonly weather?: number;
+  readonly randomFaults?: number;
   /**
    * Handles every event twice, on frozen state, to detect impure handlers. About 50 times slower.
    */
   readonly check?: boolean;
   /** A run that exceeds this many events has the verdict "unknown". Defaults to no limit. */
   readonly maxEvents?: number;
+  /** @deprecated Use `settings`. */
+  readonly changes?: Readonly<Record<string, string>>;
+  /** @deprecated Use `randomFaults`. */
+  readonly weather?: number;
 }
+
+export const simulationKeys: OptionKeys<Omit<SimulateOptions, "seed">> = {
+  settings: true,
+  bug: true,
+  randomFaults: true,
+  check: true,
+  maxEvents: true,
+  changes: "settings",
+  weather: "randomFaults",
+};
 
 /**
  * Runs a scenario in this process and checks it. It uses no files or clock, and the same arguments
  * give the same result on any machine.
  *
- * @throws RangeError with a user-facing message for an invalid setting, machine or workload
+ * @throws RangeError with a user-facing message for an invalid option, setting, machine or workload
  */
 export function simulate(scenario: Scenario, options: SimulateOptions = {}): RunResult {
-  const { seed = 1, changes = {}, check = false, maxEvents } = options;
+  validateOptions("simulate", options, { seed: true, ...simulationKeys });
+  const { seed = 1, check = false, maxEvents } = options;
   return runScenario(applyRandomFaultOption(scenario, options), {
     seed,
-    changes,
+    settings: collectSettings(options),
     mode: check ? "check" : "fast",
     record: false,
     ...(maxEvents === undefined ? {} : { maxEvents }),
   }).recording.result;
 }
 
-/** Adds random faults to the scenario if the `weather` option is set. */
+/** Returns the setting overrides, including the bug. */
+export function collectSettings({
+  changes = {},
+  settings = changes,
+  bug,
+}: SimulateOptions): Readonly<Record<string, string>> {
+  if (bug === undefined) return settings;
+  if ((settings.bug ?? bug) === bug) return { ...settings, bug };
+  throw new RangeError(
+    `got both the option bug and the setting bug: to inject both, write bug: "${bug},${settings.bug}"`,
+  );
+}
+
+/** Adds random faults to the scenario if the options request them. */
 export const applyRandomFaultOption = (
   scenario: Scenario,
-  { weather }: Pick<SimulateOptions, "weather">,
-): Scenario => (weather === undefined ? scenario : underRandomFaults(scenario, weather));
+  { weather, randomFaults = weather }: Pick<SimulateOptions, "randomFaults" | "weather">,
+): Scenario =>
+  randomFaults === undefined ? scenario : underRandomFaults(readScenario(scenario), randomFaults);

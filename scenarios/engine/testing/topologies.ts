@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { type Distribution, lognormal } from "../../../sim/kernel/random/distribution.ts";
 import { ms } from "../../../sim/kernel/time.ts";
+import { validateOptions } from "../../../sim/parts/options.ts";
 import type { Topology } from "../scenario.ts";
 
 export interface TopologyOptions {
@@ -18,12 +19,14 @@ export interface TopologyOptions {
  * Generates zones with machines, clients and varying network delays. The minimal topology has the
  * shortest delays and one client, in the first zone.
  */
-export function topologies({
-  zones = ["a", "b", "c"],
-  machines = 1,
-  clients = 2,
-  apart = 5,
-}: TopologyOptions = {}): fc.Arbitrary<Topology> {
+export function topologies(options: TopologyOptions = {}): fc.Arbitrary<Topology> {
+  validateOptions("topologies", options, {
+    zones: true,
+    machines: true,
+    clients: true,
+    apart: true,
+  });
+  const { zones = ["a", "b", "c"], machines = 1, clients = 2, apart = 5 } = options;
   return fc
     .record({
       clients: fc.tuple(...zones.map(() => fc.nat(clients))),

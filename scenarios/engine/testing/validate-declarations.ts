@@ -1,37 +1,105 @@
-import { distance } from "fastest-levenshtein";
-import { type Guarantee, guaranteeKinds } from "../../../properties/guarantee.ts";
-import { defaultTiming, type Timing } from "../../../properties/timing.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+/** Validates what a user's protocol declares. A misspelled key would silently switch a check off. */
 
-const guaranteeFields: readonly (keyof Guarantee)[] = [
-  "kind",
-  "property",
-  "scope",
-  "isRelevant",
-  "exemption",
-  "covers",
-];
+import { type Guarantee, guaranteeKinds } from "../../../properties/guarantee.ts";
+import {
+  type SystemChecks,
+  type SystemUnderTest,
+  underTest,
+} from "../../../properties/system-checks.ts";
+import type { Timing } from "../../../properties/timing.ts";
+import type { Driver } from "../../../sim/client/driver.ts";
+import type { Address, AnyMessage, Role } from "../../../sim/kernel/role.ts";
+import type { System } from "../../../sim/kernel/system.ts";
+import { type Placement, place } from "../../../sim/kernel/topology.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
+
+export const guaranteeKeys: OptionKeys<Guarantee> = {
+  kind: true,
+  property: true,
+  withHints: true,
+  scope: true,
+  isRelevant: true,
+  exemption: true,
+  covers: true,
+};
+
+export const checkKeys: OptionKeys<SystemChecks> = {
+  status: true,
+  messageGroup: true,
+  highlights: true,
+  invariants: true,
+  timing: true,
+  recorders: true,
+  drawn: true,
+  recordVersions: true,
+  meter: true,
+  readCommits: true,
+  readFinalState: true,
+  hasLocalVersions: true,
+  sizeOf: true,
+  servesUntil: true,
+  copies: true,
+  copyAt: true,
+  stores: true,
+  carriedBy: true,
+  headline: true,
+  member: true,
+  smallGroup: true,
+  guarantees: guaranteeKeys,
+};
+
+export const driverKeys: OptionKeys<Driver> = {
+  countsUnits: true,
+  reads: true,
+  writes: true,
+  isolation: true,
+  locksReads: true,
+  retries: true,
+};
+
+/** Attaches checks and a client driver to a protocol. Both are preserved when its settings change. */
+export function validatedUnderTest(
+  system: System,
+  checks: SystemChecks,
+  driver?: Driver,
+): SystemUnderTest {
+  validateOptions("underTest", checks, checkKeys);
+  if (driver !== undefined) validateOptions("underTest", driver, driverKeys);
+  return underTest(system, checks, driver);
+}
 
 /**
- * Validates a protocol's `guarantees` and `timing`. Most protocols are plain JavaScript, where a
- * misspelled declaration would silently switch a check off.
+ * Creates a placement whose setup and disk types are checked against its role.
  *
- * @throws RangeError for a wrong name or value
+ * The setup is frozen and given a special prototype so that check mode does not wrap it in an immer
+ * draft. It therefore keeps its identity, and values derived from it can be cached.
  */
+export function validatedPlace<S, M extends AnyMessage, R, Setup extends object>(placement: {
+  readonly address: Address;
+  readonly machine: string;
+  readonly role: Role<S, M, R, Setup>;
+  readonly setup: Setup;
+  readonly disk?: readonly R[];
+  readonly lazy?: true;
+}): Placement {
+  validateOptions("place", placement, {
+    address: true,
+    machine: true,
+    role: true,
+    setup: true,
+    disk: true,
+    lazy: true,
+  });
+  return place(placement);
+}
+
+/** @throws RangeError for an invalid value in a protocol's `guarantees` or `timing` */
 export function validateDeclarations(spec: {
   readonly guarantees?: readonly Guarantee[];
   readonly timing?: Partial<Timing>;
 }): void {
-  // A protocol may have fields of its own, so only names within a small edit distance of these two
-  // are rejected.
-  for (const field of Object.keys(spec)) {
-    const similarNames = ["guarantees", "timing"].filter(
-      (name) => distance(field, name) <= name.length / 5,
-    );
-    if (similarNames.length > 0) requireKnown("protocol field", field, similarNames);
-  }
   for (const [field, value] of Object.entries(spec.timing ?? {})) {
-    requireKnown("timing field", field, Object.keys(defaultTiming));
     // Durations are in microseconds, so these two must be at least 1 ms.
     const min = field === "failover" || field === "recovery" ? 1_000 : 0;
     if (Number.isSafeInteger(value) && value >= min) continue;
@@ -44,13 +112,10 @@ export function validateDeclarations(spec: {
         "a guarantee needs a history or final check as its `property`, such as linearizable",
       );
     }
-    for (const field of Object.keys(guarantee))
-      requireKnown("guarantee field", field, guaranteeFields);
-    requireKnown("kind of guarantee", String(guarantee.kind), guaranteeKinds);
+    const { kind } = guarantee;
+    if (!guaranteeKinds.includes(kind))
+      throw new RangeError(
+        `unknown kind of guarantee "${kind}"${didYouMean(String(kind), guaranteeKinds)}`,
+      );
   }
-}
-
-function requireKnown(what: string, name: string, valid: readonly string[]): void {
-  if (!valid.includes(name))
-    throw new RangeError(`unknown ${what} "${name}"${didYouMean(name, valid)}`);
 }

@@ -8,6 +8,7 @@ import { bytesText, countOf, countText } from "../../../properties/number-text.t
 import { chooseKeyName, type KeyChoice, zipf } from "../../../sim/client/workload/keys.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { readUnits, writeUnits } from "../../../sim/parts/capacity-units.ts";
+import { validateOptions } from "../../../sim/parts/options.ts";
 import { inferPeriod, type Metrics } from "./metrics-file.ts";
 
 /** The workload properties that metrics do not provide. */
@@ -32,10 +33,9 @@ const maxRequests = 20_000_000;
 const defaultKeyCount = 10_000;
 
 /** @throws RangeError if the metrics imply more requests than a run supports */
-export function metricsAsLog(
-  metrics: Metrics,
-  { keys, itemBytes }: WorkloadAssumptions,
-): MetricsLog {
+export function metricsAsLog(metrics: Metrics, options: WorkloadAssumptions): MetricsLog {
+  validateOptions("metricsAsLog", options, { keys: true, itemBytes: true });
+  const { keys, itemBytes } = options;
   const bytes = itemBytes ?? inferItemSize(metrics);
   const perRequest = { get: readUnits(bytes, "eventual"), put: writeUnits(0, bytes) };
   const minutes = countRequestsByPeriod(metrics, perRequest);

@@ -4,6 +4,8 @@
  */
 
 import { countOf } from "../../../properties/number-text.ts";
+import { validateOptions } from "../../../sim/parts/options.ts";
+import { describedTableKeys } from "../../engine/described-table.ts";
 import { detectFileKind } from "../file-kind.ts";
 import { readCsvMetrics } from "./csv-metrics.ts";
 import { readJsonMetrics } from "./json-metrics.ts";
@@ -45,6 +47,8 @@ export const looksLikeMetrics = (beginning: string): boolean =>
  * @throws RangeError if the file has no sums of consumed capacity, or a value cannot be read
  */
 export function readMetrics(text: string, table: MetricsTable = {}): Metrics {
+  // The table may be the result of `parseTable`, of which only the names are used.
+  validateOptions("readMetrics", table, { ...describedTableKeys, indexes: true });
   const file = isJson(text) ? readJsonMetrics(text.trimStart()) : readCsvMetrics(text);
   const selected = selectSeries(file.series, table);
   const { series } = selected;

@@ -1,7 +1,9 @@
 import type { RecordedLog, RejectedLine } from "../../../sim/client/request-log/recorded-log.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
+import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
 import { storedList } from "../../../sim/parts/stored-list.ts";
+import { describedTableKeys } from "../../engine/described-table.ts";
 import type { LogTable } from "./columns.ts";
 import { readEntries } from "./entries.ts";
 import { createItemSizeLookup } from "./item-sizes.ts";
@@ -33,13 +35,21 @@ interface ReadLogOptions {
   readonly length?: number | undefined;
 }
 
+const optionKeys: OptionKeys<ReadLogOptions> = {
+  tolerance: true,
+  scratch: true,
+  itemBytes: true,
+  length: true,
+  table: describedTableKeys,
+};
+
 const maxListedRejections = 10_000;
 
 /** Reads a request log from its lines. See `readLogText`. */
-export const readRequestLog = (
-  lines: Iterable<string>,
-  options: ReadLogOptions = {},
-): RecordedLog => readLogText(withNewlines(lines), options);
+export function readRequestLog(lines: Iterable<string>, options: ReadLogOptions = {}): RecordedLog {
+  validateOptions("readRequestLog", options, optionKeys);
+  return readLogText(withNewlines(lines), options);
+}
 
 function* withNewlines(lines: Iterable<string>): Generator<string> {
   for (const line of lines) yield `${line}\n`;
@@ -52,6 +62,7 @@ function* withNewlines(lines: Iterable<string>): Generator<string> {
  * @throws RangeError if a required column is missing
  */
 export function readLogText(chunks: Iterable<string>, options: ReadLogOptions = {}): RecordedLog {
+  validateOptions("readLogText", options, optionKeys);
   const { tolerance, scratch, table = {}, itemBytes, length } = options;
   const reading = readEntries(chunks, table);
   const rejected: RejectedLine[] = [];

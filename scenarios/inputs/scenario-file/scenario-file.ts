@@ -9,6 +9,7 @@ import {
 import { withDefaultTable } from "../../../sim/client/workload/workload.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { suggestNearest } from "../../../sim/parts/nearest.ts";
+import { validateOptions } from "../../../sim/parts/options.ts";
 import { adaptWorkload } from "../../comparison/consistency-level.ts";
 import type { FileColumn } from "../../comparison/contenders.ts";
 import { getComparisonProfile } from "../../comparison/system-profiles.ts";
@@ -55,8 +56,10 @@ export interface ParseScenarioOptions {
  */
 export async function parseScenario(
   text: string,
-  { name = "scenario.yaml", onNote }: ParseScenarioOptions = {},
+  options: ParseScenarioOptions = {},
 ): Promise<Scenario> {
+  validateOptions("parseScenario", options, { name: true, onNote: true });
+  const { name = "scenario.yaml", onNote } = options;
   const file = new Entry(parseScenarioDocument(text, name));
   const missingSystems = "expected a line such as systems: [mongodb, cassandra:QUORUM]";
   if (!isObject(file.value)) file.fail(`the file is not a scenario: ${missingSystems}`);

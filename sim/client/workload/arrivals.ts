@@ -11,6 +11,7 @@ import {
   sampler,
 } from "../../kernel/random/distribution.ts";
 import { type Duration, type LocalTime, us } from "../../kernel/time.ts";
+import { type OptionKeys, validateOptions } from "../../parts/options.ts";
 
 /**
  * Open-loop Poisson arrivals, which do not wait for responses. The rate is the total over all
@@ -42,6 +43,7 @@ export function poisson(options: {
   readonly perSecond: number;
   readonly rates?: readonly RateStep[];
 }): OpenArrivals {
+  validateOptions("poisson", options, { ...spreadKeys, perSecond: true, rates: rateStepKeys });
   const { perSecond, rates } = options;
   if (!(perSecond > 0 && perSecond < Number.POSITIVE_INFINITY)) {
     throw new RangeError(`expected a rate above 0 requests per second, got ${perSecond}`);
@@ -86,6 +88,7 @@ export function workers(options: {
   readonly perClient?: number;
   readonly think?: Distribution;
 }): ClosedArrivals {
+  validateOptions("workers", options, { ...spreadKeys, perClient: true, think: true });
   const { perClient = 1, think = constant(us(0)) } = options;
   if (Number.isInteger(perClient) && perClient >= 1) return { kind: "closed", think, perClient };
   throw new RangeError(`expected at least 1 worker per client, got ${perClient}`);
@@ -119,3 +122,7 @@ export function drawArrivalGap(
 /** Draws the time from a response to the same worker's next request. */
 export const drawThinkTime = (arrivals: ClosedArrivals, u32: () => number): Duration =>
   sampler(arrivals.think)({ u32 });
+
+export const rateStepKeys: OptionKeys<RateStep> = { from: true, perSecond: true };
+
+const spreadKeys = { kind: false };

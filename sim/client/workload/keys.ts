@@ -1,6 +1,7 @@
 /** Key distributions, as plain data, and the functions that choose a key from them. */
 
 import { assertNever } from "../../kernel/assert.ts";
+import { validateOptions } from "../../parts/options.ts";
 import type { CreatedItems } from "./created-items.ts";
 import type { SortState } from "./sort-keys.ts";
 import { createZipf, type Zipf } from "./zipf.ts";
@@ -52,6 +53,8 @@ export type KeyChoice =
 
 type Options<Name extends KeyChoice["kind"]> = Omit<Extract<KeyChoice, { kind: Name }>, "kind">;
 
+const spreadKeys = { kind: false };
+
 /** One client's position in its key sequence. It is plain data, which choosing a key mutates. */
 export interface KeyState {
   /** The next key number that belongs to this client. */
@@ -67,21 +70,33 @@ export interface KeyState {
   readonly made?: CreatedItems;
 }
 
-export const uniformKeys = ({ keys }: Options<"uniform">): NumberedKeys => ({
-  kind: "uniform",
-  keys: validateKeyCount(keys),
-});
+export function uniformKeys(options: Options<"uniform">): NumberedKeys {
+  validateOptions("uniformKeys", options, { ...spreadKeys, keys: true });
+  const { keys } = options;
+  return {
+    kind: "uniform",
+    keys: validateKeyCount(keys),
+  };
+}
 
-export const zipf = ({ keys, exponent }: Options<"zipf">): NumberedKeys => ({
-  kind: "zipf",
-  keys: validateKeyCount(keys),
-  exponent: validateExponent(exponent),
-});
+export function zipf(options: Options<"zipf">): NumberedKeys {
+  validateOptions("zipf", options, { ...spreadKeys, keys: true, exponent: true });
+  const { keys, exponent } = options;
+  return {
+    kind: "zipf",
+    keys: validateKeyCount(keys),
+    exponent: validateExponent(exponent),
+  };
+}
 
-export const sequential = ({ keys }: Options<"sequential">): NumberedKeys => ({
-  kind: "sequential",
-  keys: validateKeyCount(keys),
-});
+export function sequential(options: Options<"sequential">): NumberedKeys {
+  validateOptions("sequential", options, { ...spreadKeys, keys: true });
+  const { keys } = options;
+  return {
+    kind: "sequential",
+    keys: validateKeyCount(keys),
+  };
+}
 
 export const latest = ({ keys, exponent }: Options<"latest">): NumberedKeys => ({
   kind: "latest",
@@ -96,7 +111,9 @@ export const handedOut = ({
   counter = "next-id",
 }: Partial<Options<"handed-out">> = {}): KeyChoice => ({ kind: "handed-out", counter });
 
-export function hotSpot({ share, of, others }: Options<"hot-spot">): KeyChoice {
+export function hotSpot(options: Options<"hot-spot">): KeyChoice {
+  validateOptions("hotSpot", options, { ...spreadKeys, share: true, of: true, others: true });
+  const { share, of, others } = options;
   if (!(share >= 0 && share <= 1)) {
     throw new RangeError(
       `expected the hot keys' fraction of requests to be from 0 to 1, got ${share}`,

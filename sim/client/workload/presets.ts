@@ -1,6 +1,7 @@
 /** Named workloads based on published benchmarks and traces. */
 
 import { suggestNearest } from "../../parts/nearest.ts";
+import { validateOptions } from "../../parts/options.ts";
 import { poisson } from "./arrivals.ts";
 import { type KeyChoice, latest, zipf } from "./keys.ts";
 import type { Mix } from "./mix.ts";
@@ -101,7 +102,13 @@ export const presets: readonly Preset[] = [
  */
 export function preset(name: string): Preset {
   const found = presets.find((candidate) => candidate.name === name);
-  if (found !== undefined) return found;
+  if (found !== undefined) {
+    const workload = (options: PresetOptions = {}): DrawnWorkload => {
+      validateOptions("workload", options, { scale: true, keys: true, reads: { strong: true } });
+      return found.workload(options);
+    };
+    return { ...found, workload };
+  }
   const names = presets.map((candidate) => candidate.name);
   throw new RangeError(`there is no workload "${name}"; ${suggestNearest(name, names)}`);
 }

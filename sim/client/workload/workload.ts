@@ -4,6 +4,7 @@
  */
 
 import type { Distribution } from "../../kernel/random/distribution.ts";
+import { type OptionKeys, validateOptions } from "../../parts/options.ts";
 import type { Consistency } from "../operation.ts";
 import type { RecordedLog } from "../request-log/recorded-log.ts";
 import type { ReservedIds } from "../scripted-ids.ts";
@@ -15,6 +16,7 @@ import type { IndexQueries, Paging, Queries, Scans } from "./page-choice.ts";
 import type { SortChoice } from "./sort-keys.ts";
 import type { TransactionChoice } from "./transaction-choice.ts";
 import { computeMaxItemSize } from "./value-size.ts";
+import { indexQueryKeys, mixKeys, pagingKeys, transactionKeys } from "./workload-keys.ts";
 
 /** The consistency level of all reads, or the fraction that is strong, with the rest eventual. */
 export type Reads = Consistency | { readonly strong: number };
@@ -104,7 +106,7 @@ export const isRecorded = (workload: Workload): workload is RecordedWorkload =>
   workload.arrivals.kind === "recorded";
 
 /** The options of a workload that do not depend on its arrival process. */
-export interface Load {
+export interface Load extends Pick<DrawnWorkload, "indexes" | "requires" | "sets" | "returnsOld"> {
   /** Fraction of requests that are puts, with the rest gets. Specify either this or `mix`. */
   readonly writes?: number;
   readonly mix?: Partial<Mix>;
@@ -132,18 +134,70 @@ export interface Load {
   readonly finds?: true | number;
 }
 
-export const openLoop = (load: Load & { readonly arrivals: OpenArrivals }): DrawnWorkload => ({
-  arrivals: load.arrivals,
-  ...resolveOptions(load),
-});
+const drawnKeys: OptionKeys<Omit<Load, "writes">> = {
+  writeConsistency: true,
+  keys: true,
+  valueBytes: true,
+  keyBytes: true,
+  table: true,
+  sort: true,
+  batch: true,
+  retries: true,
+  finds: true,
+  requires: true,
+  sets: true,
+  returnsOld: true,
+  mix: mixKeys,
+  reads: { strong: true },
+  queries: { ...pagingKeys, wants: true, backwards: true, index: indexQueryKeys },
+  scans: { ...pagingKeys, segments: true, index: indexQueryKeys },
+  indexes: indexQueryKeys,
+  attributes: {
+    name: true,
+    values: true,
+    absent: true,
+    stays: true,
+    unindexed: true,
+    onEveryItem: true,
+  },
+  transactions: transactionKeys,
+};
+
+const loadKeys: OptionKeys<Load> = { writes: true, ...drawnKeys };
+
+export const workloadKeys: OptionKeys<Workload> = {
+  ...drawnKeys,
+  arrivals: true,
+  original: false,
+  reservedIds: false,
+};
+
+export function openLoop(load: Load & { readonly arrivals: OpenArrivals }): DrawnWorkload {
+  validateOptions("openLoop", load, { ...loadKeys, arrivals: true });
+  return {
+    arrivals: load.arrivals,
+    ...resolveOptions(load),
+  };
+}
 
 /**
  * Each of `perClient` workers sends a request, waits for the response, pauses for `think`, and
  * repeats. See `workers`.
  */
-export const closedLoop = (
+export function closedLoop(
   load: Load & { readonly perClient?: number; readonly think?: Distribution },
-): DrawnWorkload => ({ arrivals: workers(load), ...resolveOptions(load) });
+): DrawnWorkload {
+  // A spread of a whole workload includes its arrivals, which the workers replace.
+  const spreadKeys = "retries" in load &&
+    "valueBytes" in load &&
+    "mix" in load && { arrivals: false };
+  validateOptions("closedLoop", load, { ...spreadKeys, ...loadKeys, perClient: true, think: true });
+  const { perClient, think } = load;
+  return {
+    arrivals: workers({ ...(perClient !== undefined && { perClient }), ...(think && { think }) }),
+    ...resolveOptions(load),
+  };
+}
 
 export const recorded = (load: {
   readonly log: RecordedLog;
@@ -179,6 +233,10 @@ const pickOptionalFields = ({
   transactions,
   batch,
   finds,
+  indexes,
+  requires,
+  sets,
+  returnsOld,
 }: Load): Partial<DrawnWorkload> => ({
   ...(writeConsistency === undefined ? {} : { writeConsistency }),
   ...(table === undefined ? {} : { table }),
@@ -189,6 +247,10 @@ const pickOptionalFields = ({
   ...(transactions === undefined ? {} : { transactions }),
   ...(batch === undefined ? {} : { batch: validateBatchSize(batch) }),
   ...(finds === undefined ? {} : { finds }),
+  ...(indexes && { indexes }),
+  ...(requires && { requires }),
+  ...(sets && { sets }),
+  ...(returnsOld && { returnsOld }),
 });
 
 function validatePaging<Pages extends Paging>(pages: Pages): Pages {

@@ -22,19 +22,21 @@ export interface FailedRun {
 /**
  * The error thrown when a check fails. It carries the minimal scenario that reproduces the failure.
  */
-export class BrokenPromise extends Error {
+export class CheckFailure extends Error {
+  /** Released programs may test for this name. */
   override readonly name = "BrokenPromise";
   /** The name of the failed check. */
   readonly property: string;
   readonly seed: number;
-  readonly changes: Readonly<Record<string, string>>;
+  /** The setting overrides, including the injected bug. */
+  readonly settings: Readonly<Record<string, string>>;
   /** The original failing run. */
   readonly result: RunResult;
   /**
-   * The minimal scenario that still fails with the same seed and changes. It can be run directly or
-   * kept as a regression test. If shrinking was not possible, this is the original scenario.
+   * The minimal scenario that still fails with the same seed and settings. It can be run directly
+   * or kept as a regression test. If shrinking was not possible, this is the original scenario.
    */
-  readonly least: Scenario;
+  readonly shrunk: Scenario;
 
   constructor(failing: FailedRun, broken: FailedCheck) {
     const { row } = broken;
@@ -45,14 +47,29 @@ export class BrokenPromise extends Error {
     super(formatFailureMessage(failing, broken, shrunk));
     this.property = row.name;
     this.seed = failing.seed;
-    this.changes = failing.changes;
+    this.settings = failing.changes;
     this.result = failing.result;
-    this.least =
+    this.shrunk =
       shrunk === undefined
         ? failing.scenario
         : scriptedScenario(scenario, chosen, shrunk.script, row.name);
   }
+
+  /** @deprecated Use `settings`. */
+  get changes(): Readonly<Record<string, string>> {
+    return this.settings;
+  }
+
+  /** @deprecated Use `shrunk`. */
+  get least(): Scenario {
+    return this.shrunk;
+  }
 }
+
+/** @deprecated Use `CheckFailure`. */
+export const BrokenPromise = CheckFailure;
+/** @deprecated Use `CheckFailure`. */
+export type BrokenPromise = CheckFailure;
 
 /**
  * A check that failed: the scenario's case in which it failed (`chosen`) and its result (`row`).

@@ -1,0 +1,151 @@
+import test from "ava";
+import fc from "fast-check";
+import leaderCrash from "../scenarios/catalog/failover/leader-crash.ts";
+import {
+  BrokenPromise,
+  CheckFailure,
+  compare,
+  cut,
+  dynamodb,
+  everySeedHolds,
+  type FuzzRun,
+  fuzz,
+  generatedScenarios,
+  linearizable,
+  ms,
+  networkPartition,
+  openLoop,
+  poisson,
+  runScenario,
+  type Scenario,
+  type SimulateOptions,
+  scenario,
+  seconds,
+  simulate,
+  uniformKeys,
+} from "./index.ts";
+import { adviseOnCapacity, planCapacity } from "./tools.ts";
+
+const small = scenario({
+  name: "small",
+  topology: {
+    ...leaderCrash.topology,
+    zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })),
+  },
+  workload: openLoop({
+    arrivals: poisson({ perSecond: 10 }),
+    writes: 0.5,
+    keys: uniformKeys({ keys: 2 }),
+  }),
+  duration: seconds(2),
+  settle: seconds(1),
+  finalReads: ms(500),
+  cases: [{ system: dynamodb(), expect: [] }],
+});
+
+function identify(source: Scenario, options?: SimulateOptions): string {
+  const { configHash, fingerprint } = simulate(source, options);
+  return `${configHash} ${fingerprint}`;
+}
+
+const settings = { leaderLease: "1s" };
+const bug = "ack-before-quorum";
+
+test("settings, bug and randomFaults give the same runs as changes and weather", (t) => {
+  const plain = identify(small);
+  for (const [options, released] of [
+    [{ settings }, { changes: settings }],
+    [{ bug }, { changes: { bug } }],
+    [{ randomFaults: 10 }, { weather: 10 }],
+  ] as const) {
+    const identity = identify(small, options);
+    t.is(identity, identify(small, released));
+    t.not(identity, plain);
+  }
+  const { result } = runScenario(small, {
+    seed: 1,
+    settings,
+    mode: "fast",
+    record: false,
+  }).recording;
+  t.deepEqual(everySeedHolds(small, { seeds: 1, settings }), [result]);
+  t.is(`${result.configHash} ${result.fingerprint}`, identify(small, { settings }));
+});
+
+test("everySeedHolds injects a bug and throws a CheckFailure with both sets of names", (t) => {
+  const error = t.throws(
+    () => everySeedHolds(small, { seeds: 1, bug, settings, shrinkBudget: 0 }),
+    {
+      instanceOf: CheckFailure,
+    },
+  );
+  t.true(error instanceof BrokenPromise);
+  t.is(error.name, "BrokenPromise");
+  t.is(error.least, error.shrunk);
+  t.deepEqual(
+    [error.settings, error.changes],
+    [
+      { ...settings, bug },
+      { ...settings, bug },
+    ],
+  );
+  t.true(error.message.includes(`{ seeds: [1], settings: {"leaderLease":"1s"}, bug: "${bug}" }`));
+});
+
+test("a scenario's randomFaults is its swarm, and either replaces the other in a spread", (t) => {
+  const [mild, severe] = [{ intensity: 0.01 }, { intensity: 10 }];
+  const expected = identify(scenario({ ...small, swarm: severe }));
+  const defined = scenario({ ...small, randomFaults: mild });
+  t.deepEqual([defined.randomFaults, defined.swarm], [mild, mild]);
+  t.not(identify(defined), expected);
+  t.is(identify({ ...defined, randomFaults: severe }), expected);
+  t.is(identify({ ...defined, swarm: severe }), expected);
+  t.is(identify(scenario({ ...defined, randomFaults: severe })), expected);
+});
+
+test("networkPartition creates the same fault as cut", (t) => {
+  const options = { groups: [["a"], ["b"]], from: ms(1), until: ms(2) };
+  t.deepEqual(networkPartition(options), cut(options));
+});
+
+test("generatedScenarios takes its checks under either name, and requires them", (t) => {
+  const system = dynamodb();
+  for (const options of [{ checks: [linearizable] }, { promises: [linearizable] }]) {
+    const [generated] = fc.sample(generatedScenarios({ system, ...options }), {
+      seed: 1,
+      numRuns: 1,
+    });
+    t.is(generated!.cases[0]!.expect[0]!.property, linearizable);
+  }
+  t.throws(() => generatedScenarios({ system }), { message: /needs the option "checks"/ });
+});
+
+test("compare, planCapacity and adviseOnCapacity apply settings", (t) => {
+  const unknown = { settings: { leaderLeese: "1s" } };
+  const message = /unknown setting "leaderLeese"/;
+  const contender = { name: "one", system: dynamodb(), ...unknown };
+  t.throws(() => compare(small, [contender], { seed: 1 }), { message });
+  t.throws(() => planCapacity(unknown), { message });
+  t.throws(() => adviseOnCapacity(unknown), { message });
+});
+
+test("an option cannot be given under both of its names", (t) => {
+  const both = { settings, changes: settings };
+  const faults = { randomFaults: { intensity: 1 }, swarm: { intensity: 1 } };
+  const system = dynamodb();
+  const run: FuzzRun = { topology: small.topology, duration: small.duration, system, ...faults };
+  for (const attempt of [
+    () => simulate(small, both),
+    () => everySeedHolds(small, { randomFaults: 1, weather: 1 }),
+    () => fuzz("dynamodb", both),
+    () => fuzz(() => run),
+    () => runScenario(small, { seed: 1, mode: "fast", record: false, ...both }),
+    () => compare(small, [{ name: "one", system, ...both }], { seed: 1 }),
+    () => planCapacity(both),
+    () => adviseOnCapacity(both),
+    () => scenario({ ...small, ...faults }),
+    () => generatedScenarios({ system, checks: [], promises: [] }),
+  ])
+    t.throws(attempt, { instanceOf: RangeError, message: /got both .* and its deprecated name/ });
+  t.throws(() => simulate(small, { bug, settings: { bug: "old-terms" } }), { message: /got both/ });
+});

@@ -1,0 +1,16 @@
+import { acceptKeys, type OptionKeys } from "../../sim/parts/options.ts";
+import { defaultTiming } from "../timing.ts";
+import type { ScheduleOptions } from "./fault-schedule.ts";
+
+/** The options of random faults that do not describe the run. */
+export const scheduleKeys: OptionKeys<
+  Omit<ScheduleOptions, "random" | "machines" | "zones" | "duration" | "planned">
+> = {
+  intensity: true,
+  kinds: true,
+  tail: true,
+  destructive: true,
+  wildClocks: true,
+  dense: true,
+  timing: acceptKeys(defaultTiming),
+};

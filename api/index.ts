@@ -2,6 +2,7 @@
 
 // Scenarios
 
+export { type Answer, about, type CaseFigures } from "../scenarios/engine/runner/answer.ts";
 export {
   breaks,
   type Case,

@@ -1171,7 +1171,8 @@ scenarios/comparison/watch:
 scenarios/comparison/what-came-out:
   scenarios/comparison/system-summary.ts: summarizeSystemRun as whatCameOut
 scenarios/comparison/without-writes:
-  scenarios/comparison/write-outage.ts: hasWritten, isChange, hasOnlyWrites as onlyChanges, measureWriteOutage as withoutWrites
+  scenarios/comparison/requests.ts: hasWritten
+  api/compat/write-outage.ts: isChange, hasOnlyWrites as onlyChanges, measureWriteOutage as withoutWrites
 scenarios/conditional-writes:
   scenarios/catalog/transactions/conditional-writes.ts: default
 scenarios/counts-that-are-too-high:

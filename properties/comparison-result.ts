@@ -1,5 +1,6 @@
 /** The results of several systems under the same requests and faults, as plain data for reports. */
 
+import type { LeadershipFacts } from "./facts/case-facts.ts";
 import type { Measures, Verdict } from "./property.ts";
 import type { FaultBand } from "./result.ts";
 
@@ -92,14 +93,8 @@ export interface ComparedSetup {
   readonly notes: readonly string[];
 }
 
-export interface Leadership {
-  /** The system's own term, such as "leader" or "primary". */
-  readonly title: string;
-  /** The machines that led at the start. A partitioned table has several. */
-  readonly first: readonly string[];
-  /** Each later time that a machine started to serve as leader, in microseconds. */
-  readonly takeovers: readonly { readonly machine: string; readonly at: number }[];
-}
+/** Comparisons stored before version 0.3.0 lack `failovers`. */
+export type Leadership = Omit<LeadershipFacts, "failovers">;
 
 /** The same run without an assumed source of error. */
 export interface ControlRun {

@@ -7,6 +7,7 @@ import type { History } from "../sim/client/history.ts";
 import type { Step, World } from "../sim/kernel/observer.ts";
 import type { AnyRole } from "../sim/kernel/role.ts";
 import type { SimTime } from "../sim/kernel/time.ts";
+import type { CaseFacts } from "./facts/case-facts.ts";
 
 export type { Move, RoleView, Step, World } from "../sim/kernel/observer.ts";
 
@@ -184,7 +185,11 @@ export interface Figure extends CheckDescription {
   readonly name: string;
   readonly statement: string;
   readonly source: string;
-  judge(caseMetrics: Measures, earlierCases: ReadonlyMap<string, Measures>): Finding;
+  judge(
+    caseMetrics: Measures,
+    earlierCases: ReadonlyMap<string, Measures>,
+    facts?: Pick<CaseFacts, "requests">,
+  ): Finding;
 }
 
 export type Property = Invariant | HistoryProperty | FinalProperty | Figure | Sometimes;

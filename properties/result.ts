@@ -10,11 +10,13 @@ import type { DemandTimeline } from "./capacity-demand.ts";
 import type { ClientImpact } from "./client-impact.ts";
 import type { StatusInterval, Window } from "./diagram-data.ts";
 import type { Examples } from "./examples/example-data.ts";
+import type { CaseFacts } from "./facts/case-facts.ts";
 import type { Film } from "./film.ts";
 import type { SkippedCheck } from "./guarantee.ts";
 import type { LagDistribution } from "./lag-distribution.ts";
 import type { Lead } from "./lead.ts";
 import type { MinimalRun } from "./minimal-run.ts";
+import type { Topic } from "./outcome/outcome-types.ts";
 import type { CheckDescription, FoundAnomaly, Measure, Verdict } from "./property.ts";
 
 export type { DemandSeries, ResourceDemand, ThrottlingCause } from "./capacity-demand.ts";
@@ -154,6 +156,8 @@ export interface CaseResult {
   readonly properties: readonly PropertyResult[];
   /** Absent in results stored by version 0.1.0. */
   readonly evidence?: RunEvidence;
+  /** Absent in results stored before version 0.3.0. `getCaseFacts` also works on those. */
+  readonly facts?: CaseFacts;
   /** The metrics by name, in a fixed order. See `properties/metrics/measures.ts` for the list. */
   readonly measures: Readonly<Record<string, Measure>>;
   readonly faults: readonly FaultBand[];
@@ -262,6 +266,8 @@ export interface RunResult {
   readonly sentence: string;
   /** A second sentence that explains the result, if the scenario provides one. */
   readonly cause?: string;
+  /** The measured answer that opens the outcome. Absent if the main case's own outcome does. */
+  readonly subject?: RunSubject;
   readonly events: number;
   readonly virtualTime: number;
   /** The command that reproduces this run. */
@@ -277,6 +283,13 @@ export interface RunResult {
   readonly bill?: Bills;
   /** The answer for a user's table. It does not affect `verdict`, which is about the checks. */
   readonly capacity?: RunCapacity;
+}
+
+export interface RunSubject {
+  /** Clauses that start in lower case, such as "0.48 % of reads stale at ONE". */
+  readonly clauses: readonly string[];
+  /** The aspects of the main case that the clauses state, so that the outcome does not repeat them. */
+  readonly covers: readonly Topic[];
 }
 
 export interface RunCapacity extends CapacityAnswer {

@@ -6,7 +6,7 @@
 import { type Driver, plainDriver } from "../sim/client/driver.ts";
 import type { FinalState, History } from "../sim/client/history.ts";
 import type { ItemKey } from "../sim/client/item-key.ts";
-import type { Done } from "../sim/client/operation.ts";
+import type { Done, RequestId } from "../sim/client/operation.ts";
 import type { Observer, RoleView, Step, World } from "../sim/kernel/observer.ts";
 import type { Address, AnyMessage, AnyRole } from "../sim/kernel/role.ts";
 import type { Environment } from "../sim/kernel/search/environment.ts";
@@ -111,6 +111,14 @@ export interface SystemChecks {
    * copies.
    */
   copyAt?(world: World, role: Address, item: ItemKey): string | undefined;
+  /**
+   * Returns a function that names the partition or shard of an item at the end of a run, as
+   * `member.group` or `RoleStatus.group` does. It must not keep `world`. Omitted if the system has
+   * only one replication group.
+   */
+  locateItems?(world: World): ((item: ItemKey) => string | undefined) | undefined;
+  /** Names the level or setting that lets this run's reads be stale. */
+  explainStaleReads?(run: RunConditions): string | undefined;
   /** What a replica stores, such as "table" or "GSI". Omitted if all replicas store the same. */
   stores?(placement: Placement): string | undefined;
   /**
@@ -146,6 +154,13 @@ export interface RoleStatus {
    * the leader".
    */
   readonly does?: string;
+  /**
+   * Set on the winner of an election until it serves: what delays it, such as "waiting for the old
+   * lease".
+   */
+  readonly afterElection?: string;
+  /** The replication group, if the system has several and does not define `member`. */
+  readonly group?: string;
   /** Omitted if the system has no elections. */
   readonly epoch?: Epoch;
 }
@@ -168,8 +183,8 @@ export interface Highlight {
 export interface Headline extends Partial<Headings> {
   /** A short label for each coverage mark that charts should show. */
   readonly marks?: Readonly<Record<string, string>>;
-  /** Returns clauses for the summary of a successful run, such as "1 election won". */
-  sentence(measures: Measures): readonly string[];
+  /** Returns clauses for the summary of a successful run, such as "3 deadlocks". */
+  sentence?(measures: Measures): readonly string[];
 }
 
 /**
@@ -219,6 +234,8 @@ export interface Recorder {
   lags?(): readonly LagDistribution[];
   /** The times at which writes were acknowledged that the system later rolled back. */
   rolledBackWrites?(): readonly number[];
+  /** The IDs of those writes. */
+  rolledBackRequests?(): readonly RequestId[];
 }
 
 /** The parts of a finished run that a recorder may inspect. */

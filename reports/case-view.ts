@@ -1,7 +1,9 @@
 /** Data about one case that several report panels need, computed once. */
 
+import { getCaseFacts } from "../properties/facts/stored-facts.ts";
 import type { CaseRecording } from "../properties/result.ts";
 import type { Operation } from "../sim/client/history.ts";
+import type { RequestClass } from "../sim/client/request-classes.ts";
 import { type CallerRequest, groupAttemptsByRequest } from "../sim/client/request-latency.ts";
 import { type Bin, chooseBinWidth, getEndTime, groupIntoBins, type Span } from "./bins.ts";
 import { listBallots } from "./drawing/status-strip.ts";
@@ -10,7 +12,6 @@ import { type OperationsWindow, selectOperationsWindow } from "./operations-wind
 import {
   filterWorkloadOperations,
   groupByClass,
-  type RequestClass,
   type Summary,
   summarizeOperations,
 } from "./summary.ts";
@@ -71,9 +72,9 @@ export function createCaseView(
   cases = 1,
 ): CaseView {
   const detail = Math.min(1, fullDetailCases / cases);
-  const { result, operations, postures: statuses, loadEnds } = recording;
+  const { result, operations, postures: statuses } = recording;
   const workload = filterWorkloadOperations(operations);
-  const summary = summarizeOperations(operations, Math.min(loadEnds, result.virtualTime));
+  const summary = summarizeOperations(operations, getCaseFacts(result).outage);
   const highlight = chooseHighlight(recording, summary.outage);
   const classes = groupByClass(workload).map(([className, members]) => ({
     className,

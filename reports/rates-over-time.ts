@@ -1,6 +1,7 @@
 /** Computes each tenant's admitted and throttled request rates over time. */
 
 import type { Operation } from "../sim/client/history.ts";
+import { isThrottled } from "../sim/client/request-classes.ts";
 import type { Span } from "./bins.ts";
 
 /** Attempts per second, binned by start time. */
@@ -56,11 +57,12 @@ function computeRateBins(operations: readonly Operation[], span: Span, width: nu
   const perSecond = 1_000_000 / width;
   const admitted = new Array<number>(count).fill(0);
   const throttled = new Array<number>(count).fill(0);
-  for (const { invoked, outcome, error } of operations) {
+  for (const operation of operations) {
+    const { invoked, outcome } = operation;
     const index = Math.floor(invoked / width) - first;
     if (index < 0 || index >= count) continue;
     if (outcome === "ok") admitted[index]! += 1;
-    else if (error === "throttled") throttled[index]! += 1;
+    else if (isThrottled(operation)) throttled[index]! += 1;
   }
   return admitted.map((ok, index) => ({
     from: (first + index) * width,

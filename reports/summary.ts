@@ -1,26 +1,14 @@
 /** Summary statistics of client requests and their outcomes. */
 
-import { isPaged, isWeak, isWrite, type Operation, type Outcome } from "../sim/client/history.ts";
-import { longestOutage } from "../sim/client/outage.ts";
+import type { Operation, Outcome } from "../sim/client/history.ts";
+import {
+  classifyRequest,
+  type RequestClass,
+  requestClasses,
+} from "../sim/client/request-classes.ts";
 import { computeCallerLatencies } from "../sim/client/request-latency.ts";
-import type { SimTime } from "../sim/kernel/time.ts";
 import { computeQuantiles, type Quantiles } from "./quantile.ts";
 import { computeWilsonInterval, type ProportionInterval } from "./wilson.ts";
-
-/**
- * Request classes are reported separately because their costs differ. Writes need a quorum, strong
- * reads need the leader, and eventual reads can use any replica. Queries and scans take longer the
- * more they read. Transactions go through a coordinator and visit each item several times.
- */
-export const requestClasses = [
-  "writes",
-  "strong reads",
-  "eventual reads",
-  "queries and scans",
-  "write transactions",
-  "read transactions",
-] as const;
-export type RequestClass = (typeof requestClasses)[number];
 
 export interface ErrorCount {
   readonly error: string;
@@ -58,14 +46,6 @@ export interface Summary {
   readonly outage: WriteOutage | undefined;
 }
 
-export function classifyRequest(operation: Operation): RequestClass {
-  if (isPaged(operation)) return "queries and scans";
-  if (isWrite(operation)) return "writes";
-  if (operation.kind === "transact-write") return "write transactions";
-  if (operation.kind === "transact-get") return "read transactions";
-  return isWeak(operation) ? "eventual reads" : "strong reads";
-}
-
 /**
  * Returns the workload's operations, excluding the final reads that the simulator adds for
  * verification.
@@ -82,13 +62,16 @@ export function groupByClass(
   return [...classes].filter(([, members]) => members.length > 0);
 }
 
-export function summarizeOperations(operations: readonly Operation[], loadEnds: number): Summary {
+export function summarizeOperations(
+  operations: readonly Operation[],
+  outage?: WriteOutage,
+): Summary {
   const workload = filterWorkloadOperations(operations);
   return {
     classes: groupByClass(workload).map(([name, members]) => summarizeClass(name, members)),
     retries: workload.filter(({ retryOf }) => retryOf !== undefined).length,
     finalReads: operations.length - workload.length,
-    outage: findWriteOutage(workload, loadEnds),
+    outage,
   };
 }
 
@@ -120,27 +103,4 @@ function countErrors(operations: readonly Operation[]): readonly ErrorCount[] {
   return [...counts.values()].sort(
     (one, other) => other.count - one.count || (one.error < other.error ? -1 : 1),
   );
-}
-
-/** A gap shorter than this many µs does not count as an outage. */
-const minOutage = 200_000;
-
-/**
- * Returns the longest write outage. A gap of up to twice the median write latency is ignored, which
- * matters for slow cross-Region writes.
- */
-function findWriteOutage(
-  workload: readonly Operation[],
-  loadEnds: number,
-): WriteOutage | undefined {
-  const { from, until, length } = longestOutage(
-    { operations: workload },
-    0 as SimTime,
-    loadEnds as SimTime,
-  );
-  const writeLatencies = workload
-    .filter((each) => isWrite(each) && each.outcome === "ok" && each.completed !== undefined)
-    .map(({ invoked, completed }) => completed! - invoked);
-  const medianLatency = computeQuantiles(writeLatencies)?.p50 ?? 0;
-  return length > Math.max(minOutage, medianLatency * 2) ? { from, until } : undefined;
 }

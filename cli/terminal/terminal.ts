@@ -120,6 +120,10 @@ export const renderFields = (
     width,
   );
 
+/** Wraps a text at word boundaries. */
+export const renderParagraph = (text: string, width: number, paint = identity): string =>
+  table([[{ text, paint }]], width + 2);
+
 /** Indents every non-empty line by two spaces. */
 export const indented = (text: string): string => text.replaceAll(/^(?=.)/gm, "  ");
 

@@ -2,6 +2,7 @@ import { node } from "../../sim/systems/cassandra/node.ts";
 import { recordDiskBacklog } from "../disk-backlog.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { describeCassandraCopies } from "./copies.ts";
+import { findStalenessCause } from "./exemptions.ts";
 import { readFinalState } from "./final-state.ts";
 import { cassandraGuarantees } from "./guarantees.ts";
 import { cassandraAgreedWritesAreSeen } from "./invariants/cassandra-agreed-writes-are-seen.ts";
@@ -42,6 +43,7 @@ export const cassandraChecks: SystemChecks = {
   timing: cassandraTiming,
   recorders: () => [recordCassandra(), recordDiskBacklog(node)],
   copies: (world) => describeCassandraCopies(world.playing(node)),
+  explainStaleReads: findStalenessCause,
   recordVersions: recordCassandraVersions,
   ...pictures,
 };

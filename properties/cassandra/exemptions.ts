@@ -11,6 +11,7 @@
 import { isWrite } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
+import { formatDuration } from "../../sim/parts/duration-text.ts";
 import type { Config } from "../../sim/systems/cassandra/settings.ts";
 import { explainDiskBacklog } from "../disk-backlog.ts";
 import type { RunConditions } from "../guarantee.ts";
@@ -156,9 +157,33 @@ export function explainTimestampOrder(run: RunConditions): string | undefined {
       ? { ...write, outcome: "info" }
       : delayCompletion(write, error);
   });
-  return isExplained
-    ? "an earlier write won by design: clock error, a retry, a repeated Paxos proposal or a deleted counter"
-    : undefined;
+  return isExplained ? describeTimestampOrder(run) : undefined;
+}
+
+/** Names what can give a later write the older timestamp in this run. */
+function describeTimestampOrder(run: RunConditions): string {
+  const { clockError, timestamps } = getConfig(run);
+  const writes = run.history.operations.filter(isWrite);
+  const deleted = findDeletedKeys(run.history);
+  const causes = [
+    clockError > 0 && `the assumed clockError=${formatDuration(clockError)}`,
+    boundClockSkew(run.faults) > 0 && "a clock fault",
+    timestamps === "client" && writes.some(({ attempt }) => attempt > 0) && "a retry",
+    run.marks.has("paxos-finished-for-another") && "a repeated Paxos proposal",
+    writes.some(({ kind, key }) => kind === "update" && deleted.has(key)) && "a deleted counter",
+  ].filter(Boolean);
+  return `an earlier write won by timestamp${causes.length === 0 ? "" : `, due to ${causes.join(" or ")}`}`;
+}
+
+function explainWeakReads(run: RunConditions): string | undefined {
+  const levels = new Set<string | undefined>();
+  for (const { kind, phase, consistency } of run.history.operations) {
+    if (phase === "load" && (kind === "get" || kind === "query")) levels.add(consistency);
+  }
+  const weak = [...levels].find((level) => !overlapsAllWrites(run, level));
+  return (
+    weak && `reads at ${resolveLevel(weak, getConfig(run))} can miss every replica that has a write`
+  );
 }
 
 export function explainStaleReads(run: RunConditions): string | undefined {
@@ -171,14 +196,7 @@ export function explainStaleReads(run: RunConditions): string | undefined {
     return "a retry keeps its first timestamp, so it can lose to a write that ended before it";
   if (tracker.ring.changedAt > 0)
     return "a coordinator may read from former replicas until it learns of a ring change";
-  const levels = new Set<string | undefined>();
-  for (const { kind, phase, consistency } of run.history.operations) {
-    if (phase === "load" && (kind === "get" || kind === "query")) levels.add(consistency);
-  }
-  const weak = [...levels].find((level) => !overlapsAllWrites(run, level));
-  if (weak !== undefined)
-    return `reads at ${resolveLevel(weak, getConfig(run))} need not overlap the surviving copies of a write`;
-  return explainTtl(run) ?? explainResurrection(run);
+  return explainWeakReads(run) ?? explainTtl(run) ?? explainResurrection(run);
 }
 
 /**
@@ -263,3 +281,11 @@ export const explainPendingTimeouts = (run: RunConditions): string | undefined =
   boundClockSkew(run.faults) > run.settle
     ? "a clock step may postpone timeouts beyond the end of the run"
     : explainDiskBacklog(run);
+
+/** Reads that overlap the writes return the newest timestamp, which need not be the latest write. */
+export const findStalenessCause = (run: RunConditions): string =>
+  explainWeakReads(run) ??
+  explainRingChange(run) ??
+  explainTtl(run) ??
+  explainResurrection(run) ??
+  describeTimestampOrder(run);

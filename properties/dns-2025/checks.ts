@@ -13,7 +13,6 @@ export const dns2025Checks: SystemChecks = {
       "regional-record-empty": "DNS record empty",
       "regional-record-back": "DNS record restored",
     },
-    sentence: () => [],
   },
   recorders: () => [
     { measures: computeCapacityMetrics, isOfHistory: true },

@@ -2,6 +2,7 @@ import { node } from "../../sim/systems/dynamo/node.ts";
 import { recordDiskBacklog } from "../disk-backlog.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { describeDynamoCopies } from "./copies.ts";
+import { explainStaleReads } from "./exemptions.ts";
 import { readFinalState } from "./final-state.ts";
 import { dynamoGuarantees } from "./guarantees.ts";
 import { dynamoDropsOnlyReplacedVersions } from "./invariants/dynamo-drops-only-replaced-versions.ts";
@@ -34,6 +35,7 @@ export const dynamoChecks: SystemChecks = {
   timing: dynamoTiming,
   recorders: () => [recordDynamo(), recordDiskBacklog(node)],
   copies: (world) => describeDynamoCopies(world.playing(node)),
+  explainStaleReads,
   recordVersions: recordDynamoVersions,
   ...pictures,
 };

@@ -129,16 +129,20 @@ export function explainConflicts(run: RunConditions): string | undefined {
       ? { ...write, outcome: "info" }
       : delayCompletion(write, skew);
   });
-  return isExplained
-    ? "an earlier write won because of clock skew, a request that was forwarded twice, or a concurrent delete"
-    : undefined;
+  if (!isExplained) return undefined;
+  const causes = [
+    skew > 0 && "clock skew let an earlier write win",
+    (repeated?.size ?? 0) > 0 && "a write that was forwarded twice replaced a later one",
+    !byTimestamp && deleted.size > 0 && "a value outlives a concurrent delete",
+  ];
+  return causes.filter(Boolean).join(", or ");
 }
 
 export function explainStaleReads(run: RunConditions): string | undefined {
   const { config } = getSetup(run);
   const { marks, history, faults } = run;
   if (countSurvivingCopies(run) + config.reads <= config.copies)
-    return "R machines need not include a surviving copy of a write";
+    return "a read of R replicas can miss every replica that has a write";
   if (marks.has("ring-joined")) return "a new machine serves reads before it has received its keys";
   if (marks.has("peer-failed") && getSetup(run).machines.length > config.copies) {
     if (config.sloppyQuorum) return "sloppy quorums need not overlap";

@@ -12,6 +12,7 @@ import { watchDemand } from "./demand/demand-recorder.ts";
 import { invariants } from "./every-invariant.ts";
 import { createGroupEnvironment } from "./exploration/group-environment.ts";
 import { readFinalState } from "./final-state.ts";
+import { locateFleetItems } from "./groups/fleet-groups.ts";
 import { listReplicationGroups } from "./groups/replication-groups.ts";
 import { dynamodbGuarantees } from "./guarantees.ts";
 import { headline } from "./headline.ts";
@@ -50,6 +51,7 @@ export const dynamodbChecks: SystemChecks = {
   meter,
   sizeOf: documentSize,
   copies: describeDynamodbCopies,
+  locateItems: locateFleetItems,
   headline,
   ...pictures,
   servesUntil,

@@ -1,4 +1,4 @@
-/** How reports describe DynamoDB's elections, transactions and batches. */
+/** How reports describe DynamoDB's transactions and batches. */
 
 import { countText, shareText } from "../number-text.ts";
 import type { Measures } from "../property.ts";
@@ -6,11 +6,7 @@ import type { Headline } from "../system-checks.ts";
 
 export const headline: Headline = {
   marks: { "split-applied": "split" },
-  sentence: (measures) => [
-    ...describeTransactions(measures),
-    ...describeBatches(measures),
-    ...describeElections(measures),
-  ],
+  sentence: (measures) => [...describeTransactions(measures), ...describeBatches(measures)],
 };
 
 /**
@@ -23,15 +19,9 @@ function describeBatches({ batches, unprocessedItems }: Measures): readonly stri
   return [`${countText(batches.value)} batches, ${items} left unprocessed`];
 }
 
-function describeElections({ elections }: Measures): readonly string[] {
-  const count = elections?.value ?? 0;
-  if (count === 0) return [];
-  return [`${count} ${count === 1 ? "election" : "elections"} won`];
-}
-
 /**
  * Returns one clause per kind of transaction, such as "290 write transactions, 3.6 times the
- * latency of single writes, none canceled".
+ * latency of single writes, none canceled by a conflict".
  */
 function describeTransactions(measures: Measures): readonly string[] {
   const kinds = [
@@ -48,6 +38,6 @@ function describeTransactions(measures: Measures): readonly string[] {
       latencyRatio === undefined
         ? ""
         : `, ${latencyRatio.toFixed(1)} times the latency of single ${singles}`;
-    return [`${countText(count.value)} ${label}${latencyText}, ${share} canceled`];
+    return [`${countText(count.value)} ${label}${latencyText}, ${share} canceled by a conflict`];
   });
 }

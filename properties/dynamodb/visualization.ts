@@ -24,6 +24,7 @@ const statuses: Readonly<Record<ReplicaState["role"], Omit<RoleStatus, "text" | 
     state: "electing",
     pattern: "striped",
     meaning: "elected, waiting for the old lease to expire",
+    afterElection: "waiting for the old lease",
     does: "is elected but cannot serve requests until the old leader's lease expires",
   },
   candidate: {

@@ -1,3 +1,4 @@
+import { isServed } from "../../sim/client/request-classes.ts";
 import { toSeconds } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
@@ -18,9 +19,7 @@ export const allServed: HistoryProperty = {
     if (requests.length === 0) {
       return { verdict: "unknown", checked: 0, reason: "the workload sent no requests" };
     }
-    const unserved = requests.find(
-      ({ outcome, error }) => outcome !== "ok" && error !== "condition-failed",
-    );
+    const unserved = requests.find((attempt) => !isServed(attempt));
     if (unserved === undefined) {
       return {
         verdict: "holds",

@@ -1,4 +1,5 @@
 import type { Operation } from "../../sim/client/history.ts";
+import { isServed } from "../../sim/client/request-classes.ts";
 import { type Duration, toMs, toSeconds } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { lengthText } from "../number-text.ts";
@@ -55,8 +56,7 @@ function computeWaits(attempts: readonly Operation[]): readonly Wait[] {
     if (!firstAttempts.has(requestId)) firstAttempts.set(requestId, operation);
     // Attempts are in order, so the last attempt decides. A request whose last attempt failed
     // counts as never served, however quickly it failed.
-    const isAnswered = operation.outcome === "ok" || operation.error === "condition-failed";
-    ends.set(requestId, isAnswered ? operation.completed! : Number.POSITIVE_INFINITY);
+    ends.set(requestId, isServed(operation) ? operation.completed! : Number.POSITIVE_INFINITY);
   }
   return [...firstAttempts].map(([requestId, first]) => ({
     first,

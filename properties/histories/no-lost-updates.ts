@@ -1,6 +1,7 @@
 import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
+import { isZeroPreload } from "./repeated-increments.ts";
 import { splitTransactions } from "./single-item-operations.ts";
 
 /** One counter's increments and its final value. */
@@ -97,7 +98,7 @@ function collectCounters({ operations }: History): Map<string, Counter> {
   const counters = new Map<string, Counter>();
   for (const operation of splitTransactions(operations)) {
     const { key, item } = operation;
-    if (!(item?.key ?? key).startsWith("counter-")) continue;
+    if (!(item?.key ?? key).startsWith("counter-") || isZeroPreload(operation)) continue;
     const counter = counters.get(key) ?? createCounter(key);
     counters.set(key, counter);
     tallyOperation(counter, operation);

@@ -1,3 +1,4 @@
+import { isServed } from "../../sim/client/request-classes.ts";
 import { type Duration, toSeconds } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
@@ -24,9 +25,7 @@ export const servedFrom = (options: {
       const reason = `the workload sent no requests after ${toSeconds(from)} s`;
       return { verdict: "unknown", checked, reason };
     }
-    const unserved = attempts.filter(
-      ({ outcome, error }) => outcome !== "ok" && error !== "condition-failed",
-    );
+    const unserved = attempts.filter((attempt) => !isServed(attempt));
     const served = checked - unserved.length;
     const reason = `served ${formatPercent(served / checked)} of ${counted(checked, "attempt")}`;
     if (served >= checked * share) return { verdict: "holds", checked, reason };

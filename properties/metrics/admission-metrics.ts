@@ -7,6 +7,7 @@ import {
   isWrite,
   type Operation,
 } from "../../sim/client/history.ts";
+import { classifyFailure, isThrottled } from "../../sim/client/request-classes.ts";
 import type { Measure } from "../result.ts";
 import { computeLatencyMetrics } from "./latencies.ts";
 import { computeRateMetrics } from "./request-rates.ts";
@@ -14,7 +15,6 @@ import { computeRateMetrics } from "./request-rates.ts";
 const toCount = (value: number): Measure => ({ value, unit: "count" });
 
 const isOk = ({ outcome }: Operation): boolean => outcome === "ok";
-const isThrottled = ({ error }: Operation): boolean => error === "throttled";
 
 /** Counts throttled attempts, in total and by reason. Returns no metrics if there were none. */
 export function computeThrottlingMetrics(
@@ -23,8 +23,9 @@ export function computeThrottlingMetrics(
   const throttled = operations.filter(isThrottled);
   if (throttled.length === 0) return {};
   const byReason = new Map<string, number>();
-  for (const { throttle } of throttled) {
-    const reason = throttle?.reason ?? "unsaid";
+  for (const attempt of throttled) {
+    const isNamed = (attempt.throttle ?? attempt.reasons) !== undefined;
+    const reason = isNamed ? classifyFailure(attempt)!.reason : "unsaid";
     byReason.set(reason, (byReason.get(reason) ?? 0) + 1);
   }
   const reasons = [...byReason].sort(([one], [other]) => (one < other ? -1 : 1));

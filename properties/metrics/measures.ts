@@ -4,11 +4,12 @@
  */
 
 import type { History } from "../../sim/client/history.ts";
-import { longestOutage } from "../../sim/client/outage.ts";
 import type { Traffic } from "../../sim/kernel/observer.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
+import type { CaseFacts } from "../facts/case-facts.ts";
+import { measureOutages, type OutageContext } from "../facts/outages.ts";
 import { assessDurability } from "../histories/durability.ts";
-import { minOutage } from "../outcome/availability.ts";
+import type { Measures } from "../property.ts";
 import type { Measure } from "../result.ts";
 import { computeStalenessMetrics } from "../staleness/staleness-metrics.ts";
 import { computePagingMetrics, computeTenantMetrics } from "./admission-metrics.ts";
@@ -27,13 +28,19 @@ export interface Observed {
   readonly faults?: readonly Span[];
   /** The staleness metrics of the history, if the caller has already computed them. */
   readonly staleness?: Readonly<Record<string, Measure>> | undefined;
+  readonly explainOutage?: OutageContext["explain"];
 }
 
 /**
  * Computes the metrics that every system has. An operation's phase is "load" for the workload and
  * "audit" for the checker's final reads.
  */
-export function computeRunMetrics(observed: Observed): Readonly<Record<string, Measure>> {
+export const computeRunMetrics = (observed: Observed): Measures => measureRun(observed).measures;
+
+export type ClientFacts = Pick<CaseFacts, "requests" | "outage" | "minorityOutage">;
+
+/** Like `computeRunMetrics`, but also returns the facts that come from the same pass. */
+export function measureRun(observed: Observed): { measures: Measures; facts: ClientFacts } {
   const { history, loadEnds, spans, faults = [] } = observed;
   const operations = listWorkloadOperations(history.operations);
   const tally = tallyWorkload(operations, faults, loadEnds);
@@ -42,12 +49,14 @@ export function computeRunMetrics(observed: Observed): Readonly<Record<string, M
     value: (count * 1_000_000) / loadEnds,
     unit: "1/s",
   });
-  const outage = longestOutage(history, 0 as SimTime, loadEnds);
-  return {
-    longestOutage: { value: outage.length / 1_000, unit: "ms" },
-    outageBegins: { value: outage.from / 1_000_000, unit: "s" },
-    ...(outage.until === loadEnds &&
-      outage.length >= minOutage * 1_000 && { unfinishedOutages: toCount(1) }),
+  const { metrics: outageMetrics, ...outages } = measureOutages(history, {
+    loadEnds,
+    usualLatency: estimateUsualLatency(tally, faults.length > 0),
+    explain: observed.explainOutage,
+  });
+  const requests = tally.served.facts();
+  const measures = {
+    ...outageMetrics,
     acknowledged: toCount(writes.outcomes.ok + transactions.itemsWritten),
     ...measureLostWrites(history),
     ...writes.metrics("write"),
@@ -74,6 +83,18 @@ export function computeRunMetrics(observed: Observed): Readonly<Record<string, M
     }),
     ...computeSessionMetrics(operations),
   };
+  return { measures, facts: { ...(requests && { requests }), ...outages } };
+}
+
+function estimateUsualLatency(
+  { writeLatencies, writes, transactions }: ReturnType<typeof tallyWorkload>,
+  hasFaults: boolean,
+): number {
+  // Without faults, a pause between transactions is due to think time or locks.
+  if (!hasFaults && transactions.attempted > 0 && writes.outcomes.ok === 0)
+    return Number.POSITIVE_INFINITY;
+  // A long outage can delay most writes, so the median is not the usual latency.
+  return writeLatencies.size === 0 ? 0 : writeLatencies.quantile(0.1);
 }
 
 /**

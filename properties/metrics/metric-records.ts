@@ -3,6 +3,7 @@
  * `metric-labels.ts` reads the records.
  */
 
+import type { Topic } from "../outcome/outcome-types.ts";
 export interface MetricRecord {
   /** The name for readers. It includes the unit, unless that is a time, a share or a price. */
   readonly label: string;
@@ -16,6 +17,8 @@ export interface MetricRecord {
   readonly isCompared?: true;
   /** "outcome" means that the outcome of a case already states the value. */
   readonly topic?: "outcome" | "latency" | "on-demand-cost";
+  /** The finding that an answer states by quoting the metric, so that the outcome omits it. */
+  readonly states?: Topic;
   /** Set if a scenario file can put bounds on the metric. */
   readonly bound?: MetricBound;
 }
@@ -60,25 +63,32 @@ const availability: MetricRecords = {
   }),
   longestOutage: {
     label: "longest write outage",
+    states: "outage",
     harmfulAbove: maxNormalPause,
     shown: "with-writes",
     isCompared: true,
-    bound: { unit: "time", meaning: "Longest time without an acknowledged write." },
+    bound: {
+      unit: "time",
+      meaning: "Longest time in which writes were pending and none was served.",
+    },
   },
   minorityOutage: {
     label: "write outage, minority side",
+    states: "outage",
     harmfulAbove: maxNormalPause,
     shown: "if-nonzero",
     isCompared: true,
   },
   failovers: {
     label: "failovers",
+    topic: "outcome",
     shown: "if-nonzero",
     isCompared: true,
     bound: { unit: "count", meaning: "Times that another node became the leader or primary." },
   },
   requestsServed: {
     label: "requests served",
+    states: "availability",
     isSuccessShare: true,
     shown: "always",
     topic: "outcome",
@@ -86,11 +96,18 @@ const availability: MetricRecords = {
   },
   writesServed: {
     label: "writes served",
+    states: "availability",
     isSuccessShare: true,
     bound: { unit: "share", meaning: "Share of writes that succeeded, after retries." },
   },
   served: { label: "attempts served", isSuccessShare: true },
-  requestsThrottled: { label: "requests throttled", ...harmful, shown: "if-nonzero" },
+  throttledShare: { label: "attempts throttled", ...harmful, states: "availability" },
+  requestsThrottled: {
+    label: "requests throttled",
+    states: "availability",
+    ...harmful,
+    shown: "if-nonzero",
+  },
   ...createRecords(
     { ...harmful, shown: "if-nonzero" },
     {
@@ -106,7 +123,6 @@ const availability: MetricRecords = {
     writeRefused: "write attempts rejected",
     writeUnknown: "writes with an unknown outcome",
     throttled: "attempts throttled",
-    throttledShare: "attempts throttled",
     throttledPerSecond: "attempts throttled per second",
     writesThrottled: "writes throttled per second",
     readsThrottled: "reads throttled per second",
@@ -151,9 +167,10 @@ const correctness: MetricRecords = {
     {
       divergentKeys: "keys that diverged",
       divergentKeysAtEnd: "keys that still differ at the end",
-      staleReads: "stale reads",
     },
   ),
+  staleReads: { label: "stale reads", ...harmful, ...compared, states: "staleness" },
+  staleShare: { label: "stale eventual reads", ...harmful, states: "staleness" },
   // This count omits lost writes that were overwritten later, so the label says "at the end".
   lost: {
     label: "writes missing at the end",
@@ -177,7 +194,7 @@ const correctness: MetricRecords = {
   acknowledgedThrownAway: { label: "acknowledged commits rolled back", ...loss },
   lostUpdates: { label: "updates lost", ...loss },
   lostIncrements: { label: "increments lost", ...harmful, ...compared },
-  appliedTwice: { label: "writes applied twice", ...harmful, ...compared, shown: "if-nonzero" },
+  appliedTwice: { label: "increments applied twice", ...harmful, ...compared, shown: "if-nonzero" },
   ...createRecords(harmful, {
     commitsThrownAway: "commits rolled back",
     lostAdditions: "set additions lost",
@@ -187,7 +204,6 @@ const correctness: MetricRecords = {
     writesOutOfOrder: "writes applied out of order",
     keysMostlyMissing: "keys missing on most replicas",
     servingOverlap: "time with two serving leaders",
-    staleShare: "stale eventual reads",
     strongUnlikeOwnWrites: "strong reads missing own write",
     eventualUnlikeOwnWrites: "eventual reads missing own write",
     strongBackInTime: "non-monotonic strong reads",

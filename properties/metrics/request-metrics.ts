@@ -2,6 +2,7 @@
 
 import type { History, Operation } from "../../sim/client/history.ts";
 import { countLostIncrements, countLostUpdates } from "../histories/no-lost-updates.ts";
+import { countRepeatedIncrements } from "../histories/repeated-increments.ts";
 import type { Measures } from "../property.ts";
 import { listWorkloadOperations } from "./workload-operations.ts";
 
@@ -25,6 +26,10 @@ export function computeRequestMetrics(history: History): Measures {
     if (units !== undefined) level.units = (level.units ?? 0) + units;
   }
   const lost = countLostIncrements(history);
+  const mayIncrement = ["update", "transact-write", "transaction"] as const;
+  const repeats = mayIncrement.some((kind) => kinds.has(kind))
+    ? countRepeatedIncrements(history)
+    : undefined;
   const overwritten = Math.max(
     lost ? countLostUpdates(history) : 0,
     kinds.has("transaction") ? countLostTransactionUpdates(operations) : 0,
@@ -35,6 +40,7 @@ export function computeRequestMetrics(history: History): Measures {
     ...measureMeanUnits("eventualRead", eventual),
     ...(failed === 0 ? {} : { conditionsFailed: { value: failed, unit: "count" } }),
     ...(lost === undefined ? {} : { lostIncrements: { value: lost, unit: "count" } }),
+    ...(repeats === undefined ? {} : { appliedTwice: { value: repeats, unit: "count" } }),
     ...(overwritten === 0 ? {} : { lostUpdates: { value: overwritten, unit: "count" } }),
   };
 }

@@ -1,6 +1,7 @@
 /** The rates at which requests to tables were offered, admitted and throttled. */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
+import { isThrottled } from "../../sim/client/request-classes.ts";
 import type { Measure } from "../result.ts";
 import { quantile } from "./quantile.ts";
 
@@ -42,8 +43,8 @@ export class RateTally {
     const { kind, outcome, invoked, completed = invoked } = operation;
     this.first ??= operation;
     this.lastInvoked = invoked;
-    const isThrottled = operation.error === "throttled";
-    if (isThrottled) {
+    const wasThrottled = isThrottled(operation);
+    if (wasThrottled) {
       this.firstThrottled ??= invoked;
       this.throttledWaits.push(completed - invoked);
     }
@@ -51,7 +52,7 @@ export class RateTally {
     const counts = kind === "get" ? this.reads : this.writes;
     counts.offered += 1;
     if (outcome === "ok") counts.admitted += 1;
-    if (isThrottled) counts.throttled += 1;
+    if (wasThrottled) counts.throttled += 1;
   }
 
   metrics(): Record<string, Measure> {

@@ -1,8 +1,15 @@
-/** Metrics of each request's final outcome after all of its retries. */
+/** Counts the final outcome of each request, after all of its retries. */
 
-import { isWrite, type Operation } from "../../sim/client/history.ts";
+import type { Operation } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
-import type { Measure } from "../result.ts";
+import {
+  classifyFailure,
+  isServed,
+  isThrottled,
+  mayWrite,
+} from "../../sim/client/request-classes.ts";
+import type { FailureCount, RequestFacts } from "../facts/case-facts.ts";
+import type { Measure } from "../property.ts";
 
 type Measures = Record<string, Measure>;
 
@@ -20,34 +27,63 @@ export function computeServedMetrics(operations: readonly Operation[]): Measures
   return tally.metrics();
 }
 
-/** Accumulates the metrics of `computeServedMetrics`, one attempt at a time. */
+/** Accumulates the facts and metrics of requests, one attempt at a time. */
 export class ServedTally {
-  private readonly total = { all: 0, writes: 0, retries: 0 };
-  /** The last attempt of each request that has not been served. Most requests never appear here. */
-  private readonly unserved = new Map<RequestId, Operation>();
+  private readonly total = { all: 0, servedWrites: 0, retries: 0, throttledAttempts: 0 };
+  private longestWait = 0;
+  /** The requests that have not been served. Most requests never appear here. */
+  private readonly unserved = new Map<RequestId, { since: number; last: Operation }>();
 
   add(operation: Operation): void {
     const { total, unserved } = this;
-    const { request, retryOf, attempt } = operation;
+    const { request, retryOf, attempt, invoked, completed = invoked } = operation;
     if (attempt > 0) total.retries += 1;
-    if (retryOf === undefined) {
-      total.all += 1;
-      if (isWriteRequest(operation)) total.writes += 1;
-    } else if (!unserved.has(retryOf)) return;
-    if (!isServed(operation)) unserved.set(retryOf ?? request, operation);
-    else if (unserved.size > 0) unserved.delete(retryOf ?? request);
+    const since = retryOf === undefined ? invoked : unserved.get(retryOf)?.since;
+    if (since === undefined) return;
+    if (retryOf === undefined) total.all += 1;
+    // An interactive transaction includes its client's think time.
+    if (operation.kind !== "transaction")
+      this.longestWait = Math.max(this.longestWait, completed - since);
+    if (isServed(operation)) {
+      if (mayWrite(operation)) total.servedWrites += 1;
+      if (retryOf !== undefined) unserved.delete(retryOf);
+    } else {
+      if (isThrottled(operation)) total.throttledAttempts += 1;
+      unserved.set(retryOf ?? request, { since, last: operation });
+    }
+  }
+
+  /** Returns undefined if there were no requests. */
+  facts(): RequestFacts | undefined {
+    const { all, throttledAttempts } = this.total;
+    if (all === 0) return undefined;
+    const counts = new Map<string, FailureCount>();
+    for (const { last } of this.unserved.values()) {
+      const failure = classifyFailure(last)!;
+      const access = mayWrite(last) ? "write" : "read";
+      const key = `${failure.reason} ${access}`;
+      counts.set(key, { access, ...failure, count: (counts.get(key)?.count ?? 0) + 1 });
+    }
+    return {
+      total: all,
+      served: all - this.unserved.size,
+      failures: [...counts.values()].sort((one, other) => other.count - one.count),
+      throttledAttempts,
+      longestWait: this.longestWait,
+    };
   }
 
   metrics(): Measures {
-    const { total, unserved } = this;
-    if (total.all === 0) return {};
-    const failures = [...unserved.values()];
+    const { all, servedWrites, retries } = this.total;
+    if (all === 0) return {};
+    const failures = Array.from(this.unserved.values(), ({ last }) => last);
+    const writes = servedWrites + failures.filter(mayWrite).length;
+    const throttled = failures.filter(isThrottled).length;
     return {
-      requests: toCount(total.all),
-      requestsServed: toServedShare(total.all, failures.length),
-      ...(total.writes === 0
-        ? {}
-        : { writesServed: toServedShare(total.writes, failures.filter(isWriteRequest).length) }),
+      requests: toCount(all),
+      requestsServed: { value: (all - failures.length) / all, unit: "share" },
+      ...(writes > 0 && { writesServed: { value: servedWrites / writes, unit: "share" } }),
+      ...(throttled > 0 && { requestsThrottled: toCount(throttled) }),
       ...countByReason(
         "Refused",
         failures.filter(({ outcome }) => outcome === "fail"),
@@ -56,23 +92,10 @@ export class ServedTally {
         "Unanswered",
         failures.filter(({ outcome }) => outcome === "info"),
       ),
-      retries: toCount(total.retries),
+      retries: toCount(retries),
     };
   }
 }
-
-/** A failed interactive transaction does not show whether it would have written. */
-const isWriteRequest = (operation: Operation): boolean =>
-  isWrite(operation) || operation.kind === "transact-write";
-
-/** A failed condition counts as served. */
-const isServed = ({ outcome, error }: Operation): boolean =>
-  outcome === "ok" || error === "condition-failed";
-
-const toServedShare = (total: number, unserved: number): Measure => ({
-  value: (total - unserved) / total,
-  unit: "share",
-});
 
 function countByReason(
   label: "Refused" | "Unanswered",

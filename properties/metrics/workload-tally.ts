@@ -1,6 +1,8 @@
 /** Accumulates the counts, rates and latencies of a workload in one pass over its operations. */
 
 import { isPaged, isStrong, isWrite, type Operation } from "../../sim/client/history.ts";
+import { mayWrite } from "../../sim/client/request-classes.ts";
+import { CountedValues } from "../../sim/parts/counted-values.ts";
 import type { Measure } from "../result.ts";
 import { LatencyTally } from "./latencies.ts";
 import { FaultLatencyTally, type Span } from "./latency-around-faults.ts";
@@ -51,6 +53,8 @@ export function tallyWorkload(
     eventualReads: new RequestClassTally(faults),
     served: new ServedTally(),
     rates: new RateTally(),
+    /** The latencies of the attempts that changed data. */
+    writeLatencies: new CountedValues(),
     succeeded: 0,
     succeededPuts: 0,
     /** Write transactions, both single-request and interactive. */
@@ -83,6 +87,7 @@ export function tallyWorkload(
     if (operation.tenant !== undefined) tally.hasTenants = true;
     if (outcome !== "ok") continue;
     tally.succeeded += 1;
+    if (mayWrite(operation)) tally.writeLatencies.add(completed - operation.invoked);
     if (kind === "put") tally.succeededPuts += 1;
   }
   return tally;

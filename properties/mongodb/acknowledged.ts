@@ -12,6 +12,7 @@ import type { Step } from "../property.ts";
 import { getDefaultWriteConcern } from "./rules/write-concern.ts";
 
 export interface Acknowledged {
+  readonly request: RequestId;
   readonly concern: WriteConcern | ReadConcern;
   readonly isWrite: boolean;
   /** The oplog entry that was written or read, or 0 if the read found nothing. */
@@ -23,7 +24,7 @@ export interface Acknowledged {
  * none.
  */
 export function readAcknowledged(): (step: Step) => readonly Acknowledged[] {
-  const pending = new Map<RequestId, Omit<Acknowledged, "at">>();
+  const pending = new Map<RequestId, Omit<Acknowledged, "at" | "request">>();
   return (step) => {
     const move = step.by(member);
     if (move === undefined) return none;
@@ -52,7 +53,8 @@ export function readAcknowledged(): (step: Step) => readonly Acknowledged[] {
       // A read transaction returns versions from several oplog entries.
       const results = pendingRequest.isWrite ? [message] : (message.parts ?? [message]);
       const { concern, isWrite } = pendingRequest;
-      for (const { version } of results) acknowledged.push({ concern, isWrite, at: version ?? 0 });
+      for (const { version } of results)
+        acknowledged.push({ request: message.request, concern, isWrite, at: version ?? 0 });
     }
     return acknowledged ?? none;
   };

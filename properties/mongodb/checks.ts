@@ -1,5 +1,5 @@
 import type { SystemChecks } from "../system-checks.ts";
-import { describeMongodbCopies } from "./copies.ts";
+import { describeMongodbCopies, locateDocuments } from "./copies.ts";
 import { readFinalState } from "./final-state.ts";
 import { mongodbGuarantees, mongodbTiming } from "./guarantees.ts";
 import { mongodbCommitPointIsSafe } from "./invariants/mongodb-commit-point-is-safe.ts";
@@ -42,14 +42,9 @@ export const mongodbChecks: SystemChecks = {
   timing: mongodbTiming,
   recorders: () => [recordMongodb()],
   copies: describeMongodbCopies,
+  locateItems: locateDocuments,
   headline: {
     marks: { "range-moved": "range migrated" },
-    sentence: ({ elections, acknowledgedRolledBack }) => [
-      `${elections?.value ?? 0} ${elections?.value === 1 ? "election" : "elections"} won`,
-      ...((acknowledgedRolledBack?.value ?? 0) === 0
-        ? []
-        : [`${acknowledgedRolledBack!.value} acknowledged writes rolled back`]),
-    ],
   },
   ...pictures,
 };

@@ -1,9 +1,12 @@
 /** Compares the documents that the members of MongoDB replica sets hold. */
 
+import type { ItemKey } from "../../sim/client/item-key.ts";
 import type { RoleView } from "../../sim/kernel/observer.ts";
 import { ms } from "../../sim/kernel/time.ts";
+import { getCachedKeyHash } from "../../sim/parts/key-hash.ts";
 import { recordAt } from "../../sim/parts/replicated-log.ts";
 import { member } from "../../sim/systems/mongodb/member.ts";
+import { router } from "../../sim/systems/mongodb/sharding/router.ts";
 import type { MemberState } from "../../sim/systems/mongodb/state.ts";
 import type { World } from "../property.ts";
 import { getReplicaSetName, toOpTime } from "./entry-times.ts";
@@ -83,4 +86,17 @@ export function describeMongodbCopies(world: World): ReadonlyMap<string, readonl
       ),
     ),
   );
+}
+
+/** Returns a function that names the shard of a document, or undefined if there are no shards. */
+export function locateDocuments(world: World): ((item: ItemKey) => string) | undefined {
+  const [newest] = world
+    .playing(router)
+    .flatMap(({ state }) => state.map ?? [])
+    .sort((one, other) => other.version - one.version);
+  if (newest === undefined) return undefined;
+  return ({ key }) => {
+    const hash = getCachedKeyHash(key);
+    return newest.chunks.findLast(({ from }) => from <= hash)!.shard;
+  };
 }

@@ -1,7 +1,7 @@
 /** MongoDB-specific metrics: elections, rollbacks and sharded queries. */
 
 import type { History } from "../../sim/client/history.ts";
-import type { PageItem } from "../../sim/client/operation.ts";
+import type { PageItem, RequestId } from "../../sim/client/operation.ts";
 import { member } from "../../sim/systems/mongodb/member.ts";
 import type { Measure, Measures } from "../property.ts";
 import type { Recorder } from "../system-checks.ts";
@@ -17,19 +17,19 @@ import { type EntryName, getEntryName, toOpTime } from "./entry-times.ts";
  */
 export function recordMongodb(): Recorder {
   const acknowledged = readAcknowledged();
-  const acknowledgedAt = new Map<EntryName, number>();
+  const acknowledgments = new Map<EntryName, { request: RequestId; at: number }>();
   const rolledBack = new Set<EntryName>();
-  const rolledBackWrites = (): number[] =>
-    [...rolledBack].flatMap((entry) => acknowledgedAt.get(entry) ?? []);
+  const listRolledBack = () => [...rolledBack].flatMap((entry) => acknowledgments.get(entry) ?? []);
   return {
-    rolledBackWrites,
+    rolledBackWrites: () => listRolledBack().map(({ at }) => at),
+    rolledBackRequests: () => listRolledBack().map(({ request }) => request),
     observer: {
       onStep(step, { now }) {
         const move = step.by(member);
         if (move === undefined) return;
         const { state } = move.who;
-        for (const { at, isWrite } of acknowledged(step))
-          if (isWrite) acknowledgedAt.set(getEntryName(state, at), now);
+        for (const { request, at, isWrite } of acknowledged(step))
+          if (isWrite) acknowledgments.set(getEntryName(state, at), { request, at: now });
         const { event } = move;
         // An "undone" record lists the oplog entries that the member has rolled back.
         if (event?.kind !== "persisted" || event.record.kind !== "undone") return;
@@ -43,7 +43,7 @@ export function recordMongodb(): Recorder {
       return {
         elections: toCount(marks.get("election-won") ?? 0),
         rolledBack: toCount(rolledBack.size),
-        acknowledgedRolledBack: toCount(rolledBackWrites().length),
+        acknowledgedRolledBack: toCount(listRolledBack().length),
         ...measureShardQueries(history, marks.get("shard-queried") ?? 0),
       };
     },

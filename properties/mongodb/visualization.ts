@@ -7,11 +7,14 @@ import type { MemberState } from "../../sim/systems/mongodb/state.ts";
 import { messageGroups } from "../message-groups.ts";
 import type { World } from "../property.ts";
 import type { Highlight, RoleStatus } from "../system-checks.ts";
+import { getReplicaSetName } from "./entry-times.ts";
 
 export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
   if (role !== member) return undefined;
-  const { term, ...rest } = state as MemberState;
-  return { ...describeMember(rest), epoch: { name: "term", number: term, text: String(term) } };
+  const { term } = state as MemberState;
+  const epoch = { name: "term", number: term, text: String(term) };
+  const group = getReplicaSetName(state as MemberState);
+  return { epoch, group, ...describeMember(state as MemberState) };
 }
 
 /** `standing` is set while the member is a candidate, and `leading` while it is the primary. */
@@ -36,6 +39,7 @@ function describeMember({
             state: "electing",
             pattern: "striped",
             meaning: "elected, catching up with other members",
+            afterElection: "catching up",
             does: "is elected and fetches missing oplog entries before it accepts writes",
           };
     case "secondary":

@@ -1,9 +1,12 @@
 /** What the application's reads and transactions observed. */
 
-import { countOf, lengthText, shareText } from "../number-text.ts";
+import type { CaseFacts } from "../facts/case-facts.ts";
+import { countOf, lengthText } from "../number-text.ts";
 import type { StalenessCurve } from "../result.ts";
+import { describeRepeats, describeStaleness } from "./fact-text.ts";
 import {
   bad,
+  capitalize,
   degraded,
   type Harm,
   hasPassed,
@@ -21,36 +24,63 @@ export interface ConsistencyFindings {
   readonly anomalies: readonly Harm[];
   /** Stale or conflicting reads, which weak consistency permits. */
   readonly weakReads: readonly Harm[];
+  /** A check of the reads' freshness failed. */
+  readonly hasFailedCheck: boolean;
+  /** The strongest guarantee that the run confirmed. Absent after any anomaly or stale read. */
+  readonly guarantee?: keyof typeof guaranteeNames;
   /** The checks that passed cover every kind of request in the workload. */
   readonly isComplete: boolean;
 }
 
+export const guaranteeNames = {
+  serializable: "serializable",
+  linearizable: "linearizable",
+  "fresh-reads": "no stale reads",
+} as const;
+
 export function describeConsistency(
   result: MeasuredCase,
+  facts: CaseFacts,
   violations: readonly Violation[],
 ): ConsistencyFindings {
+  const repeats = describeRepeats(facts.writes);
+  const isRetried = readMetric(result, "retries") > 0;
+  const hasCounterFacts = repeats !== undefined || facts.writes.losses.length > 0;
   const anomalies = [
-    ...violations.filter(({ aspect }) => aspect === "consistency"),
-    ...describeCounts(result, anomalyMetrics).map(bad),
+    ...(repeats === undefined ? [] : [bad(repeats, "loss", isRetried ? repeatCause : undefined)]),
+    ...violations.filter(
+      ({ aspect, check }) =>
+        aspect === "consistency" && !(hasCounterFacts && counterChecks.includes(check.name)),
+    ),
+    ...describeCounts(result, anomalyMetrics).map((text) => bad(text, "consistency")),
   ];
-  const weakReads = listWeakReads(result, violations);
+  const weakReads = listWeakReads(result, facts, violations);
+  const hasFailedCheck = violations.some(({ aspect }) => aspect === "staleness");
+  const findings = { anomalies, weakReads, hasFailedCheck, isComplete: false };
   const harms = summarizeHarms([...anomalies, ...weakReads]);
   if (harms !== undefined) {
     const isStrongIntact = anomalies.length === 0 && hasLinearizableReads(result);
     const details = [harms.detail ?? [], isStrongIntact ? "strong reads linearizable" : []].flat();
-    const entry = { ...harms, ...(details.length > 0 && { detail: details.join(", ") }) };
-    return { entry, anomalies, weakReads, isComplete: false };
+    return {
+      ...findings,
+      entry: { ...harms, ...(details.length > 0 && { detail: details.join("; ") }) },
+    };
   }
-  const guarantee = nameGuarantee(result);
-  if (guarantee === undefined) return { anomalies, weakReads, isComplete: false };
-  const gaps = listGaps(result);
+  const guarantee = findGuarantee(result, facts);
+  if (guarantee === undefined) return findings;
+  const gaps = listGaps(result, facts);
   const entry: OutcomeEntry = {
     tone: "good",
-    text: guarantee,
+    text: capitalize(guaranteeNames[guarantee]),
     ...(gaps.length > 0 && { detail: gaps.join(", ") }),
   };
-  return { entry, anomalies, weakReads, isComplete: gaps.length === 0 };
+  return { ...findings, entry, guarantee, isComplete: gaps.length === 0 };
 }
+
+const repeatCause = "clients retried after a response was lost";
+
+/** The facts already count what these checks find. */
+const counterChecks = ["no-lost-updates", "increments-count-once"];
 
 const hasLinearizableReads = (result: MeasuredCase): boolean =>
   hasPassed(result, "linearizable") && readMetric(result, "strongReadOk") > 0;
@@ -74,44 +104,57 @@ const curveSubjects: Readonly<Record<StalenessCurve["reads"], string>> = {
   region: "reads across Regions",
 };
 
-function listWeakReads(result: MeasuredCase, violations: readonly Violation[]): readonly Harm[] {
-  const { measures, staleness = [] } = result;
-  const [subject, share] = measures.staleReads
-    ? ["reads", measures.staleReads.value]
-    : ["eventual reads", readMetric(result, "staleShare")];
-  const measured = share > 0 ? [`${shareText(share)} of ${subject} stale`] : [];
+function listWeakReads(
+  result: MeasuredCase,
+  { staleness }: CaseFacts,
+  violations: readonly Violation[],
+): readonly Harm[] {
   const failedChecks = violations.filter(({ aspect }) => aspect === "staleness");
+  const createHarm = failedChecks.some(({ tone }) => tone === "bad") ? bad : degraded;
+  const measured = staleness?.share
+    ? [createHarm(describeStaleness(staleness), "staleness", staleness.cause)]
+    : [];
   // A curve counts only the reads of items that had been written, so its share is not comparable.
-  const fromCurves = staleness
+  const fromCurves = (result.staleness ?? [])
     .filter(({ items, behind: [current = items] }) => current < items)
-    .filter(({ reads }) => share === 0 || reads === "index" || reads === "region")
-    .map(({ reads }) => `stale ${curveSubjects[reads]}`);
-  const otherChecks = failedChecks.filter(({ text }) => share === 0 || text !== "stale reads");
-  const tone = failedChecks.some((each) => each.tone === "bad") ? bad : degraded;
+    .filter(({ reads }) => measured.length === 0 || reads === "index" || reads === "region")
+    .map(({ reads }) =>
+      createHarm(`stale ${curveSubjects[reads]}`, "staleness", curveCauses[reads]),
+    );
+  const otherChecks = failedChecks.filter(
+    ({ check }) => measured.length === 0 || !freshnessChecks.includes(check.name),
+  );
+  const siblings = describeCounts(result, [
+    ["siblingReads", "read", "returned conflicting versions"],
+  ]);
   return [
     ...measured,
-    ...otherChecks.map(({ text }) => text),
+    ...otherChecks,
     ...(otherChecks.length === 0 ? fromCurves : []),
-    ...describeCounts(result, [["siblingReads", "read", "returned conflicting versions"]]),
-  ].map(tone);
+    ...siblings.map((text) => createHarm(text, "staleness")),
+  ];
 }
 
-function nameGuarantee(result: MeasuredCase): string | undefined {
-  if (hasPassed(result, "transactions-serializable")) return "Serializable";
-  if (hasPassed(result, "linearizable")) return "Linearizable";
-  const isFresh = hasPassed(result, "no-stale-reads") || isStalenessMeasured(result);
-  return isFresh ? "No stale reads" : undefined;
-}
+/** The measured share of stale reads already states what these checks find. */
+const freshnessChecks = ["no-stale-reads", "dynamo-quorum-reads-are-fresh"];
 
-const isStalenessMeasured = ({ measures }: MeasuredCase): boolean =>
-  measures.staleReads !== undefined || measures.staleShare !== undefined;
+const curveCauses: Partial<Record<StalenessCurve["reads"], string>> = {
+  index: "the index is updated asynchronously",
+  region: "Regions replicate asynchronously",
+};
+
+function findGuarantee(result: MeasuredCase, facts: CaseFacts): ConsistencyFindings["guarantee"] {
+  if (hasPassed(result, "transactions-serializable")) return "serializable";
+  if (hasPassed(result, "linearizable")) return "linearizable";
+  return hasPassed(result, "no-stale-reads") || facts.staleness ? "fresh-reads" : undefined;
+}
 
 /** Lists what the passed checks do not cover. */
-function listGaps(result: MeasuredCase): readonly string[] {
+function listGaps(result: MeasuredCase, facts: CaseFacts): readonly string[] {
   const { measures } = result;
   const hasUncheckedReads =
     readMetric(result, "eventualReadOk") > 0 &&
-    !isStalenessMeasured(result) &&
+    facts.staleness === undefined &&
     !hasPassed(result, "no-stale-reads");
   const hasUncheckedTransactions =
     (measures.transactionsPerSecond ?? measures.rowsDeletedByJobs) !== undefined &&

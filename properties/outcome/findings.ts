@@ -1,24 +1,42 @@
 /** The observations from which the entries and the label of an outcome are built. */
 
 import type { CaseResult } from "../result.ts";
-import type { OutcomeEntry, OutcomeTone } from "./outcome-types.ts";
+import type { OutcomeEntry, OutcomeTone, Topic } from "./outcome-types.ts";
 
 /** The parts of a case's result that determine its outcome. */
 export type MeasuredCase = Pick<
   CaseResult,
-  "verdict" | "properties" | "measures" | "evidence" | "staleness"
+  "verdict" | "properties" | "measures" | "evidence" | "staleness" | "facts"
 >;
 
 /** Something that went wrong. The text starts in lower case. */
 export interface Harm {
   readonly tone: Extract<OutcomeTone, "bad" | "degraded">;
   readonly text: string;
+  readonly aspect: Topic;
+  /** The mechanism or setting behind it, if that is known. */
+  readonly cause?: string;
 }
 
-export const bad = (text: string): Harm => ({ tone: "bad", text });
-export const degraded = (text: string): Harm => ({ tone: "degraded", text });
+const createHarm =
+  (tone: Harm["tone"]) =>
+  (text: string, aspect: Topic = "other", cause?: string): Harm => ({
+    tone,
+    text,
+    aspect,
+    ...(cause !== undefined && { cause }),
+  });
+
+export const [bad, degraded] = [createHarm("bad"), createHarm("degraded")];
+
+export const formatHarm = ({ text, cause }: Pick<Harm, "text" | "cause">): string =>
+  cause === undefined ? text : `${text} (${cause})`;
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Leaves an acronym such as "GSI" unchanged. */
+export const lowerFirst = (text: string): string =>
+  text.replace(/^[A-Z](?![A-Z\d])/, (letter) => letter.toLowerCase());
 
 /** Returns 0 for an absent metric, so it can show harm but not the absence of harm. */
 export const readMetric = ({ measures }: Pick<MeasuredCase, "measures">, name: string): number =>
@@ -31,9 +49,10 @@ export const hasPassed = ({ properties }: MeasuredCase, check: string): boolean 
 export function summarizeHarms(harms: readonly Harm[]): OutcomeEntry | undefined {
   const [text, ...others] = new Set(harms.map((harm) => harm.text));
   if (text === undefined) return undefined;
+  const details = [harms[0]!.cause ?? [], others.length > 0 ? others.join(", ") : []].flat();
   return {
     tone: harms.some(({ tone }) => tone === "bad") ? "bad" : "degraded",
     text: capitalize(text),
-    ...(others.length > 0 && { detail: others.join(", ") }),
+    ...(details.length > 0 && { detail: details.join("; ") }),
   };
 }

@@ -6,6 +6,16 @@
  */
 export type OutcomeTone = "good" | "degraded" | "bad" | "unknown";
 
+/** What a finding is about: the aspect of a check, a write outage or a stream. */
+export type Topic =
+  | "loss"
+  | "consistency"
+  | "staleness"
+  | "availability"
+  | "other"
+  | "outage"
+  | "stream";
+
 export interface OutcomeEntry {
   readonly tone: OutcomeTone;
   /** A few words, such as "99 % served" or "Write skew". */
@@ -28,6 +38,8 @@ export interface CaseOutcome {
   /** The most serious finding, such as "892 writes lost", or "Available and consistent". */
   readonly label: string;
   readonly tone: OutcomeTone;
+  /** The mechanism or setting behind the loss or the stale reads that the label states. */
+  readonly cause?: string;
   /** What the label leaves out, such as "0.4 % of reads stale". Absent if there is nothing. */
   readonly detail?: string;
   readonly availability?: Availability;
@@ -38,14 +50,18 @@ export interface CaseOutcome {
 }
 
 export interface Outcome {
-  /** The label of the main case. For a user's table, it starts with "Yes" or "No". */
+  /**
+   * The answer to the scenario's question, or else the label of the main case. For a user's table,
+   * it starts with "Yes" or "No".
+   */
   readonly label: string;
   readonly tone: OutcomeTone;
-  /** The main case's `detail`. Absent for a user's table. */
+  readonly cause?: string;
+  /** What the label leaves out about the main case. Absent for a user's table. */
   readonly detail?: string;
   /** The name of the case that the label describes. Absent if the run has only one. */
   readonly caseName?: string;
-  /** The same case's name for readers. */
+  /** The same case's name for readers. Absent if the label names its own cases. */
   readonly caseLabel?: string;
   /** In the order of `RunResult.cases`. */
   readonly cases: readonly CaseOutcome[];

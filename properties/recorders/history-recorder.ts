@@ -11,7 +11,7 @@ import type {
   TransactionCharged,
   TransactionSteps,
 } from "../../sim/client/facts.ts";
-import type { FinalState, History, PartOperation } from "../../sim/client/history.ts";
+import type { History, PartOperation } from "../../sim/client/history.ts";
 import { toItemKey } from "../../sim/client/item-key.ts";
 import type { Done, PartDone, Rejected } from "../../sim/client/operation.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
@@ -38,8 +38,8 @@ export interface HistoryRecorder {
   readonly observer: Observer;
   /** The history so far. Operations without a response are still open. */
   history(): History;
-  /** Completes the history with the final contents of the replicas. */
-  finish(finalState: FinalState): void;
+  /** Completes the history with what is known only at the end of the run. */
+  finish(conclusion: Omit<History, "operations">): void;
 }
 
 /**
@@ -142,8 +142,8 @@ export function recordHistory(
       },
     },
     history: () => finished ?? { operations: operations.all() },
-    finish(finalState) {
-      finished = { operations: operations.all(), finalState };
+    finish(conclusion) {
+      finished = { operations: operations.all(), ...conclusion };
     },
   };
 }

@@ -37,14 +37,7 @@ export const relationalChecks: SystemChecks = {
   copies: describeRelationalCopies,
   headline: {
     marks: { "out-of-transaction-numbers": "out of transaction IDs" },
-    sentence: ({ promotions, acknowledgedThrownAway, deadlocks }) => [
-      // The metric also counts the start of the first primary.
-      counted(Math.max(0, (promotions?.value ?? 0) - 1), "failover"),
-      ...((acknowledgedThrownAway?.value ?? 0) === 0
-        ? []
-        : [`${acknowledgedThrownAway!.value} acknowledged commits rolled back`]),
-      ...((deadlocks?.value ?? 0) === 0 ? [] : [counted(deadlocks!.value, "deadlock")]),
-    ],
+    sentence: ({ deadlocks }) => (deadlocks?.value ? [counted(deadlocks.value, "deadlock")] : []),
   },
   ...pictures,
 };

@@ -1,5 +1,6 @@
 /** Metrics specific to the relational database: promotions, lost commits and lock waits. */
 
+import type { RequestId } from "../../sim/client/operation.ts";
 import { server } from "../../sim/systems/relational/server.ts";
 import { computeQuantileMetrics } from "../metrics/latencies.ts";
 import type { Measure } from "../property.ts";
@@ -21,17 +22,18 @@ import { toWalPosition } from "./log-positions.ts";
 export function recordRelational(): Recorder {
   const acknowledged = readAcknowledged();
   const lockWaits = trackLockWaits();
-  const acknowledgedAt = new Map<number, number>();
+  const acknowledgments = new Map<number, { request: RequestId; at: number }>();
   const lost = new Set<number>();
-  const rolledBackWrites = (): number[] =>
-    [...lost].flatMap((commit) => acknowledgedAt.get(commit) ?? []);
+  const listRolledBack = () => [...lost].flatMap((commit) => acknowledgments.get(commit) ?? []);
   return {
-    rolledBackWrites,
+    rolledBackWrites: () => listRolledBack().map(({ at }) => at),
+    rolledBackRequests: () => listRolledBack().map(({ request }) => request),
     observer: {
       onStep(step, { now }) {
         const move = step.by(server);
         if (move === undefined) return;
-        for (const { position } of acknowledged(step)) acknowledgedAt.set(position, now);
+        for (const { request, position } of acknowledged(step))
+          acknowledgments.set(position, { request, at: now });
         lockWaits.after(move);
         const { event } = move;
         if (event?.kind !== "persisted" || event.record.kind !== "rewound") return;
@@ -46,7 +48,7 @@ export function recordRelational(): Recorder {
       return {
         promotions: countMark("promoted"),
         commitsThrownAway: toCount(lost.size),
-        acknowledgedThrownAway: toCount(rolledBackWrites().length),
+        acknowledgedThrownAway: toCount(listRolledBack().length),
         lockWaits: countMark("lock-waited-for"),
         deadlocks: countMark("deadlock"),
         lockTimeouts: countMark("lock-time-out"),

@@ -10,13 +10,13 @@ import type { Highlight, RoleStatus } from "../system-checks.ts";
 
 export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
   if (role !== server) return undefined;
-  const { timeline, ...rest } = state as ServerState;
+  const { timeline, setup, self } = state as ServerState;
   // A member of a dedicated lock service is not a database server, so it is never a follower.
-  if (rest.setup.servers.some(({ address, isLockServer }) => isLockServer && address === rest.self))
+  if (setup.servers.some(({ address, isLockServer }) => isLockServer && address === self))
     return undefined;
   return {
-    ...describeServer(rest),
     epoch: { name: "timeline", number: timeline, text: String(timeline) },
+    ...describeServer(state as ServerState),
   };
 }
 
@@ -40,6 +40,7 @@ function describeServer({
       pattern: "striped",
       meaning: "standby that is being promoted",
       does: "is being promoted to primary and cannot accept writes yet",
+      ...(leading !== undefined && { afterElection: "promotion" }),
     };
   }
   if (!isWhole) return { text: "copying", state: "recovering" };

@@ -3,6 +3,7 @@
 import { line } from "d3-shape";
 import { instantText } from "../../properties/number-text.ts";
 import type { FaultBand } from "../../properties/result.ts";
+import type { RequestClass } from "../../sim/client/request-classes.ts";
 import type { Bin, Span } from "../bins.ts";
 import {
   createDecadeScale,
@@ -14,7 +15,6 @@ import { computeFaultLabelHeight, drawFaultBands } from "../drawing/fault-bands.
 import { createTimeScale, plotLeft, plotRight, renderChartSvg } from "../drawing/frame.ts";
 import { join, type Markup, markup, trusted } from "../escape.ts";
 import type { Dot, Dots } from "../scatter-sampling.ts";
-import type { RequestClass } from "../summary.ts";
 
 interface LatencyPanel {
   readonly name: RequestClass;

@@ -4,6 +4,7 @@ import type { LeadPicture } from "../../properties/lead.ts";
 import { describeCaseOutcome } from "../../properties/outcome/outcome.ts";
 import type { CaseRecording, RunResult } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
+import { isThrottled } from "../../sim/client/request-classes.ts";
 
 /** An animation follows one fault, so it would misrepresent a run with more than this many. */
 const maxAnimatedFaults = 3;
@@ -26,7 +27,6 @@ export function rankPictures(result: RunResult, main: CaseRecording): readonly L
 }
 
 const isTransaction = ({ kind }: Operation): boolean => kind.startsWith("trans");
-const isThrottled = ({ error }: Operation): boolean => error === "throttled";
 
 /** Returns the pictures that show the requests of a failed check with this expected verdict. */
 function listViolationPictures(

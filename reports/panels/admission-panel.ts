@@ -1,6 +1,7 @@
 import { countOf, countText, lengthText, plainText } from "../../properties/number-text.ts";
 import type { TurningPoint } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
+import { isThrottled } from "../../sim/client/request-classes.ts";
 import type { CaseView, TimeView } from "../case-view.ts";
 import { drawAdmissionOverTime } from "../charts/admission-over-time.ts";
 import {
@@ -20,8 +21,7 @@ import { renderFigure } from "./figure.ts";
 /** True if the panel is relevant, because a request was throttled or the run has tenants. */
 export const hasAdmission = ({ recording }: CaseView): boolean =>
   recording.operations.some(
-    ({ error, tenant, phase }) =>
-      phase === "load" && (error === "throttled" || tenant !== undefined),
+    (each) => each.phase === "load" && (isThrottled(each) || each.tenant !== undefined),
   );
 
 /** Renders admitted and throttled requests per second, by tenant. */

@@ -52,9 +52,9 @@ export function renderOutcomeHeadline(
   faults?: string,
 ): Markup {
   const { verdict } = result;
-  const { label, tone, detail, caseLabel } = describeOutcome(result);
+  const { label, tone, cause: harmCause, detail, caseLabel } = describeOutcome(result);
   const [answer, cause] = selectSentences(result);
-  return markup`<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}"><p class="finding">${renderOutcomeBadge(tone, label)}${detail !== undefined && markup` <b class="also">${detail}</b>`}${caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`}</p>${verdict !== "holds" && markup`<p class="unexpected ${verdict}">${note}</p>`}<p class="answer"${result.cause !== undefined && markup` data-label="Answer"`}>${answer}</p>${(cause ?? faults) !== undefined && markup`<p class="cause"${cause !== undefined && markup` data-label="Why"`}>${cause} ${faults !== undefined && markup`<span class="soft">${faults}</span>`}</p>`}</div>`;
+  return markup`<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}"><p class="finding">${renderOutcomeBadge(tone, label)}${harmCause !== undefined && markup` <span class="soft">(${harmCause})</span>`}${detail !== undefined && markup` <b class="also">${detail}</b>`}${caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`}</p>${verdict !== "holds" && markup`<p class="unexpected ${verdict}">${note}</p>`}<p class="answer"${result.cause !== undefined && markup` data-label="Answer"`}>${answer}</p>${(cause ?? faults) !== undefined && markup`<p class="cause"${cause !== undefined && markup` data-label="Why"`}>${cause} ${faults !== undefined && markup`<span class="soft">${faults}</span>`}</p>`}</div>`;
 }
 
 /** For a user's table, the capacity answer replaces the sentence. The label already has its "Yes" or "No". */

@@ -1,5 +1,6 @@
 import { countText, shareText } from "../../properties/number-text.ts";
 import type { Operation } from "../../sim/client/history.ts";
+import { isThrottled } from "../../sim/client/request-classes.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderHtmlTable } from "./table.ts";
 
@@ -17,11 +18,12 @@ const maxRows = 5;
  */
 export function renderBusiestKeys(workload: readonly Operation[]): Markup | undefined {
   const byKey = new Map<string, KeyTraffic>();
-  for (const { key, error } of workload) {
+  for (const operation of workload) {
+    const { key } = operation;
     const traffic = byKey.get(key) ?? { key, attempts: 0, refused: 0 };
     byKey.set(key, traffic);
     traffic.attempts += 1;
-    if (error === "throttled") traffic.refused += 1;
+    if (isThrottled(operation)) traffic.refused += 1;
   }
   if (byKey.size < 2) return undefined;
   const rows = [...byKey.values()]

@@ -8,7 +8,6 @@ const text = (markup: string): string => markup.replace(/<[^>]*>/g, " ").replace
 test("each request type shows its outcomes, its availability with an interval, and its latencies", (t) => {
   const summary = summarizeOperations(
     createShortHistory([{}, {}, { outcome: "fail", error: "throttled" }]),
-    1_000_000,
   );
   const found = text(renderNumbers(summary, {}).markup);
   t.regex(found, /writes 3 2 0 1 66\.7 % 20\.8 % to 93\.8 % 1 ms/);
@@ -18,14 +17,14 @@ test("each request type shows its outcomes, its availability with an interval, a
 test("metrics are listed with their units", (t) => {
   const measures = { longestOutage: { value: 2_602, unit: "ms" } };
   t.regex(
-    text(renderNumbers(summarizeOperations([], 1), measures).markup),
+    text(renderNumbers(summarizeOperations([]), measures).markup),
     /longest write outage 2\.60 s/,
   );
 });
 
 test("a run without requests says so", (t) => {
   t.regex(
-    text(renderNumbers(summarizeOperations([], 1), {}).markup),
+    text(renderNumbers(summarizeOperations([]), {}).markup),
     /No requests were sent in this run/,
   );
 });

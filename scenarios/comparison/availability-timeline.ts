@@ -2,7 +2,7 @@
 
 import type { OutcomeSeries, OutcomeWindow } from "../../properties/comparison-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
-import { isWrite } from "../../sim/client/history.ts";
+import { mayWrite } from "../../sim/client/request-classes.ts";
 import { isServed, type LogicalRequest } from "./requests.ts";
 import { findPartitionSide, type ZonePartition } from "./zone-partitions.ts";
 
@@ -69,7 +69,7 @@ function createRowSelector({
 }: TimelineInput): (asked: LogicalRequest) => string | undefined {
   const partitionsWithMajority = cuts.filter(({ majority }) => majority !== undefined);
   if (partitionsWithMajority.length === 0)
-    return ({ first }) => (isWrite(first) ? "writes" : "reads");
+    return ({ first }) => (mayWrite(first) ? "writes" : "reads");
   return ({ first }) => {
     const partition =
       partitionsWithMajority.find(({ until }) => first.invoked < until) ??

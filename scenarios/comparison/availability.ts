@@ -4,7 +4,7 @@
  */
 
 import type { Measure, Measures } from "../../properties/property.ts";
-import { isWrite } from "../../sim/client/history.ts";
+import { mayWrite } from "../../sim/client/request-classes.ts";
 import { isServed, type LogicalRequest } from "./requests.ts";
 import { findPartitionSide, type ZonePartition } from "./zone-partitions.ts";
 
@@ -53,7 +53,7 @@ export function computeAvailability(
     const side = partition && findPartitionSide(partition, zone);
     if (side === undefined) continue;
     tally.add(metricNames[side], served);
-    tally.add(`${isWrite(request.first) ? "write" : "read"}${metricSuffixes[side]}`, served);
+    tally.add(`${mayWrite(request.first) ? "write" : "read"}${metricSuffixes[side]}`, served);
     if (side === "majority" && takeovers.some((at) => at > partition!.from && at <= invoked))
       tally.add("availabilityMajorityAfterFailover", served);
   }

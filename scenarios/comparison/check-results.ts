@@ -16,12 +16,13 @@ import type { HistoryProperty, Measures } from "../../properties/property.ts";
 import type { CaseResult } from "../../properties/result.ts";
 import { getSettingValues, getSystemDriver } from "../../properties/system-checks.ts";
 import { type History, isWeak, isWrite, type Operation } from "../../sim/client/history.ts";
+import { mayWrite } from "../../sim/client/request-classes.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { checkLinearizable } from "./consistency.ts";
+import { hasWritten } from "./requests.ts";
 import type { SharedWorld } from "./shared-world.ts";
 import { getComparisonProfile } from "./system-profiles.ts";
-import { hasWritten, isChange } from "./write-outage.ts";
 
 interface ColumnRun {
   readonly world: SharedWorld;
@@ -124,7 +125,7 @@ function explainWeakWrites(system: System, load: readonly Operation[]): string |
   } = getComparisonProfile(system);
   const settings = getSettingValues(system);
   const defaultLevel = resolveWriteLevel?.(settings) ?? settings[writeLevelSetting];
-  for (const operation of load.filter(isChange)) {
+  for (const operation of load.filter(mayWrite)) {
     if (hasSerialConditions && operation.condition !== undefined) continue;
     const level = (isWrite(operation) && operation.consistency) || defaultLevel;
     if (level === undefined || writes[level] !== "weaker") continue;

@@ -17,7 +17,7 @@ import {
 } from "../../properties/system-checks.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { System } from "../../sim/kernel/system.ts";
-import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import type { Duration } from "../../sim/kernel/time.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
 import { type Progress, runScenario } from "../engine/run.ts";
 import type { Assembled } from "../engine/runner/assemble.ts";
@@ -223,7 +223,6 @@ function runColumn(
   const { schedule, placements, deployment, phases } = assembled;
   const roles = new Set([...placements.map(({ role }) => role), ...(deployment.hostable ?? [])]);
   const monitor = createRunMonitor(system, [...roles], {
-    startupEnds: Math.min(seconds(1), ...schedule.map(({ from }) => from)),
     loadEnds: phases.loadEnds,
   });
   const monitored = { ...column, system: withRunMonitor(system, monitor) };

@@ -1,4 +1,5 @@
 import test from "ava";
+import { countRepeatedIncrements } from "../../properties/histories/repeated-increments.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { crash } from "../../sim/faults/crash.ts";
 import { cut } from "../../sim/faults/cut.ts";
@@ -10,10 +11,8 @@ import { explainNotComparable } from "./comparable.ts";
 import { compare } from "./compare.ts";
 import { checkLinearizable, countDivergentKeys, findStaleReads } from "./consistency.ts";
 import { parseConsistencyLevel } from "./consistency-level.ts";
-import { countRepeatedIncrements } from "./counters.ts";
 import { computeConfidenceInterval } from "./seed-statistics.ts";
 import { buildSharedWorld } from "./shared-world.ts";
-import { endsDuringOutage, measureWriteOutage } from "./write-outage.ts";
 import { findPartitionSide, findZonePartitions } from "./zone-partitions.ts";
 
 const zones = ["a", "b", "c"].map((name) => ({ name, machines: 2 }));
@@ -109,17 +108,6 @@ test("the consistency verdict is unknown if no write was acknowledged", (t) => {
   t.is(checkLinearizable([refused, read], []).verdict, "unknown");
 });
 
-test("a read-modify-write does not write until its read has a response", (t) => {
-  const write = operation("in-a", "put", 1, [1, 2]);
-  const read = { ...operation("in-a", "get", undefined, [3, 8]), outcome: "info" } as Operation;
-  const outage = (load: readonly Operation[], readsFirst: boolean) =>
-    measureWriteOutage(load, seconds(9), readsFirst).longestOutage?.value;
-  t.is(outage([write, read], true), 6_000);
-  t.is(outage([write, read], false), 1_000);
-  const unknown = { ...write, outcome: "fail", error: "unsupported" } as Operation;
-  t.is(outage([unknown, read], true), undefined);
-});
-
 test("faults are applied to the equivalent machines of the other system [long]", async (t) => {
   const contenders = await Promise.all(
     listedSystems
@@ -195,14 +183,6 @@ test("a value that the real system does not return is no evidence against it", (
     checkLinearizable([...increments, operation("in-b", "get", value, [5, 6])], [], true).verdict;
   t.is(check(2), "holds");
   t.is(check(1), "broken");
-});
-
-test("an outage is a lower bound if the workload ends during it", (t) => {
-  const write = operation("in-a", "put", 1, [1, 1.1]);
-  const stuck = { ...operation("in-a", "put", 2, [2, 8]), outcome: "info" } as Operation;
-  const resumed = operation("in-a", "put", 3, [8, 8.5]);
-  t.true(endsDuringOutage([write, stuck], seconds(9), false, seconds(1)));
-  t.false(endsDuringOutage([write, stuck, resumed], seconds(9), false, seconds(1)));
 });
 
 test("two levels name the write level and the read level, or are rejected", (t) => {

@@ -6,13 +6,16 @@
 import type { LinearizabilityResult } from "../../properties/comparison-result.ts";
 import { linearizable } from "../../properties/histories/linearizable.ts";
 import { groupWritesByItem } from "../../properties/histories/possible-writes.ts";
+import {
+  findCounterBounds,
+  groupByCounter,
+} from "../../properties/histories/repeated-increments.ts";
 import { splitTransactions } from "../../properties/histories/single-item-operations.ts";
 import type { Finding } from "../../properties/property.ts";
 import { classifyFreshness } from "../../properties/staleness/freshness-by-value.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { buildCounterexample } from "./counterexample.ts";
-import { findCounterBounds, groupByCounter } from "./counters.ts";
-import { hasWritten } from "./write-outage.ts";
+import { hasWritten } from "./requests.ts";
 import type { ZonePartition } from "./zone-partitions.ts";
 
 /**

@@ -4,11 +4,14 @@ import type {
   ComparedOperation,
   LinearizabilityResult,
 } from "../../properties/comparison-result.ts";
+import {
+  findCounterBounds,
+  groupByCounter,
+} from "../../properties/histories/repeated-increments.ts";
 import { splitTransactions } from "../../properties/histories/single-item-operations.ts";
 import type { Finding } from "../../properties/property.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { counted } from "../../sim/parts/counted.ts";
-import { findCounterBounds, groupByCounter } from "./counters.ts";
 
 /** @param stale the stale reads, which replace a conflict that consists of one operation */
 export function buildCounterexample(

@@ -1,6 +1,7 @@
 /** Groups operations into logical requests, each of which includes all its retries. */
 
 import type { Operation } from "../../sim/client/history.ts";
+import { isServed as isAttemptServed, mayWrite } from "../../sim/client/request-classes.ts";
 
 /** The first and last attempt of a request. */
 export interface LogicalRequest {
@@ -25,7 +26,9 @@ export function groupIntoRequests(operations: readonly Operation[]): readonly Lo
  * condition check counts as served.
  */
 export const isServed = ({ first, last }: LogicalRequest, deadline: number): boolean =>
-  (last.outcome === "ok" || last.error === "condition-failed") &&
-  (last.completed ?? Number.POSITIVE_INFINITY) - first.invoked <= deadline;
+  isAttemptServed(last) && (last.completed ?? Number.POSITIVE_INFINITY) - first.invoked <= deadline;
 
 export const isUnsupported = ({ last }: LogicalRequest): boolean => last.error === "unsupported";
+
+export const hasWritten = (operations: readonly Operation[]): boolean =>
+  operations.some((operation) => mayWrite(operation) && operation.outcome === "ok");

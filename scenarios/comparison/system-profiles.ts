@@ -26,8 +26,6 @@ export interface ComparisonProfile {
   readonly hidesCounterValues?: true;
   /** The setting that distinguishes the products that the system models. */
   readonly productSetting?: string;
-  /** The metric that counts the acknowledged writes that a server rolled back. */
-  readonly rolledBackMetric?: string;
   /** An assumed setting that can decide a verdict, and the value that removes its effect. */
   readonly assumption?: { readonly setting: string; readonly control: string };
   /** Names an assumption that makes a failover under these faults faster than the real one. */
@@ -87,7 +85,6 @@ const profiles: Readonly<Record<string, ComparisonProfile>> = {
     // With arbiters, the implicit default can be w:1.
     resolveWriteLevel: ({ writes = "", arbiters = "" }) =>
       writes !== "implicit" ? writes : ["", "none"].includes(arbiters) ? "majority" : "w:1",
-    rolledBackMetric: "acknowledgedRolledBack",
     describeFailoverLimit: ({ silentFailures, heartbeatTimeout }, faults) =>
       silentFailures === "off" && faults.some(({ kind }) => silentFaults.includes(kind))
         ? `a real failover can take up to ${heartbeatTimeout} longer if the old primary is silent instead of refusing connections (silentFailures=on)`
@@ -116,7 +113,6 @@ const profiles: Readonly<Record<string, ComparisonProfile>> = {
       return `semisynchronous replication falls back to asynchronous after its timeout of ${semiSyncTimeout}`;
     },
     productSetting: "engine",
-    rolledBackMetric: "acknowledgedThrownAway",
   },
 };
 

@@ -1,28 +1,23 @@
 /** Summarizes one system's run for a comparison. */
 
 import type { ComparedSystem } from "../../properties/comparison-result.ts";
-import { countLostIncrements } from "../../properties/histories/no-lost-updates.ts";
+import type { CaseFacts } from "../../properties/facts/case-facts.ts";
+import { countRolledBack } from "../../properties/facts/losses.ts";
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { computeLatencyMetrics } from "../../properties/metrics/latencies.ts";
 import type { Measure, Measures } from "../../properties/property.ts";
 import type { CaseResult } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
+import { isWeak } from "../../sim/client/history.ts";
+import { mayWrite } from "../../sim/client/request-classes.ts";
 import { toFaultBands } from "../engine/runner/fault-bands.ts";
 import { computeAvailability } from "./availability.ts";
 import { buildAvailabilityTimeline } from "./availability-timeline.ts";
 import { runComparedChecks } from "./check-results.ts";
 import { countDivergentKeys, findStaleReads, isAnsweredRead } from "./consistency.ts";
-import { countRepeatedIncrements } from "./counters.ts";
-import { groupIntoRequests, isUnsupported, type LogicalRequest } from "./requests.ts";
+import { groupIntoRequests, hasWritten, isUnsupported, type LogicalRequest } from "./requests.ts";
 import type { RunObservations } from "./run-monitor.ts";
 import type { SharedWorld } from "./shared-world.ts";
-import { getComparisonProfile } from "./system-profiles.ts";
-import {
-  endsDuringOutage,
-  hasOnlyWrites,
-  hasWritten,
-  isChange,
-  measureWriteOutage,
-} from "./write-outage.ts";
 
 /** A share of fewer requests than this is shown as a count. */
 const minSample = 30;
@@ -40,7 +35,9 @@ export function summarizeSystemRun(
   observations: RunObservations,
   result: CaseResult,
 ): ComparedSystem {
-  const { history, leadership } = observations;
+  const { history } = observations;
+  const facts = getCaseFacts(result);
+  const { leadership } = facts;
   const load = history.operations.filter(({ phase }) => phase === "load");
   const requests = groupIntoRequests(load);
   const unsupported = listUnsupportedKinds(requests);
@@ -57,7 +54,6 @@ export function summarizeSystemRun(
   const { loadEnds } = assembled.phases;
   const { measures } = result;
   const stale = findStaleReads(load);
-  const readsAreFirstSteps = hasOnlyWrites(world.script);
   const { shares, samples } = computeAvailability(requests, {
     cuts,
     zoneOf,
@@ -67,9 +63,10 @@ export function summarizeSystemRun(
   });
   const figures: Measures = {
     ...shares,
-    ...measureWriteOutage(load, loadEnds, readsAreFirstSteps),
-    ...(hasWritten(load) ? computeWriteMetrics(load, stale, world, observations, measures) : {}),
-    ...latencyOf("write", load.filter(isChange)),
+    ...(load.some(mayWrite) && pickMetrics(measures, ["longestOutage", "minorityOutage"])),
+    ...(assembled.faults.length > 0 && pickMetrics(measures, ["failovers"])),
+    ...(hasWritten(load) ? computeWriteMetrics(load, stale, world, observations, result) : {}),
+    ...latencyOf("write", load.filter(mayWrite)),
     ...latencyOf("read", load.filter(isRead)),
     ...latencyOf("query", load.filter(isQuery)),
     ...pickMetrics(measures, ["indexLagP50"]),
@@ -78,7 +75,8 @@ export function summarizeSystemRun(
     ...pickMetrics(measures, ["onDemandCostPerMillion"]),
   };
   const atLeast = [
-    ...(endsDuringOutage(load, loadEnds, readsAreFirstSteps, deadline) ? ["longestOutage"] : []),
+    ...(facts.outage?.isUnfinished ? ["longestOutage"] : []),
+    ...(facts.minorityOutage?.isUnfinished ? ["minorityOutage"] : []),
     ...((figures.appliedTwice?.value ?? 0) > 0 ? ["appliedTwice"] : []),
   ].filter((metric) => metric in figures);
   const smallSamples = Object.entries({
@@ -136,20 +134,16 @@ function listUnsupportedKinds(requests: readonly LogicalRequest[]): readonly str
 const computeWriteMetrics = (
   load: readonly Operation[],
   stale: readonly Operation[],
-  { cuts: partitions, zoneOf, assembled }: SharedWorld,
-  { history, unequal: divergentAtEnd }: RunObservations,
-  measures: Measures,
+  { cuts: partitions, zoneOf }: SharedWorld,
+  { unequal: divergentAtEnd }: RunObservations,
+  result: CaseResult,
 ): Measures => ({
   ...countMetric("divergentKeys", countDivergentKeys(load, partitions, zoneOf)),
   ...countMetric("divergentKeysAtEnd", divergentAtEnd),
-  ...computeReadFraction("staleReads", stale, load),
-  ...pickMetrics(measures, ["lost"]),
-  ...countMetric(
-    "acknowledgedRolledBack",
-    measures[getComparisonProfile(assembled.system).rolledBackMetric ?? ""]?.value,
-  ),
-  ...countMetric("lostIncrements", countLostIncrements(history)),
-  ...countMetric("appliedTwice", countRepeatedIncrements(history)),
+  ...measureStaleReads(stale, load, getCaseFacts(result)),
+  ...pickMetrics(result.measures, ["lost"]),
+  ...countMetric("acknowledgedRolledBack", countRolledBack(result)),
+  ...pickMetrics(result.measures, ["lostIncrements", "appliedTwice"]),
 });
 
 const isQuery = ({ kind }: Operation): boolean => kind === "query";
@@ -169,13 +163,20 @@ function latencyOf(prefix: string, attempts: readonly Operation[]): Measures {
 const countMetric = (name: string, value: number | undefined): Measures =>
   value === undefined ? {} : { [name]: { value, unit: "count" } };
 
-function computeReadFraction(
-  name: string,
-  subset: readonly Operation[],
+/**
+ * The run measures only the reads that its system permits to be stale. `stale` also has any others
+ * that missed a write, but only where their values show it.
+ */
+function measureStaleReads(
+  stale: readonly Operation[],
   load: readonly Operation[],
-) {
-  const reads = load.filter(isAnsweredRead).length;
-  return reads === 0 ? {} : { [name]: { value: subset.length / reads, unit: "share" } };
+  { staleness }: CaseFacts,
+): Measures {
+  const reads = load.filter(isAnsweredRead);
+  if (reads.length === 0) return {};
+  const measured = staleness?.reads === "eventual" ? reads.filter(isWeak) : reads;
+  const count = Math.max(stale.length, Math.round((staleness?.share ?? 0) * measured.length));
+  return { staleReads: { value: count / reads.length, unit: "share" } };
 }
 
 /** Counts only the traffic during the workload, because the idle time after it is arbitrary. */

@@ -4,19 +4,19 @@
  */
 
 import { sortFeatures } from "../../properties/coverage/features.ts";
-import type { Measures, Verdict } from "../../properties/property.ts";
-import type { CaseResult, PropertyResult, RunRecording } from "../../properties/result.ts";
+import type { Measures } from "../../properties/property.ts";
+import type { RunRecording } from "../../properties/result.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import { combineFingerprints } from "../../sim/kernel/trace/fingerprint.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
-import { buildAnswer } from "./runner/answer.ts";
 import type { CaseFingerprint } from "./runner/case-fingerprint.ts";
 import { worstVerdict } from "./runner/case-verdict.ts";
 import { computeConfigHash } from "./runner/config-hash.ts";
 import { chooseLead } from "./runner/lead.ts";
 import { type PreparedCase, type PrepareOptions, prepare } from "./runner/prepare.ts";
+import { answerRun } from "./runner/run-answer.ts";
 import { type CaseRun, runCase } from "./runner/run-case.ts";
 import { tool, version } from "./runner/version.ts";
 import type { Scenario } from "./scenario.ts";
@@ -119,16 +119,18 @@ export function runScenario(scenario: Scenario, options: RunOptions): RunOutput 
 
 function buildRecording(
   scenario: Scenario,
-  { seed, changes }: PrepareOptions,
+  { seed, changes, workload }: PrepareOptions,
   prepared: readonly PreparedCase[],
   runs: readonly CaseRun[],
 ): RunRecording {
   const results = runs.map(({ recording }) => recording.result);
   const lead = chooseLead(scenario, results);
   const verdict = worstVerdict(results.map((result) => result.verdict));
-  const [sentence, cause] = (verdict === "holds" && buildAnswer(scenario, results)) || [
-    summarizeCases(verdict, results),
-  ];
+  const answer = answerRun(
+    scenario,
+    { verdict, ...(lead && { lead }), cases: results },
+    { changedSettings: Object.keys(changes), hasOtherWorkload: workload !== undefined },
+  );
   return {
     result: {
       tool,
@@ -140,8 +142,7 @@ function buildRecording(
       configHash: computeConfigHash(scenario, prepared),
       fingerprint: combineFingerprints(results.map(({ fingerprint }) => fingerprint)),
       verdict,
-      sentence,
-      ...(cause === undefined ? {} : { cause }),
+      ...answer,
       events: results.reduce((sum, { events }) => sum + events, 0),
       virtualTime: results.reduce((max, { virtualTime }) => Math.max(max, virtualTime), 0),
       replay: formatReplayCommand(scenario.name, seed, changes),
@@ -173,32 +174,6 @@ function describeOverrides(
 function listClaimMetrics({ figures = {} }: Scenario): Pick<RunRecording["result"], "figures"> {
   const names = [...new Set(Object.values(figures).flat())];
   return names.length === 0 ? {} : { figures: names };
-}
-
-const failedAsExpected = ({ expected, verdict }: PropertyResult): boolean =>
-  expected === "broken" && verdict === "broken";
-
-/**
- * Builds the summary sentence. A single case uses its own sentence. Several cases are counted if
- * all passed, and otherwise the cases that decide the verdict are listed by name.
- */
-function summarizeCases(verdict: Verdict, results: readonly CaseResult[]): string {
-  if (results.length === 1) return results[0]!.sentence;
-  if (verdict === "holds") return formatCaseCounts(results);
-  return results
-    .filter((result) => result.verdict === verdict)
-    .map(({ name, sentence }) => `${name}: ${sentence}`)
-    .join(" ");
-}
-
-/** Example: "5 cases hold, and 1 fails as expected." */
-function formatCaseCounts(results: readonly CaseResult[]): string {
-  const breaking = results.filter(({ properties }) => properties.some(failedAsExpected)).length;
-  const holding = results.length - breaking;
-  if (breaking === 0) return `All ${holding} cases hold.`;
-  if (holding === 0) return `All ${breaking} cases fail as expected.`;
-  const hold = holding === 1 ? "1 case holds" : `${holding} cases hold`;
-  return `${hold}, and ${breaking} ${breaking === 1 ? "fails" : "fail"} as expected.`;
 }
 
 function formatReplayCommand(

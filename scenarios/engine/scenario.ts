@@ -23,7 +23,7 @@ import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
 import type { Topic } from "../catalog/topics.ts";
 import type { DescribedTable } from "./described-table.ts";
-import type { Figures, ScenarioAnswer } from "./runner/answer.ts";
+import type { AnswerSource } from "./runner/answer.ts";
 
 export interface Topology {
   readonly zones: readonly Zone[];
@@ -80,6 +80,8 @@ export interface Case {
     readonly faults?: true;
     /** The original case expected a check to fail. */
     readonly expectedFailure?: true;
+    /** The number of faults that were removed because the workload ends before them. */
+    readonly missedFaults?: number;
     // The expectations that were removed because they apply only to the unmodified case.
     readonly dropped: readonly SkippedCheck[];
   };
@@ -110,11 +112,8 @@ export interface Scenario {
   /** The heading under which `quorate list` shows the scenario. */
   readonly topic?: Topic;
   readonly question: string;
-  /**
-   * Builds the answer and its explanation from the run's metrics. Used only if every expectation
-   * was met.
-   */
-  readonly answer?: (figures: Figures) => ScenarioAnswer;
+  /** The answer to the question, from the run's results. Used only if every expectation was met. */
+  readonly answer?: AnswerSource;
   /** The picture that opens the report, and the cases that it and the headline are about. */
   readonly lead?: Lead<string>;
   readonly source: string;

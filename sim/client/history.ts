@@ -177,6 +177,8 @@ export interface History {
   readonly operations: readonly Operation[];
   /** Absent if the run stopped early, or if the system cannot report what its replicas hold. */
   readonly finalState?: FinalState;
+  /** Absent if the history was not recorded from a simulation. */
+  readonly scopes?: OutageScopes;
 }
 
 /** What the replicas hold at the end of a run. Durability checks compare it with the writes. */
@@ -193,4 +195,24 @@ export interface FinalState {
   readonly serviceWrites?: readonly Operation[];
   /** True if the system has no idempotency tokens, so each attempt is a transaction of its own. */
   readonly ignoresTokens?: true;
+}
+
+/** What the simulation knows about the requests of a history, for measuring outages. */
+export interface OutageScopes {
+  /** Returns the client's side if a network partition separated it from most storage nodes. */
+  findIsolatedSide?(attempt: Operation): IsolatedSide | undefined;
+  /** Returns the table partition or shard that holds the item. */
+  findPartition?(attempt: Operation): string | undefined;
+  /** The acknowledged writes that a server later rolled back. They do not end an outage. */
+  readonly rolledBack?: ReadonlySet<RequestId>;
+  /** Every read is the first step of a read-modify-write, so it counts as a pending write. */
+  readonly readsStartWrites?: boolean;
+}
+
+/** Each side of each network partition is one object. */
+export interface IsolatedSide {
+  /** When the network partition ended. */
+  readonly until: number;
+  /** False if no client can reach a majority, so that the isolated clients are all there are. */
+  readonly hasOtherClients: boolean;
 }

@@ -1,81 +1,181 @@
 /**
- * The definition of a write outage that reports, charts and checks share: a write is pending and
- * none is acknowledged. Only the workload's own writes and write transactions count.
+ * The one definition of a write outage: a period in which writes are pending or failing and none is
+ * served. Idle time before and after it does not count. A throttled, aborted or rejected attempt
+ * shows that the database is up, so it is no part of an outage.
  */
 
 import type { Duration, SimTime } from "../kernel/time.ts";
 import { EarliestFirst } from "../parts/earliest-first.ts";
-import { type History, isWrite, type Operation } from "./history.ts";
+import type { History, IsolatedSide, Operation, OutageScopes } from "./history.ts";
+import type { RequestId } from "./operation.ts";
+import { classifyFailure, isServed, mayWrite } from "./request-classes.ts";
+
+/** A shorter pause between writes is not reported as an outage, unless it fails a check. */
+export const minOutage = 250_000;
 
 export interface Outage {
   readonly from: SimTime;
   readonly until: SimTime;
   readonly length: Duration;
+  /** No write was served between the outage and the end of the measured period. */
+  readonly isUnfinished?: true;
 }
 
-/**
- * Returns the workload's writes and write transactions. An interactive transaction that did not
- * commit may not have reached its writes, so it counts if any such transaction writes.
- */
+export interface Outages {
+  /** Of all clients that are not isolated by a network partition. */
+  readonly table: Outage;
+  /** Of the same clients, by table partition. Empty if no write was slow or failed. */
+  readonly partitions: ReadonlyMap<string, Outage>;
+  /** The longest of any isolated side. Absent if no isolated client sent a write. */
+  readonly minority?: Outage;
+}
+
+/** Returns the workload's writes and write transactions. */
 export function listWriteRequests({ operations }: History): readonly Operation[] {
-  const writesItems = ({ parts = [] }: Operation): boolean =>
-    parts.some(({ kind }) => kind !== "condition-check" && isWrite({ kind }));
-  let anyWrites: boolean | undefined;
+  let hasWritingTransactions: boolean | undefined;
   return operations.filter((operation) => {
-    const { kind, phase, outcome } = operation;
-    if (phase !== "load") return false;
-    if (kind !== "transaction") return isWrite(operation) || kind === "transact-write";
-    if (outcome === "ok") return writesItems(operation);
-    anyWrites ??= operations.some((each) => each.kind === "transaction" && writesItems(each));
-    return anyWrites;
+    if (operation.phase !== "load" || !mayWrite(operation)) return false;
+    if (operation.kind !== "transaction") return true;
+    hasWritingTransactions ??= operations.some(
+      ({ kind, parts }) =>
+        kind === "transaction" && mayWrite({ kind, outcome: "ok", parts: parts ?? [] }),
+    );
+    return hasWritingTransactions;
   });
 }
 
-/**
- * Finds the longest interval of [from, until] in which a write was pending and none was
- * acknowledged. It starts at an acknowledgment if another write was in flight then, and otherwise
- * at the next attempt. Idle time does not count as an outage.
- */
-export function longestOutage(history: History, from: SimTime, until: SimTime): Outage {
-  const writes = listWriteRequests(history);
-  let longest: Outage = { from, until: from, length: 0 as Duration };
-  const invocations = writes[Symbol.iterator]();
-  let nextWrite = invocations.next().value;
-  let previousAck = from;
-  // The latest completion time of the writes invoked up to the previous acknowledgment.
-  let waitingUntil = Number.NEGATIVE_INFINITY;
-  for (const ackTime of acknowledgmentTimes(writes, from, until)) {
-    for (
-      ;
-      nextWrite !== undefined && nextWrite.invoked <= previousAck;
-      nextWrite = invocations.next().value
-    ) {
-      waitingUntil = Math.max(waitingUntil, nextWrite.completed ?? Number.POSITIVE_INFINITY);
-    }
-    const outageStart = waitingUntil > previousAck ? previousAck : (nextWrite?.invoked ?? ackTime);
-    if (ackTime - outageStart > longest.length) {
-      longest = { from: outageStart, until: ackTime, length: (ackTime - outageStart) as Duration };
-    }
-    previousAck = ackTime;
+/** Returns the longest outage in [from, until] of the table or of any one of its partitions. */
+export const longestOutage = (history: History, from: SimTime, until: SimTime): Outage =>
+  selectLongest(findOutages(history, from, until));
+
+export const selectLongest = ({ table, partitions }: Outages): Outage =>
+  [...partitions.values()].reduce(pickLonger, table);
+
+const pickLonger = (one: Outage, other: Outage): Outage =>
+  other.length > one.length ? other : one;
+
+/** Finds the longest outage in [from, until] for each group of clients and keys. */
+export function findOutages(history: History, from: SimTime, until: SimTime): Outages {
+  const scopes: OutageScopes = history.scopes ?? {};
+  const attempts = scopes.readsStartWrites
+    ? history.operations.filter(({ phase }) => phase === "load")
+    : listWriteRequests(history);
+  const { lastResponses, hasDelays } = surveyAttempts(attempts);
+  const table = new OutageTracker(from, until);
+  const partitions = new Map<string, OutageTracker>();
+  const sides = new Map<IsolatedSide, OutageTracker>();
+  const getTracker = <Name>(trackers: Map<Name, OutageTracker>, name: Name): OutageTracker => {
+    if (!trackers.has(name)) trackers.set(name, new OutageTracker(from, until));
+    return trackers.get(name)!;
+  };
+  for (const attempt of attempts) {
+    const { request, retryOf, invoked, completed = until } = attempt;
+    if (invoked >= until) break;
+    if (!isAboutAvailability(attempt) || scopes.rolledBack?.has(request)) continue;
+    const servedAt = isServed(attempt) && mayWrite(attempt) ? completed : undefined;
+    // A request that is waiting to retry is still pending.
+    const ends = Math.max(completed, lastResponses.get(retryOf ?? request) ?? 0);
+    const isFirst = retryOf === undefined;
+    const isPrompt = isFirst && isServed(attempt) && completed - invoked < minOutage;
+    const wait = { invoked, ends, servedAt, isFirst, isPrompt };
+    const side = scopes.findIsolatedSide?.(attempt);
+    if (side !== undefined) getTracker(sides, side).add(wait);
+    if (side?.hasOtherClients) continue;
+    table.add(wait);
+    const partition = hasDelays && attempt.parts === undefined && scopes.findPartition?.(attempt);
+    if (typeof partition === "string") getTracker(partitions, partition).add(wait);
   }
-  return longest;
+  const isolated = [...sides].map(([side, tracker]) => {
+    const outage = tracker.finish();
+    const { isUnfinished: _, ...finished } = outage;
+    // Once the network heals, the writes of these clients no longer belong to their side.
+    return side.until < until ? finished : outage;
+  });
+  return {
+    table: table.finish(),
+    // One delayed write does not show that its partition was unavailable.
+    partitions: new Map([...partitions].map(([name, tracker]) => [name, tracker.finish(2)])),
+    ...(isolated.length > 0 && { minority: isolated.reduce(pickLonger) }),
+  };
 }
 
-/** Yields the acknowledgment times from `from` to `until` in order, followed by `until`. */
-function* acknowledgmentTimes(
-  writes: readonly Operation[],
-  from: SimTime,
-  until: SimTime,
-): Generator<SimTime, void> {
-  const inFlight = new EarliestFirst<SimTime>();
-  for (const { outcome, invoked, completed = invoked } of writes) {
-    if (invoked >= until) break;
-    if (outcome !== "ok" || completed < from || completed > until) continue;
-    // Writes are in order of invocation, so no later write can be acknowledged before this one was
-    // invoked. Acknowledgments up to that time can be yielded now.
-    while ((inFlight.time ?? Number.POSITIVE_INFINITY) <= invoked) yield inFlight.take();
-    inFlight.put(completed, completed);
+const isAboutAvailability = (attempt: Operation): boolean =>
+  (classifyFailure(attempt)?.cause ?? "failed") === "failed";
+
+/** Finds the last response of each retried request, and whether any attempt was slow or failed. */
+function surveyAttempts(attempts: readonly Operation[]) {
+  const lastResponses = new Map<RequestId, number>();
+  let hasDelays = false;
+  for (const attempt of attempts) {
+    if (!isAboutAvailability(attempt)) continue;
+    const { retryOf, invoked, completed = Number.POSITIVE_INFINITY } = attempt;
+    if (!isServed(attempt) || completed - invoked >= minOutage) hasDelays = true;
+    if (retryOf !== undefined) lastResponses.set(retryOf, completed);
   }
-  while (inFlight.time !== undefined) yield inFlight.take();
-  yield until;
+  return { lastResponses, hasDelays };
+}
+
+interface PendingWrite {
+  readonly invoked: number;
+  /** When the request got its last response. */
+  readonly ends: number;
+  readonly servedAt: number | undefined;
+  readonly isFirst: boolean;
+  /** The request was served at once, so the database was available when it arrived. */
+  readonly isPrompt: boolean;
+}
+
+/** Follows the writes of one scope, which must be added in order of invocation. */
+class OutageTracker {
+  private readonly from: number;
+  private readonly until: number;
+  private readonly servedTimes = new EarliestFirst<number>();
+  /** The start of the current wait, or undefined while nothing has been pending since the last write. */
+  private waitStart: number | undefined;
+  private waitEnd = Number.NEGATIVE_INFINITY;
+  private waitingRequests = 0;
+  /** The longest outage with at least one waiting request, and with at least two. */
+  private readonly longest: [Outage, Outage];
+
+  constructor(from: SimTime, until: SimTime) {
+    [this.from, this.until] = [from, until];
+    const none = { from, until: from, length: 0 as Duration };
+    this.longest = [none, none];
+  }
+
+  add({ invoked, ends, servedAt, isFirst, isPrompt }: PendingWrite): void {
+    if (ends < this.from) return;
+    this.closeUpTo(invoked);
+    if (isPrompt && invoked > this.waitEnd) this.close(invoked);
+    this.waitStart ??= Math.max(invoked, this.from);
+    this.waitEnd = Math.max(this.waitEnd, ends);
+    if (isFirst) this.waitingRequests += 1;
+    if (servedAt !== undefined && servedAt >= this.from) this.servedTimes.put(servedAt, servedAt);
+  }
+
+  finish(minRequests: 1 | 2 = 1): Outage {
+    this.closeUpTo(this.until);
+    this.close(this.until, true);
+    return this.longest[minRequests - 1]!;
+  }
+
+  private closeUpTo(time: number): void {
+    const { servedTimes } = this;
+    while ((servedTimes.time ?? Number.POSITIVE_INFINITY) <= time) this.close(servedTimes.take());
+  }
+
+  private close(time: number, isUnfinished = false): void {
+    const { waitStart: from, waitEnd, longest } = this;
+    const isStillWaiting = waitEnd > time;
+    const candidates = this.waitingRequests >= 2 ? 2 : 1;
+    this.waitStart = isStillWaiting ? time : undefined;
+    this.waitingRequests = isStillWaiting ? 1 : 0;
+    if (from === undefined) return;
+    const until = Math.min(time, waitEnd);
+    for (let index = 0; index < candidates; index += 1) {
+      if (until - from <= longest[index]!.length) continue;
+      const outage = { from, until, length: until - from } as Outage;
+      longest[index] = isUnfinished ? { ...outage, isUnfinished } : outage;
+    }
+  }
 }

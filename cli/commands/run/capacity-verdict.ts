@@ -6,8 +6,9 @@ import {
   type RunOutcome,
 } from "../../../properties/capacity-answer.ts";
 import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
-import type { Measures } from "../../../properties/property.ts";
-import type { RunCapacity, RunResult } from "../../../properties/result.ts";
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { groupFailures, sumFailures } from "../../../properties/outcome/fact-text.ts";
+import type { CaseResult, RunCapacity, RunResult } from "../../../properties/result.ts";
 import { planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import { finishesWithinEventLimit } from "../../../scenarios/engine/runner/case-verdict.ts";
 import { InputError } from "../../../scenarios/inputs/parsing.ts";
@@ -24,7 +25,7 @@ export function answerCapacity(request: RunRequest, result: RunResult): RunCapac
   const [mainCase] = result.cases;
   if (!request.isAboutTable || mainCase === undefined) return undefined;
   const length = checkChanges(scenario, asked.changes, input?.workload);
-  const run = summarizeOutcome(mainCase.measures, length);
+  const run = summarizeOutcome(mainCase, length);
   const attempt = tryPlan(request, length);
   const plan = attempt instanceof Error ? undefined : attempt;
   // A stopped run counts its pending requests as timeouts, and omits the rest of the workload.
@@ -54,30 +55,20 @@ export function answerCapacity(request: RunRequest, result: RunResult): RunCapac
   };
 }
 
-/** The metrics named `refused…` and `unanswered…` count requests by the error of their last attempt. */
-function summarizeOutcome(measures: Measures, length: number): RunOutcome {
-  const requests = measures.requests?.value ?? 0;
-  const unserved = requests - Math.round(requests * (measures.requestsServed?.value ?? 1));
-  const reasons = Object.entries(measures)
-    .flatMap(([name, { value }]) => {
-      const [, reason] = /^(?:refused|unanswered)(?!ByIndex$)(.+)$/.exec(name) ?? [];
-      return reason === undefined || value === 0 ? [] : [{ reason, value }];
-    })
-    .sort((one, other) => other.value - one.value);
-  const isThrottling = ({ reason }: { reason: string }) =>
-    /^(Table|Index)(Read|Write)/.test(reason);
-  const throttled = reasons.filter(isThrottling).reduce((sum, { value }) => sum + value, 0);
+function summarizeOutcome(result: CaseResult, length: number): RunOutcome {
+  const { total = 0, failures = [] } = getCaseFacts(result).requests ?? {};
+  const throttled = failures.filter(({ cause }) => cause === "throttled");
+  const failed = failures.filter(({ cause }) => cause !== "throttled");
+  const { firstThrottledAfter } = result.measures;
   return {
     length,
-    requests,
-    throttled,
-    failed: unserved - throttled,
-    firstThrottledAfter: measures.firstThrottledAfter && measures.firstThrottledAfter.value * 1e6,
-    throttlingReason: reasons.find(isThrottling)?.reason,
-    isThrottledBothWays: [/^(Table|Index)Read/, /^(Table|Index)Write/].every((pattern) =>
-      reasons.some(({ reason }) => pattern.test(reason)),
-    ),
-    failureReason: reasons.find((each) => !isThrottling(each))?.reason,
+    requests: total,
+    throttled: sumFailures(throttled),
+    failed: sumFailures(failed),
+    firstThrottledAfter: firstThrottledAfter && firstThrottledAfter.value * 1e6,
+    throttlingReason: groupFailures(throttled, "reason")[0]?.name,
+    isThrottledBothWays: new Set(throttled.map(({ access }) => access)).size > 1,
+    failureReason: groupFailures(failed, "reason")[0]?.name,
   };
 }
 

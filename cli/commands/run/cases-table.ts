@@ -1,56 +1,101 @@
-import { nameText, valueText } from "../../../properties/number-text.ts";
-import { hasHiddenLosses, visibleLossLabel } from "../../../properties/outcome/loss.ts";
-import { describeCaseOutcome, toneSymbols } from "../../../properties/outcome/outcome.ts";
-import type { RunResult } from "../../../properties/result.ts";
-import {
-  type Cell,
-  indented,
-  type Paint,
-  renderColumns,
-  widestCell,
-} from "../../terminal/terminal.ts";
+/** The table of a run with several cases, and the notes on what its columns do not show. */
 
-const columnWidth = (cells: readonly Cell[]): number => {
-  const rows = cells.map((cell) => [cell]);
-  return widestCell(rows, 0) + 2;
-};
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { getCaseLabel, getCheckLabel, selectLeadCases } from "../../../properties/lead.ts";
+import {
+  formatMetric,
+  getMetricLabel,
+  listKeyMetrics,
+} from "../../../properties/metrics/metric-labels.ts";
+import { examineCase } from "../../../properties/outcome/case-outcome.ts";
+import { describeOutages, describePhases } from "../../../properties/outcome/fact-text.ts";
+import { formatHarm } from "../../../properties/outcome/findings.ts";
+import { findEarlyStop, toneSymbols } from "../../../properties/outcome/outcome.ts";
+import type { CaseResult, RunResult } from "../../../properties/result.ts";
+import { type Cell, type Paint, renderColumns, widestCell } from "../../terminal/terminal.ts";
+
+/** A longer label of a case wraps. */
+const maxLabelWidth = 48;
+
+/** Renders one row per case, with as many of the scenario's metrics as fit. */
+export function renderCasesTable(result: RunResult, paint: Paint, width: number): string {
+  const names = result.cases.map((each) => ({ text: getCaseLabel(result, each) }));
+  const widths = [Math.min(measureColumn(names), maxLabelWidth, Math.floor(width / 2))];
+  const columns = listColumns(result).filter(({ head, cells }) => {
+    const words = head.split(" ").map((text) => ({ text }));
+    const needed = Math.max(measureColumn([...words, ...cells]), Math.ceil(head.length / 3) + 4);
+    return widths.reduce((sum, each) => sum + each, needed) <= width && widths.push(needed);
+  });
+  // Spare width shortens the headings, the longest first.
+  for (let spare = width - widths.reduce((sum, each) => sum + each); spare > 0; spare -= 1) {
+    const lines = columns.map(({ head }, index) => head.length / (widths[index + 1]! - 2));
+    const longest = Math.max(...lines);
+    if (longest > 1) widths[lines.indexOf(longest) + 1]! += 1;
+  }
+  const heads = ["case", ...columns.map(({ head }) => head)].map((text) => ({
+    text,
+    paint: paint.dim,
+  }));
+  const rows = names.map((name, index) => [name, ...columns.map(({ cells }) => cells[index]!)]);
+  return renderColumns([heads, ...rows], widths);
+}
+
+const measureColumn = (cells: readonly Cell[]): number =>
+  widestCell(
+    cells.map((cell) => [cell]),
+    0,
+  ) + 2;
+
+/** A name is a check, a metric, or alternative metrics as in "a|b". */
+function listColumns(result: RunResult) {
+  const { cases, lead, figures } = result;
+  return (lead?.metrics ?? figures ?? listKeyMetrics(result)).flatMap((name) => {
+    const check = cases.flatMap(({ properties }) => properties).find((each) => each.name === name);
+    const texts = cases.map((each) => (findEarlyStop(each) ? undefined : formatCell(each, name)));
+    if (texts.every((text) => text === undefined)) return [];
+    return {
+      head: check === undefined ? getMetricLabel(name, lead) : getCheckLabel(check, lead),
+      cells: texts.map((text = "–"): Cell => ({ text })),
+    };
+  });
+}
+
+function formatCell({ properties, measures }: CaseResult, name: string): string | undefined {
+  const check = properties.find((each) => each.name === name);
+  if (check !== undefined) return { holds: "yes", broken: "no", unknown: "?" }[check.verdict];
+  const metric = name.split("|").find((each) => Object.hasOwn(measures, each));
+  return metric && formatMetric(metric, measures[metric]!);
+}
 
 /**
- * Renders the scenario's key metrics with one row per case, using as many metrics as fit. Each row
- * starts with the symbol of the case's outcome. Returns an empty string if there is only one case or
- * the scenario names no metrics.
+ * Lists each case's losses, wrong results and stale reads with their causes, and the phases of the
+ * main case's failover.
  */
-export function renderCasesTable(
-  { cases, figures = [] }: RunResult,
-  paint: Paint,
-  width: number,
-): string {
-  const measured = figures.filter((name) => cases.some(({ measures }) => name in measures));
-  if (cases.length < 2 || measured.length === 0) return "";
-  const names: readonly Cell[] = cases.map((each) => ({
-    text: `${toneSymbols[describeCaseOutcome(each).tone]} ${each.name}`,
-  }));
-  const columns = measured.map((name) => ({
-    head: name === "lost" && cases.some(hasHiddenLosses) ? visibleLossLabel : nameText(name),
-    cells: cases.map(({ measures }): Cell => {
-      const measure = measures[name];
-      return { text: measure === undefined ? "–" : valueText(name, measure) };
-    }),
-  }));
+export function listCaseNotes(result: RunResult): readonly string[] {
+  const notes = result.cases.flatMap((each) => {
+    const { harms } = examineCase(each);
+    const shown = harms
+      .filter(({ tone, cause }) => tone === "bad" || cause !== undefined)
+      .slice(0, 2);
+    const [first] = shown;
+    return first === undefined
+      ? []
+      : {
+          tone: first.tone,
+          text: `${toneSymbols[first.tone]} ${getCaseLabel(result, each)}: ${shown.map(formatHarm).join(", ")}`,
+        };
+  });
+  const [serious, lesser] = (["bad", "degraded"] as const).map((tone) =>
+    notes.filter((note) => note.tone === tone).map(({ text }) => text),
+  );
+  return [...serious!, ...describeMainOutage(result), ...lesser!];
+}
 
-  const widths = [columnWidth(names)];
-  for (const { head, cells } of columns) {
-    const words = head.split(" ").map((text) => ({ text }));
-    const needed = columnWidth([...words, ...cells]);
-    if (widths.reduce((sum, each) => sum + each, needed) > width - 2) break;
-    widths.push(needed);
-  }
-  if (widths.length === 1) return "";
-  const visibleColumns = columns.slice(0, widths.length - 1);
-  const heads = visibleColumns.map(({ head }) => ({ text: head, paint: paint.dim }));
-  const rows = names.map((name, index) => [
-    name,
-    ...visibleColumns.map(({ cells }) => cells[index]!),
-  ]);
-  return `\n${paint.bold("comparison of cases")}\n${indented(renderColumns([[{ text: "" }, ...heads], ...rows], widths))}`;
+function describeMainOutage(result: RunResult): readonly string[] {
+  const main = result.cases[selectLeadCases(result)[0] ?? 0]!;
+  const facts = getCaseFacts(main);
+  const phases = facts.outage && describePhases(facts.outage);
+  if (phases === undefined || findEarlyStop(main)) return [];
+  const outage = describeOutages({ writes: facts.writes, outage: facts.outage! });
+  return [`${toneSymbols.degraded} ${getCaseLabel(result, main)}: ${outage} (${phases})`];
 }

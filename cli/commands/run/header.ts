@@ -1,18 +1,65 @@
 import { countOf } from "../../../properties/number-text.ts";
+import { listOverriddenSettings } from "../../../scenarios/engine/runner/run-answer.ts";
 import { resolveScenario } from "../../../scenarios/engine/scenario.ts";
 import type { DisplayedSetting } from "../../../sim/parts/setting.ts";
 import { type CaseSettings, listEffectiveSettings } from "../../options/settings.ts";
 import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
 import { describeUserTable } from "../../options/workload/user-table.ts";
-import { type Paint, renderFields } from "../../terminal/terminal.ts";
+import { indented, type Paint, renderFields, renderParagraph } from "../../terminal/terminal.ts";
 import { workloadLines } from "../../terminal/workload-lines.ts";
 import { formatVersion, readVersion } from "../../version.ts";
+import { describeRunChanges } from "./run-changes.ts";
 import type { RunRequest } from "./run-request.ts";
 
 type Line = readonly [name: string, value: string];
 
+/** Renders the question and whatever the user changed. Like the full header, it precedes the run. */
+export function renderShortHeader(request: RunRequest, paint: Paint, width: number): string {
+  const { scenario, asked, seedFrom } = request;
+  const resolved = resolveScenario(scenario, asked);
+  const changed = listEffectiveSettings(resolved, asked.changes)
+    .flatMap(({ settings }) => settings)
+    .filter(({ name }) => Object.hasOwn(asked.changes, name));
+  const shown = changed.filter(
+    ({ name, unused }) => !unused || changed.every((each) => each.name !== name || each.unused),
+  );
+  const settings = Object.entries(asked.changes).map(([name, value]) => {
+    const setting = shown.find((each) => each.name === name);
+    return setting === undefined ? `${name}=${value}` : formatSetting(setting);
+  });
+  const overridden = listOverriddenSettings(resolved, Object.keys(asked.changes)).filter(
+    (name) => name !== "bug",
+  );
+  const note =
+    overridden.length > 0 && resolved.cases.length > 1
+      ? ` in every case, whatever its label says`
+      : "";
+  const { table: _, load: __, workload: ___, ...flags } = asked;
+  const lines: readonly Line[] = [
+    ...(settings.length > 0 ? [["settings", settings.join(", ") + note] as const] : []),
+    ...(asked.mode === "check" ? [["mode", "check"] as const] : []),
+    ...listInputLines(request),
+    ...describeRunChanges(flags).map(({ name, text }): Line => [name, text]),
+  ];
+  const title = `${scenario.name}, seed ${asked.seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`;
+  return [
+    renderParagraph(title, width, paint.bold),
+    scenario.question === "" ? "" : renderParagraph(scenario.question, width),
+    "\n",
+    lines.length === 0 ? "" : `${indented(renderFields(lines, width - 2))}\n`,
+  ].join("");
+}
+
+const listInputLines = ({ asked, input }: RunRequest): readonly Line[] => [
+  ...describeUserTable(asked).map((line, index) => [index === 0 ? "table" : "", line] as const),
+  ...(asked.load === undefined
+    ? []
+    : [["workload", formatWorkloadArgs(asked.load).join(" ")] as const]),
+  ...workloadLines(input),
+];
+
 /**
- * Renders the parameters of a run. They are printed before it starts, so that even a run that hangs
+ * Renders all parameters of a run. They are printed before it starts, so that even a run that hangs
  * can be reproduced.
  */
 export function renderRunHeader(request: RunRequest, paint: Paint, width: number): string {
@@ -35,11 +82,7 @@ export function renderRunHeader(request: RunRequest, paint: Paint, width: number
     ...(asked.mode === "check" ? [["mode", "check"] as const] : []),
     ...settingLines(settings),
     ...(flags.verbose || request.input !== undefined ? unusedLines(effective) : []),
-    ...describeUserTable(asked).map((line, index) => [index === 0 ? "table" : "", line] as const),
-    ...(asked.load === undefined
-      ? []
-      : [["workload", formatWorkloadArgs(asked.load).join(" ")] as const]),
-    ...workloadLines(request.input),
+    ...listInputLines(request),
   ];
   return `${paint.bold(formatVersion(readVersion()))}\n${renderFields(lines, width)}\n`;
 }

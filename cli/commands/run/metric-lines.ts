@@ -1,3 +1,4 @@
+import { getCaseLabel } from "../../../properties/lead.ts";
 import { valueText } from "../../../properties/number-text.ts";
 import type { RunResult } from "../../../properties/result.ts";
 import { findNearestName } from "../../../sim/parts/nearest.ts";
@@ -7,9 +8,10 @@ import { findNearestName } from "../../../sim/parts/nearest.ts";
  * gets its own line.
  */
 export function formatRequestedMetrics(
-  { cases }: Pick<RunResult, "cases">,
+  result: Pick<RunResult, "cases" | "lead">,
   names: readonly string[] = [],
 ): readonly (readonly [name: string, value: string])[] {
+  const { cases } = result;
   return names.flatMap((name) => {
     const matchingCases = cases.filter(({ measures }) => Object.hasOwn(measures, name));
     if (matchingCases.length === 0) {
@@ -19,9 +21,9 @@ export function formatRequestedMetrics(
         [name, `not measured in this run${near === undefined ? "" : `; did you mean ${near}?`}`],
       ];
     }
-    return matchingCases.map(({ name: caseName, measures }, index): readonly [string, string] => [
+    return matchingCases.map((each, index): readonly [string, string] => [
       index === 0 ? name : "",
-      `${valueText(name, measures[name]!)}${cases.length === 1 ? "" : ` (${caseName})`}`,
+      `${valueText(name, each.measures[name]!)}${cases.length === 1 ? "" : ` (${getCaseLabel(result, each)})`}`,
     ]);
   });
 }

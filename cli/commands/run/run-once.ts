@@ -1,4 +1,4 @@
-import { countText, lengthText, plainText } from "../../../properties/number-text.ts";
+import { bytesText, countText, lengthText, plainText } from "../../../properties/number-text.ts";
 import { describeOutcome } from "../../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../../properties/result.ts";
 import { listUnknownLeadNames } from "../../../scenarios/engine/runner/lead.ts";
@@ -17,18 +17,23 @@ import { computeAdvice, renderAdvice } from "../advise/advice.ts";
 import { renderAnswerLine } from "../plan/plan-summary.ts";
 import { renderBills } from "./bill-block.ts";
 import { answerCapacity } from "./capacity-verdict.ts";
-import { renderCasesTable } from "./cases-table.ts";
-import { renderRunHeader } from "./header.ts";
+import { renderCaseDetails } from "./case-details.ts";
+import { renderRunHeader, renderShortHeader } from "./header.ts";
 import { formatRequestedMetrics } from "./metric-lines.ts";
-import { renderOpening, renderOutcomeLine } from "./outcome-lines.ts";
+import { renderOutcomeLine, verdictLine } from "./outcome-lines.ts";
 import { billRun, describeUnscannedBytes, toPlanOptions } from "./run-bill.ts";
 import type { RunRequest } from "./run-request.ts";
 import { runSeed, type SeedRunResult } from "./run-seed.ts";
+import { countLines, renderShortResult } from "./short-result.ts";
 import { shrinkForReport } from "./shrink-for-report.ts";
 import { warnAboutSize } from "./size-warning.ts";
-import { storeRun } from "./store-run.ts";
-import { renderVerdictBlock, verdictLine } from "./verdict-block.ts";
-import { renderWorkloadSummary } from "./workload-summary.ts";
+import { measureFolder, storeRun } from "./store-run.ts";
+
+/** The default output fits on one screen. Its summary has the report and up to four released lines. */
+const [maxLines, maxSummaryLines] = [40, 6];
+
+/** A larger folder is pointed out. */
+const largeFolderBytes = 50 * 2 ** 20;
 
 /**
  * Runs one seed, prints the results and writes the run's folder. `request.asked` holds the run's
@@ -39,7 +44,9 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
   const folder = flags.report ? chooseFolder(io, scenario.name, flags.out) : undefined;
   const paint = createPaint(io.out, io, flags.color);
   const printsDetails = !flags.json && !flags.quiet;
-  if (printsDetails) io.out.write(renderRunHeader(request, paint, getOutputWidth(io.out)));
+  const width = getOutputWidth(io.out);
+  const header = (flags.verbose ? renderRunHeader : renderShortHeader)(request, paint, width);
+  if (printsDetails) io.out.write(header);
   else if (!flags.json) {
     if (request.seedFrom === "drawn") io.out.write(`seed ${request.asked.seed}\n`);
     io.out.write(renderLogSummary(request.input, getOutputWidth(io.out)));
@@ -48,7 +55,7 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
   if (warning !== undefined) io.err.write(warning);
 
   const started = io.now().getTime();
-  const { output, replay } = runWithProgress(io, request);
+  const { output, replay, isDeterministic } = runWithProgress(io, request);
   const milliseconds = io.now().getTime() - started;
   const { cases } = output.recording;
   // A built-in scenario's names are tested, and only flags such as --system make them absent.
@@ -68,12 +75,21 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
   const advice =
     flags.advise &&
     computeAdvice({ ...toPlanOptions(request), ...adviceOptions }, request.asked, flags.prices);
-  const width = getOutputWidth(io.out);
   if (printsDetails) {
-    io.out.write(renderOpening(result, paint, width));
-    io.out.write(renderWorkloadSummary(request, result, width));
-    io.out.write(renderVerdictBlock(result, { paint, width, verbose: flags.verbose === true }));
-    io.out.write(renderCasesTable(result, paint, width));
+    const height = maxLines - maxSummaryLines - countLines(header);
+    // The on-demand price is a key metric of the user's table only if that table is on-demand.
+    const showsPrice = request.isAboutTable
+      ? result.figures?.includes("onDemandCostPerMillion") === true
+      : (request.asked.load ?? request.input) !== undefined;
+    if (flags.verbose) io.out.write(`${renderCaseDetails(result, paint, width)}\n`);
+    io.out.write(
+      renderShortResult(result, {
+        paint,
+        width,
+        height: flags.verbose ? Number.POSITIVE_INFINITY : height,
+        showsPrice,
+      }),
+    );
   }
   if (bills !== undefined && !flags.json) io.out.write(renderBills(bills, paint, width));
   if (advice !== undefined && !flags.json) io.out.write(renderAdvice(advice, paint, width));
@@ -81,11 +97,21 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
     const minimalRun = shrinkForReport(io, request, result);
     const recording = { ...output.recording, result, ...(minimalRun && { leastRun: minimalRun }) };
     storeRun(io, folder, request, { ...output, recording });
+    const bytes = measureFolder(folder);
+    if (bytes > largeFolderBytes && !flags.reportOnly) {
+      const note = `This run wrote ${bytesText(bytes)}. --report-only skips the history and trace files.\n`;
+      (printsDetails ? io.out : io.err).write(note);
+    }
   }
   io.out.write(
     flags.json
       ? formatJson(io, request, { ...result, ...(advice && { advice }) }, folder)
-      : renderSummary(io, request, { result, replay, folder, milliseconds }, paint),
+      : renderSummary(
+          io,
+          request,
+          { result, replay, folder, milliseconds, isDeterministic },
+          paint,
+        ),
   );
   return capacity?.missesTargets ? exitCode.broken : exitCode[result.verdict];
 }
@@ -130,13 +156,14 @@ interface RunSummary {
   readonly replay: string;
   readonly folder: string | undefined;
   readonly milliseconds: number;
+  readonly isDeterministic: boolean;
 }
 
 /** Renders the summary, which comes last so that it is visible without scrolling. */
 function renderSummary(
   io: Io,
   request: RunRequest,
-  { result, replay, folder, milliseconds }: RunSummary,
+  { result, replay, folder, milliseconds, isDeterministic }: RunSummary,
   paint: Paint,
 ): string {
   const { flags, input } = request;
@@ -160,16 +187,21 @@ function renderSummary(
       : "";
   const lines: readonly (readonly [string, string])[] = [
     ...metrics,
-    ["ran", `${countText(events)} events in ${lengthText(virtualTime)} of simulated time`],
-    ["took", `${wallSeconds.toFixed(1)} s${ratio}`],
-    ["fingerprint", `${fingerprint}, config ${configHash}`],
-    ...(flags.checkDeterminism && !result.sentence.startsWith("Not deterministic")
+    ...(flags.verbose
+      ? ([
+          ["ran", `${countText(events)} events in ${lengthText(virtualTime)} of simulated time`],
+          ["took", `${wallSeconds.toFixed(1)} s${ratio}`],
+          ["fingerprint", `${fingerprint}, config ${configHash}`],
+        ] as const)
+      : []),
+    ...(isDeterministic
       ? [["determinism", "the events were identical in a second run and in check mode"] as const]
       : []),
     ...describeSkippedLines(input),
-    ...(folder === undefined
-      ? []
-      : [["report", displayPath(io, `${folder}/report.html`)] as const]),
   ];
-  return `\n${renderFields(lines, getOutputWidth(io.out))}${outcome}${verdict}replay: ${printable(replay)}\n`;
+  const fields = lines.length === 0 ? "" : renderFields(lines, getOutputWidth(io.out));
+  // A wrapped or shortened path could not be opened.
+  const report =
+    folder === undefined ? "" : `report  ${printable(displayPath(io, `${folder}/report.html`))}\n`;
+  return `${fields}${report}${outcome}${verdict}replay: ${printable(replay)}\n`;
 }

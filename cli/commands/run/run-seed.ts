@@ -22,6 +22,8 @@ export interface SeedRunResult {
   readonly output: RunOutput;
   /** The command that reproduces the run. It is also included in the result. */
   readonly replay: string;
+  /** True if `--check-determinism` found no difference. */
+  readonly isDeterministic: boolean;
 }
 
 /**
@@ -61,6 +63,7 @@ export function runSeed(
     return {
       output: withResult(output, { ...annotations, ...toNondeterminismResult(difference) }),
       replay,
+      isDeterministic: flags.checkDeterminism === true && difference === undefined,
     };
   } catch (error) {
     throw error instanceof UsageError ? error : new OwnCrash(error, replay);

@@ -1,3 +1,5 @@
+import { readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
 import type { Io } from "../../io.ts";
 import { createReportOnlyArtifacts, createRunArtifacts } from "../../run-store/artifacts.ts";
@@ -38,3 +40,7 @@ export function storeRun(io: Io, folder: string, request: RunRequest, output: Ru
   linkLatest(folder);
   updateStoreIndex(io);
 }
+
+/** Returns the size of a run's files in bytes. */
+export const measureFolder = (folder: string): number =>
+  readdirSync(folder).reduce((sum, name) => sum + statSync(join(folder, name)).size, 0);

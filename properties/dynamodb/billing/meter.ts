@@ -5,6 +5,7 @@
  */
 
 import type { Done, RequestId } from "../../../sim/client/operation.ts";
+import { isThrottled } from "../../../sim/client/request-classes.ts";
 import type { World } from "../../../sim/kernel/observer.ts";
 import type { AnyMessage } from "../../../sim/kernel/role.ts";
 import type { RatesChanged } from "../../../sim/systems/dynamodb/admission/messages.ts";
@@ -76,7 +77,7 @@ function computeUsage(
     storedBytes: computeStoredBytes(world, tables, stored),
     capacity: computeBilledCapacity(tables, busiest, { changes, length }),
     busiest: [...busiest].map(([of, rates]) => ({ of, ...rates })),
-    throttled: operations.filter(({ error }) => error === "throttled").length,
+    throttled: operations.filter(isThrottled).length,
     attempts: operations.length,
     untold: [...tables.values()].some(hadIndexes)
       ? ["the index storage that existed before the run"]

@@ -3,8 +3,10 @@
  * derived from the state of its replicas and storage nodes.
  */
 
+import type { ItemKey } from "../../../sim/client/item-key.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { KeyRange } from "../../../sim/parts/key-range.ts";
+import { itemKey } from "../../../sim/parts/primary-key.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import {
   isLeading,
@@ -48,4 +50,27 @@ export function listFleetGroups(world: World): readonly FleetGroup[] {
     }
   }
   return [...groups.values()];
+}
+
+/** Returns a function that names the partition of an item. */
+export function locateFleetItems(world: World): (item: ItemKey) => string | undefined {
+  const tables = new Map<string | undefined, { partition: string; range: KeyRange }[]>();
+  for (const { table, partition, range } of listFleetGroups(world)) {
+    if (!tables.has(table)) tables.set(table, []);
+    tables.get(table)!.push({ partition, range });
+  }
+  for (const groups of tables.values())
+    groups.sort((one, other) => (one.range.from < other.range.from ? -1 : 1));
+  return ({ table, key, sort }) => {
+    const groups = tables.get(table);
+    if (groups === undefined || groups.length === 1) return groups?.[0]?.partition;
+    const position = itemKey(key, sort);
+    let [low, high] = [0, groups.length - 1];
+    while (low < high) {
+      const middle = (low + high + 1) >> 1;
+      if (groups[middle]!.range.from <= position) low = middle;
+      else high = middle - 1;
+    }
+    return groups[low]!.partition;
+  };
 }

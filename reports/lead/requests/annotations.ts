@@ -1,5 +1,6 @@
 /** Draws faults, turning points, the outage and lost writes on a time axis. */
 
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { countOf, lengthText } from "../../../properties/number-text.ts";
 import { describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
 import type { FaultBand } from "../../../properties/result.ts";
@@ -114,14 +115,15 @@ export function createOutageRow(view: CaseView, scale: PlotScale, isCompared: bo
   const { longestOutage, outageBegins } = view.recording.result.measures;
   const begins = (outageBegins?.value ?? 0) * 1_000_000;
   const length = isCompared ? (longestOutage?.value ?? 0) * 1_000 : 0;
-  // The outcome decides whether a pause was an outage or only a lull between writes.
-  const { availability } = describeCaseOutcome(view.recording.result);
-  const isLull = availability !== undefined && availability.writeOutage === undefined;
-  const outage = isLull ? undefined : view.summary.outage;
+  const { outage } = view.summary;
   const { from, until } = outage ?? { from: begins, until: begins + length };
   if (until === from) return emptyRow;
   const isOutage = outage !== undefined;
-  const text = `${isOutage ? "no write succeeded for" : "longest write stall:"} ${lengthText(until - from)}`;
+  const facts = getCaseFacts(view.recording.result);
+  const side = facts.minorityOutage === undefined ? "" : " on the majority side";
+  const scope = facts.outage?.partitions === undefined ? side : " on one partition";
+  const subject = isOutage ? `no write succeeded${scope} for` : `longest write stall${side}:`;
+  const text = `${subject} ${lengthText(until - from)}`;
   const [start, end] = [scale.x(from), scale.x(until)];
   const style = isOutage ? "harm" : "quiet";
   return {

@@ -2,7 +2,12 @@
 
 import { quantile } from "../../../properties/metrics/quantile.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
-import { isWrite, type Operation } from "../../../sim/client/history.ts";
+import type { Operation } from "../../../sim/client/history.ts";
+import {
+  isServed as isAttemptServed,
+  isThrottled,
+  mayWrite,
+} from "../../../sim/client/request-classes.ts";
 import { groupAttemptsByRequest } from "../../../sim/client/request-latency.ts";
 import { filterWorkloadOperations } from "../../summary.ts";
 
@@ -33,12 +38,9 @@ export function listClientRequests({
   });
 }
 
-/** A failed condition counts as served, as it does in the `requestsServed` metric. */
-export const isServed = ({ last }: ClientRequest): boolean =>
-  last.outcome === "ok" || last.error === "condition-failed";
+export const isServed = ({ last }: ClientRequest): boolean => isAttemptServed(last);
 
-export const changesData = ({ last }: ClientRequest): boolean =>
-  isWrite(last) || last.kind === "transact-write" || last.kind === "transaction";
+export const changesData = ({ last }: ClientRequest): boolean => mayWrite(last);
 
 /**
  * Returns the latency in µs above which a request counts as slow. Retries can turn an outage into
@@ -61,7 +63,7 @@ export function chooseSlowLatency(cases: readonly (readonly ClientRequest[])[]):
 }
 
 export function classifyOutcome(request: ClientRequest, slowLatency: number): RequestOutcome {
-  if (!isServed(request)) return request.last.error === "throttled" ? "throttled" : "failed";
+  if (!isServed(request)) return isThrottled(request.last) ? "throttled" : "failed";
   if (request.isStale) return "stale";
   return request.latency > slowLatency ? "slow" : "served";
 }

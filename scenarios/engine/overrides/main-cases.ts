@@ -1,19 +1,30 @@
+import type { AnswerPart } from "../runner/answer.ts";
 import type { Case, Expectation, Scenario } from "../scenario.ts";
 import { isSound } from "./under-random-faults.ts";
 
 /**
  * Removes a scenario's control runs, which are cases that have an injected bug or that expect only
- * failures. The remaining cases must pass on every seed.
+ * failures. The remaining cases keep all of their checks.
  */
-export const withoutControlRuns = (scenario: Scenario): Scenario => ({
-  ...scenario,
-  cases: scenario.cases
-    .filter((scenarioCase) => isSound(scenarioCase) && hasPassingCheck(scenarioCase))
-    .map((scenarioCase) => ({
-      ...scenarioCase,
-      expect: scenarioCase.expect.filter(isExpectedToHold),
-    })),
-});
+export function withoutControlRuns(scenario: Scenario): Scenario {
+  const cases = scenario.cases.filter((each) => isSound(each) && hasPassingCheck(each));
+  if (cases.length === scenario.cases.length) return scenario;
+  const { answer, ...rest } = scenario;
+  // Only a text that names its cases is known not to be about a removed one.
+  const keepNamed = (parts: readonly AnswerPart[] = []) =>
+    parts.filter(({ cases }) => cases.length > 0);
+  return {
+    ...rest,
+    ...(typeof answer === "object" && {
+      answer: {
+        outcome: keepNamed(answer.outcome),
+        result: keepNamed(answer.result),
+        cause: keepNamed(answer.cause),
+      },
+    }),
+    cases,
+  };
+}
 
 const isExpectedToHold = ({ expected }: Expectation): boolean => expected === "holds";
 

@@ -35,14 +35,20 @@ export function shortenScenario(scenario: Scenario, length: Duration): Scenario 
     ...(tenants === undefined ? {} : { tenants: keepTenantsStartingBefore(tenants, length) }),
     faults: truncateFaults(faults, length),
     duration: minDuration(duration, length),
-    cases: cases.map((scenarioCase) => shortenCase(scenarioCase, length)),
+    cases: cases.map((scenarioCase) => shortenCase(scenarioCase, faults, length)),
   };
 }
 
-function shortenCase(scenarioCase: Case, length: Duration): Case {
+function shortenCase(
+  scenarioCase: Case,
+  sharedFaults: readonly FaultSpec[],
+  length: Duration,
+): Case {
   const { faults, tenants, duration, ...rest } = modifyCase(scenarioCase, "workload");
+  const missedFaults = (faults ?? sharedFaults).filter(({ from }) => from >= length).length;
   return {
     ...rest,
+    ...(missedFaults > 0 && { modified: { ...rest.modified!, missedFaults } }),
     ...(faults === undefined ? {} : { faults: truncateFaults(faults, length) }),
     ...(tenants === undefined ? {} : { tenants: keepTenantsStartingBefore(tenants, length) }),
     ...(duration === undefined ? {} : { duration: minDuration(duration, length) }),

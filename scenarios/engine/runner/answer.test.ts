@@ -1,35 +1,5 @@
 import test from "ava";
-import { scenarioFiles } from "../../baselines/scenario-names.test-helper.ts";
-import type { Scenario } from "../scenario.ts";
-import { buildAnswer } from "./answer.ts";
-
-for (const [name, file] of scenarioFiles) {
-  test(`${name} answers its question using only measured numbers`, async (t) => {
-    const { default: scenario }: { default: Scenario } = await import(file.href);
-    const known = new Set(scenario.cases.map(({ name = "", system }) => name || system.name));
-    let asked = 0;
-    const measured = (caseName: string | undefined): string => {
-      asked += 1;
-      if (caseName !== undefined) t.true(known.has(caseName), `a case named "${caseName}"`);
-      return "so many";
-    };
-    const said = scenario.answer?.({
-      figure: (_, caseName) => measured(caseName),
-      counted: (_, noun, caseName) => `${measured(caseName)} ${noun}s`,
-      value: () => 1,
-    });
-    t.true(asked > 0, "a measured figure");
-    // Numbers from the question or a case name are allowed.
-    const told = [scenario.question, ...known, "p99 w:1"].join(" ");
-    const others = said!.join(" ").replaceAll(/(?<=\d),(?=\d{3})/g, "");
-    const own = others.match(/\d[\d.]*/g) ?? [];
-    t.deepEqual(
-      own.filter((digits) => !told.includes(digits.replace(/\.$/, ""))),
-      [],
-    );
-    for (const sentence of said!) t.regex(sentence, /^[A-Z].*[^.]\.$/);
-  });
-}
+import { about, buildAnswer } from "./answer.ts";
 
 const count = (value: number) => ({ value, unit: "count" });
 const cases = [
@@ -45,6 +15,26 @@ const cases = [
   { name: "dynamodb, without", system: "dynamodb", measures: { lost: count(1), hits: count(100) } },
 ];
 
+test("a sentence is dropped if its case did not run or lacks a figure, and the others stay", (t) => {
+  const answer = {
+    result: [
+      about("with", ({ figure }) => `It served ${figure("rate")} per second.`),
+      about(
+        ["with", "without"],
+        (one, other) => `${one.figure("lost")} to ${other.figure("lost")}.`,
+      ),
+      about("with", ({ figure }) => `It had ${figure("hits")} hits.`),
+    ],
+    cause: [about("without", "The mechanism was off.")],
+  };
+  t.deepEqual(buildAnswer({ answer }, cases), [
+    "It served 1,009 per second. 0 to 1.",
+    "The mechanism was off.",
+  ]);
+  t.deepEqual(buildAnswer({ answer }, cases.slice(0, 1)), ["It served 1,009 per second.", ""]);
+  t.is(buildAnswer({ answer }, cases.slice(1)), undefined);
+});
+
 test("metrics in an answer are formatted as natural text", (t) => {
   const said = buildAnswer(
     {
@@ -59,10 +49,10 @@ test("metrics in an answer are formatted as natural text", (t) => {
 });
 
 test("a run has no answer if a case or metric that the answer uses is missing", (t) => {
-  const about = (name: string, caseName?: string) =>
+  const build = (name: string, caseName?: string) =>
     buildAnswer({ answer: ({ figure }) => [figure(name, caseName), ""] }, cases);
-  t.truthy(about("lost", "without"));
-  t.is(about("lost", "a case that was left out"), undefined);
-  t.is(about("hits"), undefined);
+  t.truthy(build("lost", "without"));
+  t.is(build("lost", "a case that was left out"), undefined);
+  t.is(build("hits"), undefined);
   t.is(buildAnswer({}, cases), undefined);
 });

@@ -1,5 +1,7 @@
-/** Builds the answer to a scenario's question from the metrics of a run. */
+/** Builds the answer to a scenario's question from the facts and metrics of the cases that ran. */
 
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { findMetricRecord } from "../../../properties/metrics/metric-labels.ts";
 import {
   countOf,
   countText,
@@ -7,57 +9,183 @@ import {
   plainText,
   shareText,
 } from "../../../properties/number-text.ts";
+import {
+  describeLoss,
+  describeOutages,
+  describePhases,
+  describeRepeats,
+  describeSurvivors,
+  joinWithAnd,
+} from "../../../properties/outcome/fact-text.ts";
+import type { Topic } from "../../../properties/outcome/outcome-types.ts";
+import { listViolations } from "../../../properties/outcome/violations.ts";
 import type { Measure } from "../../../properties/property.ts";
 import type { CaseResult } from "../../../properties/result.ts";
 
-/**
- * Formats a run's metrics for use in a sentence. `caseName` is the case's name in the scenario and
- * defaults to the first case.
- */
-export interface Figures {
+/** The parts of an answer. Each is dropped if its case did not run or lacks one of its figures. */
+export interface Answer {
   /**
-   * Examples: "1.49 s", "27.9 %", "$0.625". Other units print only the number. A zero count or
-   * fraction prints as "none".
+   * Clauses in lower case that open the `outcome:` line. They only report figures, so they also
+   * appear with changed settings. Without them, the line states what went wrong in the main case.
    */
-  figure(name: string, caseName?: string): string;
+  readonly outcome?: readonly AnswerPart[];
+  /** Sentences that answer the question. They appear only under the scenario's own settings. */
+  readonly result: readonly AnswerPart[];
+  /** Sentences that explain the result, under the same condition. */
+  readonly cause?: readonly AnswerPart[];
+}
+
+export interface AnswerPart {
+  /** The names of the cases that the text is about. Empty in a scenario with one case. */
+  readonly cases: readonly string[];
+  readonly text: string | ((...cases: CaseFigures[]) => string);
+}
+
+/** Formats the results of one case for use in a sentence. */
+export interface CaseFigures {
+  /** Examples: "1.49 s", "27.9 %", "$0.625". Other units print only the number. */
+  figure(metric: string): string;
   /** Examples: "1 write", "24 writes", "no writes". */
+  counted(metric: string, noun: string): string;
+  /** The number in the metric's own unit. */
+  value(metric: string): number;
+  /** Examples: "writes unavailable for 1.50 s", "no write outage". */
+  outage(): string;
+  /** The phases of the failover: "1.09 s of failure detection, 4 ms of election and …". */
+  failover(): string;
+  /** Examples: "892 writes lost", "no acknowledged writes lost". */
+  loss(): string;
+  /** What a check found, such as "write skew", or `ifHeld` if it passed. */
+  finding(check: string, ifHeld: string): string;
+}
+
+/** Ties a text to the cases that it describes. Without names, it describes a scenario's only case. */
+export function about(text: AnswerPart["text"]): AnswerPart;
+export function about(cases: string | readonly string[], text: AnswerPart["text"]): AnswerPart;
+export function about(
+  cases: AnswerPart["text"] | readonly string[],
+  text?: AnswerPart["text"],
+): AnswerPart {
+  return text === undefined
+    ? { cases: [], text: cases as AnswerPart["text"] }
+    : { cases: [cases as string | readonly string[]].flat(), text };
+}
+
+/** The argument of an answer that is a function. `caseName` defaults to the first case. */
+export interface Figures {
+  figure(name: string, caseName?: string): string;
   counted(name: string, noun: string, caseName?: string): string;
-  /** The number in the metric's own unit, or undefined if the run lacks the metric. */
+  /** Undefined if the run lacks the metric. */
   value(name: string, caseName?: string): number | undefined;
 }
 
 /** A plain sentence that answers the question, and a second sentence that explains why. */
 export type ScenarioAnswer = readonly [answer: string, cause: string];
 
-/**
- * Returns undefined if the scenario has no answer, or if the answer uses a case or metric that this
- * run lacks.
- */
+/** A function is one text about all cases. */
+export type AnswerSource = Answer | ((figures: Figures) => ScenarioAnswer);
+
+type AnsweredCase = Pick<CaseResult, "name" | "system" | "measures"> & Partial<CaseResult>;
+
+/** Returns undefined if the scenario has no answer, or no sentence of it applies to these cases. */
 export function buildAnswer(
-  { answer }: { readonly answer?: (figures: Figures) => ScenarioAnswer },
-  cases: readonly Pick<CaseResult, "name" | "system" | "measures">[],
+  { answer }: { readonly answer?: AnswerSource },
+  cases: readonly AnsweredCase[],
 ): ScenarioAnswer | undefined {
   if (answer === undefined) return undefined;
-  let isMissing = false;
-  const findCase = (caseName: string | undefined) =>
-    caseName === undefined ? cases[0] : cases.find((each) => isNamed(each, caseName));
-  const findMetric = (name: string, caseName: string | undefined): Measure => {
-    const measure = findCase(caseName)?.measures[name];
-    isMissing ||= measure === undefined;
-    return measure ?? { value: 0, unit: "count" };
-  };
-  const result = answer({
-    // Use ordinary spaces, so that the text is searchable in files and terminals.
-    figure: (name, caseName) =>
-      formatAnswerMetric(findMetric(name, caseName)).replaceAll("\u00a0", " "),
-    counted(name, noun, caseName) {
-      const { value } = findMetric(name, caseName);
-      return value === 0 ? `no ${noun}s` : countOf(value, noun);
-    },
-    value: (name, caseName) => findCase(caseName)?.measures[name]?.value,
-  });
-  return isMissing ? undefined : result;
+  if (typeof answer === "function") return callAnswerFunction(answer, cases);
+  const [result, cause] = [answer.result, answer.cause ?? []].map((parts) =>
+    renderParts(parts, cases).texts.join(" "),
+  );
+  return result ? [result, cause!] : undefined;
 }
+
+/** Returns the texts that apply, and for each case the topics that they state. */
+export function renderParts(parts: readonly AnswerPart[], cases: readonly AnsweredCase[]) {
+  const topics = cases.map(() => new Set<Topic>());
+  const texts = parts.flatMap(({ cases: names, text }) => {
+    const indexes = names.length === 0 ? [0] : names.map((name) => findCaseIndex(cases, name));
+    if (indexes.includes(-1)) return [];
+    const readers = indexes.map((index) => createCaseFigures(cases[index]!));
+    const rendered =
+      typeof text === "string" ? text : text(...readers.map(({ figures }) => figures));
+    if (readers.some(({ isMissing }) => isMissing())) return [];
+    for (const [position, { stated }] of readers.entries())
+      for (const topic of stated) topics[indexes[position]!]!.add(topic);
+    return withPlainSpaces(rendered);
+  });
+  return { texts, topics };
+}
+
+/** Ordinary spaces keep the text searchable in files and terminals. */
+export const withPlainSpaces = (text: string): string => text.replaceAll("\u00a0", " ");
+
+function createCaseFigures(partial: AnsweredCase) {
+  const result = { properties: [], verdict: "holds" as const, ...partial };
+  const stated = new Set<Topic>();
+  let isMissing = false;
+  const require = <Value>(value: Value | undefined, placeholder: Value, topic?: Topic): Value => {
+    isMissing ||= value === undefined;
+    if (topic !== undefined) stated.add(topic);
+    return value ?? placeholder;
+  };
+  const read = (name: string): Measure =>
+    require(result.measures[name], { value: 0, unit: "count" }, findMetricRecord(name)?.states);
+  const figures: CaseFigures = {
+    figure: (name) => formatAnswerMetric(read(name)),
+    counted: (name, noun) =>
+      read(name).value === 0 ? `no ${noun}s` : countOf(read(name).value, noun),
+    value: (name) => read(name).value,
+    outage: () => require(describeOutages(getCaseFacts(result)) ?? "no write outage", "", "outage"),
+    failover() {
+      const { outage } = getCaseFacts(result);
+      return require(outage && describePhases(outage), "");
+    },
+    loss() {
+      const { writes } = getCaseFacts(result);
+      const harms = [...writes.losses.map(describeLoss), describeRepeats(writes) ?? []].flat();
+      return require(joinWithAnd(harms) || describeSurvivors(writes), "", "loss");
+    },
+    finding(name, ifHeld) {
+      const violation = listViolations(result).find(({ check }) => check.name === name);
+      const hasHeld = result.properties.some(
+        (each) => each.name === name && each.verdict === "holds",
+      );
+      return require(violation?.text ?? (hasHeld ? ifHeld : undefined), "", violation?.aspect);
+    },
+  };
+  return { figures, stated, isMissing: () => isMissing };
+}
+
+function callAnswerFunction(
+  answer: (figures: Figures) => ScenarioAnswer,
+  cases: readonly AnsweredCase[],
+): ScenarioAnswer | undefined {
+  let isMissing = false;
+  const findCase = (name: string | undefined) =>
+    cases[name === undefined ? 0 : findCaseIndex(cases, name)];
+  const format = (
+    metric: string,
+    name: string | undefined,
+    text: (figures: CaseFigures) => string,
+  ) => {
+    const result = findCase(name);
+    isMissing ||= result?.measures[metric] === undefined;
+    return result === undefined ? "" : withPlainSpaces(text(createCaseFigures(result).figures));
+  };
+  const sentences = answer({
+    figure: (metric, name) =>
+      format(metric, name, ({ figure }) =>
+        isZeroAmount(findCase(name)?.measures[metric]) ? "none" : figure(metric),
+      ),
+    counted: (metric, noun, name) => format(metric, name, ({ counted }) => counted(metric, noun)),
+    value: (metric, name) => findCase(name)?.measures[metric]?.value,
+  });
+  return isMissing ? undefined : sentences;
+}
+
+const findCaseIndex = (cases: readonly AnsweredCase[], name: string): number =>
+  cases.findIndex((each) => isNamed(each, name));
 
 export const isNamed = (
   { name, system }: Pick<CaseResult, "name" | "system">,
@@ -66,10 +194,14 @@ export const isNamed = (
 
 const printedUnits = /^(µs|ms|s|µ?\$)$/;
 
-function formatAnswerMetric({ value, unit }: Measure): string {
-  const isShare = unit.startsWith("share");
-  if (value === 0 && (unit === "count" || isShare)) return "none";
+const isShare = ({ unit }: Measure): boolean => unit.startsWith("share");
+
+const isZeroAmount = (measure: Measure | undefined): boolean =>
+  measure?.value === 0 && (measure.unit === "count" || isShare(measure));
+
+function formatAnswerMetric(measure: Measure): string {
+  const { value, unit } = measure;
   if (unit === "count") return countText(value);
-  if (printedUnits.test(unit)) return measureText({ value, unit });
-  return isShare ? shareText(value) : plainText(value).replace(/\.0+$|(\.\d*?)0+$/, "$1");
+  if (printedUnits.test(unit)) return measureText(measure);
+  return isShare(measure) ? shareText(value) : plainText(value).replace(/\.0+$|(\.\d*?)0+$/, "$1");
 }

@@ -5,6 +5,7 @@
  * that a named event, a mark, occurred. A check's `judge` function evaluates it.
  */
 
+import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
 import type { SkippedCheck } from "../../../properties/guarantee.ts";
 import { linearizable } from "../../../properties/histories/linearizable.ts";
 import {
@@ -39,6 +40,7 @@ export interface CaseEvidence {
   /** How many times each coverage mark was reached. */
   readonly marks: ReadonlyMap<string, number>;
   readonly measures: Measures;
+  readonly facts?: Pick<CaseFacts, "requests">;
   /** Metrics of the scenario's earlier cases. */
   readonly others: ReadonlyMap<string, Measures>;
   /** The assertion failure that ended the run early, if any. */
@@ -255,7 +257,7 @@ function evaluateFinishedRun(property: Property, evidence: CaseEvidence): Findin
     case "final":
       return evidence.finals?.get(property) ?? property.judge(evidence.world, evidence.marks);
     case "figure":
-      return property.judge(evidence.measures, evidence.others);
+      return property.judge(evidence.measures, evidence.others, evidence.facts);
     case "sometimes":
       return evaluateCoverageMark(property, evidence);
     case "invariant": {

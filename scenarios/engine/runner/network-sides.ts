@@ -1,6 +1,7 @@
 /** Divides storage nodes and clients into the sides of a run's network partitions. */
 
 import type { NetworkSide, SideInPartition } from "../../../properties/client-impact.ts";
+import type { IsolatedSide } from "../../../sim/client/history.ts";
 import { findGroupIndex, isInPlaces } from "../../../sim/faults/link.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Endpoint } from "../../../sim/kernel/fault.ts";
@@ -48,6 +49,36 @@ export function findNetworkSides(
   });
 }
 
+/** The clients that one network partition separated from most storage nodes. */
+interface IsolatedClients extends IsolatedSide {
+  readonly from: number;
+  readonly clients: ReadonlySet<string>;
+}
+
+export function listIsolatedSides(
+  schedule: readonly FaultSpec[],
+  machines: readonly MachineSpec[],
+  clients: readonly Required<Member>[],
+  loadEnds: number,
+): readonly IsolatedClients[] {
+  const partitions = schedule.filter(isNetworkPartition).filter(({ from }) => from < loadEnds);
+  const nodes = partitions.length === 0 ? [] : listStorageNodes(machines, clients);
+  return partitions.flatMap((partition) => {
+    const groups = clients.map((client) => findGroup(partition, client));
+    const isolated = [...new Set(groups)].filter(
+      (group) => group !== -1 && compareWithMajority(partition, group, nodes) !== "majority",
+    );
+    return isolated.map((group) => ({
+      hasOtherClients: groups.some((each) => !isolated.includes(each)),
+      from: partition.from,
+      until: Math.min(partition.until, loadEnds),
+      clients: new Set(
+        clients.filter((_, at) => groups[at] === group).map(({ address }) => address),
+      ),
+    }));
+  });
+}
+
 const isNetworkPartition = (spec: FaultSpec): spec is NetworkPartition =>
   spec.kind === "cut" || spec.kind === "one-way-cut" || spec.kind === "bridge";
 
@@ -81,6 +112,14 @@ function findPosition(
   const group = findGroup(partition, member);
   if (group === -1) return "outside";
   if (partition.kind === "one-way-cut") return group === 0 ? "sender" : "receiver";
+  return compareWithMajority(partition, group, nodes);
+}
+
+function compareWithMajority(
+  partition: NetworkPartition,
+  group: number,
+  nodes: readonly Endpoint[],
+): "majority" | "half" | "minority" {
   const reachable = nodes.filter((node) => [group, -1].includes(findGroup(partition, node))).length;
   if (reachable * 2 === nodes.length) return "half";
   return reachable * 2 > nodes.length ? "majority" : "minority";

@@ -1,14 +1,19 @@
 /** Summarizes the result of a case in one sentence. */
 
-import { countOf, countText } from "../../../properties/number-text.ts";
+import type { CaseFacts, WriteFacts } from "../../../properties/facts/case-facts.ts";
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { countOf } from "../../../properties/number-text.ts";
 import {
-  countRolledBack,
-  hasHiddenLosses,
-  qualifyReason,
-} from "../../../properties/outcome/loss.ts";
+  describeLoss,
+  describeOutages,
+  describeRepeats,
+  describeRequests,
+  describeSurvivors,
+} from "../../../properties/outcome/fact-text.ts";
+import { qualifyReason } from "../../../properties/outcome/loss.ts";
 import type { Measure } from "../../../properties/result.ts";
 import type { Headline } from "../../../properties/system-checks.ts";
-import { formatRoundedDuration } from "../../../sim/kernel/time.ts";
+import { withPlainSpaces } from "./answer.ts";
 import type { CaseVerdict } from "./case-verdict.ts";
 import { expectationVerdict, finishesWithinEventLimit } from "./case-verdict.ts";
 
@@ -19,6 +24,7 @@ export function summarizeCase(
   { verdict, properties }: CaseVerdict,
   measures: Readonly<Record<string, Measure>>,
   headline?: Headline,
+  facts: CaseFacts = getCaseFacts({ measures, properties }),
 ): string {
   const unmet = properties.find(
     (row) => expectationVerdict(row) === verdict && verdict !== "holds",
@@ -39,109 +45,36 @@ export function summarizeCase(
     return endSentence(
       `As expected, ${failure.name} fails: ${qualifyReason(failure, { measures })}`,
     );
-  return summarizeMetrics(measures, headline?.sentence(measures) ?? []);
+  return withPlainSpaces(summarizeFacts(facts, measures, headline?.sentence?.(measures) ?? []));
 }
 
-function summarizeMetrics(
+function summarizeFacts(
+  facts: CaseFacts,
   measures: Readonly<Record<string, Measure>>,
   systemParts: readonly string[],
 ): string {
-  const value = (name: string): number => measures[name]?.value ?? 0;
-  const acknowledged = value("acknowledged");
-  const readBack = measures.writesReadBack?.value ?? acknowledged;
-  const lossText = hasHiddenLosses({ measures })
-    ? describeHiddenLosses(measures)
-    : readBack >= acknowledged || value("lost") + value("overwrittenUpdates") > 0
-      ? describeLostWrites(value("lost"), value("overwrittenUpdates"))
-      : readBack === 0
-        ? "none read back"
-        : `${countText(readBack)} of them read back and none of those lost`;
-  const writes = `${countText(acknowledged)} ${acknowledged === 1 ? "write" : "writes"} acknowledged, ${lossText}`;
-  const bound = value("unfinishedOutages") > 0 ? "at least " : "";
-  const outage = `longest write outage ${bound}${formatRoundedDuration(value("longestOutage") * 1_000)}`;
-  const answered = value("strongReadOk") + value("eventualReadOk");
-  // Omit the write summary if the workload had no writes and there is something else to
-  // report.
-  const counts = {
-    read: answered,
-    "query page": value("queryPages"),
-    "scan page": value("scanPages"),
-  };
-  const reads = Object.entries(counts)
-    .filter(([, count]) => count > 0)
-    .map(([noun, count]) => `${countOf(count, noun)} answered`);
-  const served = describeServedRequests(measures);
-  const isAboutWrites =
-    measures.writeAttempts !== undefined ||
-    acknowledged > 0 ||
-    systemParts.length + reads.length + served.length === 0;
-  const parts = isAboutWrites ? [writes, outage, ...systemParts] : [...reads, ...systemParts];
-  return `${[...served, ...parts].join("; ")}.`;
+  const { requests, writes, leadership } = facts;
+  const hasWrites = measures.writeAttempts !== undefined || writes.acknowledged > 0;
+  const isAboutRequests = requests !== undefined && (requests.failures.length > 0 || !hasWrites);
+  const parts = [
+    isAboutRequests && describeRequests(requests, " requests"),
+    hasWrites && describeWrites(writes),
+    hasWrites && (describeOutages(facts) ?? "no write outage"),
+    leadership?.failovers && countOf(leadership.failovers, "failover"),
+    ...systemParts,
+  ].filter(Boolean);
+  return `${parts.join("; ") || "The workload sent no request"}.`;
 }
 
-function describeHiddenLosses(measures: Readonly<Record<string, Measure>>): string {
-  const missing = measures.lost?.value ?? 0;
-  const updates = measures.lostUpdates?.value ?? 0;
-  const rolledBack = countRolledBack({ measures });
-  if (updates > rolledBack) return `${countOf(updates, "update")} lost`;
-  return `${countText(rolledBack)} lost (the final reads revealed ${missing === 0 ? "none" : countText(missing)})`;
-}
-
-/**
- * Describes lost writes. If updates were only overwritten, it prints "1 update overwritten by
- * another Region" instead of "none lost".
- */
-function describeLostWrites(lostCount: number, overwritten: number): string {
-  if (overwritten === 0) return formatLostCount(lostCount);
-  const updates = `${countText(overwritten)} ${overwritten === 1 ? "update" : "updates"}`;
-  const text = `${updates} overwritten by another Region`;
-  return lostCount === 0 ? text : `${formatLostCount(lostCount)}, ${text}`;
-}
-
-/**
- * Example: "8,132 of 9,000 requests served, 868 rejected (TableWriteKeyRangeThroughputExceeded)".
- * Empty if all requests were served.
- */
-function describeServedRequests(measures: Readonly<Record<string, Measure>>): readonly string[] {
-  const kinds = ["refused", "unanswered"].flatMap((kind) => {
-    const count = measures[`requests${kind[0]!.toUpperCase()}${kind.slice(1)}`]?.value;
-    return count === undefined ? [] : [{ kind, count }];
-  });
-  const total = measures.requests?.value;
-  if (kinds.length === 0 || total === undefined) return [];
-  const served = kinds.reduce((rest, { count }) => rest - count, total);
-  const failureTexts = kinds.map(
-    ({ kind, count }) =>
-      `${countText(count)} ${kind === "refused" ? "rejected" : kind} (${formatReasons(kind, count, measures)})`,
-  );
+function describeWrites(writes: WriteFacts): string {
+  const { acknowledged, checked, losses } = writes;
+  const survival = checked === acknowledged ? "none lost" : describeSurvivors(writes);
   return [
-    [`${countText(served)} of ${countText(total)} requests served`, ...failureTexts].join(", "),
-  ];
+    `${countOf(acknowledged, "write")} acknowledged`,
+    ...losses.map(describeLoss),
+    losses.length === 0 && acknowledged > 0 && survival,
+    describeRepeats(writes),
+  ]
+    .filter(Boolean)
+    .join(", ");
 }
-
-/**
- * Lists the failure reasons, with counts if there are several. AWS's throttling reasons keep their
- * names, and others are converted to kebab-case.
- */
-function formatReasons(
-  kind: string,
-  total: number,
-  measures: Readonly<Record<string, Measure>>,
-): string {
-  return (
-    Object.entries(measures)
-      // `refusedByIndex` is a separate metric whose attempts are already counted under the other
-      // reasons.
-      .filter(([name]) => name.startsWith(kind) && name !== "refusedByIndex")
-      .map(([name, { value }]) => {
-        const reason = name.slice(kind.length);
-        const isPublished = reason.endsWith("Exceeded");
-        const kebabCase = reason.replace(/(?!^)([A-Z])/g, "-$1").toLowerCase();
-        return `${value === total ? "" : `${countText(value)} `}${isPublished ? reason : kebabCase}`;
-      })
-      .join(", ")
-  );
-}
-
-const formatLostCount = (count: number): string =>
-  count === 0 ? "none lost" : `${countText(count)} lost`;

@@ -1,6 +1,10 @@
 /** Runs one case of a scenario, checks it, and optionally records it. */
 
 import { recordCoverage } from "../../../properties/coverage/coverage-recorder.ts";
+import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
+import { recordLeadership } from "../../../properties/facts/leadership.ts";
+import { summarizeWrites } from "../../../properties/facts/losses.ts";
+import { summarizeStaleness } from "../../../properties/facts/staleness.ts";
 import { summarizeLags } from "../../../properties/lag-distribution.ts";
 import { listWorkloadOperations } from "../../../properties/metrics/workload-operations.ts";
 import type { Measures } from "../../../properties/property.ts";
@@ -28,13 +32,14 @@ import { recordExamples } from "./examples.ts";
 import { recordFaultBands } from "./fault-bands.ts";
 import { planAnimation } from "./film/animation-plan.ts";
 import { withConsumers } from "./film/stream-consumers.ts";
+import { createOutageScopes } from "./outage-scopes.ts";
 import { recordPreloadedItems } from "./preloaded-items.ts";
 import { rerunWithObservers } from "./rerun.ts";
 import { summarizeCase } from "./result-summary.ts";
 import { drainWorkload, quiesce } from "./run-ending.ts";
 import { collectEvidence } from "./run-evidence.ts";
-import { collectSystemMetrics, numbersOf } from "./run-metrics.ts";
-import { selectChecks } from "./select-checks.ts";
+import { collectSystemMetrics, measureCase } from "./run-metrics.ts";
+import { describeRun, selectChecks } from "./select-checks.ts";
 import { selectInvariants } from "./select-invariants.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
 import { listSystemRoles } from "./system-roles.ts";
@@ -94,6 +99,7 @@ export function runCase(
   const midpoint = options.record ? recordMidpoint(assembled) : undefined;
   const examples = options.record ? recordExamples(assembled) : undefined;
   const hashes = recordFingerprint();
+  const leaders = recordLeadership(checks, listSystemRoles(assembled.deployment));
   const faults = recordFaultBands(assembled, (): World => simulation.world);
   const lastMarked = new Map<string, number>();
   const simulation = createSimulation({
@@ -106,6 +112,7 @@ export function runCase(
       monitor.observer,
       { onMark: (_from, name, now) => void lastMarked.set(name, now) },
       history.observer,
+      leaders.observer,
       hashes.observer,
       faults.observer,
       ...recorders.flatMap(({ observer = [] }) => observer),
@@ -125,9 +132,13 @@ export function runCase(
   const invariants = monitor.findings(world);
   const finalState =
     stopped === undefined && checks.readFinalState?.({ world, faults: assembled.schedule });
-  if (finalState) history.finish({ ...finalState, at: simulation.now });
+  history.finish({
+    scopes: createOutageScopes(assembled, world, recorders),
+    ...(finalState && { finalState: { ...finalState, at: simulation.now } }),
+  });
   const outcome = { lastMarked, history: history.history(), world, marks: finalMarks };
   const { expect, guarantees, skipped } = selectChecks(scenarioCase, assembled, outcome);
+  const staleCause = checks.explainStaleReads?.(describeRun(assembled, outcome));
   const finals =
     stopped === undefined
       ? runFinalChecks({ expect: [...expect, ...guarantees] }, outcome)
@@ -144,7 +155,14 @@ export function runCase(
   simulation.forgetStates();
   const { operations } = outcome.history;
   const staleness = computeStaleness(operations.filter(({ phase }) => phase !== "audit"));
-  const measures = numbersOf(simulation, assembled, history, getSystemMetrics(), staleness.metrics);
+  const { measures, facts: clientFacts } = measureCase(
+    simulation,
+    assembled,
+    history,
+    getSystemMetrics(),
+    staleness.metrics,
+    leaders,
+  );
   const caseVerdict = evaluateCase(
     { ...scenarioCase, expect },
     {
@@ -155,6 +173,7 @@ export function runCase(
       invariants,
       ...(finals === undefined ? {} : { finals }),
       measures,
+      facts: clientFacts,
       others: options.others,
       stopped,
       cutShort: simulation.events > (options.maxEvents ?? Number.POSITIVE_INFINITY),
@@ -164,18 +183,28 @@ export function runCase(
     ...staleness.curves,
     ...recorders.flatMap((recorder) => recorder.curves?.() ?? []),
   ];
+  const evidence = collectEvidence(assembled, outcome.history, simulation.now, [
+    ...skipped,
+    ...(caseVerdict.skipped ?? []),
+  ]);
+  const staleReads = summarizeStaleness(measures, staleCause);
+  const missedFaults = countMissedFaults(scenarioCase, assembled);
+  const facts: CaseFacts = {
+    ...clientFacts,
+    writes: summarizeWrites({ measures, evidence, properties: caseVerdict.properties }),
+    ...(staleReads && { staleness: staleReads }),
+    ...(missedFaults > 0 && { missedFaults }),
+  };
   const result: CaseResult = {
     ...buildCaseResult(
       name,
       assembled,
-      { simulation, fingerprint: fingerprint.combined, faults: faults.bands() },
+      { simulation, fingerprint: fingerprint.combined, faults: faults.bands(), facts },
       measures,
       caseVerdict,
     ),
-    evidence: collectEvidence(assembled, outcome.history, simulation.now, [
-      ...skipped,
-      ...(caseVerdict.skipped ?? []),
-    ]),
+    evidence,
+    facts,
     ...(curves.length === 0 ? {} : { staleness: curves }),
     ...(system.warnings === undefined ? {} : { warnings: system.warnings }),
   };
@@ -240,6 +269,9 @@ export function runCase(
   return { recording, trace: simulation.trace, fingerprint, reached };
 }
 
+const countMissedFaults = ({ modified }: Case, { schedule, phases }: Assembled): number =>
+  (modified?.missedFaults ?? 0) + schedule.filter(({ from }) => from >= phases.loadEnds).length;
+
 /** Copies only the data fields, because recordings must be plain data. */
 const toPlainHeadings = ({ usual = [], names = {} }: Partial<Headings>): Headings => ({
   usual,
@@ -278,7 +310,8 @@ function buildCaseResult(
     simulation,
     fingerprint,
     faults,
-  }: Pick<CaseResult, "fingerprint" | "faults"> & { readonly simulation: Simulation },
+    facts,
+  }: Pick<CaseResult, "fingerprint" | "faults" | "facts"> & { readonly simulation: Simulation },
   measures: Measures,
   caseVerdict: CaseVerdict,
 ): CaseResult {
@@ -286,7 +319,7 @@ function buildCaseResult(
     name,
     system: system.name,
     verdict: caseVerdict.verdict,
-    sentence: summarizeCase(caseVerdict, measures, getSystemChecks(system).headline),
+    sentence: summarizeCase(caseVerdict, measures, getSystemChecks(system).headline, facts),
     fingerprint,
     events: simulation.events,
     virtualTime: simulation.now,

@@ -1,6 +1,8 @@
 /** Computes the metrics of a run, both the common ones and the system-specific ones. */
 
-import { computeRunMetrics } from "../../../properties/metrics/measures.ts";
+import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
+import type { LeadershipRecorder } from "../../../properties/facts/leadership.ts";
+import { type ClientFacts, measureRun } from "../../../properties/metrics/measures.ts";
 import { computeNines } from "../../../properties/metrics/nines.ts";
 import { computeRequestMetrics } from "../../../properties/metrics/request-metrics.ts";
 import type { Measures } from "../../../properties/property.ts";
@@ -28,16 +30,22 @@ export function collectSystemMetrics(
 }
 
 /** Returns all metrics of the run: the common ones merged with `systemMetrics`. */
-export function numbersOf(
+export const numbersOf = (...run: Parameters<typeof measureCase>): Measures =>
+  measureCase(...run).measures;
+
+/** Like `numbersOf`, but also returns the facts about requests, outages and leaders. */
+export function measureCase(
   { world, now }: Simulation,
   { phases: { loadEnds }, clientGroups, faults }: Assembled,
   recorder: HistoryRecorder,
   systemMetrics: readonly Measures[],
   staleness?: Measures,
-): Measures {
+  leaders?: LeadershipRecorder,
+): { readonly measures: Measures; readonly facts: ClientFacts & Pick<CaseFacts, "leadership"> } {
   const spans = new Map(clientGroups.map(({ tenant = "", from, until }) => [tenant, until - from]));
   const history = recorder.history();
-  const commonMetrics = computeRunMetrics({
+  const { measures: commonMetrics, facts } = measureRun({
+    explainOutage: leaders?.explain,
     spans,
     staleness,
     history,
@@ -46,11 +54,15 @@ export function numbersOf(
     // A stopped run has metrics only up to the time at which it stopped.
     loadEnds: Math.min(at(loadEnds), now) as SimTime,
   });
-  return Object.assign(
+  const leadership = leaders?.summarize();
+  const measures = Object.assign(
     {},
     commonMetrics,
     computeNines(commonMetrics),
     computeRequestMetrics(history),
+
+    leadership && { failovers: { value: leadership.failovers, unit: "count" } },
     ...systemMetrics,
   ) as Measures;
+  return { measures, facts: { ...facts, ...(leadership && { leadership }) } };
 }

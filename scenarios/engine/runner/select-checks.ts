@@ -80,7 +80,7 @@ export function selectChecks(
   };
 }
 
-const describeRun = (
+export const describeRun = (
   { system, schedule, deployment, clientGroups, phases: { loadEnds, auditAt } }: Assembled,
   outcome: Pick<RunConditions, "history" | "world" | "marks" | "lastMarked">,
 ): RunConditions => ({

@@ -8,7 +8,6 @@ import type { ConsistencyLevel } from "../../comparison/consistency-level.ts";
 import { resolveClientSettings } from "../../engine/runner/client-settings.ts";
 import { type Assignment, clientPrefix, removeClientPrefix } from "./assignments.ts";
 import type { Entry } from "./entry.ts";
-import { withFailoverCount } from "./failovers.ts";
 import { applyLevel } from "./level.ts";
 import type { FileSystem } from "./systems.ts";
 
@@ -59,7 +58,7 @@ export function configureSystem(
   );
   return {
     file,
-    system: withFailoverCount(system, zones),
+    system,
     client: forClient.length === 0 ? undefined : client,
     level,
     assignments,

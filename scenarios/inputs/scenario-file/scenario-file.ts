@@ -16,7 +16,6 @@ import { getComparisonProfile } from "../../comparison/system-profiles.ts";
 import { prepare } from "../../engine/runner/prepare.ts";
 import { type Case, defaultSettle, holds, type Scenario, scenario } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
-import { answerMetrics, createAnswer } from "./answer.ts";
 import { assignSettings } from "./assignments.ts";
 import { type ConfiguredSystem, configureSystem } from "./configure-system.ts";
 import { parseScenarioDocument } from "./document.ts";
@@ -37,6 +36,19 @@ import { readTopology } from "./topology.ts";
 import { servesRequests } from "./unserved.ts";
 import { reportUnusedKeys } from "./unused-keys.ts";
 import { type FileWorkload, readWorkload } from "./workload.ts";
+
+/** The metrics in the table of cases, the most important first. */
+const answerMetrics = [
+  "requestsServed",
+  "longestOutage",
+  "minorityOutage",
+  "lost",
+  "acknowledgedRolledBack",
+  "acknowledgedThrownAway",
+  "lostUpdates",
+  "writeLatencyP50",
+  "writeLatencyP99",
+];
 
 export interface ParseScenarioOptions {
   /** The name of the scenario, and of the file in error messages. Default "scenario.yaml". */
@@ -92,16 +104,11 @@ export async function parseScenario(
     ...systems.flatMap((each, index) => describeAssumption(each, cases[index]!)),
     ...systems.flatMap((each) => describeFailoverLimit(each, faults)),
   ];
-  const named = cases.map(({ system, name: caseName, column }) => ({
-    name: caseName === undefined ? system.name : `${system.name}, ${caseName}`,
-    heading: column!.name,
-  }));
   const built = scenario({
     name,
     question:
       fields.question?.line() ?? "How do the systems in this file handle its workload and faults?",
     ...(fields.picture && { lead: { picture: readPicture(fields.picture) } }),
-    answer: createAnswer(named, duration),
     source: [name, ...notes].join("; "),
     figures: { "–": answerMetrics },
     topology,

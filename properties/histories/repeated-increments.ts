@@ -1,20 +1,24 @@
 /** Derives bounds on a counter's value from the increments that clients requested. */
 
-import { splitTransactions } from "../../properties/histories/single-item-operations.ts";
 import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
+import { splitHistoryByItem } from "./by-item.ts";
+import { getRegionlessItemName } from "./global-item-name.ts";
+import { splitTransactions } from "./single-item-operations.ts";
 
 /** Groups operations by item, for the items whose only writes are increments by one. */
 export function groupByCounter(
   operations: readonly Operation[],
+  getName = ({ key }: Operation): string => key,
 ): ReadonlyMap<string, readonly Operation[]> {
   const byKey = new Map<string, Operation[]>();
   for (const operation of splitTransactions(operations)) {
-    if (!byKey.has(operation.key)) byKey.set(operation.key, []);
-    byKey.get(operation.key)!.push(operation);
+    const name = getName(operation);
+    if (!byKey.has(name)) byKey.set(name, []);
+    byKey.get(name)!.push(operation);
   }
   return new Map(
     [...byKey].filter(([, all]) => {
-      const writes = all.filter(isWrite);
+      const writes = all.filter((each) => isWrite(each) && !isZeroPreload(each));
       return (
         writes.length > 0 &&
         writes.every(({ kind, argument }) => kind === "update" && argument === 1)
@@ -29,11 +33,18 @@ export function groupByCounter(
  * however often it was sent. This is a lower bound, because an increment that was never applied
  * hides one that was applied twice. Returns undefined if there are no counters.
  */
-export function countRepeatedIncrements({ operations }: History): number | undefined {
-  const counters = [...groupByCounter(operations).values()];
-  if (counters.length === 0) return undefined;
-  return counters.reduce((sum, counter) => sum + findLargestExcess(counter), 0);
+export function countRepeatedIncrements(history: History): number | undefined {
+  let count: number | undefined;
+  for (const { operations } of splitHistoryByItem(history)) {
+    for (const counter of groupByCounter(operations, getRegionlessItemName).values())
+      count = (count ?? 0) + findLargestExcess(counter);
+  }
+  return count;
 }
+
+/** A counter that existed before the run appears in the history as a put that no client sent. */
+export const isZeroPreload = ({ client, argument }: Operation): boolean =>
+  client === -1 && argument === 0;
 
 function findLargestExcess(operations: readonly Operation[]): number {
   const startTimes = new Map<number, number>();

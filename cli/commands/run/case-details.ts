@@ -1,0 +1,96 @@
+import { describeRunEvidence } from "../../../properties/evidence.ts";
+import { getCaseLabel } from "../../../properties/lead.ts";
+import { countText, valueText } from "../../../properties/number-text.ts";
+import { describeCheckStatus, describeVerdict } from "../../../properties/outcome/expectations.ts";
+import { hasHiddenLosses, qualifyReason } from "../../../properties/outcome/loss.ts";
+import { allowsCheckMark, describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
+import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import { printable } from "../../terminal/printable.ts";
+import {
+  type Cell,
+  indented,
+  type Paint,
+  renderFields,
+  renderParagraph,
+  table,
+  verdictSymbols,
+  widestCell,
+} from "../../terminal/terminal.ts";
+import { formatEntry } from "./case-rows.ts";
+import { formatReason } from "./check-summary.ts";
+import { paintOutcome } from "./outcome-lines.ts";
+
+/** Renders every case with all of its checks and metrics, for `--verbose`. */
+export const renderCaseDetails = (result: RunResult, paint: Paint, width: number): string =>
+  result.cases.map((each) => renderCase(result, each, paint, width)).join("\n");
+
+function renderCase(run: RunResult, result: CaseResult, paint: Paint, width: number): string {
+  const { verdict, sentence, properties, measures, evidence, warnings = [] } = result;
+  const outcome = describeCaseOutcome(result);
+  const note = `(${describeVerdict({ verdict, cases: [result] }).toLowerCase()})`;
+  const unexpected = verdict === "holds" ? "" : `  ${paint.verdict[verdict](note)}`;
+  const canMark = allowsCheckMark(result);
+  const head = ["check", "expected", "result", "checked", "reason"].map((text) => ({
+    text,
+    paint: paint.dim,
+  }));
+  const rows = properties.map((each) =>
+    checkRow({ ...each, reason: qualifyReason(each, result) }, canMark, paint),
+  );
+  const label = getCaseLabel(run, result);
+  // `trace --case` and the stored files use the name.
+  const name = result.name.endsWith(label) ? result.name : `${label} (${result.name})`;
+  const fields = [
+    ["availability", outcome.availability ? formatEntry(outcome.availability) : "not measured"],
+    ["consistency", formatEntry(outcome.consistency)],
+    ["data loss", formatEntry(outcome.loss)],
+  ] as const;
+  const blocks = [
+    renderParagraph(sentence, width - 4) +
+      warnings
+        .map((text) => renderParagraph(`warning: ${text}`, width - 4, paint.verdict.unknown))
+        .join(""),
+    renderFields(fields, width - 2),
+    table([head, ...rows], width - 2),
+    ...(evidence ? [renderFields(describeRunEvidence(evidence), width - 2)] : []),
+    renderMetricTable(measures, hasHiddenLosses(result), width - 2),
+  ];
+  const heading = `${paint.bold(printable(name))}  ${paintOutcome(outcome.tone, outcome.label, paint)}`;
+  return `${heading}${unexpected}\n${indented(blocks.join("\n"))}`;
+}
+
+/** Renders the metrics in two columns if they fit, filling the first column before the second. */
+function renderMetricTable(
+  measures: CaseResult["measures"],
+  isLossPartial: boolean,
+  width: number,
+): string {
+  const cells = Object.entries(measures).map(([name, measure]) => [
+    { text: name === "lost" && isLossPartial ? "lost (in final reads)" : name },
+    { text: valueText(name, measure) },
+  ]);
+  // The width of one name and its value, each with two spaces of padding.
+  const pairWidth = widestCell(cells, 0) + widestCell(cells, 1) + 4;
+  if (2 * pairWidth > width + 2) return table(cells, width);
+  const half = Math.ceil(cells.length / 2);
+  const emptyCells = [{ text: "" }, { text: "" }];
+  const rows = cells
+    .slice(0, half)
+    .map((leftCells, index) => [...leftCells, ...(cells[half + index] ?? emptyCells)]);
+  return table(rows, width);
+}
+
+function checkRow(property: PropertyResult, canMark: boolean, paint: Paint): readonly Cell[] {
+  const { name, expected, checked } = property;
+  const { symbol, text, color } = describeCheckStatus(property, canMark);
+  return [
+    { text: name },
+    { text: expected },
+    {
+      text: symbol === undefined ? text : `${verdictSymbols[symbol]} ${text}`,
+      ...(color && { paint: paint.verdict[color] }),
+    },
+    { text: countText(checked) },
+    { text: formatReason(property) },
+  ];
+}

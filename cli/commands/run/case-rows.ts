@@ -1,0 +1,139 @@
+/** The table of a run with one case: its requests, outage, losses, consistency and latency. */
+
+import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
+import {
+  findMetricRecord,
+  formatMetric,
+  getMetricLabel,
+  listScenarioMetrics,
+} from "../../../properties/metrics/metric-labels.ts";
+import { countOf, countText, measureText } from "../../../properties/number-text.ts";
+import {
+  describeOutages,
+  describePhases,
+  describeRequests,
+} from "../../../properties/outcome/fact-text.ts";
+import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
+import {
+  describeCaseOutcome,
+  findEarlyStop,
+  type OutcomeEntry,
+} from "../../../properties/outcome/outcome.ts";
+import type { Measures } from "../../../properties/property.ts";
+import type { CaseResult, RunResult } from "../../../properties/result.ts";
+
+type Line = readonly [name: string, value: string];
+
+export function listCaseRows(
+  result: RunResult,
+  facts: CaseFacts,
+  showsPrice: boolean,
+): readonly Line[] {
+  const [main] = result.cases as [CaseResult];
+  const { measures } = main;
+  const { consistency, loss, otherViolations } = describeCaseOutcome(main);
+  const findings: readonly (Line | false)[] = [
+    (facts.writes.acknowledged > 0 || loss !== undefined) && ["data loss", formatEntry(loss)],
+    ["consistency", formatEntry(consistency)],
+    otherViolations !== undefined && ["other", formatEntry(otherViolations)],
+  ];
+  const checked = findings.filter((line) => line !== false);
+  // A stopped run counts its pending requests as timeouts.
+  if (findEarlyStop(main)) return checked;
+  const price = showsPrice ? measures.onDemandCostPerMillion : undefined;
+  const ownMetrics = listScenarioMetrics({
+    cases: [main],
+    figures: result.lead?.metrics ?? result.figures,
+  }).filter((name) => !isInStandardRows(name, facts) && measures[name] !== price);
+  return [
+    ...listAvailability(facts),
+    ...checked,
+    ...listLatencies(measures),
+    ...listStreamProgress(measures),
+    ...(price
+      ? [["cost", `${measureText(price)} per million requests in on-demand mode`] as const]
+      : []),
+    ...ownMetrics.map(
+      (name): Line => [getMetricLabel(name, result.lead), formatMetric(name, measures[name]!)],
+    ),
+  ];
+}
+
+function isInStandardRows(name: string, { outage, minorityOutage }: CaseFacts): boolean {
+  // A tenant's metric has the record of the general one, but not its value.
+  const { topic, states } = (name.includes(".") ? undefined : findMetricRecord(name)) ?? {};
+  if (states === "outage") return (outage ?? minorityOutage) !== undefined;
+  return topic === "outcome" || topic === "latency";
+}
+
+export function formatEntry(entry: OutcomeEntry | undefined): string {
+  if (entry === undefined) return "not checked";
+  return lowerFirst(entry.detail === undefined ? entry.text : `${entry.text} (${entry.detail})`);
+}
+
+function listAvailability(facts: CaseFacts): readonly Line[] {
+  const { requests, outage, leadership } = facts;
+  if (requests === undefined) return [["requests", "none"]];
+  const { failures, throttledAttempts } = requests;
+  const isRetried = throttledAttempts > 0 && !failures.some(({ cause }) => cause === "throttled");
+  const retries = isRetried
+    ? `; ${countOf(throttledAttempts, "attempt")} throttled and retried`
+    : "";
+  const outages = describeOutages(facts);
+  const phases = outage && describePhases(outage);
+  const failovers = leadership?.failovers ?? 0;
+  const lines: readonly (Line | false)[] = [
+    ["requests", describeRequests(requests) + retries],
+    outages !== undefined && ["outage", outages],
+    phases !== undefined && ["cause", phases],
+    failovers > 0 && ["failovers", countText(failovers)],
+  ];
+  return lines.filter((line) => line !== false);
+}
+
+/** The lag covers only processed records, so any others are listed with it. */
+function listStreamProgress(measures: Measures): readonly Line[] {
+  const { streamLagP99: lag, streamBacklog, streamBacklogAge, streamDiscarded } = measures;
+  const processed = (measures.streamApplied?.value ?? 0) - (measures.streamReplayed?.value ?? 0);
+  const total = processed + (streamBacklog?.value ?? 0) + (streamDiscarded?.value ?? 0);
+  const within = lag && `within ${measureText(lag)} of being written`;
+  if (total === processed) return within ? [["stream", `99 % of records were read ${within}`]] : [];
+  const texts = [
+    `${countText(processed)} of ${countOf(total, "record")} processed${within ? `, 99 % of them ${within}` : ""}`,
+    streamBacklog &&
+      streamBacklogAge &&
+      `${countText(streamBacklog.value)} still waiting when the run ended, the oldest for ${measureText(streamBacklogAge)}`,
+    streamDiscarded && `${countText(streamDiscarded.value)} discarded after the last retry failed`,
+  ];
+  return texts
+    .filter((text) => text !== undefined)
+    .map((text, index) => [index === 0 ? "stream" : "", text]);
+}
+
+/** The prefixes of the latency metrics. The latency of a query or scan is that of one page. */
+const latencyKinds = {
+  write: "write",
+  strongRead: "strong read",
+  eventualRead: "eventual read",
+  query: "query page",
+  scan: "scan page",
+  transactWrite: "write transaction",
+  transactGet: "read transaction",
+};
+
+/** Latency of the requests that were served, retries included. */
+function listLatencies(measures: Measures): readonly Line[] {
+  return Object.entries(latencyKinds).flatMap(([kind, label]): Line[] => {
+    const format = (suffix: string): string | undefined => {
+      const measure = measures[`${kind}Latency${suffix}`];
+      return measure && measureText(measure);
+    };
+    if (format("P50") === undefined) return [];
+    const periods = ["before", "during", "after"]
+      .map((period) => [format(`${capitalize(period)}FaultsP99`), period])
+      .filter(([p99]) => p99 !== undefined)
+      .map(([p99, period], index) => `${p99} ${period}${index === 0 ? " faults" : ""}`);
+    const tail = periods.length > 1 ? periods.join(", ") : `${format("P99")}, max ${format("Max")}`;
+    return [[`${label} latency`, `p50 ${format("P50")}, p99 ${tail}`]];
+  });
+}

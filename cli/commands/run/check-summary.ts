@@ -1,0 +1,89 @@
+/** Summarizes the checks of a run, and shows in full those that did not end as expected. */
+
+import { survivalCheck } from "../../../properties/facts/losses.ts";
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import type { SkipCause } from "../../../properties/guarantee.ts";
+import { getCaseLabel, getCheckLabel } from "../../../properties/lead.ts";
+import { countOf, countText, instantText } from "../../../properties/number-text.ts";
+import { joinWithAnd } from "../../../properties/outcome/fact-text.ts";
+import { qualifyReason } from "../../../properties/outcome/loss.ts";
+import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import { indented, type Paint, renderParagraph, verdictSymbols } from "../../terminal/terminal.ts";
+
+const skipWordings: Readonly<Record<SkipCause, string>> = {
+  "not-guaranteed": "not guaranteed here",
+  "control-run": "in control runs",
+  "nothing-to-check": "with nothing to check",
+  "modified-scenario": "only for the unmodified scenario",
+  "too-large": "with a history that is too long",
+};
+
+/** For example, "17 checks hold; none skipped. Details: --verbose". */
+export function summarizeChecks({ cases }: RunResult): string {
+  const checks = cases.flatMap(({ properties }) => properties);
+  const count = (expected: string, verdict: string): number =>
+    checks.filter((each) => each.expected === expected && each.verdict === verdict).length;
+  const [held, predicted, failed] = [
+    count("holds", "holds"),
+    count("broken", "broken"),
+    count("holds", "broken"),
+  ];
+  const undecided = checks.length - held - predicted - failed;
+  const results = [
+    `${countOf(held, "check")} passed`,
+    predicted > 0 && `${countText(predicted)} failed as the scenario predicts`,
+    failed > 0 && `${countText(failed)} failed unexpectedly`,
+    undecided > 0 && `${countText(undecided)} ${undecided === 1 ? "is" : "are"} inconclusive`,
+  ].filter((text) => text !== false);
+  const skipped = cases.flatMap(listUnmeasured);
+  const causes = Object.entries(skipWordings).flatMap(([cause, text]) => {
+    const { length } = skipped.filter((each) => each.cause === cause);
+    return length === 0 ? [] : `${countText(length)} ${text}`;
+  });
+  const skips = skipped.length === 0 ? "None was skipped" : `Skipped: ${causes.join(", ")}`;
+  return `${joinWithAnd(results)}. ${skips}. Details: --verbose`;
+}
+
+/** Lost writes are counted even where the system does not guarantee that there are none. */
+function listUnmeasured(result: CaseResult) {
+  const { acknowledged, checked } = getCaseFacts(result).writes;
+  const isLossMeasured = acknowledged > 0 && checked === acknowledged;
+  const skipped = result.evidence?.skipped ?? [];
+  return skipped.filter(({ name }) => name !== survivalCheck || !isLossMeasured);
+}
+
+/** A run that stops early leaves most checks undecided, which needs no list. */
+export function renderFailedChecks(result: RunResult, paint: Paint, width: number): string {
+  const blocks = result.cases.flatMap((each) => {
+    const unexpected = each.properties.filter(({ expected, verdict }) => verdict !== expected);
+    const failed = unexpected.filter(({ verdict }) => verdict === "broken");
+    const scope = result.cases.length === 1 ? "" : `, in the case "${getCaseLabel(result, each)}"`;
+    return (failed.length > 0 ? failed : unexpected.slice(0, 1)).map((check) => {
+      const verdict = check.verdict === "broken" ? "broken" : "unknown";
+      const label = getCheckLabel(check, result.lead);
+      const name = label === check.name ? label : `${label} (${check.name})`;
+      const heading = `${verdictSymbols[verdict]} ${describeStatus(check)}: ${name}${scope}`;
+      const reason = formatReason({ ...check, reason: qualifyReason(check, each) });
+      const texts = verdict === "broken" ? [check.statement, reason] : [reason];
+      const body = texts.map((text) => indented(renderParagraph(text, width - 2)));
+      return renderParagraph(heading, width, paint.verdict[verdict]) + body.join("");
+    });
+  });
+  return blocks.join("");
+}
+
+function describeStatus({ verdict }: PropertyResult): string {
+  return { broken: "Failed", unknown: "Inconclusive", holds: "Expected to fail, but passed" }[
+    verdict
+  ];
+}
+
+/** Formats the reason, with the time and the operations involved if they are known. */
+export function formatReason({ at, reason, operations, verdict }: PropertyResult): string {
+  const when = at === undefined ? "" : `at ${instantText(at, 6)}: `;
+  const shown = operations.slice(0, 4).map((request) => `r${request}`);
+  const more = operations.length > 4 ? ` and ${operations.length - 4} more` : "";
+  const requestList =
+    verdict === "holds" || shown.length === 0 ? "" : ` (${shown.join(", ")}${more})`;
+  return `${when}${reason}${requestList}`;
+}

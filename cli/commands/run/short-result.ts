@@ -1,0 +1,89 @@
+/** The default output of a run: its faults, one table and one line about the checks. */
+
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { countOf, lengthText } from "../../../properties/number-text.ts";
+import { joinWithAnd } from "../../../properties/outcome/fact-text.ts";
+import { capitalize } from "../../../properties/outcome/findings.ts";
+import type { FaultBand, RunResult } from "../../../properties/result.ts";
+import { indented, type Paint, renderFields, renderParagraph } from "../../terminal/terminal.ts";
+import { listCaseRows } from "./case-rows.ts";
+import { listCaseNotes, renderCasesTable } from "./cases-table.ts";
+import { renderFailedChecks, summarizeChecks } from "./check-summary.ts";
+
+export interface ShortLayout {
+  readonly paint: Paint;
+  readonly width: number;
+  /** The lines available. A failed check is shown in full even if it does not fit. */
+  readonly height: number;
+  /** Whether the on-demand price applies to the run's table. */
+  readonly showsPrice: boolean;
+}
+
+export const countLines = (text: string): number => text.split("\n").length - 1;
+
+export function renderShortResult(result: RunResult, layout: ShortLayout): string {
+  const { paint, width, height, showsPrice } = layout;
+  const { cases } = result;
+  const warnings = [...new Set(cases.flatMap((each) => each.warnings ?? []))];
+  const opening = [
+    ...describeFaults(result).map((text) => renderParagraph(text, width)),
+    ...warnings.map((text) => renderParagraph(`warning: ${text}`, width, paint.verdict.unknown)),
+  ].join("");
+  const table =
+    cases.length === 1
+      ? renderFields(listCaseRows(result, getCaseFacts(cases[0]!), showsPrice), width - 2)
+      : renderCasesTable(result, paint, width - 2);
+  const checks = renderParagraph(summarizeChecks(result), width);
+  const join = (notes: string): string =>
+    [opening, indented(table), indented(notes), renderFailedChecks(result, paint, width), checks]
+      .filter((block) => block !== "")
+      .join("\n");
+  const notes = cases.length === 1 ? [] : listCaseNotes(result);
+  for (let count = notes.length; ; count -= 1) {
+    const hidden = notes.length - count;
+    const texts = [...notes.slice(0, count), ...(hidden > 0 ? [`… and ${hidden} more`] : [])];
+    const text = join(texts.map((each) => renderParagraph(each, width - 2)).join(""));
+    if (count === 0 || countLines(text) <= height) return text;
+  }
+}
+
+/** More faults than this are only counted. */
+const maxListedFaults = 3;
+
+/** Describes the faults if all cases have the same ones. Otherwise the cases are named after them. */
+function describeFaults({ cases }: RunResult): readonly string[] {
+  const [text, ...others] = new Set(cases.map(({ faults }) => describeSchedule(faults)));
+  if (others.length === 0) return text ? [text] : [];
+  const counts = cases.map(({ faults }) => faults.length);
+  const [min, max] = [Math.min(...counts), Math.max(...counts)];
+  const [times] = new Set(cases.map(({ faults }) => describeTimes(faults[0])));
+  const isShared = max === 1 && cases.every(({ faults }) => describeTimes(faults[0]) === times);
+  if (isShared) return [`Every case has one fault, ${times}.`];
+  return max > maxListedFaults
+    ? [`Each case has ${min === max ? "" : "up to "}${max} faults.`]
+    : [];
+}
+
+function describeSchedule(faults: readonly FaultBand[]): string {
+  if (faults.length === 0) return "";
+  if (faults.length <= maxListedFaults) {
+    const texts = faults.map((each) => `${describeTimes(each)}, ${each.summary ?? each.name}`);
+    return `${capitalize(texts.join("; "))}.`;
+  }
+  const kinds = [...new Set(faults.map(({ name }) => name))].map((name) => {
+    const matching = faults.filter((each) => each.name === name);
+    const { label = name, pluralLabel } = matching[0]!;
+    return countOf(matching.length, label, pluralLabel);
+  });
+  return kinds.length <= maxListedFaults
+    ? `The run has ${joinWithAnd(kinds)}.`
+    : `The run has ${faults.length} faults of ${kinds.length} kinds.`;
+}
+
+function describeTimes(fault: FaultBand | undefined): string {
+  if (fault === undefined) return "";
+  const { from, until } = fault;
+  return until > from
+    ? `from ${lengthText(from)} to ${lengthText(until)}`
+    : `at ${lengthText(from)}`;
+}

@@ -1,0 +1,114 @@
+/**
+ * What the clients of one case experienced, as plain data. The terminal, the page, `compare`, the
+ * JSON and the exit code only format these facts. Times are in µs.
+ */
+
+import type { Failure } from "../../sim/client/request-classes.ts";
+
+export interface CaseFacts {
+  /** Absent if the workload sent no request. */
+  readonly requests?: RequestFacts;
+  /** The longest write outage, apart from isolated clients. Absent if there was none. */
+  readonly outage?: OutageFacts;
+  /** The longest write outage of clients that a network partition separated from the majority. */
+  readonly minorityOutage?: OutageFacts;
+  /** Absent for a leaderless system. */
+  readonly leadership?: LeadershipFacts;
+  readonly writes: WriteFacts;
+  /** Absent if the staleness of reads was not measured. */
+  readonly staleness?: StalenessFacts;
+  /** The number of the scenario's faults that would have started after the workload ended. */
+  readonly missedFaults?: number;
+}
+
+/** Requests are counted once, by the result of their last attempt. */
+export interface RequestFacts {
+  readonly total: number;
+  readonly served: number;
+  /** The most frequent failure comes first. */
+  readonly failures: readonly FailureCount[];
+  /** The attempts that were throttled, even if a retry succeeded. */
+  readonly throttledAttempts: number;
+  /** The longest time from a request's first attempt to its last response. */
+  readonly longestWait: number;
+}
+
+export interface FailureCount extends Failure {
+  readonly access: "read" | "write";
+  readonly count: number;
+}
+
+/** A period in which writes were pending or failing, and none was served. */
+export interface OutageFacts {
+  readonly from: number;
+  readonly until: number;
+  /** The workload ended first, so the outage is at least this long. */
+  readonly isUnfinished?: true;
+  /** Set if the other partitions of the table served writes in the meantime. */
+  readonly partitions?: { readonly affected: number; readonly total: number };
+  /** Set if a failover ended the outage. The phases add up to its length. */
+  readonly phases?: FailoverPhases;
+}
+
+export interface FailoverPhases {
+  /** Until a replica suspected the leader. */
+  readonly detection: number;
+  readonly election: number;
+  /** Until the winner served requests. */
+  readonly takeover: number;
+  /** What the winner did in that time, such as "waiting for the old lease". */
+  readonly takeoverActivity: string;
+  /** Until a client's write reached the new leader and was acknowledged. */
+  readonly retries: number;
+}
+
+export interface LeadershipFacts {
+  /** The system's own term, such as "leader" or "primary". */
+  readonly title: string;
+  /** The machines that led at the start. A partitioned table has several. */
+  readonly first: readonly string[];
+  /** Each later time that a machine started to serve as leader. */
+  readonly takeovers: readonly { readonly machine: string; readonly at: number }[];
+  /** The takeovers by another machine than the previous leader. */
+  readonly failovers: number;
+}
+
+export interface WriteFacts {
+  readonly acknowledged: number;
+  /** The acknowledged writes whose loss the run could have detected. */
+  readonly checked: number;
+  /** The largest count comes first. */
+  readonly losses: readonly Loss[];
+  /** A lower bound, because a lost increment hides a repeated one. Absent without counters. */
+  readonly appliedTwice?: number;
+}
+
+/**
+ * "rolled-back" writes were discarded by a server after a failover. "missing" writes and
+ * "undone-deletes" are not reflected in the final data. "lost-updates" are increments that a
+ * counter lacks, and "overwritten" ones lost to another Region. "lost-additions" are set elements.
+ */
+export type LossKind =
+  | "rolled-back"
+  | "missing"
+  | "undone-deletes"
+  | "lost-updates"
+  | "overwritten"
+  | "lost-additions";
+
+export interface Loss {
+  readonly kind: LossKind;
+  readonly count: number;
+  readonly isLowerBound?: true;
+  /** The mechanism or setting that permits the loss, if it is known. */
+  readonly cause?: string;
+}
+
+export interface StalenessFacts {
+  /** The fraction of reads that missed an acknowledged write. */
+  readonly share: number;
+  /** The reads that the share is of. */
+  readonly reads: "all" | "eventual";
+  /** The level or setting that permits stale reads. Absent if none was stale. */
+  readonly cause?: string;
+}

@@ -1,0 +1,147 @@
+/** Records the leaders of each replication group, and the phases of each failover. */
+
+import type { Observer } from "../../sim/kernel/observer.ts";
+import type { AnyRole } from "../../sim/kernel/role.ts";
+import type { RoleStatus, SystemChecks } from "../system-checks.ts";
+import type { FailoverPhases, LeadershipFacts } from "./case-facts.ts";
+
+export interface LeadershipRecorder {
+  readonly observer: Observer;
+  /** Returns undefined if no role served in an epoch, as in a leaderless system. */
+  summarize(): LeadershipFacts | undefined;
+  /**
+   * Divides an outage into phases, or returns undefined if no takeover happened during it.
+   *
+   * @param group the replication group that was unavailable, if it was only one
+   */
+  explain(from: number, until: number, group?: string): FailoverPhases | undefined;
+}
+
+interface Group {
+  readonly name: string;
+  /** The epoch in which the group was first seen. It is above 0 if the run started with a leader. */
+  readonly firstEpoch: number;
+  leader?: { readonly machine: string; readonly epoch: number };
+  /** The times at which replicas began an election since the last takeover. */
+  electionStarts: number[];
+}
+
+interface Replica {
+  readonly role: AnyRole | undefined;
+  status?: RoleStatus;
+  elected?: { readonly at: number; readonly activity: string };
+}
+
+interface Takeover {
+  readonly group: string;
+  readonly machine: string;
+  readonly at: number;
+  readonly isFailover: boolean;
+  readonly electionStarts: readonly number[];
+  readonly elected: Replica["elected"];
+}
+
+/** @param roles the roles that may have a status */
+export function recordLeadership(
+  { status: readStatus, member }: SystemChecks,
+  roles: readonly AnyRole[],
+): LeadershipRecorder {
+  const watches = member === undefined ? roles : [member.role];
+  const replicas = new WeakMap<object, Replica>();
+  const groups = new Map<string, Group>();
+  const first = new Set<string>();
+  const takeovers: Takeover[] = [];
+  let title: string | undefined;
+  let hadFault = false;
+
+  const noteLeader = (group: Group, machine: string, epoch: number, at: number, by: Replica) => {
+    const { leader, firstEpoch, electionStarts } = group;
+    if (leader !== undefined && epoch <= leader.epoch) return;
+    // An idle leader takes no step, so it can fail without ever having been seen.
+    const hadLeader = leader !== undefined || (hadFault && firstEpoch > 0 && epoch > firstEpoch);
+    const isFailover = leader?.machine !== machine;
+    if (!hadLeader) first.add(machine);
+    else
+      takeovers.push({
+        group: group.name,
+        machine,
+        at,
+        isFailover,
+        electionStarts,
+        elected: by.elected,
+      });
+    group.leader = { machine, epoch };
+    group.electionStarts = [];
+  };
+
+  const onStep: Observer["onStep"] = (step, { now }) => {
+    const { who } = step;
+    let replica = replicas.get(who);
+    if (replica === undefined) {
+      replica = { role: watches.find((role) => step.by(role) !== undefined) };
+      replicas.set(who, replica);
+    }
+    const before = replica.status;
+    const status = replica.role && readStatus?.(replica.role, who.state);
+    if (status?.epoch === undefined || isSameStatus(before, status)) return;
+    replica.status = status;
+    const name = member?.group(who.state) ?? status.group ?? "";
+    const group = groups.get(name) ?? { name, firstEpoch: status.epoch.number, electionStarts: [] };
+    groups.set(name, group);
+    if (status.state === "serving") {
+      title = status.text;
+      noteLeader(group, who.machine, status.epoch.number, now, replica);
+    } else if (status.state === "electing" && who.machine !== group.leader?.machine) {
+      group.electionStarts.push(now);
+    }
+    if (status.afterElection === undefined) delete replica.elected;
+    else replica.elected ??= { at: now, activity: status.afterElection };
+  };
+
+  return {
+    observer: {
+      watches,
+      ...(readStatus && { onStep }),
+      onFault() {
+        hadFault = true;
+      },
+    },
+    summarize: () =>
+      title === undefined
+        ? undefined
+        : {
+            title,
+            first: [...first],
+            takeovers: takeovers.map(({ machine, at }) => ({ machine, at })),
+            failovers: takeovers.filter(({ isFailover }) => isFailover).length,
+          },
+    explain(from, until, group) {
+      const takeover = takeovers.findLast(
+        (each) => each.at > from && each.at <= until && (group ?? each.group) === each.group,
+      );
+      return takeover && divideOutage(takeover, from, until);
+    },
+  };
+}
+
+const isSameStatus = (one: RoleStatus | undefined, other: RoleStatus): boolean =>
+  one === other ||
+  (one?.text === other.text &&
+    one.afterElection === other.afterElection &&
+    one.epoch?.number === other.epoch?.number);
+
+function divideOutage(
+  { at, electionStarts, elected }: Takeover,
+  from: number,
+  until: number,
+): FailoverPhases {
+  const electedAt = Math.max(from, elected?.at ?? at);
+  const detectedAt = electionStarts.find((time) => time >= from && time <= electedAt) ?? from;
+  return {
+    detection: detectedAt - from,
+    election: electedAt - detectedAt,
+    takeover: at - electedAt,
+    takeoverActivity: elected?.activity ?? "taking over",
+    retries: until - at,
+  };
+}

@@ -1,0 +1,81 @@
+/** Derives what became of a case's acknowledged writes from its metrics and checks. */
+
+import type { CaseResult, PropertyResult } from "../result.ts";
+import type { Loss, LossKind, WriteFacts } from "./case-facts.ts";
+
+export const survivalCheck = "acknowledged-writes-survive";
+
+type MeasuredWrites = Pick<CaseResult, "measures" | "properties" | "evidence">;
+
+/** Final reads miss a lost write that was overwritten, but a rollback counts all that it removes. */
+export const countRolledBack = ({ measures }: Pick<CaseResult, "measures">): number | undefined =>
+  (measures.acknowledgedRolledBack ?? measures.acknowledgedThrownAway)?.value;
+
+export function summarizeWrites(result: MeasuredWrites): WriteFacts {
+  const { measures, evidence, properties } = result;
+  const survival = properties.find(({ name }) => name === survivalCheck);
+  const acknowledged = evidence?.writesAcknowledged ?? measures.acknowledged?.value ?? 0;
+  const readBack = measures.writesReadBack?.value ?? evidence?.writesReadBack ?? survival?.checked;
+  return {
+    acknowledged,
+    checked: survival?.verdict === "unknown" ? 0 : Math.min(readBack ?? 0, acknowledged),
+    losses: listLosses(result),
+    ...(measures.appliedTwice && { appliedTwice: measures.appliedTwice.value }),
+  };
+}
+
+function listLosses(result: MeasuredWrites): readonly Loss[] {
+  const read = (name: string): number => result.measures[name]?.value ?? 0;
+  const rolledBack = countRolledBack(result) ?? 0;
+  const isRollback = rolledBack >= read("lost");
+  const deletes = isRollback ? 0 : read("lostDeletes");
+  const writes = isRollback ? rolledBack : read("lost") - deletes;
+  const overwritten = read("overwrittenUpdates");
+  // A counter also lacks the updates that the other counts already include.
+  const updates = read("lostUpdates") > writes + overwritten ? read("lostUpdates") : 0;
+  const counts: Readonly<Record<LossKind, number>> = {
+    "rolled-back": isRollback ? writes : 0,
+    missing: isRollback ? 0 : writes,
+    "undone-deletes": deletes,
+    "lost-updates": updates,
+    overwritten,
+    "lost-additions": Math.round(read("additions") * read("lostAdditions")),
+  };
+  return (Object.entries(counts) as [LossKind, number][])
+    .filter(([, count]) => count > 0)
+    .sort(([, one], [, other]) => other - one)
+    .map(([kind, count]) => {
+      const cause = explainLoss(kind, result);
+      const isLowerBound = kind === "lost-updates" && !isUpdateCountExact(result);
+      return { kind, count, ...(isLowerBound && { isLowerBound }), ...(cause && { cause }) };
+    });
+}
+
+/** A counter's final value gives the exact loss only if every attempt had a known outcome. */
+const isUpdateCountExact = ({ measures }: MeasuredWrites): boolean =>
+  measures.writeUnknown?.value === 0 && measures.transactionsPerSecond === undefined;
+
+function explainLoss(kind: LossKind, { properties, evidence }: MeasuredWrites): string | undefined {
+  const failures = properties.filter(({ verdict }) => verdict === "broken");
+  if (kind === "rolled-back") return "rolled back, because the new primary had not received them";
+  // The loss may be a bug, which no documented behavior explains.
+  const isSuspect = ({ kind, aspect, expected }: PropertyResult): boolean =>
+    expected === "holds" && kind !== "figure" && aspect !== "availability";
+  if (failures.some(isSuspect)) return undefined;
+  switch (kind) {
+    case "overwritten":
+      return "the last writer wins when Regions update an item concurrently";
+    case "lost-updates":
+      return "clients overwrote values that had changed since their read";
+    case "lost-additions":
+      return failures.find(({ aspect }) => aspect === "loss")?.because;
+    case "missing":
+    case "undone-deletes":
+      return (
+        failures.find(({ name }) => name === survivalCheck)?.because ??
+        evidence?.skipped.find(
+          ({ name, cause }) => name === survivalCheck && cause === "not-guaranteed",
+        )?.reason
+      );
+  }
+}

@@ -1,0 +1,104 @@
+import test from "ava";
+import { createShortHistory } from "../../reports/sample/short-history.ts";
+import type { Operation, OutageScopes } from "../../sim/client/history.ts";
+import type { RequestId } from "../../sim/client/operation.ts";
+import type { SimTime } from "../../sim/kernel/time.ts";
+import { measureOutages } from "./outages.ts";
+
+type Attempts = Parameters<typeof createShortHistory>[0];
+
+const measure = (attempts: Attempts, scopes: OutageScopes = {}, usualLatency = 1_000) =>
+  measureOutages(
+    { operations: createShortHistory(attempts), scopes },
+    { loadEnds: 5_000_000 as SimTime, usualLatency },
+  );
+
+/** Creates a served write every 10 ms in [from, until). */
+const served = (from: number, until: number, rest: Attempts[number] = {}): Attempts =>
+  Array.from({ length: (until - from) / 10_000 }, (_, index) => {
+    const invoked = from + index * 10_000;
+    return { invoked, completed: invoked + 1_000, ...rest };
+  });
+
+const failed = { outcome: "fail", error: "no-leader" } as const;
+const merge = (...lists: Attempts[]): Attempts =>
+  lists.flat().sort((one, other) => one.invoked! - other.invoked!);
+const around = (middle: Attempts): Attempts =>
+  merge(served(0, 1_000_000), middle, served(3_000_000, 5_000_000));
+
+test("neither failed writes nor reads end an outage", (t) => {
+  const { outage } = measure(
+    around([
+      { invoked: 1_010_000, outcome: "info", error: "time-out", completed: 2_010_000 },
+      { invoked: 2_100_000, completed: 2_101_000, kind: "get", consistency: "eventual" },
+      { invoked: 2_500_000, completed: 2_501_000, ...failed },
+    ]),
+  );
+  t.deepEqual(outage, { from: 1_010_000, until: 2_501_000 });
+});
+
+test("idle time is no outage, not even after a failed write", (t) => {
+  t.is(measure(around([])).outage, undefined);
+  t.is(measure(around(served(1_000_000, 1_010_000, failed))).outage, undefined);
+});
+
+test("throttled, aborted and rejected writes and failed conditions are no outage", (t) => {
+  for (const error of ["throttled", "deadlock", "item-too-large", "condition-failed"]) {
+    const attempts = around(served(1_000_000, 3_000_000, { outcome: "fail", error }));
+    t.is(measure(attempts).outage, undefined, error);
+  }
+});
+
+test("a write that is no slower than usual is no outage", (t) => {
+  const slow = [{ invoked: 2_500_000, completed: 2_900_000 }];
+  t.is(measure(slow, {}, 300_000).outage, undefined);
+  t.deepEqual(measure(slow).outage, { from: 2_500_000, until: 2_900_000 });
+});
+
+test("an outage is a lower bound if the workload ends during it", (t) => {
+  const { outage, metrics } = measure(served(0, 5_000_000, failed));
+  t.deepEqual(outage, { from: 0, until: 4_991_000, isUnfinished: true });
+  t.is(metrics.unfinishedOutages?.value, 1);
+});
+
+test("a write that is later rolled back does not end an outage", (t) => {
+  const attempts = merge(
+    [{ invoked: 1_000_000, completed: 3_000_000 }],
+    served(1_010_000, 3_000_000),
+  );
+  const requests = createShortHistory(attempts).map(({ request }) => request as RequestId);
+  t.is(measure(attempts).outage, undefined);
+  t.deepEqual(measure(attempts, { rolledBack: new Set(requests.slice(1)) }).outage, {
+    from: 1_000_000,
+    until: 3_000_000,
+  });
+});
+
+const isMarked = ({ key }: Operation): boolean => key === "marked";
+const oneKeyFails = merge(
+  served(0, 5_000_000),
+  served(1_000_000, 3_000_000, { key: "marked", ...failed }),
+);
+
+test("an isolated side has its own outage, which the other side does not end", (t) => {
+  const side = { until: 3_000_000, hasOtherClients: true };
+  const findIsolatedSide = (attempt: Operation) => (isMarked(attempt) ? side : undefined);
+  const { outage, minorityOutage } = measure(oneKeyFails, { findIsolatedSide });
+  t.is(outage, undefined);
+  t.deepEqual(minorityOutage, { from: 1_000_000, until: 2_991_000 });
+});
+
+test("a table partition has its own outage, which the other partitions do not end", (t) => {
+  const findPartition = (attempt: Operation) => (isMarked(attempt) ? "p1" : "p2");
+  t.like(measure(oneKeyFails, { findPartition }).outage, {
+    from: 1_000_000,
+    until: 2_991_000,
+    partitions: { affected: 1, total: 2 },
+  });
+});
+
+test("a read-modify-write is pending while its read is", (t) => {
+  const read = { invoked: 1_000_000, completed: 3_000_000, kind: "get", outcome: "info" } as const;
+  t.is(measure(around([read])).outage, undefined);
+  t.like(measure(around([read]), { readsStartWrites: true }).outage, { from: 1_000_000 });
+});

@@ -1,0 +1,58 @@
+/** Measures the write outages of a case, and decides which of them clients would notice. */
+
+import type { History } from "../../sim/client/history.ts";
+import { findOutages, minOutage, type Outage, selectLongest } from "../../sim/client/outage.ts";
+import type { SimTime } from "../../sim/kernel/time.ts";
+import type { Measures } from "../property.ts";
+import type { CaseFacts, OutageFacts } from "./case-facts.ts";
+import type { LeadershipRecorder } from "./leadership.ts";
+
+export interface OutageContext {
+  readonly loadEnds: SimTime;
+  /** The time that a write takes while the database is healthy, in µs. */
+  readonly usualLatency: number;
+  readonly explain?: LeadershipRecorder["explain"] | undefined;
+}
+
+/** A write that is always slow, such as one across Regions, is not an outage. */
+const minSlowdown = 5;
+
+/** If the whole table was unavailable for this part of an outage, it is not about single partitions. */
+const wholeTableShare = 0.75;
+
+export function measureOutages(
+  history: History,
+  { loadEnds, usualLatency, explain }: OutageContext,
+): Pick<CaseFacts, "outage" | "minorityOutage"> & { readonly metrics: Measures } {
+  const outages = findOutages(history, 0 as SimTime, loadEnds);
+  const { table, partitions, minority } = outages;
+  const isNoticed = ({ length }: Outage): boolean =>
+    length >= Math.max(minOutage, minSlowdown * usualLatency);
+  const longest = selectLongest(outages);
+  const [group] = [...partitions].find(([, each]) => each === longest) ?? [];
+  const affected = [...partitions.values()].filter(isNoticed).length;
+  const isPartial = partitions.size > 1 && table.length < wholeTableShare * longest.length;
+  const phases = longest.isUnfinished ? undefined : explain?.(longest.from, longest.until, group);
+  const outage = isNoticed(longest) && {
+    ...toOutageFacts(longest),
+    ...(isPartial && { partitions: { affected, total: partitions.size } }),
+    ...(phases && { phases }),
+  };
+  return {
+    ...(outage && { outage }),
+    ...(minority && isNoticed(minority) && { minorityOutage: toOutageFacts(minority) }),
+    metrics: {
+      longestOutage: { value: longest.length / 1_000, unit: "ms" },
+      outageBegins: { value: longest.from / 1_000_000, unit: "s" },
+      ...(isNoticed(longest) &&
+        longest.isUnfinished && { unfinishedOutages: { value: 1, unit: "count" } }),
+      ...(minority && { minorityOutage: { value: minority.length / 1_000, unit: "ms" } }),
+    },
+  };
+}
+
+const toOutageFacts = ({ from, until, isUnfinished }: Outage): OutageFacts => ({
+  from,
+  until,
+  ...(isUnfinished && { isUnfinished }),
+});

@@ -1,0 +1,104 @@
+/**
+ * Returns the facts of any result. Releases 0.1.0 and 0.2.0 stored only metrics, so their facts are
+ * estimated from those.
+ */
+
+import { minOutage } from "../../sim/client/outage.ts";
+import { classifyFailure } from "../../sim/client/request-classes.ts";
+import type { Measures } from "../property.ts";
+import type { CaseResult } from "../result.ts";
+import type { CaseFacts, FailureCount, OutageFacts, RequestFacts } from "./case-facts.ts";
+import { summarizeWrites } from "./losses.ts";
+import { summarizeStaleness } from "./staleness.ts";
+
+type StoredCase = Pick<CaseResult, "facts" | "measures" | "properties" | "evidence">;
+
+export function getCaseFacts(result: StoredCase): CaseFacts {
+  if (result.facts !== undefined) return result.facts;
+  const { measures } = result;
+  const requests = estimateRequests(measures);
+  const outage = estimateOutage(result, requests?.failures ?? []);
+  const staleness = summarizeStaleness(measures);
+  return {
+    ...(requests && { requests }),
+    ...(outage && { outage }),
+    writes: estimateWrites(result),
+    ...(staleness && { staleness }),
+  };
+}
+
+function estimateWrites(result: StoredCase): CaseFacts["writes"] {
+  const { measures, properties } = result;
+  // These releases mistook the rows that a server-side job deleted for lost writes.
+  if (measures.rowsDeletedByJobs?.value)
+    return { ...summarizeWrites(result), checked: 0, losses: [] };
+  const { lostIncrements } = measures;
+  const hasOnlyIncrements =
+    lostIncrements && properties.some(({ name }) => name === "no-lost-updates");
+  return summarizeWrites(
+    hasOnlyIncrements
+      ? { ...result, measures: { ...measures, lostUpdates: lostIncrements } }
+      : result,
+  );
+}
+
+function estimateRequests(measures: Measures): RequestFacts | undefined {
+  const { requests, requestsServed, throttled } = measures;
+  if (!requests?.value || requestsServed === undefined) return undefined;
+  const waits = Object.entries(measures).filter(([name]) => name.endsWith("WaitServedOrNotMax"));
+  return {
+    total: requests.value,
+    served: Math.round(requests.value * requestsServed.value),
+    failures: Object.entries(measures)
+      .flatMap(([name, { value }]) => parseFailureMetric(name, value) ?? [])
+      .sort((one, other) => other.count - one.count),
+    throttledAttempts: throttled?.value ?? 0,
+    longestWait: 1_000 * Math.max(0, ...waits.map(([, { value }]) => value)),
+  };
+}
+
+/** `refusedByIndex` repeats the requests of other metrics. */
+function parseFailureMetric(name: string, count: number): FailureCount | undefined {
+  const [, reason] = /^(?:refused|unanswered)(?!ByIndex$)([A-Z]\w*)$/.exec(name) ?? [];
+  if (reason === undefined || count === 0) return undefined;
+  const [, limited] = /^(?:Table|Index)(Read|Write)/.exec(reason) ?? [];
+  const access = limited === "Read" ? "read" : "write";
+  if (limited !== undefined) return { cause: "throttled", reason, access, count };
+  const error = reason.replace(/(?<=.)[A-Z]/g, "-$&").toLowerCase();
+  return { ...classifyFailure({ outcome: "fail", error })!, access, count };
+}
+
+/** With fewer failed writes, the time until the next success may be mostly idle time. */
+const minFailedWrites = 20;
+
+/** The stored `longestOutage` also grew with throttling, failed conditions and idle time. */
+function estimateOutage(
+  { measures, evidence }: StoredCase,
+  failures: readonly FailureCount[],
+): OutageFacts | undefined {
+  const read = (name: string): number => measures[name]?.value ?? 0;
+  const readIfFaulted = (name: string): number => (evidence?.faults ? read(name) : 0);
+  const count = (cause: FailureCount["cause"]): number =>
+    failures.reduce((sum, each) => sum + (each.cause === cause ? each.count : 0), 0);
+  const length = read("longestOutage");
+  const isBackoff = read("throttled") > 0 && read("writeUnknown") === 0;
+  const longestWait = Math.max(
+    read("writeWaitServedOrNotMax"),
+    read("writeLatencyMax"),
+    readIfFaulted("transactionDurationMax"),
+  );
+  const usualLatency = read("writeLatencyBeforeFaultsP50") || read("writeLatencyP50");
+  const hasWaited = !isBackoff && longestWait >= 0.9 * length && length >= 5 * usualLatency;
+  const failedWrites =
+    read("writeUnknown") +
+    read("writeRefused") +
+    readIfFaulted("transactionAttemptsFailed") -
+    read("conditionsFailed");
+  const hasFailed =
+    Math.min(count("failed"), failedWrites) >= minFailedWrites &&
+    count("failed") >= count("throttled");
+  if (length * 1_000 < minOutage || !(hasWaited || hasFailed)) return undefined;
+  const from = Math.round(read("outageBegins") * 1e6);
+  const until = from + Math.round(length * 1_000);
+  return { from, until, ...(read("unfinishedOutages") > 0 && { isUnfinished: true }) };
+}

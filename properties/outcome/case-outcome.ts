@@ -1,0 +1,191 @@
+/** Words the outcome of one case: its availability, consistency and loss, and a label for them. */
+
+import type { CaseFacts } from "../facts/case-facts.ts";
+import { getCaseFacts } from "../facts/stored-facts.ts";
+import { countOf } from "../number-text.ts";
+import { type AvailabilityFindings, describeAvailability, hasThrottling } from "./availability.ts";
+import {
+  type ConsistencyFindings,
+  describeConsistency,
+  describeLag,
+  guaranteeNames,
+} from "./consistency.ts";
+import { describeMissedFaults, describeSurvivors } from "./fact-text.ts";
+import {
+  capitalize,
+  formatHarm,
+  type Harm,
+  type MeasuredCase,
+  summarizeHarms,
+} from "./findings.ts";
+import { describeSurvival, listLosses } from "./loss.ts";
+import type { CaseOutcome, OutcomeTone } from "./outcome-types.ts";
+import { listViolations, type Violation } from "./violations.ts";
+
+interface Label {
+  readonly tone: OutcomeTone;
+  readonly text: string;
+  readonly cause?: string;
+  /** The harms that the text states. */
+  readonly states?: readonly Harm[];
+}
+
+export interface CaseFindings {
+  readonly outcome: CaseOutcome;
+  /** Everything that went wrong, the most serious first. */
+  readonly harms: readonly Harm[];
+}
+
+interface Aspects {
+  readonly facts: CaseFacts;
+  readonly availability: AvailabilityFindings | undefined;
+  readonly consistency: ConsistencyFindings;
+  readonly losses: readonly Harm[];
+  readonly others: readonly Violation[];
+}
+
+/** With fewer requests, a harmless outcome says how few there were. */
+export const minSample = 30;
+
+/** Returns the availability, consistency and loss of one case, and a short label for them. */
+export const describeCaseOutcome = (result: MeasuredCase): CaseOutcome =>
+  examineCase(result).outcome;
+
+export function examineCase(result: MeasuredCase): CaseFindings {
+  const facts = getCaseFacts(result);
+  const violations = listViolations(result);
+  const stop = findEarlyStop(result);
+  // A stopped run counts its pending requests as timeouts, and has no final reads.
+  const availability = stop ? undefined : describeAvailability(result, facts, violations);
+  const consistency = describeConsistency(result, facts, violations);
+  const losses = listLosses(result, facts.writes, violations);
+  const others = violations.filter(({ aspect }) => aspect === "other");
+  const aspects = { facts, availability, consistency, losses, others };
+
+  const serious = [...losses, ...consistency.anomalies].filter(({ tone }) => tone === "bad");
+  const missed = describeMissedFaults(facts);
+  const label: Label =
+    toLabel(serious[0]) ??
+    stop ??
+    toLabel(others.find(({ check }) => check.expected === "holds")) ??
+    (missed === undefined ? undefined : { tone: "unknown", text: missed }) ??
+    findLesserHarm(aspects) ??
+    labelHarmlessCase(result, aspects);
+  const detail = stop ? "" : describeOtherAspects(label, aspects);
+  const loss = summarizeHarms(losses) ?? (stop ? undefined : describeSurvival(facts.writes));
+  const otherViolations = summarizeHarms(others);
+  const isConsistencyShown = stop === undefined || consistency.entry?.tone !== "good";
+  const outcome = {
+    label: capitalize(label.text),
+    tone: label.tone,
+    ...(label.cause !== undefined && { cause: label.cause }),
+    ...(detail !== "" && { detail }),
+    ...(availability && { availability: availability.entry }),
+    ...(isConsistencyShown && consistency.entry && { consistency: consistency.entry }),
+    ...(loss && { loss }),
+    ...(otherViolations && { otherViolations }),
+  };
+  return { outcome, harms: listHarms(aspects) };
+}
+
+const toLabel = (harm: Harm | undefined): Label | undefined => harm && { ...harm, states: [harm] };
+
+function listHarms({ availability, consistency, losses, others }: Aspects): readonly Harm[] {
+  const { anomalies, weakReads } = consistency;
+  const all = [...losses, ...anomalies, ...(availability?.harms ?? []), ...weakReads, ...others];
+  const distinct = [...new Map(all.toReversed().map((each) => [each.text, each])).values()];
+  return distinct
+    .reverse()
+    .sort((one, other) => Number(other.tone === "bad") - Number(one.tone === "bad"));
+}
+
+/**
+ * Completes a label, so that the headline covers availability, consistency and loss. Nothing
+ * reassuring follows data loss or a wrong result.
+ */
+function describeOtherAspects({ tone, states = [] }: Label, aspects: Aspects): string {
+  const { facts, availability, consistency, losses } = aspects;
+  const { anomalies, weakReads, guarantee, isComplete } = consistency;
+  const harms = [...(availability?.harms ?? []), anomalies[0] ?? weakReads[0], losses[0]]
+    .filter((each) => each !== undefined)
+    .filter(({ text }) => !states.some((stated) => stated.text === text));
+  const isReassuring = tone === "degraded" && harms.every((each) => each.tone !== "bad");
+  const isGuaranteeStated = guarantee === "serializable" && availability?.isContention === true;
+  const guarantees = [
+    isComplete && !isGuaranteeStated && guarantee && guaranteeNames[guarantee],
+    losses.length === 0 && facts.writes.checked > 0 && describeSurvivors(facts.writes),
+  ];
+  const total = facts.requests?.total ?? 0;
+  return [
+    ...harms.map(formatHarm),
+    ...(isReassuring ? guarantees : []),
+    tone !== "unknown" && describeMissedFaults(facts),
+    tone === "good" && total < minSample && `only ${countOf(total, "request")}`,
+  ]
+    .filter(Boolean)
+    .join(", ");
+}
+
+/** The runner reports an early stop as a row with one of these names. */
+export function findEarlyStop({ properties }: MeasuredCase): Label | undefined {
+  const names = properties.filter(({ verdict }) => verdict !== "holds").map(({ name }) => name);
+  if (names.includes("assertions"))
+    return { tone: "bad", text: "run stopped by a failed assertion" };
+  return names.includes("runs to its end")
+    ? { tone: "unknown", text: "run stopped early, result unknown" }
+    : undefined;
+}
+
+/** Chooses the label of a case that lost nothing and returned no wrong result. */
+function findLesserHarm({ availability, consistency, losses, others }: Aspects): Label | undefined {
+  const { anomalies, weakReads, hasFailedCheck, guarantee } = consistency;
+  const weakRead = toLabel(weakReads[0] ?? anomalies[0]);
+  if (weakRead && hasFailedCheck) return weakRead;
+  const harms = availability?.harms ?? [];
+  if (harms[0] === undefined) {
+    const prefix = availability === undefined ? "" : "available, but ";
+    return (
+      toLabel(others[0]) ??
+      (weakRead && { ...weakRead, text: prefix + weakRead.text }) ??
+      toLabel(losses[0])
+    );
+  }
+  // An outage says more about the application than the internal failure that caused it.
+  if (others.length > 0 && availability?.entry.writeOutage === undefined) return toLabel(others[0]);
+  const prefix = availability?.isContention && guarantee === "serializable" ? "serializable, " : "";
+  return {
+    tone: harms[0].tone,
+    text: prefix + harms.map(({ text }) => text).join(", "),
+    states: harms,
+  };
+}
+
+function labelHarmlessCase(
+  result: MeasuredCase,
+  { facts, availability, consistency }: Aspects,
+): Label {
+  if (result.verdict === "unknown") return { tone: "unknown", text: "result unknown" };
+  if (result.verdict === "broken") return { tone: "degraded", text: "a metric missed its target" };
+  if (availability === undefined) return { tone: "unknown", text: "availability not measured" };
+  const lag = describeLag(result);
+  if (lag !== undefined) return { tone: "good", text: `available, ${lag}` };
+  if (consistency.isComplete) {
+    const isOnlyFresh = consistency.guarantee === "fresh-reads";
+    return {
+      tone: "good",
+      text: isOnlyFresh ? "available, no stale reads" : "available and consistent",
+    };
+  }
+  const { writes } = facts;
+  return {
+    tone: "good",
+    text: writes.checked > 0 ? `available, ${describeSurvivors(writes)}` : "available",
+  };
+}
+
+/** False if the case lost data or was throttled. A check mark next to it would suggest otherwise. */
+export function allowsCheckMark(result: MeasuredCase): boolean {
+  const facts = getCaseFacts(result);
+  const losses = listLosses(result, facts.writes, listViolations(result));
+  return !hasThrottling(result, facts) && losses.length === 0;
+}

@@ -1,0 +1,115 @@
+/** The wording of a case's facts, which the outcome, the verdict and the terminal share. */
+
+import type { FailureCause } from "../../sim/client/request-classes.ts";
+import type {
+  CaseFacts,
+  FailureCount,
+  Loss,
+  LossKind,
+  OutageFacts,
+  RequestFacts,
+  StalenessFacts,
+  WriteFacts,
+} from "../facts/case-facts.ts";
+import { countOf, countText, lengthText, shareText } from "../number-text.ts";
+
+export const sumFailures = (failures: readonly FailureCount[]): number =>
+  failures.reduce((sum, { count }) => sum + count, 0);
+
+/** Groups failures by a field, the largest group first. */
+export function groupFailures<Field extends "cause" | "reason">(
+  failures: readonly FailureCount[],
+  field: Field,
+): readonly { name: FailureCount[Field]; count: number; members: readonly FailureCount[] }[] {
+  return [...new Set(failures.map((each) => each[field]))]
+    .map((name) => {
+      const members = failures.filter((each) => each[field] === name);
+      return { name, count: sumFailures(members), members };
+    })
+    .sort((one, other) => other.count - one.count);
+}
+
+export const countFailures = (requests: RequestFacts | undefined, cause: FailureCause): number =>
+  sumFailures(requests?.failures.filter((each) => each.cause === cause) ?? []);
+
+/** For example, "9,054 of 9,070 requests served, 16 failed (9 no-answer, 7 no-leader)". */
+export function describeRequests({ total, served, failures }: RequestFacts, noun = ""): string {
+  const causes = groupFailures(failures, "cause").map(({ name, count, members }) => {
+    const reasons = groupFailures(members, "reason");
+    const texts = reasons.map((each) =>
+      reasons.length === 1 ? each.name : `${countText(each.count)} ${each.name}`,
+    );
+    return `${countText(count)} ${name} (${texts.join(", ")})`;
+  });
+  return [`${countText(served)} of ${countText(total)}${noun} served`, ...causes].join(", ");
+}
+
+/** For example, "1.50 s" or "at least 12 s". */
+export const formatOutageLength = ({ from, until, isUnfinished }: OutageFacts): string =>
+  `${isUnfinished ? "at least " : ""}${lengthText(until - from)}`;
+
+/** Describes the outages of both sides, or returns undefined if there was none. */
+export function describeOutages({ outage, minorityOutage }: CaseFacts): string | undefined {
+  const minority = minorityOutage && `${formatOutageLength(minorityOutage)} on the minority side`;
+  if (outage === undefined) return minority && `writes unavailable for ${minority} only`;
+  const { partitions } = outage;
+  const scope = partitions
+    ? ` to ${countText(partitions.affected)} of ${partitions.total} partitions`
+    : "";
+  const bound = (partitions?.affected ?? 0) > 1 && !outage.isUnfinished ? "up to " : "";
+  const text = `writes${scope} unavailable for ${bound}${formatOutageLength(outage)}`;
+  return minority === undefined ? text : `${text} on the majority side and ${minority}`;
+}
+
+/** For example, "1.09 s of failure detection, 4 ms of election, …". Empty phases are left out. */
+export function describePhases({ phases }: OutageFacts): string | undefined {
+  if (phases === undefined) return undefined;
+  const { detection, election, takeover, takeoverActivity, retries } = phases;
+  const parts = [
+    [detection, "failure detection"],
+    [election, "election"],
+    [takeover, takeoverActivity],
+    [retries, "client retries"],
+  ] as const;
+  return joinWithAnd(
+    parts.flatMap(([length, name]) => (length > 0 ? `${lengthText(length)} of ${name}` : [])),
+  );
+}
+
+export const joinWithAnd = (texts: readonly string[]): string =>
+  texts.length < 2 ? texts.join("") : `${texts.slice(0, -1).join(", ")} and ${texts.at(-1)}`;
+
+const lossWordings: Readonly<Record<LossKind, readonly [noun: string, fate: string]>> = {
+  "rolled-back": ["write", "lost"],
+  missing: ["write", "lost"],
+  "undone-deletes": ["delete", "undone"],
+  "lost-updates": ["update", "lost"],
+  overwritten: ["update", "overwritten"],
+  "lost-additions": ["added item", "lost"],
+};
+
+export function describeLoss({ kind, count, isLowerBound }: Loss): string {
+  const [noun, fate] = lossWordings[kind];
+  return `${isLowerBound ? "at least " : ""}${countOf(count, noun)} ${fate}`;
+}
+
+export const describeRepeats = ({ appliedTwice = 0 }: WriteFacts): string | undefined =>
+  appliedTwice > 0 ? `at least ${countOf(appliedTwice, "increment")} applied twice` : undefined;
+
+/** For a case without losses. It claims only what was checked. */
+export function describeSurvivors({ acknowledged, checked }: WriteFacts): string {
+  if (checked >= acknowledged) return "no acknowledged writes lost";
+  return checked === 0
+    ? "durability not checked"
+    : `${countText(checked)} of ${countOf(acknowledged, "write")} checked and intact`;
+}
+
+export function describeStaleness({ share, reads }: StalenessFacts): string {
+  const subject = reads === "all" ? "reads" : "eventual reads";
+  return share === 0 ? `no stale ${subject}` : `${shareText(share)} of ${subject} stale`;
+}
+
+export function describeMissedFaults({ missedFaults }: CaseFacts): string | undefined {
+  if (missedFaults === undefined) return undefined;
+  return `the run ended before ${countOf(missedFaults, "planned fault")} began`;
+}

@@ -1,0 +1,130 @@
+/** Chooses what a run says about its scenario's question: the subject, the answer and its cause. */
+
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { getCaseLabel, selectLeadCases } from "../../../properties/lead.ts";
+import { shareText } from "../../../properties/number-text.ts";
+import {
+  describeLoss,
+  describeMissedFaults,
+  describeOutages,
+  describePhases,
+  describeRepeats,
+  describeSurvivors,
+  groupFailures,
+} from "../../../properties/outcome/fact-text.ts";
+import { capitalize } from "../../../properties/outcome/findings.ts";
+import type { CaseResult, RunResult } from "../../../properties/result.ts";
+import type { Scenario } from "../scenario.ts";
+import { buildAnswer, renderParts, withPlainSpaces } from "./answer.ts";
+
+type RunCases = Pick<RunResult, "verdict" | "lead" | "cases">;
+
+/** How a run departs from the scenario that the answer was written for. */
+export interface Departure {
+  readonly changedSettings: readonly string[];
+  readonly hasOtherWorkload: boolean;
+}
+
+export function answerRun(
+  scenario: Scenario,
+  run: RunCases,
+  { changedSettings, hasOtherWorkload }: Departure,
+): Pick<RunResult, "sentence" | "cause" | "subject"> {
+  const isComparable = run.verdict === "holds" && !hasOtherWorkload;
+  const isStock = isComparable && changedSettings.length === 0;
+  const [sentence, cause] = (isStock && buildAnswer(scenario, run.cases)) || [
+    summarizeCases(scenario, run),
+    explainFailover(run),
+  ];
+  // A clause names its cases by what they set, which such a change makes untrue.
+  const keepsCases = listOverriddenSettings(scenario, changedSettings).length === 0;
+  const subject = isComparable && keepsCases ? buildSubject(scenario, run) : undefined;
+  return { sentence, ...(cause && { cause }), ...(subject && { subject }) };
+}
+
+/** Lists the changed settings to which the scenario gives a value of its own. */
+export const listOverriddenSettings = (
+  { cases, client }: Pick<Scenario, "cases" | "client">,
+  changed: readonly string[],
+): readonly string[] =>
+  changed.filter(
+    (name) =>
+      name === "bug" ||
+      cases.some(
+        (each) =>
+          each.system.settings.some((setting) => setting.name === name && !setting.isDefault) ||
+          Object.keys({ ...client, ...each.client }).some((key) => name === `client.${key}`),
+      ),
+  );
+
+function buildSubject({ answer }: Scenario, run: RunCases): RunResult["subject"] {
+  if (typeof answer !== "object") return undefined;
+  const { texts, topics } = renderParts(answer.outcome ?? [], run.cases);
+  const [main = 0] = selectLeadCases(run);
+  return texts.length === 0 ? undefined : { clauses: texts, covers: [...topics[main]!] };
+}
+
+function explainFailover(run: RunCases): string | undefined {
+  const main = run.cases[selectLeadCases(run)[0] ?? 0];
+  const outage = main && run.verdict === "holds" ? getCaseFacts(main).outage : undefined;
+  const phases = outage && describePhases(outage);
+  if (phases === undefined) return undefined;
+  const scope = run.cases.length === 1 ? "" : ` in the case "${getCaseLabel(run, main!)}"`;
+  return withPlainSpaces(`The outage${scope} consisted of ${phases}.`);
+}
+
+/**
+ * A single case uses its own sentence. The systems of a scenario file are each described. Other
+ * cases are counted if all passed, and otherwise those that decide the verdict are listed.
+ */
+function summarizeCases(scenario: Scenario, run: RunCases): string {
+  const { verdict, cases } = run;
+  if (verdict !== "holds") {
+    return cases
+      .filter((each) => each.verdict === verdict)
+      .map((each) =>
+        cases.length === 1 ? each.sentence : `${getCaseLabel(run, each)}: ${each.sentence}`,
+      )
+      .join(" ");
+  }
+  const [missed] = cases.flatMap((each) => describeMissedFaults(getCaseFacts(each)) ?? []);
+  const opening = missed === undefined ? "" : `${capitalize(missed)}. `;
+  if (scenario.cases.every(({ column }) => column !== undefined)) {
+    const sentences = cases.map((each, index) =>
+      describeSystem(scenario.cases[index]!.column!.name, each),
+    );
+    return withPlainSpaces(opening + sentences.join(" "));
+  }
+  return opening + (cases.length === 1 ? cases[0]!.sentence : formatCaseCounts(cases));
+}
+
+/** For example, "mongodb:w:1 served 91 % of requests: 120 writes lost, writes unavailable for 11.5 s." */
+function describeSystem(heading: string, result: CaseResult): string {
+  const facts = getCaseFacts(result);
+  const { requests, writes } = facts;
+  const share = requests === undefined ? 0 : requests.served / requests.total;
+  const [failure] = share < 0.5 ? groupFailures(requests?.failures ?? [], "reason") : [];
+  const hasWrites = writes.acknowledged > 0;
+  const findings = [
+    failure && `most often ${failure.members[0]!.cause} (${failure.name})`,
+    ...writes.losses.map(describeLoss),
+    hasWrites && writes.losses.length === 0 && describeSurvivors(writes),
+    !hasWrites && (result.evidence?.writesAttempted ?? 0) > 0 && "no write acknowledged",
+    describeRepeats(writes),
+    describeOutages(facts),
+  ].filter(Boolean);
+  const served = `${heading} served ${share === 0 ? "no" : `${shareText(share)} of`} requests`;
+  return findings.length === 0 ? `${served}.` : `${served}: ${findings.join(", ")}.`;
+}
+
+/** Example: "5 cases hold, and 1 fails as expected." */
+function formatCaseCounts(results: readonly CaseResult[]): string {
+  const breaking = results.filter(({ properties }) =>
+    properties.some(({ expected, verdict }) => expected === "broken" && verdict === "broken"),
+  ).length;
+  const holding = results.length - breaking;
+  if (breaking === 0) return `All ${holding} cases hold.`;
+  if (holding === 0) return `All ${breaking} cases fail as expected.`;
+  const hold = holding === 1 ? "1 case holds" : `${holding} cases hold`;
+  return `${hold}, and ${breaking} ${breaking === 1 ? "fails" : "fail"} as expected.`;
+}

@@ -36,6 +36,8 @@ export const checkKeys: OptionKeys<SystemChecks> = {
   meter: true,
   readCommits: true,
   readFinalState: true,
+  explainStaleReads: true,
+  locateItems: true,
   hasLocalVersions: true,
   sizeOf: true,
   servesUntil: true,

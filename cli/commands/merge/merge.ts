@@ -1,11 +1,12 @@
 import { resolve } from "node:path";
+import { countText } from "../../../properties/number-text.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";
-import { mergeResults } from "../sweep/merge-results.ts";
+import { mergeResults, type NamedResults } from "../sweep/merge-results.ts";
 import { readResults, writeResults } from "../sweep/results-file.ts";
-import { summarizeSweep, sweepExitCode } from "../sweep/summary.ts";
+import { type Summary, summarizeSweep, sweepExitCode } from "../sweep/summary.ts";
 import {
   renderFailureGroups,
   renderScenarioTable,
@@ -46,9 +47,11 @@ export const mergeCommand: CommandFactory = (io, done) =>
       ),
     )
     .action((files: readonly string[], flags: Flags) => {
-      const merged = mergeResults(
-        files.map((name) => ({ name, ...readResults(resolve(io.directory, name), name) })),
-      );
+      const shards = files.map((name) => ({
+        name,
+        ...readResults(resolve(io.directory, name), name),
+      }));
+      const merged = mergeResults(shards);
       if (flags.out !== undefined) {
         try {
           writeResults(resolve(io.directory, flags.out), merged);
@@ -56,7 +59,7 @@ export const mergeCommand: CommandFactory = (io, done) =>
           throw new UsageError(`cannot write ${flags.out}: ${describeSystemError(error)}`);
         }
       }
-      const summary = summarizeSweep(merged.head, merged.lines);
+      const summary = noteMissingRuns(summarizeSweep(merged.head, merged.lines), shards);
       const paint = createPaint(io.out, io, flags.color);
       if (flags.json) io.out.write(`${printableJson(summary, 2)}\n`);
       if (!flags.json && !flags.quiet) {
@@ -67,3 +70,30 @@ export const mergeCommand: CommandFactory = (io, done) =>
       if (!flags.json) io.out.write(renderSweepVerdict(summary, paint));
       done(sweepExitCode(summary));
     });
+
+/** The verdict and the exit code cover only the given runs, so the sentence says what is missing. */
+function noteMissingRuns(summary: Summary, shards: readonly NamedResults[]): Summary {
+  const { runs, planned, sentence } = summary;
+  if (runs >= planned) return summary;
+  const missing = listMissingShards(shards);
+  const names =
+    missing.length > 5 ? [...missing.slice(0, 4), `${missing.length - 4} more`] : missing;
+  const cause =
+    missing.length === 0
+      ? "A shard is missing or unfinished"
+      : missing.length === 1
+        ? `Shard ${names[0]} is missing`
+        : `Shards ${names.slice(0, -1).join(", ")} and ${names.at(-1)} are missing`;
+  const coverage = `this verdict covers only ${countText(runs)} of ${countText(planned)} planned runs`;
+  return { ...summary, sentence: `${sentence.replace(/\.$/, "")}. ${cause}, so ${coverage}.` };
+}
+
+/** Returns names such as "2/4", or none if the files were not all sharded in the same way. */
+function listMissingShards(shards: readonly NamedResults[]): readonly string[] {
+  const count = shards[0]?.head.shard?.of;
+  if (count === undefined || shards.some(({ head }) => head.shard?.of !== count)) return [];
+  const present = new Set(shards.map(({ head }) => head.shard?.index));
+  return Array.from({ length: count }, (_, index) => index + 1)
+    .filter((index) => !present.has(index))
+    .map((index) => `${index}/${count}`);
+}

@@ -29,7 +29,7 @@ export const moneyMovesOnce: HistoryProperty = {
   aspect: "consistency",
   violation: "transfers not applied exactly once",
   statement: "Every account's final balance reflects each acknowledged transfer exactly once.",
-  source: "claim U3",
+  source: "developer guide, transactions (idempotency); claim U3",
 
   judge(history): Finding {
     const opening = findOpeningBalance(history);

@@ -18,7 +18,7 @@ export const outageAtMost = (length: Duration): HistoryProperty => ({
   aspect: "availability",
   violation: "write outage above the limit",
   statement: `While clients are writing, no period without an acknowledged write lasts longer than ${toMs(length)} ms.`,
-  source: "claims F2, O1",
+  source: "ATC '22, §6.2 (failure detection); claims F2, O1",
 
   judge(history) {
     const writes = listWriteRequests(history);

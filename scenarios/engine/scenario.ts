@@ -24,6 +24,7 @@ import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/op
 import type { Topic } from "../catalog/topics.ts";
 import type { DescribedTable } from "./described-table.ts";
 import type { AnswerSource } from "./runner/answer.ts";
+import { removeInternalIds } from "./source-text.ts";
 
 export interface Topology {
   readonly zones: readonly Zone[];
@@ -225,7 +226,11 @@ export type ScenarioInput = Omit<Scenario, keyof typeof defaults> & Partial<Scen
  * @throws RangeError for an unknown field
  */
 export function scenario(value: ScenarioInput): Scenario {
-  const defined = readScenario({ ...defaults, ...value });
+  const defined = readScenario({
+    ...defaults,
+    ...value,
+    source: removeInternalIds(value.source ?? ""),
+  });
   if (defined.swarm === undefined) return defined;
   const swarm = { ...defined.swarm };
   definedRandomFaults.add(swarm);

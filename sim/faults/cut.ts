@@ -22,8 +22,8 @@ const checkDuplicatePlaces = (placeGroups: Cut["groups"]): string | undefined =>
 };
 
 /**
- * Creates a network partition. `networkPartition({ groups: [["a"], ["b", "c"]], from, until })` separates zone a
- * from the other two.
+ * Creates a network partition. `networkPartition({ groups: [["a"], ["b", "c"]], from, until })`
+ * separates zone a from the other two.
  *
  * @throws RangeError if a field is invalid
  */

@@ -5,7 +5,7 @@ import type { Duration } from "../kernel/time.ts";
 import { type FaultKindName, faultKinds } from "./kinds.ts";
 import type { FaultKind } from "./shape.ts";
 
-/** One fault as plain data. Each kind's constructor is in its own file. */
+/** One fault as plain data: the union of `Crash`, `Restart` and the types of all other kinds. */
 export type FaultSpec = Parameters<(typeof faultKinds)[FaultKindName]["create"]>[0];
 
 /** The cast is needed because the union of all kinds cannot express that a spec fits its own. */

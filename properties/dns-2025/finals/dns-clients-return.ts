@@ -19,7 +19,7 @@ export const dnsClientsReturn: FinalProperty = {
   violation: "clients still failed after the DNS repair",
   statement:
     "After the DNS record is restored, clients are served as soon as their cached empty responses expire.",
-  source: "PES25 (restored at 02:25, caches expired by 02:40)",
+  source: "AWS's 2025 post-event summary (restored at 02:25, caches expired by 02:40)",
 
   judge(world) {
     const timeline = buildDnsTimeline(world);

@@ -20,7 +20,8 @@ export const dnsRecordsNeverGoBack: FinalProperty = {
   aspect: "other",
   violation: "records replaced by older ones",
   statement: "A DNS plan never replaces a newer plan in an endpoint's record.",
-  source: "claim O4; PES25 (an enactor's check keeps older plans from being applied)",
+  source:
+    "claim O4; AWS's 2025 post-event summary (an enactor's check keeps older plans from being applied)",
 
   judge(world) {
     const timeline = buildDnsTimeline(world);

@@ -16,7 +16,7 @@ export const dnsRegionalEndpointResolves: FinalProperty = {
   aspect: "other",
   violation: "the regional endpoint had no address",
   statement: "The regional endpoint always resolves to an address.",
-  source: "claim O4; PES25",
+  source: "claim O4; AWS's 2025 post-event summary",
 
   judge(world) {
     const timeline = buildDnsTimeline(world);

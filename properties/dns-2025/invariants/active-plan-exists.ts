@@ -10,7 +10,7 @@ export const activePlanExists: Invariant = {
   aspect: "other",
   violation: "the active DNS plan was deleted",
   statement: "Every DNS record refers to a plan that still exists, so no record is empty.",
-  source: "claim O4; PES25 (the active plan was deleted)",
+  source: "claim O4; AWS's 2025 post-event summary (the active plan was deleted)",
   watches: [dnsService],
 
   watch() {

@@ -41,7 +41,7 @@ export const metadataFleetRecovers = (options: RecoveryOptions): FinalProperty =
   aspect: "other",
   violation: "storage servers stayed out of service",
   statement: `From ${toSeconds(options.within)} s after the disruption, at least 95% of the storage servers are in service.`,
-  source: "claim O3; PES15",
+  source: "claim O3; AWS's 2015 post-event summary",
 
   judge(world) {
     const fleet = getMetadataFleet(world);

@@ -11,7 +11,8 @@ export const metadataNobodyServesWithoutALease: FinalProperty = {
   aspect: "other",
   violation: "a server kept serving without a lease",
   statement: "A storage server takes itself out of service when its lease expires.",
-  source: "PES15 (servers that could not get their membership removed themselves)",
+  source:
+    "AWS's 2015 post-event summary (servers that could not get their membership removed themselves)",
 
   judge(world) {
     const fleet = getMetadataFleet(world);

@@ -2,6 +2,7 @@
 
 import type { CheckDescription, Finding, Property } from "../../../properties/property.ts";
 import type { PropertyResult } from "../../../properties/result.ts";
+import { removeInternalIds } from "../source-text.ts";
 
 export function toPropertyResult(
   check: CheckDescription & Pick<Property, "name" | "kind" | "statement" | "source">,
@@ -15,7 +16,8 @@ export function toPropertyResult(
     name,
     kind,
     statement,
-    source,
+    // A check that is written in JavaScript may have no source.
+    source: source && removeInternalIds(source),
     expected: expectedVerdict,
     because,
     verdict,

@@ -67,7 +67,7 @@ export class CheckFailure extends Error {
 }
 
 /** @deprecated Use `CheckFailure`. */
-export const BrokenPromise = CheckFailure;
+export const BrokenPromise: typeof CheckFailure = CheckFailure;
 /** @deprecated Use `CheckFailure`. */
 export type BrokenPromise = CheckFailure;
 

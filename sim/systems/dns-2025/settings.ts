@@ -16,14 +16,14 @@ export const settings = {
     meaning:
       "With compare-and-set, each DNS record update names the generation that it replaces and fails if the record has another.",
     source:
-      "none matches the 2025 incident (PES25: a single check at the start); the fix is claim O4",
+      "none matches the 2025 incident (AWS's 2025 post-event summary: a single check at the start)",
   }),
   cleanUp: choice({
     words: ["by-age", "keeps-referenced"],
     default: "by-age",
     meaning:
       "Whether cleanup deletes every old DNS plan (by-age) or keeps plans that a record still refers to (keeps-referenced).",
-    source: "by-age matches the 2025 incident (PES25); the fix is claim O4",
+    source: "by-age matches the 2025 incident (AWS's 2025 post-event summary)",
   }),
   beat: duration({
     default: ms(200),
@@ -41,14 +41,14 @@ export const settings = {
     default: ms(200),
     least: ms(10),
     meaning: "How often the planner creates a DNS plan, even if nothing has changed.",
-    source: "assumption; PES25 says that new plans are created continually",
+    source: "assumption; AWS's 2025 post-event summary says that new plans are created continually",
   }),
   endpoints: count({
     default: 30,
     least: 1,
     most: 10_000,
     meaning: "Number of DNS names that one plan covers, including the regional endpoint.",
-    source: "assumption; PES25 says that enactors update many endpoints",
+    source: "assumption; AWS's 2025 post-event summary says that enactors update many endpoints",
   }),
   endpointsBefore: count({
     default: 10,
@@ -71,13 +71,15 @@ export const settings = {
     default: ms(500),
     least: ms(10),
     meaning: "How long an enactor waits for a response before it retries the request.",
-    source: "assumption; PES25 says that the slow enactor retried each endpoint",
+    source:
+      "assumption; AWS's 2025 post-event summary says that the slow enactor retried each endpoint",
   }),
   keptGenerations: count({
     default: 20,
     meaning:
       "Cleanup deletes DNS plans that are more than this many generations older than the one just applied.",
-    source: "assumption: four seconds of plans; PES25 says 'many generations'",
+    source:
+      "assumption: four seconds of plans; AWS's 2025 post-event summary says 'many generations'",
   }),
   changeTime: duration({
     default: ms(5),
@@ -94,7 +96,8 @@ export const settings = {
     default: seconds(60),
     meaning:
       "Time from when the operator first sees the empty DNS record until it is restored manually.",
-    source: "assumption: one minute represents the 2 h 37 min from 23:48 to 02:25 PDT (PES25)",
+    source:
+      "assumption: one minute represents the 2 h 37 min from 23:48 to 02:25 PDT (AWS's 2025 post-event summary)",
   }),
   ttl: duration({
     default: seconds(5),
@@ -104,7 +107,8 @@ export const settings = {
   emptyTtl: duration({
     default: seconds(6),
     meaning: "Negative TTL: how long a connection pool caches a DNS response with no addresses.",
-    source: "assumption: the 15 min from 02:25 to 02:40, scaled as 2 h 37 min is to 60 s (PES25)",
+    source:
+      "assumption: the 15 min from 02:25 to 02:40, scaled as 2 h 37 min is to 60 s (AWS's 2025 post-event summary)",
   }),
   lookUpLimit: duration({
     default: seconds(1),
@@ -121,7 +125,7 @@ export const settings = {
   connectionLife: duration({
     default: seconds(15),
     meaning: "Mean lifetime of a connection.",
-    source: "assumption; PES25 says that open connections kept working",
+    source: "assumption; AWS's 2025 post-event summary says that open connections kept working",
   }),
   connectionSpread: share({
     default: 0.3,

@@ -91,7 +91,8 @@ export const settings = {
     meaning:
       "How long a leader waits to piggyback a commit on the next append before it " +
       "notifies its followers in a separate message.",
-    source: "assumption, so that followers lag by about 2 ms (claim R2; LEADBLOG says a few ms)",
+    source:
+      "assumption, so that followers lag by about 2 ms (a 2022 post on good-explanations.blogspot.com says a few ms)",
   }),
   appendBatch: count({
     default: 64,

@@ -18,7 +18,7 @@ export const settings = {
     default: 4,
     meaning: "Number of GSIs per table. Each has as many partitions as its table.",
     source:
-      "assumption, below the 2015 limit of five; PES15 says that GSIs multiplied the partition count",
+      "assumption, below the 2015 limit of five; AWS's 2015 post-event summary says that GSIs multiplied the partition count",
   }),
   partitionService: duration({
     default: ms(0.2),
@@ -42,7 +42,7 @@ export const settings = {
     default: seconds(10),
     least: ms(10),
     meaning: "How long a storage server waits between membership renewals.",
-    source: "assumption; PES15 says 'periodically'",
+    source: "assumption; AWS's 2015 post-event summary says 'periodically'",
   }),
   renewalSpread: share({
     default: 0.1,
@@ -54,13 +54,14 @@ export const settings = {
     least: ms(10),
     meaning: "Timeout for a storage server's membership request.",
     source:
-      "assumption: five times the time to build one list (PES15: processing had come close to the limit)",
+      "assumption: five times the time to build one list (AWS's 2015 post-event summary: processing had come close to the limit)",
   }),
   backOff: onOff({
     default: false,
     meaning:
       "Whether a server retries a timed-out membership request with exponential backoff and jitter.",
-    source: "off, as in 2015 (PES15: retries); full jitter as in the AWS SDKs",
+    source:
+      "off, as in 2015 (AWS's 2015 post-event summary: retries); full jitter as in the AWS SDKs",
   }),
   backOffCap: duration({
     default: seconds(30),
@@ -81,7 +82,7 @@ export const settings = {
     meaning:
       "Time without a heartbeat after which a server treats its connection as broken and requests its membership again.",
     source:
-      "assumption: two heartbeats; PES15 says that servers sent requests after the disruption",
+      "assumption: two heartbeats; AWS's 2015 post-event summary says that servers sent requests after the disruption",
   }),
   constantWork: onOff({
     default: false,

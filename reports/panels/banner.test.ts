@@ -17,7 +17,7 @@ test("a case's name is text in the headline", (t) => {
 test("the headline names the faults that made requests fail", (t) => {
   const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
   const report = renderReport(runScenario(leaderCrash, options).recording);
-  t.regex(report, /Faults in this run: leader storage-a crashed\./);
+  t.regex(report, /Faults in this run: the leader \(storage-a\) crashed\./);
   t.notRegex(renderReport(sampleNothing()), /Faults in this run/);
 });
 

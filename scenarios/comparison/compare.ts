@@ -26,7 +26,8 @@ import { describeFaultBands } from "../engine/runner/fault-bands.ts";
 import { prepare } from "../engine/runner/prepare.ts";
 import { tool, version } from "../engine/runner/version.ts";
 import type { Scenario } from "../engine/scenario.ts";
-import { caseKeys, readScenario } from "../engine/scenario.ts";
+import { readScenario } from "../engine/scenario.ts";
+import { caseKeys } from "../engine/scenario-keys.ts";
 import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
 import {
   computeSettleTime,

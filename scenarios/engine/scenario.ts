@@ -4,26 +4,22 @@
  */
 
 import type { ScheduleOptions } from "../../properties/generators/fault-schedule.ts";
-import { scheduleKeys } from "../../properties/generators/schedule-keys.ts";
 import type { SkippedCheck } from "../../properties/guarantee.ts";
 import type { Lead } from "../../properties/lead.ts";
 import type { Property } from "../../properties/property.ts";
 import type { ClientSettings } from "../../sim/client/settings.ts";
-import { clientSettings } from "../../sim/client/settings.ts";
 import type { RateStep } from "../../sim/client/workload/arrivals.ts";
-import { rateStepKeys } from "../../sim/client/workload/arrivals.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
-import { workloadKeys } from "../../sim/client/workload/workload.ts";
-import { faultKinds } from "../../sim/faults/kinds.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { Distribution } from "../../sim/kernel/random/distribution.ts";
 import type { DrawSource } from "../../sim/kernel/random/draw-source.ts";
 import type { System, Zone } from "../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
-import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
+import { validateOptions } from "../../sim/parts/options.ts";
 import type { Topic } from "../catalog/topics.ts";
 import type { DescribedTable } from "./described-table.ts";
 import type { AnswerSource } from "./runner/answer.ts";
+import { scenarioKeys } from "./scenario-keys.ts";
 import { removeInternalIds } from "./source-text.ts";
 
 export interface Topology {
@@ -252,92 +248,6 @@ export function readScenario(value: Scenario): Scenario {
   const { randomFaults, ...fields } = given;
   return randomFaults === undefined ? value : { ...fields, swarm: randomFaults };
 }
-
-const topologyKeys: OptionKeys<Topology> = {
-  withinZone: true,
-  acrossZones: true,
-  pairs: true,
-  bandwidth: true,
-  zones: { name: true, machines: true, clients: true },
-};
-
-const clientKeys: OptionKeys<ClientSettings> = {
-  ...acceptKeys(clientSettings),
-  retryUnknown: true,
-  batchAttempts: true,
-  transactionAttempts: true,
-  adaptive: true,
-  sdk: true,
-};
-
-const faultKeys = new Map<unknown, object>(
-  Object.values(faultKinds).map(({ kind, fields }) => [
-    kind,
-    { kind: true, ...acceptKeys(fields) },
-  ]),
-);
-
-/** An unknown kind is reported when the run is assembled. */
-const selectFaultKeys = ({ kind }: Readonly<Record<string, unknown>>) => faultKeys.get(kind);
-
-const tenantKeys: OptionKeys<Tenant> = {
-  name: true,
-  zones: true,
-  from: true,
-  until: true,
-  workload: workloadKeys,
-  client: clientKeys,
-  rates: rateStepKeys,
-};
-
-/** A case from a scenario file also says how to set up databases that the file does not list. */
-const fileColumnKeys = { forOthers: false };
-
-export const caseKeys: OptionKeys<Case> = {
-  name: true,
-  system: true,
-  duration: true,
-  breaksInvariants: true,
-  expect: true,
-  faults: selectFaultKeys,
-  workload: workloadKeys,
-  tenants: tenantKeys,
-  client: clientKeys,
-  column: { ...fileColumnKeys, name: true, level: { reads: true, writes: true } },
-  isUnderAnotherLoad: false,
-  modified: false,
-};
-
-const scenarioKeys: OptionKeys<Scenario> = {
-  name: true,
-  topic: true,
-  question: true,
-  answer: true,
-  source: true,
-  claims: true,
-  figures: true,
-  priorities: true,
-  duration: true,
-  settle: true,
-  finalReads: true,
-  drain: true,
-  readsBackWrites: true,
-  about: true,
-  generate: true,
-  lead: { picture: true, cases: true, metrics: true, labels: true },
-  topology: topologyKeys,
-  workload: workloadKeys,
-  tenants: tenantKeys,
-  client: clientKeys,
-  faults: selectFaultKeys,
-  randomFaults: scheduleKeys,
-  seeds: { first: true, count: true },
-  cases: caseKeys,
-  compared: caseKeys,
-  guidedFaults: false,
-  draws: false,
-  swarm: "randomFaults",
-};
 
 /** Expects the check to pass on every seed. */
 export const holds = (property: Property): Expectation => ({

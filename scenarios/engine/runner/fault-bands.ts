@@ -7,6 +7,7 @@ import { getFaultKind } from "../../../sim/faults/schedule.ts";
 import { listFaultTargets } from "../../../sim/faults/unknown-targets.ts";
 import type { Fault } from "../../../sim/kernel/fault.ts";
 import type { Observer, World } from "../../../sim/kernel/observer.ts";
+import { counted } from "../../../sim/parts/counted.ts";
 import type { Assembled } from "./assemble.ts";
 
 /** Titles such as "the leader", by machine name. */
@@ -60,7 +61,8 @@ const createPlaceNamer =
           ? `${titles.get(machine)} (${machine})`
           : (roleNames.get(machine) ?? machine),
       );
-    const names = machines.length > maxNamedMachines ? [`${machines.length} machines`] : machines;
+    const names =
+      machines.length > maxNamedMachines ? [counted(machines.length, "machine")] : machines;
     if (zones.length > 0)
       names.push(`${zones.length > 1 ? "zones" : "zone"} ${joinWithAnd(zones)}`);
     return joinWithAnd(names);

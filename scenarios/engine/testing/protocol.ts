@@ -93,11 +93,11 @@ export function protocol<Table extends Settings = Record<never, never>>(
   spec: Protocol<Table>,
 ): SystemUnderTest {
   const { name, settings: table = {} as Table, posture, status, guarantees, timing } = spec;
+  validateDeclarations(spec);
   validateOptions<Protocol<Settings>>("protocol", spec, {
     ...listOwnFields(spec),
     ...protocolKeys,
   });
-  validateDeclarations(spec);
   const withValues = (values: Values<Table>): System => ({
     name,
     settings: listDisplayedSettings(table, values),

@@ -1,0 +1,97 @@
+/**
+ * The keys that a scenario and its parts may have. The compiler checks that none is missing where
+ * `readScenario` uses them.
+ */
+
+import { scheduleKeys } from "../../properties/generators/schedule-keys.ts";
+import { clientSettings } from "../../sim/client/settings.ts";
+import { rateStepKeys } from "../../sim/client/workload/arrivals.ts";
+import { workloadKeys } from "../../sim/client/workload/workload.ts";
+import { faultKinds } from "../../sim/faults/kinds.ts";
+import { acceptKeys } from "../../sim/parts/options.ts";
+
+const topologyKeys = {
+  withinZone: true,
+  acrossZones: true,
+  pairs: true,
+  bandwidth: true,
+  zones: { name: true, machines: true, clients: true },
+} as const;
+
+const clientKeys = {
+  ...acceptKeys(clientSettings),
+  retryUnknown: true,
+  batchAttempts: true,
+  transactionAttempts: true,
+  adaptive: true,
+  sdk: true,
+} as const;
+
+const faultKeys = new Map<unknown, object>(
+  Object.values(faultKinds).map(({ kind, fields }) => [
+    kind,
+    { kind: true, ...acceptKeys(fields) },
+  ]),
+);
+
+/** An unknown kind is reported when the run is assembled. */
+const selectFaultKeys = ({ kind }: Readonly<Record<string, unknown>>) => faultKeys.get(kind);
+
+const tenantKeys = {
+  name: true,
+  zones: true,
+  from: true,
+  until: true,
+  workload: workloadKeys,
+  client: clientKeys,
+  rates: rateStepKeys,
+} as const;
+
+/** A case from a scenario file also says how to set up databases that the file does not list. */
+const fileColumnKeys = { forOthers: false };
+
+export const caseKeys = {
+  name: true,
+  system: true,
+  duration: true,
+  breaksInvariants: true,
+  expect: true,
+  faults: selectFaultKeys,
+  workload: workloadKeys,
+  tenants: tenantKeys,
+  client: clientKeys,
+  column: { ...fileColumnKeys, name: true, level: { reads: true, writes: true } },
+  isUnderAnotherLoad: false,
+  modified: false,
+} as const;
+
+export const scenarioKeys = {
+  name: true,
+  topic: true,
+  question: true,
+  answer: true,
+  source: true,
+  claims: true,
+  figures: true,
+  priorities: true,
+  duration: true,
+  settle: true,
+  finalReads: true,
+  drain: true,
+  readsBackWrites: true,
+  about: true,
+  generate: true,
+  lead: { picture: true, cases: true, metrics: true, labels: true },
+  topology: topologyKeys,
+  workload: workloadKeys,
+  tenants: tenantKeys,
+  client: clientKeys,
+  faults: selectFaultKeys,
+  randomFaults: scheduleKeys,
+  seeds: { first: true, count: true },
+  cases: caseKeys,
+  compared: caseKeys,
+  guidedFaults: false,
+  draws: false,
+  swarm: "randomFaults",
+} as const;

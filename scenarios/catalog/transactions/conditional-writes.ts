@@ -6,6 +6,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { exponential } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -26,16 +27,40 @@ export default scenario({
   topic: "transactions",
   question:
     "Do conditional writes prevent lost updates when many clients increment the same counters?",
-  answer: ({ figure, counted }) => [
-    `Yes. Unconditional puts lost ${counted("lostIncrements", "increment", "put whatever came between")}, and conditional puts lost ${figure("lostIncrements", "put if it is as it was read")}.`,
-    "A put overwrites any change made since the client's read, unless a condition rejects it.",
-  ],
+  answer: {
+    outcome: [
+      about("put whatever came between", ({ loss }) => `${loss()} with unconditional puts`),
+      about(
+        "put if it is as it was read",
+        ({ finding }) => `${finding("no-lost-updates", "no updates lost")} with conditional puts`,
+      ),
+    ],
+    result: [
+      about(
+        "put if it is as it was read",
+        ({ counted }) =>
+          `Yes. Conditional puts lost ${counted("lostIncrements", "increment")}, and ${counted("conditionsFailed", "put")} failed the condition instead.`,
+      ),
+      about(
+        "put whatever came between",
+        ({ counted }) => `Unconditional puts lost ${counted("lostIncrements", "increment")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "put if it is as it was read",
+        "The condition rejects a put if the counter has changed since the client read it.",
+      ),
+      about("put whatever came between", "An unconditional put overwrites that change."),
+    ],
+  },
   source: "developer guide, condition expressions (optimistic locking); Berenson et al. 1995, P4",
   claims: ["U2"],
   figures: { U2: ["acknowledged", "lostIncrements", "conditionsFailed", "writeLatencyP50"] },
   lead: {
     picture: "transactions",
     cases: ["put whatever came between", "put if it is as it was read"],
+    metrics: ["acknowledged", "lostIncrements", "conditionsFailed", "writeLatencyP50"],
     labels: {
       "put whatever came between": "unconditional puts",
       "put if it is as it was read": "conditional puts",

@@ -5,6 +5,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
 
@@ -34,10 +35,35 @@ export default scenario({
   topic: "transactions",
   question:
     "Which rows does DELETE ... WHERE age = 4 remove while a concurrent UPDATE increments every age?",
-  answer: ({ figure }) => [
-    `PostgreSQL deleted ${figure("rowsDeletedByJobs", "PostgreSQL, read committed")} of the rows at READ COMMITTED and ${figure("rowsDeletedByJobs", "PostgreSQL, repeatable read")} at REPEATABLE READ. MySQL deleted ${figure("rowsDeletedByJobs", "MySQL, repeatable read")}.`,
-    "The DELETE finds its rows and waits for the UPDATE. At READ COMMITTED it rechecks them and skips them, because they have aged. At REPEATABLE READ it fails, and its retry deletes the rows that match then. MySQL deletes those without a retry.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["PostgreSQL, read committed", "PostgreSQL, repeatable read"],
+        (committed, repeatable) =>
+          `PostgreSQL deleted ${committed.counted("rowsDeletedByJobs", "row")} at READ COMMITTED and ${repeatable.counted("rowsDeletedByJobs", "row")} at REPEATABLE READ`,
+      ),
+      about(
+        "MySQL, repeatable read",
+        ({ counted }) => `MySQL deleted ${counted("rowsDeletedByJobs", "row")} at REPEATABLE READ`,
+      ),
+    ],
+    result: [
+      about(
+        "PostgreSQL, read committed",
+        "At READ COMMITTED, PostgreSQL waits for the UPDATE and then skips the rows that it found, because they have aged.",
+      ),
+      about(
+        "PostgreSQL, repeatable read",
+        "At REPEATABLE READ, its DELETE fails, and the retry removes the rows that match by then.",
+      ),
+    ],
+    cause: [
+      about(
+        "MySQL, repeatable read",
+        "MySQL waits for each row's lock and evaluates the updated value, so it needs no retry.",
+      ),
+    ],
+  },
   source,
   claims: [],
   figures: { "–": ["rowsDeletedByJobs", "serializationFailures", "lockWaits"] },

@@ -4,6 +4,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
 
@@ -30,14 +31,45 @@ export default scenario({
   name: "inserts-that-deadlock",
   topic: "transactions",
   question: "Why do MySQL transactions deadlock when they insert different rows?",
-  answer: ({ figure }) => [
-    `Their gap locks block each other's inserts. MySQL aborted ${figure("deadlocks", "MySQL, repeatable read")} transactions for deadlocks at REPEATABLE READ and ${figure("deadlocks", "MySQL, read committed")} at READ COMMITTED.`,
-    "Locking a row that does not exist locks the gap around it, and two transactions can hold the same gap lock. READ COMMITTED does not lock such gaps.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "MySQL, repeatable read",
+        ({ counted }) =>
+          `MySQL had ${counted("deadlocks", "deadlock")} at REPEATABLE READ, which locks the gaps between rows`,
+      ),
+      about(
+        "MySQL, read committed",
+        ({ counted }) => `${counted("deadlocks", "deadlock")} at READ COMMITTED, which does not`,
+      ),
+    ],
+    result: [
+      about(
+        "MySQL, repeatable read",
+        ({ counted }) =>
+          `Gap locks blocked the inserts, and MySQL aborted ${counted("deadlocks", "transaction")} at REPEATABLE READ.`,
+      ),
+      about(
+        "PostgreSQL, repeatable read",
+        ({ counted }) =>
+          `PostgreSQL, which locks only existing rows, had ${counted("deadlocks", "deadlock")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "MySQL, repeatable read",
+        "SELECT ... FOR UPDATE of a missing row locks the gap around it. Two transactions can lock the same gap, and each insert then waits for the other.",
+      ),
+    ],
+  },
   source,
   claims: [],
   figures: { "–": ["transactionsPerSecond", "deadlocks", "lockWaits"] },
-  lead: { picture: "transactions", cases: ["MySQL, repeatable read", "MySQL, read committed"] },
+  lead: {
+    picture: "transactions",
+    cases: ["MySQL, repeatable read", "MySQL, read committed"],
+    metrics: ["deadlocks", "lockWaits", "transactionsPerSecond"],
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),

@@ -9,6 +9,7 @@ import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { exponential } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
@@ -41,20 +42,53 @@ export default scenario({
   topic: "transactions",
   question:
     "With up to 50 ms of clock skew, how many increments does Cassandra lose, and what does it cost to prevent lost updates with lightweight transactions?",
-  answer: ({ figure, counted }) => [
-    `Plain writes lost ${counted("lostIncrements", "increment", "QUORUM")} and lightweight transactions lost ${figure("lostIncrements", "lightweight transactions")}, but median write latency rose from ${figure("writeLatencyP50", "QUORUM")} to ${figure("writeLatencyP50", "lightweight transactions")}.`,
-    "With clock skew, a later write can get an earlier timestamp, and agreeing on an order takes extra round trips.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "QUORUM",
+        ({ loss, figure }) =>
+          `${loss()} with plain writes (write p50 ${figure("writeLatencyP50")})`,
+      ),
+      about(
+        "lightweight transactions",
+        ({ finding, figure }) =>
+          `${finding("no-lost-updates", "no updates lost")} with lightweight transactions (write p50 ${figure("writeLatencyP50")})`,
+      ),
+    ],
+    result: [
+      about(
+        ["QUORUM", "lightweight transactions"],
+        (plain, paxos) =>
+          `Lightweight transactions prevented lost updates, but median write latency rose from ${plain.figure("writeLatencyP50")} to ${paxos.figure("writeLatencyP50")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "QUORUM",
+        "With clock skew, a later plain write can get an earlier timestamp and be discarded.",
+      ),
+      about(
+        "lightweight transactions",
+        "Paxos orders the writes instead, which takes four round trips.",
+      ),
+    ],
+  },
   source,
   claims: ["U2"],
   figures: { U2: ["acknowledged", "lostIncrements", "writeLatencyP50", "messagesPerOperation"] },
   lead: {
     picture: "versions",
     cases: ["QUORUM", "lightweight transactions"],
+    metrics: ["acknowledged", "lostIncrements", "writeLatencyP50", "messagesPerOperation"],
     labels: {
-      QUORUM: "cassandra, plain writes at QUORUM",
-      "conditions for every other write": "cassandra, plain and conditional writes",
-      "counters, answers lost": "cassandra, counters, responses lost",
+      QUORUM: "Cassandra, plain writes at QUORUM",
+      "conditions for every other write": "Cassandra, plain and conditional writes",
+      "counters, answers lost": "Cassandra, counters, responses lost",
+      "QUORUM, exact clocks": "Cassandra, plain writes, exact clocks",
+      "lightweight transactions": "Cassandra, lightweight transactions",
+      "lightweight transactions, v2": "Cassandra, lightweight transactions, v2",
+      counters: "Cassandra, counters",
+      dynamodb: "DynamoDB, conditional writes",
     },
   },
 

@@ -5,6 +5,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { relational } from "../../systems/relational.ts";
@@ -76,10 +77,33 @@ export default scenario({
   name: "long-running-transactions",
   topic: "transactions",
   question: "How do long-running transactions affect lock waits and throughput?",
-  answer: ({ figure }) => [
-    `Throughput was ${figure("transactionsPerSecond", "1 s before each step")} transactions per second with 1 s of think time before each step, and ${figure("transactionsPerSecond", "1 ms")} with 1 ms.`,
-    "A transaction holds its locks during the user's think time, which blocks other transactions on the same rows.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["1 s before each step", "1 ms"],
+        (long, short) =>
+          `MySQL committed ${long.figure("transactionsPerSecond")} transactions per second with 1 s of think time (median lock wait ${long.figure("lockWaitP50")}), and ${short.figure("transactionsPerSecond")} with 1 ms`,
+      ),
+    ],
+    result: [
+      about(
+        "1 s before each step",
+        ({ counted }) =>
+          `With 1 s of think time before each step, transactions had ${counted("lockWaits", "lock wait")} and ${counted("deadlocks", "deadlock")}.`,
+      ),
+      about(
+        "all at once, after thinking",
+        ({ figure }) =>
+          `DynamoDB, which takes a transaction as one request, committed ${figure("transactionsPerSecond")} per second.`,
+      ),
+    ],
+    cause: [
+      about(
+        "1 s before each step",
+        "A MySQL transaction holds its locks during think time, which blocks other transactions on the same rows.",
+      ),
+    ],
+  },
   source,
   claims: ["T4"],
   figures: {
@@ -88,7 +112,7 @@ export default scenario({
   lead: {
     picture: "metrics",
     cases: ["1 s before each step", "1 ms"],
-    metrics: ["transactionsPerSecond", "lockWaitP50", "deadlocks"],
+    metrics: ["transactionsPerSecond", "lockWaits", "lockWaitP50", "deadlocks"],
     labels: {
       "1 s before each step": "MySQL, 1 s of think time",
       "100 ms": "MySQL, 100 ms of think time",

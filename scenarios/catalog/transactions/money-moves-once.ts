@@ -10,6 +10,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, type Case, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -85,10 +86,34 @@ export default scenario({
   topic: "transactions",
   question:
     "If a transfer is retried because its response was lost, does the money move exactly once?",
-  answer: ({ figure, counted }) => [
-    `Yes, in a transaction with an idempotency token: ${counted("transactWritesDone", "transfer")} completed exactly once despite ${figure("retries")} retries.`,
-    "The token distinguishes a retry from a new transfer, and without it some transfers are applied twice. Concurrent transfers of one account abort each other.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "by a transaction",
+        ({ finding }) =>
+          `${finding("money-moves-once", "every transfer applied once")} with an idempotency token`,
+      ),
+      about(
+        "by a transaction, sent again without a token",
+        ({ finding }) =>
+          `${finding("money-moves-once", "every transfer applied once")} without a token`,
+      ),
+    ],
+    result: [
+      about(
+        "by a transaction",
+        ({ figure }) =>
+          `Yes, in a transaction with an idempotency token: no transfer was applied twice despite ${figure("retries")} retries.`,
+      ),
+      about("by conditions", "Conditional writes also applied each transfer once."),
+    ],
+    cause: [
+      about(
+        "by a transaction",
+        "The token distinguishes a retry from a new transfer. Concurrent transactions on one account cancel each other.",
+      ),
+    ],
+  },
   source,
   claims: ["U3"],
   figures: { U3: ["transactWrites", "transactWritesDone", "retries"] },

@@ -9,6 +9,7 @@ import { cut } from "../../../sim/faults/cut.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
@@ -29,17 +30,39 @@ export default scenario({
   topic: "transactions",
   question:
     "Can a MongoDB transaction read a snapshot that is later rolled back if commits wait only for the primary?",
-  answer: ({ counted }) => [
-    `Yes. A failover rolled back ${counted("acknowledgedRolledBack", "acknowledged write", "commits wait for the primary alone")} that other clients could already read.`,
-    "Writes committed only on the primary are lost when the other replicas elect a new primary that never received them.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "commits wait for the primary alone",
+        ({ loss }) => `${loss()} after becoming readable at w:1`,
+      ),
+      about("commits wait for a majority", ({ loss }) => `${loss()} at w:majority`),
+    ],
+    result: [
+      about(
+        "commits wait for the primary alone",
+        "Yes. At w:1, transactions read data that the failover then rolled back.",
+      ),
+      about("commits wait for a majority", "At w:majority, the history was linearizable."),
+    ],
+    cause: [
+      about(
+        "commits wait for the primary alone",
+        "The partitioned primary keeps committing at w:1, and the other members elect a new primary that never received those commits.",
+      ),
+    ],
+  },
   source,
   claims: [],
-  figures: { "–": ["acknowledgedRolledBack", "elections"] },
+  figures: { "–": ["acknowledgedRolledBack", "failovers"] },
   lead: {
     picture: "partition",
     cases: ["commits wait for the primary alone", "commits wait for a majority"],
-    labels: { "commits wait for the primary alone": "commits wait only for the primary" },
+    metrics: ["acknowledgedRolledBack", "linearizable", "failovers"],
+    labels: {
+      "commits wait for the primary alone": "w:1, commits wait only for the primary",
+      "commits wait for a majority": "w:majority",
+    },
   },
 
   topology: {

@@ -6,6 +6,7 @@ import { cut } from "../../../sim/faults/cut.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 import { relational } from "../../systems/relational.ts";
@@ -36,16 +37,41 @@ export default scenario({
   topic: "transactions",
   question:
     "When two open MongoDB transactions write the same document, does the second one wait or fail?",
-  answer: ({ figure, counted }) => [
-    `It fails. In MongoDB, ${counted("refusedWriteConflict", "attempt")} failed with a write conflict, while a relational database made transactions wait and aborted ${figure("deadlocks", "the second waits for a lock")} because of deadlocks.`,
-    "MongoDB does not queue transactions for a document that an open transaction has written. A relational database does, so two transactions can wait for each other.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "the second fails",
+        ({ counted }) =>
+          `in MongoDB, ${counted("refusedWriteConflict", "attempt")} failed with a write conflict instead of waiting`,
+      ),
+      about(
+        "the second waits for a lock",
+        ({ counted }) =>
+          `MySQL had ${counted("lockWaits", "lock wait")} and ${counted("deadlocks", "deadlock")}`,
+      ),
+    ],
+    result: [
+      about("the second fails", "In MongoDB, the second transaction fails."),
+      about("the second waits for a lock", "In MySQL, it waits for a lock."),
+    ],
+    cause: [
+      about(
+        "the second fails",
+        "MongoDB does not queue transactions for a document that an open transaction has written.",
+      ),
+      about(
+        "the second waits for a lock",
+        "MySQL does, so two transactions can wait for each other and deadlock.",
+      ),
+    ],
+  },
   source: "MongoDB manual, transactions in production; Jepsen, MongoDB 4.2.6",
   claims: [],
   figures: { "–": ["transactionsPerSecond", "refusedWriteConflict", "deadlocks"] },
   lead: {
     picture: "transactions",
     cases: ["the second fails", "the second waits for a lock"],
+    metrics: ["refusedWriteConflict", "lockWaits", "deadlocks", "transactionsPerSecond"],
     labels: {
       "the second fails": "MongoDB",
       "the second waits for a lock": "MySQL, serializable",

@@ -6,6 +6,7 @@ import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
 
@@ -20,14 +21,44 @@ export default scenario({
   topic: "transactions",
   question:
     "Is money lost if the second write of a transfer hits a lock wait timeout and the application still commits?",
-  answer: ({ counted }) => [
-    `Yes, in MySQL: ${counted("lockTimeouts", "statement", "MySQL")} timed out and the remaining statements were committed. PostgreSQL lost no money.`,
-    "By default, MySQL rolls back only the statement that timed out, not the whole transaction.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "MySQL",
+        ({ finding }) =>
+          `${finding("sums-are-constant", "account balances add up")} in MySQL by default`,
+      ),
+      about(
+        "MySQL, innodb_rollback_on_timeout",
+        ({ finding }) =>
+          `${finding("sums-are-constant", "account balances add up")} in MySQL with innodb_rollback_on_timeout`,
+      ),
+    ],
+    result: [
+      about(
+        "MySQL",
+        ({ counted }) =>
+          `Yes, in MySQL by default: ${counted("lockTimeouts", "statement")} timed out, and partial transfers were committed.`,
+      ),
+      about("PostgreSQL", "PostgreSQL lost no money."),
+    ],
+    cause: [
+      about("MySQL", "By default, MySQL rolls back only the statement that timed out."),
+      about(
+        ["MySQL, innodb_rollback_on_timeout", "PostgreSQL"],
+        "PostgreSQL, and MySQL with innodb_rollback_on_timeout, abort the whole transaction.",
+      ),
+    ],
+  },
   source,
   claims: [],
   figures: { "–": ["transactionsPerSecond", "lockTimeouts", "lockWaits", "deadlocks"] },
-  lead: { picture: "transactions", cases: ["MySQL", "MySQL, innodb_rollback_on_timeout"] },
+  lead: {
+    picture: "transactions",
+    cases: ["MySQL", "MySQL, innodb_rollback_on_timeout"],
+    metrics: ["sums-are-constant", "lockTimeouts", "deadlocks", "transactionsPerSecond"],
+    labels: { "sums-are-constant": "balances add up" },
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 3 })),

@@ -5,6 +5,7 @@ import { closedLoop } from "../../../sim/client/workload/workload.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
 
@@ -28,16 +29,43 @@ export default scenario({
   topic: "transactions",
   question:
     "Which database allows a lost update when two transfers read and write the same balance at REPEATABLE READ?",
-  answer: ({ counted }) => [
-    `MySQL lost updates. PostgreSQL aborted ${counted("serializationFailures", "attempt", "PostgreSQL")} instead.`,
-    "MySQL overwrites a balance that has changed since it was read, while PostgreSQL rejects the write.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "MySQL",
+        ({ loss, finding }) =>
+          `in MySQL, ${loss()} and ${finding("sums-are-constant", "account balances add up")}`,
+      ),
+      about(
+        "PostgreSQL",
+        ({ finding, counted }) =>
+          `in PostgreSQL, ${finding("sums-are-constant", "account balances add up")} after ${counted("serializationFailures", "serialization failure")}`,
+      ),
+    ],
+    result: [
+      about("MySQL", "MySQL allows lost updates with plain reads."),
+      about("PostgreSQL", "PostgreSQL lost no updates."),
+      about("MySQL, SELECT ... FOR UPDATE", "With SELECT ... FOR UPDATE, MySQL lost no updates."),
+    ],
+    cause: [
+      about(
+        "PostgreSQL",
+        "PostgreSQL aborts a transaction that writes a balance that has changed since its snapshot.",
+      ),
+      about("MySQL", "MySQL overwrites that balance."),
+    ],
+  },
   source: "github.com/ept/hermitage, lost update (P4); MySQL manual, locking reads",
   claims: [],
   figures: {
     "–": ["transactionsPerSecond", "serializationFailures", "deadlocks", "lockWaits"],
   },
-  lead: { picture: "transactions", cases: ["MySQL", "PostgreSQL"] },
+  lead: {
+    picture: "transactions",
+    cases: ["MySQL", "PostgreSQL"],
+    metrics: ["sums-are-constant", "serializationFailures", "deadlocks", "transactionsPerSecond"],
+    labels: { "sums-are-constant": "balances add up" },
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 3 })),

@@ -9,6 +9,7 @@ import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { cassandra, judgedAsLinearizable } from "../../systems/cassandra.ts";
 
@@ -57,10 +58,33 @@ export default scenario({
   topic: "transactions",
   question:
     "Do SERIAL reads in Cassandra always see lightweight transactions during crashes, network failures and node joins?",
-  answer: ({ figure }) => [
-    `Yes, with commitlog_sync batch. SERIAL reads were consistent with all ${figure("acknowledged", "SERIAL")} acknowledged writes, but LOCAL_SERIAL reads in three data centers were not.`,
-    "SERIAL uses a majority of all replicas, and any two of those overlap. LOCAL_SERIAL uses a majority of one data center, which need not overlap with another.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "SERIAL",
+        ({ finding }) => `SERIAL reads were ${finding("linearizable", "linearizable")}`,
+      ),
+      about(
+        "LOCAL_SERIAL in three data centres",
+        ({ finding }) =>
+          `LOCAL_SERIAL reads in three data centers were ${finding("linearizable", "linearizable")}`,
+      ),
+    ],
+    result: [
+      about(
+        "SERIAL",
+        ({ figure }) =>
+          `Yes, with commitlog_sync batch. SERIAL reads were consistent with all ${figure("acknowledged")} acknowledged writes, but a write that times out can still take effect.`,
+      ),
+    ],
+    cause: [
+      about("SERIAL", "SERIAL uses a majority of all replicas, and any two majorities overlap."),
+      about(
+        "LOCAL_SERIAL in three data centres",
+        "LOCAL_SERIAL uses a majority of one data center, which does not overlap with another.",
+      ),
+    ],
+  },
   source: "Cassandra manual, lightweight transactions; Paxos.md; CASSANDRA-12126",
   claims: [],
   figures: { "–": ["acknowledged", "longestOutage"] },
@@ -69,9 +93,10 @@ export default scenario({
     cases: ["SERIAL", "LOCAL_SERIAL in three data centres"],
     metrics: ["linearizable", "acknowledged"],
     labels: {
-      linearizable: "reads see every acknowledged write",
+      linearizable: "linearizable",
       "LOCAL_SERIAL in one data centre": "LOCAL_SERIAL in one data center",
       "LOCAL_SERIAL in three data centres": "LOCAL_SERIAL in three data centers",
+      "SERIAL, v2": "SERIAL, Paxos v2",
     },
   },
 

@@ -5,6 +5,7 @@ import type { Mix } from "../../../sim/client/workload/mix.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -120,10 +121,37 @@ export default scenario({
   name: "transaction-contention",
   topic: "transactions",
   question: "How often is a transaction canceled because of contention on hot items?",
-  answer: ({ figure }) => [
-    `The cancellation rate was ${figure("cancelledShare", "writes alone (A)")} with only write transactions, ${figure("cancelledShare", "half reads (B)")} when half were read transactions, and ${figure("cancelledShare", "single requests too (C)")} with single-item requests mixed in.`,
-    "While one transaction has an item prepared, conflicting requests for that item are rejected.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["writes alone (A)", "writes alone, slow (A)"],
+        (high, low) =>
+          `${high.figure("cancelledShare")} of write transactions were canceled at 200 per second on four hot items, and ${low.figure("cancelledShare")} at 50 per second`,
+      ),
+    ],
+    result: [
+      about(
+        "writes alone (A)",
+        ({ figure }) =>
+          `At 200 requests per second, ${figure("cancelledShare")} were canceled when all were write transactions.`,
+      ),
+      about(
+        "half reads (B)",
+        ({ figure }) => `With half read transactions, ${figure("cancelledShare")} were canceled.`,
+      ),
+      about(
+        "single requests too (C)",
+        ({ figure }) =>
+          `With single-item requests mixed in, ${figure("cancelledShare")} were canceled.`,
+      ),
+    ],
+    cause: [
+      about(
+        "writes alone (A)",
+        "While one transaction has an item prepared, conflicting requests for that item are rejected.",
+      ),
+    ],
+  },
   source,
   claims: ["T3"],
   figures: {
@@ -139,6 +167,12 @@ export default scenario({
   lead: {
     picture: "transactions",
     cases: ["writes alone (A)"],
+    metrics: [
+      "cancelledShare",
+      "transactWritesCancelledShare",
+      "transactGetsCancelledShare",
+      "singleWritesCancelledShare",
+    ],
     labels: {
       "writes alone, slow (A)": "write transactions, 50 per second",
       "writes alone (A)": "write transactions, 200 per second",

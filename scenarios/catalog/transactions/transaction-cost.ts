@@ -6,6 +6,7 @@ import type { Mix } from "../../../sim/client/workload/mix.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -72,10 +73,36 @@ export default scenario({
   name: "transaction-cost",
   topic: "transactions",
   question: "How much slower is a single-item transaction than a put or a get?",
-  answer: ({ figure }) => [
-    `A write transaction took ${figure("transactWriteToWrite", "writes")} times as long as a put, and a read transaction took ${figure("transactGetToGet", "reads")} times as long as a get.`,
-    "A write transaction needs four sequential writes, and a read transaction needs two rounds of reads.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "writes",
+        ({ figure }) =>
+          `a write transaction took ${figure("transactWriteToWrite")} times as long as a put`,
+      ),
+      about(
+        "reads",
+        ({ figure }) =>
+          `a read transaction took ${figure("transactGetToGet")} times as long as a get`,
+      ),
+    ],
+    result: [
+      about(
+        "writes",
+        ({ figure }) =>
+          `The median write transaction took ${figure("transactWriteLatencyP50")} and the median put took ${figure("writeLatencyP50")}.`,
+      ),
+      about(
+        "reads",
+        ({ figure }) =>
+          `The median read transaction took ${figure("transactGetLatencyP50")} and the median strong get took ${figure("strongReadLatencyP50")}.`,
+      ),
+    ],
+    cause: [
+      about("writes", "A write transaction needs four sequential writes."),
+      about("reads", "A read transaction needs two rounds of reads."),
+    ],
+  },
   source,
   claims: ["T2"],
   figures: {
@@ -93,8 +120,8 @@ export default scenario({
     cases: ["writes", "reads"],
     metrics: ["transactWriteToWrite", "transactGetToGet"],
     labels: {
-      transactWriteToWrite: "latency of a write transaction, relative to a put",
-      transactGetToGet: "latency of a read transaction, relative to a get",
+      transactWriteToWrite: "write transaction latency relative to a put",
+      transactGetToGet: "read transaction latency relative to a get",
       writes: "write transactions",
       reads: "read transactions",
       "writes in one round": "write transactions, optimized to one round",

@@ -11,6 +11,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { slowLink } from "../../../sim/faults/slow-link.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -72,10 +73,28 @@ export default scenario({
   name: "transactions-with-dying-coordinators",
   topic: "transactions",
   question: "Is a transaction ever partially applied when its coordinator crashes?",
-  answer: ({ counted }) => [
-    `No. The run completed ${counted("transactWritesDone", "transaction")}, all of them atomically.`,
-    "The commit decision is stored in a ledger, which other coordinators use to finish the transactions of a crashed coordinator. Transactions that conflict are aborted.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "coordinators die",
+        ({ finding }) =>
+          `${finding("transactions-are-atomic", "no transaction was partially applied")} while coordinators crashed`,
+      ),
+    ],
+    result: [
+      about(
+        "coordinators die",
+        ({ counted }) =>
+          `No. All ${counted("transactWritesDone", "acknowledged write transaction")} were atomic, and no item stayed locked.`,
+      ),
+    ],
+    cause: [
+      about(
+        "coordinators die",
+        "The commit decision is stored in a ledger, which other coordinators use to finish the transactions of a crashed coordinator. Transactions that conflict are canceled.",
+      ),
+    ],
+  },
   source,
   claims: ["T1"],
   figures: {

@@ -5,6 +5,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
 
@@ -33,10 +34,37 @@ export default scenario({
   topic: "transactions",
   question:
     "Which isolation level prevents write skew, where two transactions each read the row that the other one updates?",
-  answer: ({ figure, counted }) => [
-    `Only SERIALIZABLE prevented write skew. PostgreSQL aborted ${counted("serializationFailures", "transaction", "PostgreSQL, serializable")} and MySQL aborted ${figure("deadlocks", "MySQL, serializable")}.`,
-    "REPEATABLE READ does not check whether the rows that a transaction read have changed. SERIALIZABLE detects the conflict and aborts one of the two transactions.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "PostgreSQL, repeatable read",
+        ({ finding }) =>
+          `${finding("transactions-serializable", "no write skew")} at REPEATABLE READ in PostgreSQL`,
+      ),
+      about(
+        ["PostgreSQL, serializable", "MySQL, serializable"],
+        (postgres, mysql) =>
+          `at SERIALIZABLE, ${postgres.finding("transactions-serializable", "no write skew")} in PostgreSQL and ${mysql.finding("transactions-serializable", "none")} in MySQL`,
+      ),
+    ],
+    result: [
+      about(
+        ["PostgreSQL, serializable", "MySQL, serializable"],
+        (postgres, mysql) =>
+          `SERIALIZABLE prevented write skew. PostgreSQL aborted ${postgres.counted("serializationFailures", "transaction")} and MySQL aborted ${mysql.figure("deadlocks")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        ["PostgreSQL, serializable", "MySQL, serializable"],
+        "SERIALIZABLE detects the conflict and aborts one of the two transactions.",
+      ),
+      about(
+        "PostgreSQL, repeatable read",
+        "REPEATABLE READ does not check whether the rows that a transaction only read have changed.",
+      ),
+    ],
+  },
   source,
   claims: [],
   figures: {
@@ -45,6 +73,13 @@ export default scenario({
   lead: {
     picture: "transactions",
     cases: ["PostgreSQL, repeatable read", "PostgreSQL, serializable"],
+    metrics: [
+      "transactions-serializable",
+      "serializationFailures",
+      "deadlocks",
+      "transactionsPerSecond",
+    ],
+    labels: { "transactions-serializable": "serializable" },
   },
 
   topology: {

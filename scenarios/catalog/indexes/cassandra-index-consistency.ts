@@ -7,6 +7,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 import { fleet } from "../../systems/dynamodb.ts";
@@ -40,10 +41,36 @@ export default scenario({
   name: "cassandra-index-consistency",
   topic: "indexes",
   question: "Can a Cassandra secondary index query return stale rows at ONE and at QUORUM?",
-  answer: ({ figure }) => [
-    `At ONE, queries returned orders that had moved to other customers. At QUORUM they did not, but a query took ${figure("queryLatencyP50", "QUORUM")} instead of ${figure("queryLatencyP50", "ONE")}.`,
-    "A single replica may have missed the write that reassigned the order. QUORUM waits for several replicas and compares them.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "ONE",
+        ({ finding }) =>
+          `${finding("no-stale-rows-in-queries", "no stale rows in index queries")} at ONE`,
+      ),
+      about(
+        "QUORUM",
+        ({ finding }) =>
+          `${finding("no-stale-rows-in-queries", "no stale rows in index queries")} at QUORUM`,
+      ),
+    ],
+    result: [
+      about(
+        "ONE",
+        ({ figure }) =>
+          `At ONE, queries returned orders that had moved to other customers, with a median latency of ${figure("queryLatencyP50")}.`,
+      ),
+      about(
+        "QUORUM",
+        ({ figure }) =>
+          `At QUORUM, queries returned only current rows, with a median latency of ${figure("queryLatencyP50")}.`,
+      ),
+    ],
+    cause: [
+      about("ONE", "A single replica may have missed a write."),
+      about("QUORUM", "QUORUM waits for several replicas and compares their rows."),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["ONE", "QUORUM"],

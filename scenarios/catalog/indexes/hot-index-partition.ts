@@ -11,6 +11,7 @@ import {
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -64,12 +65,40 @@ export default scenario({
   name: "hot-index-partition",
   topic: "indexes",
   question: "What happens when a low-cardinality key creates a hot GSI partition?",
-  answer: ({ figure, counted }) => [
-    `The table throttled ${counted("refusedByIndex", "write")} although it had spare capacity. With a high-cardinality key, it throttled ${figure("refusedByIndex", "statuses without number")}.`,
-    "All entries with the same key go to one GSI partition, whose backlog throttles the table.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "nine in ten of one status",
+        ({ figure }) =>
+          `the table throttled ${figure("throttledShare")} of writes when 90 % of items shared one GSI key`,
+      ),
+      about(
+        "statuses without number",
+        ({ counted }) =>
+          `it throttled ${counted("refusedByIndex", "write")} with a high-cardinality key`,
+      ),
+    ],
+    result: [
+      about(
+        "nine in ten of one status",
+        ({ counted }) =>
+          `The hot GSI partition throttled ${counted("refusedByIndex", "write")} to the table, although the table had spare capacity.`,
+      ),
+    ],
+    cause: [
+      about(
+        "nine in ten of one status",
+        "All entries with the same key go to one GSI partition, and its full backlog throttles the table.",
+      ),
+      about(
+        "statuses without number",
+        "A high-cardinality key spreads the entries over all GSI partitions.",
+      ),
+    ],
+  },
   lead: {
     picture: "throttling",
+    metrics: ["refusedByIndex", "requestsServed", "indexBacklogMax"],
     labels: {
       "nine in ten of one status": "90 % of items share one GSI key",
       "statuses without number": "high-cardinality GSI key",

@@ -8,6 +8,7 @@ import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import type { Capacity } from "../../../sim/systems/dynamodb/tables.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -79,18 +80,42 @@ export default scenario({
   name: "index-back-pressure",
   topic: "indexes",
   question: "Why does an underprovisioned GSI throttle writes to the base table?",
-  answer: ({ figure, counted }) => [
-    `GSI back pressure throttled ${counted("refusedByIndex", "write")} although the table had spare capacity. Without it, the backlog grew to ${figure("indexBacklogMax", "no back-pressure")} entries.`,
-    "The queue of pending GSI updates is bounded, and the table throttles writes that would overflow it.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "an index too small",
+        ({ counted, figure }) =>
+          `the underprovisioned GSI's backlog reached ${counted("indexBacklogMax", "update")}, and back pressure throttled ${figure("throttledShare")} of writes to the table`,
+      ),
+    ],
+    result: [
+      about(
+        "an index too small",
+        ({ counted }) =>
+          `The GSI throttled ${counted("refusedByIndex", "write")} although the table had spare capacity.`,
+      ),
+      about(
+        "no back-pressure",
+        ({ counted }) =>
+          `Without back pressure, the backlog grew to ${counted("indexBacklogMax", "update")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "an index too small",
+        "The queue of pending GSI updates is bounded, and the table throttles writes that would overflow it.",
+      ),
+    ],
+  },
   lead: {
     picture: "throttling",
     cases: ["an index too small", "no back-pressure"],
+    metrics: ["refusedByIndex", "indexBacklogMax", "indexLagMax"],
     labels: {
       "an index too small": "underprovisioned GSI",
       "on demand, with a maximum": "on-demand GSI with a low maximum",
       "an index as large as the table": "GSI with the table's capacity",
-      "no back-pressure": "same GSI, no back pressure",
+      "no back-pressure": "underprovisioned GSI, no back pressure",
     },
   },
   source,

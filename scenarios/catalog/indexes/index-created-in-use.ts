@@ -6,6 +6,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Bug } from "../../../sim/systems/dynamodb/bugs.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -27,14 +28,36 @@ export default scenario({
   name: "index-created-in-use",
   topic: "indexes",
   question: "Can I add a GSI to a table while it is receiving writes?",
-  answer: ({ figure, counted }) => [
-    `Yes. After ${counted("acknowledged", "write")}, the GSI matched the table and had ${figure("indexEntries")} entries.`,
-    "The backfill never overwrites an index entry that a newer write has created.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "an ordinary day",
+        ({ counted, finding }) =>
+          `with a GSI added during ${counted("acknowledged", "write")}, the final ${finding("indexes-converge", "index matches the table")}`,
+      ),
+    ],
+    result: [
+      about(
+        "an ordinary day",
+        ({ figure }) =>
+          `Yes. The table served ${figure("requestsServed")} of writes, and the new GSI matched it at the end.`,
+      ),
+      about(
+        "a leader dies at the scan",
+        "The GSI also matched the table after a leader crashed during the backfill.",
+      ),
+    ],
+    cause: [
+      about(
+        "an ordinary day",
+        "The backfill never overwrites an index entry that a newer write has created.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["an ordinary day", "the scan overwrites"],
-    metrics: ["indexes-converge", "acknowledged", "indexEntries"],
+    metrics: ["indexes-converge", "acknowledged", "requestsServed"],
     labels: {
       "indexes-converge": "GSI matches the table at the end",
       "an ordinary day": "GSI added during writes",
@@ -44,7 +67,7 @@ export default scenario({
   },
   source: "developer guide, managing GSIs (backfill: live writes go to the index as well)",
   claims: ["K3"],
-  figures: { K3: ["acknowledged", "indexEntries"] },
+  figures: { K3: ["acknowledged", "requestsServed"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 2, clients: 2 })),

@@ -6,6 +6,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -59,10 +60,32 @@ export default scenario({
   name: "index-does-not-slow-writes",
   topic: "indexes",
   question: "Do GSIs increase write latency?",
-  answer: ({ figure }) => [
-    `No. A write took ${figure("writeLatencyP50", "no index")} without a GSI and ${figure("writeLatencyP50", "five indexes")} with five. With synchronous index updates, it took ${figure("writeLatencyP50", "five indexes, synchronous")}.`,
-    "GSIs are updated asynchronously, after the write is acknowledged.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["no index", "five indexes"],
+        (none, five) =>
+          `median write latency was ${none.figure("writeLatencyP50")} with no GSI and ${five.figure("writeLatencyP50")} with five GSIs`,
+      ),
+    ],
+    result: [
+      about(
+        ["no index", "five indexes"],
+        "No. Five GSIs raised median write latency by no more than 10 %.",
+      ),
+      about(
+        "five indexes, synchronous",
+        ({ figure }) =>
+          `With five synchronously updated GSIs, the median write took ${figure("writeLatencyP50")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "five indexes",
+        "DynamoDB updates GSIs asynchronously, after it acknowledges the write.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["five indexes", "five indexes, synchronous"],

@@ -6,6 +6,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds, us } from "../../../sim/kernel/time.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -46,14 +47,37 @@ export default scenario({
   name: "index-lag",
   topic: "indexes",
   question: "How large is GSI lag, and how does it compare with replica lag?",
-  answer: ({ figure }) => [
-    `Median GSI lag was ${figure("indexLagP50")} (max ${figure("indexLagMax")}). Median replica lag was ${figure("replicaLagP50")}.`,
-    "Changes are queued before they are sent to the GSI, where they are then committed like any other write.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "an ordinary day",
+        ({ figure }) =>
+          `median GSI lag was ${figure("indexLagP50")} (max ${figure("indexLagMax")}), and median replica lag was ${figure("replicaLagP50")}`,
+      ),
+    ],
+    result: [
+      about(
+        "an ordinary day",
+        ({ figure }) =>
+          `A GSI lags further than a replica: p99 lag was ${figure("indexLagP99")} for the GSI and ${figure("replicaLagP99")} for replicas.`,
+      ),
+      about(
+        "a propagator that never waits",
+        ({ figure }) => `Without queueing, median GSI lag was ${figure("indexLagP50")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "an ordinary day",
+        "Changes wait in a queue for an assumed delay, and are then committed to the GSI like any other write.",
+      ),
+    ],
+  },
   source,
   lead: {
     picture: "lag",
     cases: ["an ordinary day", "a propagator that never waits"],
+    metrics: ["indexLagP50", "indexLagP99", "indexLagMax", "replicaLagP50", "replicaLagP99"],
     labels: {
       "an ordinary day": "normal conditions",
       "a propagator that never waits": "GSI updates sent without queueing",

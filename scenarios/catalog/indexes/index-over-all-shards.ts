@@ -5,6 +5,7 @@ import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { lognormal } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
@@ -60,14 +61,33 @@ export default scenario({
   name: "index-over-all-shards",
   topic: "indexes",
   question: "How slow is a MongoDB scatter-gather query that does not include the shard key?",
-  answer: ({ figure }) => [
-    `It waits for the slowest shard. Median latency was ${figure("queryLatencyP50", "64 shards")} with 64 shards and ${figure("queryLatencyP50", "1 shard")} with one.`,
-    "Each shard indexes only its own documents, so the query must go to all of them.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["64 shards", "1 shard"],
+        (many, one) =>
+          `the median query without the shard key took ${many.figure("queryLatencyP50")} on 64 shards and ${one.figure("queryLatencyP50")} on 1 shard`,
+      ),
+    ],
+    result: [
+      about("64 shards", "A query without the shard key waits for the slowest of all shards."),
+      about(
+        "64 shards, by the shard key",
+        ({ figure }) =>
+          `With the shard key, the median query on 64 shards took ${figure("queryLatencyP50")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "64 shards",
+        "Each shard indexes only its own documents, so only the shard key can limit a query to one shard.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["64 shards", "1 shard"],
-    metrics: ["shardsAskedEach", "queryLatencyP50"],
+    metrics: ["shardsAskedEach", "queryLatencyP50", "queryLatencyP99"],
     labels: { "64 shards, by the shard key": "64 shards, query includes the shard key" },
   },
   source,

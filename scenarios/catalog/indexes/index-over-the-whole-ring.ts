@@ -5,6 +5,7 @@ import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { lognormal } from "../../../sim/kernel/random/distribution.ts";
 import { minutes, ms, seconds } from "../../../sim/kernel/time.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 import { fleet } from "../../systems/dynamodb.ts";
@@ -55,15 +56,40 @@ export default scenario({
   name: "index-over-the-whole-ring",
   topic: "indexes",
   question: "How does the latency of a Cassandra secondary index query grow with cluster size?",
-  answer: ({ figure }) => [
-    `Median query latency was ${figure("queryLatencyP50", "64 nodes")} with 64 nodes and ${figure("queryLatencyP50", "4 nodes")} with 4 nodes. A DynamoDB GSI took ${figure("queryLatencyP50", "global index")}.`,
-    "Each Cassandra node indexes only its own rows, so a query contacts every node and waits for the slowest. A GSI keeps all entries of a key in one partition.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["1 node", "4 nodes", "64 nodes"],
+        (one, four, many) =>
+          `the median index query took ${one.figure("queryLatencyP50")} on 1 Cassandra node, ${four.figure("queryLatencyP50")} on 4 nodes and ${many.figure("queryLatencyP50")} on 64 nodes`,
+      ),
+    ],
+    result: [
+      about(["4 nodes", "64 nodes"], "Query latency grows with the number of nodes."),
+      about(
+        "global index",
+        ({ figure }) => `The median query of a DynamoDB GSI took ${figure("queryLatencyP50")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "64 nodes",
+        "Each Cassandra node indexes only its own rows, so a query contacts every node and waits for the slowest.",
+      ),
+      about("global index", "A GSI keeps all entries of a key in one partition."),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["64 nodes", "global index"],
-    metrics: ["nodesAskedEach", "queryLatencyP50"],
-    labels: { "global index": "DynamoDB GSI" },
+    metrics: ["nodesAskedEach", "queryLatencyP50", "queryLatencyP99"],
+    labels: {
+      "global index": "DynamoDB GSI",
+      "64 nodes": "Cassandra, 64 nodes",
+      "16 nodes": "Cassandra, 16 nodes",
+      "4 nodes": "Cassandra, 4 nodes",
+      "1 node": "Cassandra, 1 node",
+    },
   },
   source,
   claims: ["K7"],

@@ -10,6 +10,7 @@ import { pause } from "../../../sim/faults/pause.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -70,23 +71,47 @@ export default scenario({
   name: "index-under-random-faults",
   topic: "indexes",
   question: "Does a GSI converge with its table despite crashes and partition splits?",
-  answer: ({ counted }) => [
-    `Yes. The GSI matched the table after ${counted("acknowledged", "write")} and ${counted("elections", "election")}.`,
-    "A new leader propagates the updates that its predecessor had not sent, and the GSI applies each change only once.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "leaders crash",
+        ({ finding }) =>
+          `the ${finding("indexes-converge", "index matches the table")} after leaders crash`,
+      ),
+      about(
+        "partitions split",
+        ({ finding }) =>
+          `the ${finding("indexes-converge", "index matches the table")} after partitions split`,
+      ),
+    ],
+    result: [
+      about(
+        "leaders crash",
+        ({ counted }) =>
+          `Yes. The GSIs matched the table after ${counted("acknowledged", "write")} and ${counted("failovers", "failover")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "leaders crash",
+        "A new leader propagates the updates that its predecessor had not sent, and a GSI ignores outdated updates.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["leaders crash", "sources forgotten"],
-    metrics: ["indexes-converge", "acknowledged", "elections"],
+    metrics: ["indexes-converge", "acknowledged", "failovers"],
     labels: {
       "indexes-converge": "GSI matches the table at the end",
       "leaders stand still": "leaders pause",
       "sources forgotten": "bug: the GSI accepts outdated updates",
+      "partitions split": "leaders crash and partitions split",
     },
   },
   source: "developer guide, GSI; AWS re:Invent 2018, DAT321 (log propagator)",
   claims: ["K3"],
-  figures: { K3: ["acknowledged", "elections"] },
+  figures: { K3: ["acknowledged", "failovers"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 2, clients: 2 })),

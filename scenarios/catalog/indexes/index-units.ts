@@ -7,6 +7,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import type { IndexSpec } from "../../../sim/systems/dynamodb/tables.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { type Case, holds, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -94,10 +95,38 @@ export default scenario({
   name: "index-units",
   topic: "indexes",
   question: "How many WCU does a put consume on a table with GSIs?",
-  answer: ({ figure }) => [
-    `With one GSI, a put cost ${figure("unitsPerPut", "new, one index")} WCU for a new item, ${figure("unitsPerPut", "changed, one index")} for a changed item and ${figure("unitsPerPut", "untouched, one index")} for an item outside the index. With five GSIs, it cost ${figure("unitsPerPut", "new, five indexes")}, ${figure("unitsPerPut", "changed, five indexes")} and ${figure("unitsPerPut", "untouched, five indexes")}.`,
-    "Every index entry that a put changes is billed as a separate write.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["new, one index", "new, five indexes"],
+        (one, five) =>
+          `a put of a new item under 1 KB consumed ${one.figure("unitsPerPut")} WCU with one GSI and ${five.figure("unitsPerPut")} WCU with five GSIs`,
+      ),
+    ],
+    result: [
+      about(
+        "changed, five indexes",
+        ({ figure }) =>
+          `With five GSIs, a put consumed ${figure("unitsPerPut")} WCU for a changed item.`,
+      ),
+      about(
+        "moved, five indexes",
+        ({ figure }) =>
+          `Changing all five GSI keys consumed ${figure("unitsPerPut")} WCU on average.`,
+      ),
+      about(
+        "untouched, five indexes",
+        ({ figure }) => `An item outside the indexes consumed ${figure("unitsPerPut")} WCU.`,
+      ),
+    ],
+    cause: [
+      about(
+        "new, one index",
+        "Every index entry that a put changes is billed as a separate write.",
+      ),
+      about("moved, one index", "A changed GSI key deletes one entry and adds another."),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["new, one index", "new, five indexes"],

@@ -9,6 +9,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -32,13 +33,36 @@ export default scenario({
   name: "local-index-reads",
   topic: "indexes",
   question: "What does a local secondary index (LSI) guarantee, and what is the trade-off?",
-  answer: ({ figure }) => [
-    `An LSI supports strong reads: ${figure("strongUnlikeOwnWrites", "a leader dies")} missed the client's own write, even during a failover. In exchange, it limits the size of each item collection.`,
-    "An item and its LSI entry are in the same partition and are updated atomically. An item collection must therefore fit in one partition.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "a leader dies",
+        ({ figure }) =>
+          `${figure("strongUnlikeOwnWrites")} of items in strong LSI reads missed the client's own write`,
+      ),
+      about(
+        "collections of 40 KB at most",
+        ({ counted }) =>
+          `a 40 KB limit on item collections rejected ${counted("collectionsFull", "write")}`,
+      ),
+    ],
+    result: [
+      about(
+        "a leader dies",
+        "Strong reads of an LSI saw the client's own writes and never went back in time, even when a leader crashed.",
+      ),
+      about("collections of 40 KB at most", "Writes to a full item collection were rejected."),
+    ],
+    cause: [
+      about(
+        "collections of 40 KB at most",
+        "An item and its LSI entry are updated atomically in one partition, so an item collection must fit in that partition (10 GB in DynamoDB).",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
-    cases: ["a partition splits", "collections of 40 KB at most"],
+    cases: ["collections of 40 KB at most", "a leader dies"],
     metrics: ["strongUnlikeOwnWrites", "collectionsFull"],
     labels: {
       "a leader dies": "a leader crashes",

@@ -5,6 +5,7 @@ import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
@@ -34,14 +35,31 @@ export default scenario({
   name: "mongodb-orphaned-documents",
   topic: "indexes",
   question: "Are MongoDB counts correct while the balancer migrates documents between shards?",
-  answer: ({ counted }) => [
-    `They are with read concern local. With read concern available, queries counted ${counted("countedTwice", "document", "read concern available")} twice.`,
-    "Migrated documents remain on the old shard as orphans for a while and are counted there too. Read concern local filters out the documents that a shard no longer owns, and read concern available does not.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "read concern local",
+        ({ counted }) =>
+          `${counted("countedTwice", "document")} counted twice with read concern local`,
+      ),
+    ],
+    result: [
+      about("read concern local", "With read concern local, no document was counted twice."),
+      about("read concern available", "With read concern available, counts were too high."),
+    ],
+    cause: [
+      about(
+        "read concern local",
+        "Migrated documents remain on the old shard as orphans for a while, and read concern local filters them out.",
+      ),
+      about("read concern available", "Read concern available does not."),
+    ],
+  },
   lead: {
     picture: "metrics",
-    cases: ["read concern local", "read concern available"],
+    cases: ["read concern available", "read concern local"],
     metrics: ["countedTwice"],
+    labels: { countedTwice: "documents counted twice, over all queries" },
   },
   source,
   claims: [],

@@ -6,6 +6,7 @@ import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { relational } from "../../systems/relational.ts";
@@ -30,10 +31,36 @@ export default scenario({
   topic: "indexes",
   question:
     "How does a relational secondary index compare with a DynamoDB GSI in consistency and cost?",
-  answer: ({ figure }) => [
-    `The relational index showed every write immediately and needed ${figure("lookUpsPerQuery")} lookups per query. With a GSI, ${figure("indexUnlikeOwnWrites", "global index")} of the rows read missed the client's own write.`,
-    "A relational index is updated in the same transaction as the row, but stores only a pointer to it. A GSI is updated after the write is acknowledged.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "relational",
+        ({ figure }) =>
+          `${figure("strongUnlikeOwnWrites")} of rows missed the client's own write with a relational index (${figure("lookUpsPerQuery")} lookups per query)`,
+      ),
+      about(
+        "global index",
+        ({ figure }) => `${figure("indexUnlikeOwnWrites")} missed it with a GSI`,
+      ),
+    ],
+    result: [
+      about(
+        "relational",
+        "The relational index showed every write immediately, but each matching row needed another lookup.",
+      ),
+      about(
+        "global index",
+        ({ figure }) => `The GSI lagged by ${figure("indexLagP50")} at the median.`,
+      ),
+    ],
+    cause: [
+      about(
+        "relational",
+        "A relational index is updated in the same transaction as the row, but stores only a pointer to it.",
+      ),
+      about("global index", "A GSI is updated after the write is acknowledged."),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["relational", "global index"],
@@ -42,6 +69,7 @@ export default scenario({
       relational: "relational secondary index",
       "global index": "DynamoDB GSI",
       "indexUnlikeOwnWrites|strongUnlikeOwnWrites": "rows that missed the client's own write",
+      lookUpsPerQuery: "lookups per query",
     },
   },
   source,

@@ -5,6 +5,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, seconds, us } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import {
   breaks,
   type Case,
@@ -139,18 +140,54 @@ export default scenario({
   name: "admission-keeps-latency",
   topic: "throttling",
   question: "What happens to a partition's p99 latency when traffic exceeds its limits?",
-  answer: ({ figure }) => [
-    `Admitted requests stayed fast. The p99 write latency was ${figure("steady.writeLatencyP99")} at twice the limits and ${figure("steady.writeLatencyP99", "half the limits")} at half. Without admission control, it reached ${figure("steady.writeLatencyP99", "four times the limits, no admission control")} at four times the limits.`,
-    "Requests above the limit are throttled immediately, so no queue builds up.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["twice the limits", "half the limits"],
+        (twice, half) =>
+          `the p99 latency of admitted writes was ${twice.figure("steady.writeLatencyP99")} at twice the limits and ${half.figure("steady.writeLatencyP99")} at half the limits`,
+      ),
+    ],
+    result: [
+      about(
+        ["twice the limits", "half the limits"],
+        "Admitted requests stayed about as fast as under light traffic.",
+      ),
+      about(
+        "four times the limits, no admission control",
+        ({ figure }) =>
+          `Without admission control, p99 write latency reached ${figure("steady.writeLatencyP99")} at four times the limits.`,
+      ),
+    ],
+    cause: [
+      about(
+        "twice the limits",
+        "Requests above the limit are throttled immediately, so no queue builds up.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["twice the limits", "four times the limits, no admission control"],
-    metrics: ["steady.writesOffered", "steady.writesAdmitted", "steady.writeLatencyP99"],
+    metrics: [
+      "steady.writesOffered",
+      "steady.writesAdmitted",
+      "steady.writeLatencyP99",
+      "steady.readLatencyP99",
+    ],
     labels: {
       "steady.writesOffered": "writes requested per second",
       "steady.writesAdmitted": "writes served per second",
       "steady.writeLatencyP99": "p99 write latency",
+      "twice the limits": "twice the limits",
+      "half the limits": "half the limits",
+      "at the limits": "at the limits",
+      "two and a half times the limits, no admission control":
+        "2.5 times the limits, no admission control",
+      "four times the limits, no admission control": "4 times the limits, no admission control",
+      "half the limits, one server": "relational server, half the limits",
+      "eight times the limits, one server": "relational server, 8 times the limits",
+      "steady.readLatencyP99": "p99 read latency",
     },
   },
   source,

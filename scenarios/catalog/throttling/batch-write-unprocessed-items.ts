@@ -5,6 +5,7 @@ import { sequential } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -30,10 +31,33 @@ export default scenario({
   name: "batch-write-unprocessed-items",
   topic: "throttling",
   question: "Are all items written when BatchWriteItem succeeds?",
-  answer: ({ figure }) => [
-    `Only if the application retries UnprocessedItems. Without retries, only ${figure("writesServed", "it takes a success for all of it")} of the items were written.`,
-    "Items that exceed the table's capacity are returned as UnprocessedItems in a successful response.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "it takes a success for all of it",
+        ({ figure }) =>
+          `${figure("writesServed")} of items were written when the application ignored UnprocessedItems`,
+      ),
+      about(
+        "the application asks for the rest again",
+        ({ figure }) =>
+          `${figure("writesServed")} of items were written when the application retried UnprocessedItems`,
+      ),
+    ],
+    result: [
+      about(
+        "the application asks for the rest again",
+        ({ figure, counted }) =>
+          `Only if the application retries UnprocessedItems: ${figure("batchesInPart")} successful responses left ${counted("unprocessedItems", "item")} to retry.`,
+      ),
+    ],
+    cause: [
+      about(
+        "the application asks for the rest again",
+        "Items that exceed the table's capacity are returned as UnprocessedItems in a successful response.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["it takes a success for all of it", "the application asks for the rest again"],

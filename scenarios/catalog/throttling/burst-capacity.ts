@@ -4,6 +4,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, type Case, holds, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -91,18 +92,40 @@ export default scenario({
   topic: "throttling",
   question:
     "How long does burst capacity last when an idle table receives four times its provisioned throughput?",
-  answer: ({ figure }) => [
-    `Throttling started after ${figure("firstThrottledAfter")} with burst capacity and after ${figure("firstThrottledAfter", "nothing is kept")} without it.`,
-    "A table retains a few minutes of unused capacity and spends it during a burst.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "300 s are kept",
+        ({ figure }) =>
+          `throttling began after ${figure("firstThrottledAfter")} with 300 s of burst capacity`,
+      ),
+      about(
+        "nothing is kept",
+        ({ figure }) => `it began after ${figure("firstThrottledAfter")} with no burst capacity`,
+      ),
+    ],
+    result: [
+      about(
+        "300 s are kept",
+        ({ figure }) =>
+          `The table served four times its provisioned throughput for ${figure("firstThrottledAfter")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "300 s are kept",
+        "A table retains 300 s of unused capacity. Traffic at four times the provisioned rate spends three seconds of it per second.",
+      ),
+    ],
+  },
   lead: {
     picture: "throttling",
     cases: ["300 s are kept", "nothing is kept"],
+    metrics: ["firstThrottledAfter", "writesOffered"],
     labels: {
       "300 s are kept": "300 s of burst capacity",
       "60 s are kept": "60 s of burst capacity",
-      "300 s are kept by the partition, as before 2018":
-        "300 s of burst capacity per partition, as before 2018",
+      "300 s are kept by the partition, as before 2018": "300 s per partition, as before 2018",
       "nothing is kept": "no burst capacity",
     },
   },

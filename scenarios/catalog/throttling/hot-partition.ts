@@ -14,6 +14,7 @@ import {
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -137,19 +138,57 @@ export default scenario({
   topic: "throttling",
   question:
     "What happens when a hot partition or hot key exceeds its write limit, and does splitting help?",
-  answer: ({ figure }) => [
-    `A split raised throughput from ${figure("before.admittedPerSecond", "many keys")} to ${figure("after.admittedPerSecond", "many keys")} writes per second at normal latency. Splitting did not raise the limit for a single hot key.`,
-    "Each half of a split partition has its own limit, but a single item cannot be split.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "many keys",
+        ({ figure }) =>
+          `with many keys, ${figure("before.admittedPerSecond")} writes per second were admitted before a split and ${figure("after.admittedPerSecond")} after`,
+      ),
+      about(
+        "one hot item",
+        ({ figure }) =>
+          `with one hot key, ${figure("before.admittedPerSecond")} before and ${figure("after.admittedPerSecond")} after`,
+      ),
+    ],
+    result: [
+      about(
+        "many keys",
+        "Writes above the partition's limit were throttled until a split raised throughput.",
+      ),
+      about(
+        "one hot item",
+        "A hot key stayed at the limit after a split, and only the other keys gained.",
+      ),
+      about("moving front", "An ever-increasing sort key caused no split."),
+    ],
+    cause: [
+      about(
+        ["many keys", "one hot item"],
+        "Each half of a split partition has its own limit, but a single item cannot be split.",
+      ),
+    ],
+  },
   lead: {
     picture: "throttling",
     cases: ["many keys", "one hot item"],
+    metrics: [
+      "before.admittedPerSecond",
+      "after.admittedPerSecond",
+      "writesAdmitted",
+      "throttledShare",
+      "writeLatencyP99",
+    ],
     labels: {
       quiet: "light traffic",
       "many keys": "traffic spread over many keys",
       "one hot item": "most traffic on one hot key",
       "one hot item, not isolated": "one hot key, not isolated by a split",
       "moving front": "ever-increasing sort key",
+      "splitting off": "many keys, splitting disabled",
+      "before.admittedPerSecond": "writes admitted at first",
+      "after.admittedPerSecond": "writes admitted at the end",
+      writesAdmitted: "writes admitted overall",
     },
   },
   source: "DynamoDB's paper (ATC '22), §4.2, §4.4; developer guide (partition limits, throttling)",

@@ -7,6 +7,7 @@ import { slowDisk } from "../../../sim/faults/slow-disk.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
@@ -20,10 +21,32 @@ export default scenario({
   name: "mongodb-flow-control",
   topic: "throttling",
   question: "Can a slow MongoDB secondary slow down writes that wait only for the primary?",
-  answer: ({ figure }) => [
-    `Yes. With flow control, ${figure("acknowledged", "flow control")} writes were acknowledged, compared with ${figure("acknowledged", "no flow control")} without it.`,
-    "Flow control limits the primary to the write rate that a majority of members can replicate.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "flow control",
+        ({ counted, figure }) =>
+          `${counted("acknowledged", "write")} acknowledged with flow control (p99 ${figure("writeLatencyP99")})`,
+      ),
+      about(
+        "no flow control",
+        ({ counted, figure }) =>
+          `${counted("acknowledged", "write")} acknowledged with no flow control (p99 ${figure("writeLatencyP99")})`,
+      ),
+    ],
+    result: [
+      about(
+        ["flow control", "no flow control"],
+        "Yes. With one secondary down and the other slow, flow control reduced the throughput of w:1 writes.",
+      ),
+    ],
+    cause: [
+      about(
+        "flow control",
+        "Flow control limits the primary to the write rate that a majority of members can replicate.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["flow control", "no flow control"],

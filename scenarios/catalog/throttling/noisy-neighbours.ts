@@ -4,6 +4,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, us } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -92,10 +93,37 @@ export default scenario({
   topic: "throttling",
   question:
     "Does a noisy neighbor that sends twelve times its partition limit slow down other tenants?",
-  answer: ({ figure }) => [
-    `No. The noisy tenant was throttled, and the other tenant's p99 write latency was ${figure("neighbour.writeLatencyP99")} next to it and ${figure("neighbour.writeLatencyP99", "alone")} alone. Without partition limits, it rose to ${figure("neighbour.writeLatencyP99", "beside a hot tenant, no limit of a partition")}.`,
-    "Requests above the partition limit are throttled before they consume the node's resources.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["beside a hot tenant", "alone"],
+        (beside, alone) =>
+          `the other tenant's p99 write latency was ${beside.figure("neighbour.writeLatencyP99")} with a noisy neighbor and ${alone.figure("neighbour.writeLatencyP99")} without one`,
+      ),
+      about(
+        "beside a hot tenant",
+        ({ figure, value }) =>
+          `${figure("throttledShare")} of all requests were throttled, ${value("neighbour.throttled") === 0 ? "none" : figure("neighbour.throttled")} of them that tenant's`,
+      ),
+    ],
+    result: [
+      about(
+        ["beside a hot tenant", "alone"],
+        "No. Only the noisy neighbor was throttled, and the other tenant was about as fast as it was alone.",
+      ),
+      about(
+        "beside a hot tenant, no limit of a partition",
+        ({ figure }) =>
+          `Without partition limits, its p99 write latency rose to ${figure("neighbour.writeLatencyP99")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "beside a hot tenant",
+        "Requests above the partition limit are throttled before they consume the node's resources.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["beside a hot tenant", "beside a hot tenant, no limit of a partition"],

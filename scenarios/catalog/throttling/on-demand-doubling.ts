@@ -5,6 +5,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { type Duration, minutes, ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -71,15 +72,37 @@ export default scenario({
   topic: "throttling",
   question:
     "Why is an on-demand table throttled when traffic jumps to four times its previous peak?",
-  answer: ({ figure }) => [
-    `At first the table served only half of the traffic (${figure("beyond.admittedPerSecond")} writes per second). After it scaled up, it served ${figure("later.served")}.`,
-    "An on-demand table immediately allows twice its previous peak and takes about half an hour to adapt to a new peak.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "growth after 25 s",
+        ({ value, figure }) =>
+          `the table admitted ${(value("beyond.admittedPerSecond") / peak).toFixed(1)} times its previous peak until it scaled up, and then served ${figure("later.served")} of writes`,
+      ),
+    ],
+    result: [
+      about(
+        "growth after 25 s",
+        ({ figure }) =>
+          `At four times its previous peak, the table at first served ${figure("beyond.served")} of writes.`,
+      ),
+    ],
+    cause: [
+      about(
+        "growth after 25 s",
+        "An on-demand table immediately allows twice its previous peak, and takes about 30 minutes (25 s in this run) to adapt to a new peak.",
+      ),
+    ],
+  },
   lead: {
     picture: "throttling",
+    metrics: ["twice.served", "beyond.served", "later.served"],
     labels: {
       "growth after 25 s": "scaling delay shortened to 25 s",
       "growth after 30 minutes": "real scaling delay of 30 minutes",
+      "twice.served": "served at 1.8 times the peak",
+      "beyond.served": "served at 4 times the peak, at first",
+      "later.served": "served at 3.8 times the peak, from 33 s",
     },
   },
   source,
@@ -127,7 +150,7 @@ export default scenario({
         holds(cappedAtTwicePeak),
         breaks(
           servedAfterScaling,
-          "the old peak still applies, so half of the traffic is throttled",
+          "the old peak still applies, so traffic above twice that peak is throttled",
         ),
       ],
     },

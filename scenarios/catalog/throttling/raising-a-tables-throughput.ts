@@ -7,6 +7,7 @@ import { hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -104,16 +105,50 @@ export default scenario({
   topic: "throttling",
   question:
     "Can raising a table's provisioned throughput reduce what a hot key gets (throughput dilution)?",
-  answer: ({ figure }) => [
-    `Not with global admission control, which served ${figure("raised.served")} of writes after the increase. With capacity divided evenly among partitions, only ${figure("raised.served", "static division")} were served.`,
-    "Raising throughput splits partitions, so an even division gives each partition a smaller share. Global admission control lets any partition use the table's capacity.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "global admission control",
+        ({ figure }) =>
+          `${figure("raised.served")} of writes were served after the increase with global admission control`,
+      ),
+      about(
+        "static division",
+        ({ figure }) =>
+          `${figure("raised.served")} with capacity divided evenly (${figure("before.served")} before)`,
+      ),
+    ],
+    result: [
+      about(
+        "global admission control",
+        "Not with global admission control, which DynamoDB uses today.",
+      ),
+      about(
+        "static division",
+        "With capacity divided evenly among partitions, the hot key was throttled after the increase.",
+      ),
+    ],
+    cause: [
+      about(
+        "static division",
+        "Raising throughput splits partitions, so each gets a smaller share.",
+      ),
+      about(
+        "global admission control",
+        "Global admission control lets any partition use the table's capacity.",
+      ),
+    ],
+  },
   lead: {
     picture: "throttling",
     cases: ["global admission control", "static division"],
+    metrics: ["before.served", "raised.served", "lowered.served"],
     labels: {
       "static division": "capacity divided evenly among partitions",
       "static division, nothing is split": "capacity divided evenly, without splits",
+      "before.served": "served at 360 WCU",
+      "raised.served": "served after raising to 600 WCU",
+      "lowered.served": "served after lowering to 500 WCU",
     },
   },
   source,

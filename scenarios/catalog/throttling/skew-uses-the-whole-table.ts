@@ -4,6 +4,7 @@ import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -85,13 +86,40 @@ export default scenario({
   name: "skew-uses-the-whole-table",
   topic: "throttling",
   question: "Can a skewed workload with a few hot keys use all of a table's capacity?",
-  answer: ({ figure }) => [
-    `Yes. The table served ${figure("requestsServed")} of requests. With capacity divided evenly among partitions, it served ${figure("requestsServed", "static division")}.`,
-    "Capacity is enforced at the table level and goes to whichever partition needs it. An even division throttles the busy partitions while the others leave their share unused.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "global admission control",
+        ({ figure }) =>
+          `${figure("requestsServed")} of skewed writes at about 90 % of capacity were served with global admission control`,
+      ),
+      about(
+        "static division",
+        ({ figure }) => `${figure("requestsServed")} with capacity divided evenly`,
+      ),
+    ],
+    result: [
+      about(
+        "global admission control",
+        ({ figure }) =>
+          `Yes, with global admission control: the table admitted ${figure("writesAdmitted")} writes per second on 800 WCU.`,
+      ),
+    ],
+    cause: [
+      about(
+        "global admission control",
+        "Capacity is enforced for the whole table and goes to whichever partition needs it.",
+      ),
+      about(
+        "static division",
+        "An even division throttles the busy partitions while the others leave their share unused.",
+      ),
+    ],
+  },
   lead: {
     picture: "throttling",
     cases: ["global admission control", "static division"],
+    metrics: ["writesOffered", "writesAdmitted", "requestsServed"],
     labels: { "static division": "capacity divided evenly among partitions" },
   },
   source,

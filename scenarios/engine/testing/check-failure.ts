@@ -66,7 +66,10 @@ export class CheckFailure extends Error {
   }
 }
 
-/** @deprecated Use `CheckFailure`. */
+/**
+ * @deprecated Use `CheckFailure`.
+ * @alias
+ */
 export const BrokenPromise: typeof CheckFailure = CheckFailure;
 /** @deprecated Use `CheckFailure`. */
 export type BrokenPromise = CheckFailure;

@@ -9,6 +9,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandraAt, judgedAsLinearizable } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
@@ -33,11 +34,43 @@ export default scenario({
   topic: "consistency",
   question:
     "Does Cassandra serve both sides of a network partition at ONE and at QUORUM, and are reads consistent?",
-  answer: ({ figure }) => [
-    `At ONE, Cassandra served both sides (${figure("requestsServed", "ONE")} of requests), but ${figure("staleReads", "ONE")} of reads were stale. At QUORUM, it served ${figure("requestsServed", "QUORUM")} of requests.`,
-    "A single replica can respond on either side, but only one side has a quorum. Clock skew makes a few reads stale even at QUORUM.",
-  ],
-  lead: { picture: "partition", cases: ["ONE", "QUORUM"] },
+  answer: {
+    outcome: ["ONE", "QUORUM"].map((level) =>
+      about(
+        level,
+        ({ figure }) =>
+          `at ${level}, ${figure("requestsServed")} of requests were served and ${figure("staleReads")} of reads were stale`,
+      ),
+    ),
+    result: [
+      about(
+        "ONE",
+        ({ loss }) =>
+          `At ONE, both sides accepted writes, but reads missed the other side's writes (${loss()}).`,
+      ),
+      about(
+        "QUORUM",
+        ({ loss }) =>
+          `At QUORUM, the minority side could not write, and the history was not linearizable (${loss()}).`,
+      ),
+    ],
+    cause: [
+      about(
+        ["ONE", "QUORUM"],
+        "At either level, clock skew can give a later write an earlier timestamp, and Cassandra then discards it.",
+      ),
+    ],
+  },
+  lead: {
+    picture: "partition",
+    cases: ["ONE", "QUORUM"],
+    metrics: ["requestsServed", "staleReads", "linearizable"],
+    labels: {
+      ONE: "Cassandra, ONE",
+      QUORUM: "Cassandra, QUORUM",
+      dynamodb: "DynamoDB, strong reads",
+    },
+  },
   source:
     "Cassandra's manual, Dynamo page; Gilbert and Lynch 2002 (CAP); DynamoDB's paper (ATC '22), §3",
   claims: ["F4"],

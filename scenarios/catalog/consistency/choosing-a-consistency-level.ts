@@ -7,6 +7,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandraAt } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
@@ -55,15 +56,51 @@ export default scenario({
   topic: "consistency",
   question:
     "How do Cassandra's consistency levels (ONE, QUORUM, ALL) affect latency and stale reads?",
-  answer: ({ figure }) => [
-    `A read took ${figure("eventualReadLatencyP50", "ONE")} at ONE and ${figure("eventualReadLatencyP50", "QUORUM")} at QUORUM. On a hot key, ${figure("staleReads", "ONE, hot key")} of reads were stale at ONE and none at QUORUM.`,
-    "QUORUM waits for two of three replicas, so it is slower but overlaps every quorum write. ONE waits for one replica, which may not have the newest write yet.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["ONE", "QUORUM", "ALL"],
+        (one, quorum, all) =>
+          `median read latency was ${one.figure("eventualReadLatencyP50")} at ONE, ${quorum.figure("eventualReadLatencyP50")} at QUORUM and ${all.figure("eventualReadLatencyP50")} at ALL`,
+      ),
+      about(
+        ["ONE, hot key", "QUORUM, hot key"],
+        (one, quorum) =>
+          `on a hot key, ${one.figure("staleReads")} of reads were stale at ONE and ${quorum.figure("staleReads")} at QUORUM`,
+      ),
+    ],
+    result: [
+      about(
+        ["ONE", "QUORUM", "ALL"],
+        (one, quorum, all) =>
+          `Each higher level was slower: the median write took ${one.figure("writeLatencyP50")} at ONE, ${quorum.figure("writeLatencyP50")} at QUORUM and ${all.figure("writeLatencyP50")} at ALL.`,
+      ),
+    ],
+    cause: [
+      about(
+        "QUORUM, hot key",
+        "A QUORUM read waits for two of three replicas, so it overlaps every QUORUM write.",
+      ),
+      about(
+        "ONE, hot key",
+        "A read at ONE waits for one replica, which may not have the newest write yet.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
-    cases: ["ONE", "QUORUM"],
-    metrics: ["eventualReadLatencyP50", "writeLatencyP50", "staleReads"],
-    labels: { eventualReadLatencyP50: "median read latency" },
+    cases: ["ONE, hot key", "QUORUM, hot key"],
+    metrics: ["eventualReadLatencyP50|strongReadLatencyP50", "writeLatencyP50", "staleReads"],
+    labels: {
+      ONE: "Cassandra, ONE",
+      QUORUM: "Cassandra, QUORUM",
+      ALL: "Cassandra, ALL",
+      dynamodb: "DynamoDB, strong reads",
+      "ONE, hot key": "Cassandra, ONE, hot key",
+      "QUORUM, hot key": "Cassandra, QUORUM, hot key",
+      "eventualReadLatencyP50|strongReadLatencyP50": "median read latency",
+      writeLatencyP50: "median write latency",
+    },
   },
   source: "Cassandra's manual, consistency levels; developer guide, read consistency (in contrast)",
   claims: ["W7"],

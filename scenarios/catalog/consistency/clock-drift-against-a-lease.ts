@@ -7,6 +7,7 @@ import { clockDrift } from "../../../sim/faults/clock-drift.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -28,14 +29,47 @@ const slowClock = (partsPerMillion: number) =>
 export default scenario({
   name: "clock-drift-against-a-lease",
   topic: "consistency",
-  question: "How much clock drift can a leader lease tolerate before strong reads become stale?",
-  answer: ({ figure }) => [
-    `With the leader's clock 15 % slow, two replicas acted as leader for ${figure("servingOverlap", "15 % slow, beyond it")}, and strong reads returned stale values. At 1 % slow, no read was stale.`,
-    "The old leader measures its lease with its own clock, so it keeps serving after the other replicas consider the lease expired.",
-  ],
+  question:
+    "Do strong reads stay linearizable when an isolated leader measures its lease with a slow clock?",
+  answer: {
+    outcome: [
+      about(
+        "1 % slow, within the bound",
+        ({ finding }) =>
+          `with the leader's clock 1 % slow, reads were ${finding("linearizable", "linearizable")}`,
+      ),
+      about(
+        "15 % slow, beyond it",
+        ({ finding }) =>
+          `with the clock 15 % slow, reads were ${finding("linearizable", "linearizable")}`,
+      ),
+    ],
+    result: [
+      about(
+        "1 % slow, within the bound",
+        "A drift of 1 % stayed within the lease's safety margin.",
+      ),
+      about(
+        "15 % slow, beyond it",
+        ({ figure }) =>
+          `With a drift of 15 %, two replicas served as leader for ${figure("servingOverlap")}, and strong reads returned stale values.`,
+      ),
+    ],
+    cause: [
+      about(
+        "1 % slow, within the bound",
+        "A leader measures its lease with its own clock and stops serving slightly early.",
+      ),
+      about(
+        "15 % slow, beyond it",
+        "A larger drift keeps it serving after its successor has started.",
+      ),
+    ],
+  },
   lead: {
     picture: "partition",
     cases: ["15 % slow, beyond it", "1 % slow, within the bound"],
+    metrics: ["linearizable", "servingOverlap"],
     labels: {
       "1 % slow, within the bound": "leader's clock 1 % slow",
       "15 % slow, beyond it": "leader's clock 15 % slow",

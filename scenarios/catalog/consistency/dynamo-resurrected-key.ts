@@ -5,6 +5,7 @@ import type { WrittenRequest } from "../../../sim/client/request-log/written-log
 import { cut } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
@@ -41,20 +42,45 @@ export default scenario({
   topic: "consistency",
   question:
     "Does a deleted key come back if it was written on the other side of a network partition?",
-  answer: ({ counted }) => [
-    `It does in Dynamo when conflicting versions are kept: Dynamo lost ${counted("lost", "delete", "versions side by side")}. DynamoDB accepted only one of the two operations.`,
-    "A delete supersedes only the versions that its client has seen, so the write from the other side survives.",
-  ],
+  answer: {
+    outcome: [
+      about("versions side by side", ({ loss }) => `${loss()} when Dynamo keeps siblings`),
+      about("last writer wins", ({ loss }) => `${loss()} when the last writer wins`),
+    ],
+    result: [
+      about(
+        "versions side by side",
+        "Deleted keys came back when Dynamo kept conflicting versions as siblings.",
+      ),
+      about(
+        "last writer wins",
+        "When the last writer won, the keys stayed deleted, because each delete was the later write.",
+      ),
+      about(
+        "dynamodb",
+        ({ figure }) =>
+          `DynamoDB served ${figure("writesServed")} of writes, because it needs a majority.`,
+      ),
+    ],
+    cause: [
+      about(
+        "versions side by side",
+        "With siblings, a delete supersedes only the versions that its client has seen.",
+      ),
+    ],
+  },
   source: "DeCandia et al., SOSP 2007, §4.4; basho/riak_kv #311 and #1813",
   claims: ["D2"],
   figures: { D2: ["acknowledged", "staleReads"] },
   lead: {
     picture: "versions",
     cases: ["versions side by side", "dynamodb"],
+    metrics: ["writesServed", "lost"],
     labels: {
       "versions side by side": "Dynamo, siblings are kept",
       "last writer wins": "Dynamo, last writer wins",
       dynamodb: "DynamoDB",
+      lost: "deleted keys that came back",
     },
   },
 
@@ -76,7 +102,7 @@ export default scenario({
       name: "versions side by side",
       system: dynamo(),
       expect: [
-        breaks(acknowledgedWritesSurvive, "a read hides a delete that is concurrent with a value"),
+        breaks(acknowledgedWritesSurvive, "a concurrent write survives the delete"),
         reached("hint-kept", 20),
       ],
     },

@@ -5,6 +5,7 @@ import type { Call, WriteRequirement } from "../../../sim/client/call.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
@@ -42,20 +43,46 @@ export default scenario({
   name: "dynamo-shopping-cart",
   topic: "consistency",
   question: "What happens when two devices update a shopping cart during a network partition?",
-  answer: ({ figure }) => [
-    `In Dynamo, merging carts brought back a removed item, and last-writer-wins lost an added item. DynamoDB kept one consistent cart, but accepted ${figure("acknowledged", "conditional writes")} updates instead of ${figure("acknowledged")}.`,
-    "Dynamo accepts writes on both sides, so it has to resolve the conflict afterwards. DynamoDB rejects writes on the side without a majority.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "merged by the shop",
+        ({ finding }) =>
+          `${finding("removed-things-stay-out", "no removed items came back")} when Dynamo merged the carts`,
+      ),
+      about("last writer wins", ({ loss }) => `${loss()} when the last writer won`),
+    ],
+    result: [
+      about(
+        ["merged by the shop", "last writer wins"],
+        "Dynamo accepted both updates, and then either restored a removed item or lost an added one.",
+      ),
+      about(
+        "conditional writes",
+        ({ figure }) =>
+          `DynamoDB kept each cart consistent, but served ${figure("writesServed")} of writes.`,
+      ),
+    ],
+    cause: [
+      about(
+        ["merged by the shop", "conditional writes"],
+        "Dynamo accepts writes on both sides and resolves the conflict afterward. DynamoDB accepts writes only on the majority side.",
+      ),
+    ],
+  },
   source: "DeCandia et al., SOSP 2007, §4.4 and §6; DynamoDB's paper (ATC '22), §3",
   claims: ["D2"],
   figures: { D2: ["siblingReads", "acknowledged"] },
   lead: {
     picture: "versions",
     cases: ["merged by the shop", "last writer wins"],
+    metrics: ["writesServed", "added-things-stay-in", "removed-things-stay-out"],
     labels: {
       "merged by the shop": "Dynamo, carts are merged",
       "last writer wins": "Dynamo, last writer wins",
       "conditional writes": "DynamoDB, conditional writes",
+      "added-things-stay-in": "added items are kept",
+      "removed-things-stay-out": "removed items stay removed",
     },
   },
 

@@ -8,6 +8,7 @@ import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -27,11 +28,51 @@ export default scenario({
   name: "eventual-reads",
   topic: "consistency",
   question: "How often is an eventually consistent read stale, by how much, and what does it cost?",
-  answer: ({ figure }) => [
-    `In this workload, ${figure("staleShare")} of eventually consistent reads were stale, by a median of ${figure("stalenessP50")}. Each cost ${figure("eventualReadUnitsEach")} RCU, half the cost of a strong read.`,
-    "Two out of three reads go to a follower, which applies a write shortly after the leader.",
-  ],
-  lead: { picture: "lag", cases: ["eventual"] },
+  answer: {
+    outcome: [
+      about(
+        "eventual",
+        ({ figure }) =>
+          `${figure("staleShare")} of eventual reads were stale, by a median of ${figure("stalenessP50")}`,
+      ),
+      about(
+        ["eventual", "strong"],
+        (eventual, strong) =>
+          `an eventual read cost ${eventual.figure("eventualReadUnitsEach")} RCU and a strong read ${strong.figure("strongReadUnitsEach")} RCU`,
+      ),
+    ],
+    result: [
+      about(
+        "eventual",
+        ({ figure }) =>
+          `On a few frequently written keys, the p99 staleness of the stale reads was ${figure("stalenessP99")}.`,
+      ),
+      about("strong", "Strong reads were never stale and cost twice as much."),
+    ],
+    cause: [
+      about(
+        "eventual",
+        "Two out of three eventual reads go to a follower, which applies a write shortly after the leader.",
+      ),
+    ],
+  },
+  lead: {
+    picture: "lag",
+    cases: ["eventual"],
+    metrics: [
+      "no-stale-reads",
+      "staleShare",
+      "stalenessP50",
+      "stalenessP99",
+      "eventualReadUnitsEach|strongReadUnitsEach",
+    ],
+    labels: {
+      eventual: "eventual reads",
+      strong: "strong reads",
+      "no-stale-reads": "all reads up to date",
+      "eventualReadUnitsEach|strongReadUnitsEach": "RCU per read",
+    },
+  },
   source: "DynamoDB's paper (ATC '22), §3 (any storage replica); developer guide, read consistency",
   claims: ["R1"],
   figures: { R1: ["staleShare", "stalenessP50", "stalenessP99", "eventualReadUnitsEach"] },

@@ -9,6 +9,7 @@ import { closedLoop } from "../../../sim/client/workload/workload.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 
@@ -68,18 +69,46 @@ export default scenario({
   name: "last-write-wins-in-riak",
   topic: "consistency",
   question: "How many writes does last-write-wins lose when five clients add to the same set?",
-  answer: ({ figure }) => [
-    `Last-write-wins lost ${figure("lostAdditions", "last writer wins, network split")} of the additions with a network partition and ${figure("lostAdditions")} without one. Merging the sets lost ${figure("lostAdditions", "sets are merged, network split")}.`,
-    "When two clients update the same version of the set, the later write overwrites the earlier one.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "last writer wins, healthy network",
+        ({ figure }) =>
+          `last-write-wins lost ${figure("lostAdditions")} of concurrent additions without faults`,
+      ),
+      about(
+        "last writer wins, network split",
+        ({ figure, loss }) =>
+          `with a network partition, it lost ${figure("lostAdditions")} of sequential additions (${loss()})`,
+      ),
+    ],
+    result: [
+      about(
+        ["last writer wins, healthy network", "last writer wins, network split"],
+        "Last-write-wins lost most of the acknowledged additions, with or without a network partition.",
+      ),
+      about(
+        "sets are merged, network split",
+        ({ figure }) => `Merging the sets lost ${figure("lostAdditions")} of additions.`,
+      ),
+    ],
+    cause: [
+      about(
+        "last writer wins, healthy network",
+        "Each client writes back the whole set, so the last write discards every addition that its client has not seen.",
+      ),
+    ],
+  },
   source: "K. Kingsbury, Call me maybe: Riak, 2013; DeCandia et al., SOSP 2007, §6",
   claims: ["D2"],
   figures: { D2: ["additions", "lostAdditions", "siblingReads"] },
   lead: {
     picture: "versions",
     cases: ["last writer wins, network split", "sets are merged, network split"],
+    metrics: ["additions", "lostAdditions"],
     labels: {
-      "last writer wins, network split": "last writer wins, network partition",
+      "last writer wins, healthy network": "last write wins, concurrent clients",
+      "last writer wins, network split": "last write wins, network partition",
       "sets are merged, network split": "sets are merged, network partition",
     },
   },

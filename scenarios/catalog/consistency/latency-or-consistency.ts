@@ -8,6 +8,7 @@ import { openLoop, type Reads } from "../../../sim/client/workload/workload.ts";
 import { slowDisk } from "../../../sim/faults/slow-disk.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
@@ -44,17 +45,45 @@ export default scenario({
   topic: "consistency",
   question:
     "On a healthy network, how much latency does a smaller quorum save, and what does it risk?",
-  answer: ({ figure }) => [
-    `In Dynamo, a write to one replica took ${figure("writeLatencyP50", "R = W = 1")}, compared with ${figure("writeLatencyP50", "R = W = 2")} for a quorum. In exchange, reads could be stale.`,
-    "The fastest replica responds sooner than a quorum, but it may not have the newest write.",
-  ],
+  answer: {
+    outcome: ["R = W = 1", "R = W = 2"].map((quorum) =>
+      about(
+        quorum,
+        ({ figure }) =>
+          `at ${quorum}, Dynamo's median write took ${figure("writeLatencyP50")} and ${figure("staleReads")} of reads were stale`,
+      ),
+    ),
+    result: [
+      about(
+        ["R = W = 1", "R = W = 2"],
+        (one, two) =>
+          `Waiting for one replica instead of two also cut Dynamo's median read from ${two.figure("eventualReadLatencyP50")} to ${one.figure("eventualReadLatencyP50")}, but allowed stale reads.`,
+      ),
+    ],
+    cause: [
+      about(
+        "R = W = 1",
+        "The fastest replica responds sooner than a quorum, but it may not have the newest write.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["R = W = 1", "R = W = 2"],
-    metrics: ["writeLatencyP50", "staleReads"],
+    metrics: [
+      "writeLatencyP50",
+      "eventualReadLatencyP50|strongReadLatencyP50",
+      "staleReads|staleShare",
+    ],
     labels: {
+      "strong reads": "DynamoDB, strong reads",
+      "writes that wait for all three": "DynamoDB, write quorum of three",
+      "strong reads, leader with a slow disk": "DynamoDB, strong reads, slow leader disk",
+      "eventual reads, leader with a slow disk": "DynamoDB, eventual reads, slow leader disk",
       "R = W = 1": "Dynamo, one replica responds (R = W = 1)",
       "R = W = 2": "Dynamo, a quorum responds (R = W = 2)",
+      writeLatencyP50: "median write latency",
+      "eventualReadLatencyP50|strongReadLatencyP50": "median read latency",
     },
   },
   source:

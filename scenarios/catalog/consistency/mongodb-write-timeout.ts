@@ -6,6 +6,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
@@ -21,18 +22,46 @@ export default scenario({
   name: "mongodb-write-timeout",
   topic: "consistency",
   question: "Does MongoDB roll back a write when its majority write concern times out?",
-  answer: ({ figure }) => [
-    `Not necessarily. After a short network partition, it rolled back ${figure("rolledBack")} of the ${figure("writeUnknown")} timed-out writes. After a long one, it rolled back ${figure("rolledBack", "cut off for 26 s")} unacknowledged writes.`,
-    "The primary has already logged the writes, and the secondaries replicate them unless they have elected a new primary.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "cut off for 4 s",
+        ({ finding }) =>
+          `${finding("unanswered-writes-vanish", "no timed-out writes took effect")} after a 4 s network partition`,
+      ),
+      about(
+        "cut off for 26 s",
+        ({ finding }) =>
+          `${finding("unanswered-writes-vanish", "no timed-out writes took effect")} after a 26 s partition`,
+      ),
+    ],
+    result: [
+      about(
+        "cut off for 4 s",
+        ({ counted }) =>
+          `A timeout does not undo a write. In the 4 s partition, ${counted("writeUnknown", "write")} timed out, and MongoDB rolled back ${counted("rolledBack", "write")}.`,
+      ),
+      about(
+        "cut off for 26 s",
+        "After the 26 s partition, the old primary rolled back its unreplicated writes.",
+      ),
+    ],
+    cause: [
+      about(
+        ["cut off for 4 s", "cut off for 26 s"],
+        "The primary has already logged the writes, and the secondaries replicate them unless they have elected a new primary.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["cut off for 4 s", "cut off for 26 s"],
-    metrics: ["writeUnknown", "rolledBack"],
+    metrics: ["writeUnknown", "failovers", "unanswered-writes-vanish"],
     labels: {
-      "cut off for 4 s": "primary cut off for 4 s",
-      "cut off for 26 s": "primary cut off for 26 s",
+      "cut off for 4 s": "primary isolated for 4 s",
+      "cut off for 26 s": "primary isolated for 26 s",
       writeUnknown: "writes that timed out",
+      "unanswered-writes-vanish": "timed-out writes rolled back",
     },
   },
   source: "MongoDB's manual, write concern, wtimeout",

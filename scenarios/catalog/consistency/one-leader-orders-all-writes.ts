@@ -8,6 +8,7 @@ import { duplication } from "../../../sim/faults/duplication.ts";
 import { slowLink } from "../../../sim/faults/slow-link.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -28,10 +29,36 @@ export default scenario({
   name: "one-leader-orders-all-writes",
   topic: "consistency",
   question: "Are concurrent writes to one key logged in the order in which they reach the leader?",
-  answer: ({ figure, counted }) => [
-    `Yes. Of ${counted("writesOrdered", "write")}, ${figure("writesOutOfOrder")} were out of order. Without duplicate filtering, ${figure("writesOutOfOrder", "copies carried out")} were.`,
-    "A single leader assigns each write its log position and ignores messages that the network duplicated.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "copies ignored",
+        ({ figure }) =>
+          `${figure("writesOutOfOrder")} of ${figure("writesOrdered")} writes were logged out of order with duplicate filtering`,
+      ),
+      about(
+        "copies carried out",
+        ({ figure }) =>
+          `${figure("writesOutOfOrder")} of ${figure("writesOrdered")} were out of order or repeated without it`,
+      ),
+    ],
+    result: [
+      about(
+        "copies ignored",
+        "The log kept the arrival order despite delayed and duplicated messages and a leader crash.",
+      ),
+      about(
+        "copies carried out",
+        "Without duplicate filtering, old values reappeared after newer ones.",
+      ),
+    ],
+    cause: [
+      about(
+        "copies ignored",
+        "A single leader assigns each write its log position and ignores messages that the network duplicated.",
+      ),
+    ],
+  },
   source:
     "DynamoDB's paper (ATC '22), §3 (all writes of a key pass the leader, which logs and replicates them)",
   claims: ["U1"],
@@ -39,10 +66,11 @@ export default scenario({
   lead: {
     picture: "metrics",
     cases: ["copies ignored", "copies carried out"],
-    metrics: ["writesOrdered", "writesOutOfOrder"],
+    metrics: ["writesOrdered", "writesOutOfOrder", "linearizable"],
     labels: {
-      "copies ignored": "duplicate messages are ignored",
-      "copies carried out": "duplicate messages are executed",
+      "copies ignored": "with duplicate filtering",
+      "copies carried out": "bug: no duplicate filtering",
+      writesOutOfOrder: "writes out of order or repeated",
     },
   },
 

@@ -4,6 +4,7 @@ import { closedLoop } from "../../../sim/client/workload/workload.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
@@ -24,19 +25,44 @@ export default scenario({
   name: "own-writes-on-a-secondary",
   topic: "consistency",
   question: "Can a client read its own majority write from a MongoDB secondary?",
-  answer: ({ figure }) => [
-    `Not always. In a causally consistent session it can, but the read took ${figure("eventualReadLatencyP50", "reads from secondaries, in sessions")} instead of ${figure("eventualReadLatencyP50", "reads from secondaries")}.`,
-    "The write is acknowledged once a majority has logged it, and a secondary applies it slightly later. A causally consistent read waits for that.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "reads from secondaries",
+        ({ counted }) =>
+          `without a session, ${counted("eventualReadYourWritesBroken", "read")} missed the client's own write`,
+      ),
+      about(
+        "reads from secondaries, in sessions",
+        ({ counted }) =>
+          `in causally consistent sessions, ${counted("eventualReadYourWritesBroken", "read")} missed the client's own write`,
+      ),
+    ],
+    result: [
+      about(
+        ["reads from secondaries, in sessions", "reads from the primary"],
+        (session, primary) =>
+          `A client in a causally consistent session always read its own writes from a secondary. Its p99 read latency was ${session.figure("eventualReadLatencyP99")}, compared with ${primary.figure("eventualReadLatencyP99")} on the primary.`,
+      ),
+    ],
+    cause: [
+      about(
+        "reads from secondaries, in sessions",
+        "A write is acknowledged once a majority has logged it, and a secondary applies it later. A read in a session waits for that.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["reads from secondaries", "reads from secondaries, in sessions"],
-    metrics: ["eventual-reads-never-go-back", "eventualReadLatencyP50"],
+    metrics: ["eventualReadYourWritesBroken", "eventualReadLatencyP50", "eventualReadLatencyP99"],
     labels: {
-      "reads from secondaries, in sessions":
-        "reads from secondaries, in causally consistent sessions",
-      "eventual-reads-never-go-back": "a client always sees what it has written or read",
+      "reads from secondaries": "secondary, no session",
+      "reads from secondaries, in sessions": "secondary, causally consistent session",
+      "reads from the primary": "primary",
+      eventualReadYourWritesBroken: "reads missing own write",
       eventualReadLatencyP50: "median read latency",
+      eventualReadLatencyP99: "p99 read latency",
     },
   },
   source: "MongoDB's manual, write concern, and causal consistency and read and write concerns",

@@ -10,6 +10,7 @@ import { oneWayCut } from "../../../sim/faults/one-way-cut.ts";
 import { zoneOutage } from "../../../sim/faults/zone-outage.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -58,14 +59,45 @@ export default scenario({
   topic: "consistency",
   question:
     "Which consistency options does DynamoDB offer, and why can't callers choose a quorum size?",
-  answer: ({ figure, counted }) => [
-    `A read is either strong (${figure("strongReadUnitsEach")} RCU) or eventual (${figure("eventualReadUnitsEach")} RCU). In a zone outage, a write quorum of one lost ${counted("lost", "write", "the leader's zone lost, if W were 1")}, and a quorum of three blocked writes for ${figure("longestOutage", "the leader's zone lost, if W were 3")}.`,
-    "A quorum of one can lose the only copy of a write, and a quorum of three stops when any zone fails. Only two of three avoids both, so DynamoDB offers no choice.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "strong and eventual reads",
+        ({ figure }) =>
+          `reads are strong (${figure("strongReadUnitsEach")} RCU) or eventual (${figure("eventualReadUnitsEach")} RCU, ${figure("staleShare")} stale)`,
+      ),
+      about(
+        "the leader's zone lost, if W were 3",
+        ({ outage }) => `in a zone outage, ${outage()} at a write quorum of three`,
+      ),
+      about("the leader's zone lost, if W were 1", ({ loss }) => `${loss()} at a quorum of one`),
+    ],
+    result: [
+      about(
+        "strong and eventual reads",
+        "A caller chooses only between strong and eventual reads.",
+      ),
+      about(
+        "the leader's zone lost",
+        ({ outage, loss }) =>
+          `At the fixed write quorum of two, a zone outage left ${outage()}, with ${loss()}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "the leader's zone lost, if W were 3",
+        "A quorum of three blocks writes until the failed zone returns.",
+      ),
+      about(
+        "the leader's zone lost, if W were 1",
+        "A quorum of one can lose the only copy of a write.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
-    cases: ["the leader's zone lost", "the leader's zone lost, if W were 1"],
-    metrics: ["lost", "longestOutage"],
+    cases: ["strong and eventual reads", "the leader's zone lost, if W were 1"],
+    metrics: ["staleShare", "lost", "longestOutage"],
     labels: {
       "strong and eventual reads": "no faults, write quorum of two (DynamoDB)",
       "the leader's zone lost": "zone outage, write quorum of two (DynamoDB)",

@@ -6,6 +6,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { slowLink } from "../../../sim/faults/slow-link.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -26,13 +27,37 @@ export default scenario({
   name: "replica-lag",
   topic: "consistency",
   question: "How large is replica lag under normal conditions and with a slow network link?",
-  answer: ({ figure }) => [
-    `Median replica lag was ${figure("replicaLagP50", "an ordinary day")} under normal conditions and ${figure("replicaLagP50", "a slow link to one zone")} with a slow link to one zone.`,
-    "The leader commits as soon as the faster follower responds, and the other follower catches up as fast as its link allows.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "an ordinary day",
+        ({ figure }) =>
+          `median replica lag was ${figure("replicaLagP50")} (max ${figure("replicaLagMax")}) under normal conditions`,
+      ),
+      about(
+        "a slow link to one zone",
+        ({ figure }) =>
+          `median lag was ${figure("replicaLagP50")} (max ${figure("replicaLagMax")}) with a slow link to one zone`,
+      ),
+    ],
+    result: [
+      about(
+        ["an ordinary day", "a slow link to one zone"],
+        (normal, slow) =>
+          `The slow link delayed one replica, but writes did not wait for it: the median write took ${slow.figure("writeLatencyP50")}, compared with ${normal.figure("writeLatencyP50")} under normal conditions.`,
+      ),
+    ],
+    cause: [
+      about(
+        "a slow link to one zone",
+        "The leader commits as soon as the faster follower responds, and the other follower catches up as fast as its link allows.",
+      ),
+    ],
+  },
   lead: {
     picture: "lag",
     cases: ["an ordinary day", "a slow link to one zone"],
+    metrics: ["replicaLagP50", "replicaLagP99", "replicaLagMax", "writeLatencyP50"],
     labels: { "an ordinary day": "normal conditions" },
   },
   source:

@@ -9,6 +9,7 @@ import { slowLink } from "../../../sim/faults/slow-link.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -41,16 +42,47 @@ export default scenario({
   name: "session-guarantees",
   topic: "consistency",
   question: "Does DynamoDB guarantee read-your-writes and monotonic reads?",
-  answer: ({ figure }) => [
-    `Only for strong reads. With a lagging replica, ${figure("eventualBackInTime", "a slow link to one zone")} of eventual reads went back in time. Even without faults, ${figure("indexUnlikeOwnWrites")} of GSI reads missed the client's own write.`,
-    "Each eventual read may go to a different replica, and a GSI lags even further behind.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "a slow link to one zone",
+        ({ figure }) =>
+          `with a lagging replica, ${figure("strongUnlikeOwnWrites")} of strong and ${figure("eventualUnlikeOwnWrites")} of eventual reads missed the client's own write, and ${figure("strongBackInTime")} and ${figure("eventualBackInTime")} were not monotonic`,
+      ),
+    ],
+    result: [
+      about("a slow link to one zone", "Only strong reads provided both guarantees."),
+      about(
+        "an ordinary day",
+        ({ figure }) =>
+          `Even without faults, ${figure("indexUnlikeOwnWrites")} of the items read from a GSI missed the client's own write.`,
+      ),
+    ],
+    cause: [
+      about(
+        "a slow link to one zone",
+        "Each eventual read may go to a different replica, and a GSI is updated asynchronously.",
+      ),
+    ],
+  },
   source,
   lead: {
     picture: "metrics",
     cases: ["a slow link to one zone", "an ordinary day"],
-    metrics: ["strongBackInTime", "eventualBackInTime", "indexUnlikeOwnWrites"],
-    labels: { "an ordinary day": "no faults" },
+    metrics: [
+      "strongUnlikeOwnWrites",
+      "eventualUnlikeOwnWrites",
+      "indexUnlikeOwnWrites",
+      "strongBackInTime",
+      "eventualBackInTime",
+    ],
+    labels: {
+      "an ordinary day": "no faults",
+      "a slow link to one zone": "a lagging replica",
+      indexUnlikeOwnWrites: "GSI reads missing own write",
+      strongBackInTime: "strong reads not monotonic",
+      eventualBackInTime: "eventual reads not monotonic",
+    },
   },
   claims: ["U4"],
   figures: {

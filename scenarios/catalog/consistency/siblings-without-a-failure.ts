@@ -5,6 +5,7 @@ import { closedLoop } from "../../../sim/client/workload/workload.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 
@@ -29,16 +30,43 @@ export default scenario({
   name: "siblings-without-a-failure",
   topic: "consistency",
   question: "Can Dynamo lose concurrent updates to a shopping cart even when nothing fails?",
-  answer: ({ figure }) => [
-    `Yes. With one vector clock counter per node, it lost ${figure("lostAdditions")} of the additions. With a unique version for each write, it lost ${figure("lostAdditions", "writes told apart")}.`,
-    "When two concurrent writes go through the same node, the later one appears to supersede the earlier one.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "a count for each machine",
+        ({ loss }) => `${loss()} with one vector clock counter per node`,
+      ),
+      about(
+        "writes told apart",
+        ({ figure }) =>
+          `${figure("lostAdditions")} of additions lost with a unique version per write`,
+      ),
+    ],
+    result: [
+      about(
+        "a count for each machine",
+        ({ figure }) =>
+          `With one counter per node, Dynamo lost ${figure("lostAdditions")} of additions although nothing failed.`,
+      ),
+      about(
+        "writes told apart",
+        "With a unique version per write, Dynamo kept concurrent updates as siblings for the client to merge.",
+      ),
+    ],
+    cause: [
+      about(
+        "a count for each machine",
+        "A counter per node cannot show that two writes through the same node were concurrent.",
+      ),
+    ],
+  },
   source: "DeCandia et al., SOSP 2007, §4.4 and §6.3; basho/riak_kv #746; Preguiça et al., 2010",
   claims: ["D2"],
   figures: { D2: ["additions", "lostAdditions", "siblingReads", "mostSiblings"] },
   lead: {
     picture: "versions",
     cases: ["a count for each machine", "writes told apart"],
+    metrics: ["additions", "lostAdditions", "mostSiblings"],
     labels: {
       "a count for each machine": "one counter per node",
       "writes told apart": "a unique version per write",
@@ -63,7 +91,7 @@ export default scenario({
       expect: [
         breaks(
           addedThingsStayIn,
-          "when two updates go through the same coordinator, the later one overwrites the earlier one",
+          "concurrent updates through one coordinator overwrite each other",
         ),
         reached("siblings-read"),
       ],

@@ -9,6 +9,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
@@ -33,11 +34,38 @@ export default scenario({
   name: "sloppy-quorum-is-no-quorum",
   topic: "consistency",
   question: "Can a sloppy quorum with R + W > N return stale reads during a network partition?",
-  answer: ({ figure }) => [
-    `Yes. Both sides accepted writes, and ${figure("staleReads", "sloppy quorum")} of reads were stale. With a strict quorum, no read was stale, but only ${figure("writesServed", "strict quorum")} of writes succeeded.`,
-    "Fallback nodes substitute for unreachable replicas, so two quorums may have no node in common. A strict quorum fails the request instead.",
-  ],
-  lead: { picture: "partition", cases: ["sloppy quorum", "strict quorum"] },
+  answer: {
+    outcome: ["sloppy quorum", "strict quorum"].map((quorum) =>
+      about(
+        quorum,
+        ({ figure }) =>
+          `with a ${quorum}, ${figure("staleReads")} of reads were stale and ${figure("writesServed")} of writes served`,
+      ),
+    ),
+    result: [
+      about(
+        "sloppy quorum",
+        "With a sloppy quorum, both sides accepted writes, and reads missed them despite R + W > N.",
+      ),
+      about("strict quorum", "A strict quorum prevented stale reads by failing requests."),
+    ],
+    cause: [
+      about(
+        "sloppy quorum",
+        "Fallback nodes substitute for unreachable replicas, so two sloppy quorums may have no node in common.",
+      ),
+    ],
+  },
+  lead: {
+    picture: "partition",
+    cases: ["sloppy quorum", "strict quorum"],
+    metrics: ["staleReads", "writesServed", "linearizable"],
+    labels: {
+      "sloppy quorum": "Dynamo, sloppy quorum",
+      "strict quorum": "Dynamo, strict quorum",
+      dynamodb: "DynamoDB, strong reads",
+    },
+  },
   source: "DeCandia et al., SOSP 2007, §4.6; DynamoDB's paper (ATC '22), §3",
   claims: ["D1", "F4"],
   figures: {

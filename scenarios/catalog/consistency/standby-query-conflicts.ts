@@ -5,6 +5,7 @@ import { closedLoop, openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
 
@@ -33,15 +34,49 @@ export default scenario({
   topic: "consistency",
   question:
     "Why does a PostgreSQL standby cancel long queries, and what does it cost to let them finish?",
-  answer: ({ figure, counted }) => [
-    `The standby canceled ${counted("scansCanceled", "report")} to keep up with the primary. When it let them finish, ${figure("staleShare", "the standby waits for 30 s")} of its reads were stale.`,
-    "The standby cannot replay the removal of old row versions while a query is still reading them. It must cancel the query or fall behind.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        shortDelayCase,
+        ({ figure }) =>
+          `replay delayed up to 1 s: ${figure("scansCanceled")} queries canceled, ${figure("staleShare")} of reads stale by a median of ${figure("stalenessP50")}`,
+      ),
+      about(
+        "the standby waits for 30 s",
+        ({ figure }) =>
+          `up to 30 s: ${figure("scansCanceled")} canceled, ${figure("staleShare")} stale by ${figure("stalenessP50")}`,
+      ),
+    ],
+    result: [
+      about(
+        [shortDelayCase, "the standby waits for 30 s"],
+        (short, long) =>
+          `Letting the queries finish raised median staleness from ${short.figure("stalenessP50")} to ${long.figure("stalenessP50")}.`,
+      ),
+      about(
+        "hot_standby_feedback",
+        ({ figure }) =>
+          `With hot_standby_feedback, they finished and ${figure("staleShare")} of reads were stale, because the primary kept old row versions.`,
+      ),
+    ],
+    cause: [
+      about(
+        shortDelayCase,
+        "A standby cannot replay the removal of row versions that a query is reading, so it must cancel the query or fall behind.",
+      ),
+    ],
+  },
   source,
   lead: {
     picture: "metrics",
-    cases: ["the standby waits for 1 s", "the standby waits for 30 s"],
+    cases: [shortDelayCase, "the standby waits for 30 s"],
     metrics: ["scansCanceled", "staleShare", "stalenessP50"],
+    labels: {
+      [shortDelayCase]: "replay delayed up to 1 s",
+      "the standby waits for 30 s": "replay delayed up to 30 s",
+      staleShare: "stale reads",
+      stalenessP50: "median staleness",
+    },
   },
   claims: [],
   figures: { "–": ["scansCanceled", "staleShare", "stalenessP50"] },

@@ -7,6 +7,7 @@ import { clockDrift } from "../../../sim/faults/clock-drift.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -31,19 +32,43 @@ export default scenario({
   name: "strong-reads-through-failover",
   topic: "consistency",
   question: "Are strong reads still linearizable during failovers and clock drift?",
-  answer: ({ figure }) => [
-    `Yes. All ${figure("strongReadOk")} strong reads were linearizable. Without a lease, some returned stale values.`,
-    "A leader serves reads only while it holds its lease, with a safety margin for clock drift.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "inside the lease",
+        ({ finding, counted }) =>
+          `with a lease, strong reads were ${finding("linearizable", "linearizable")} through ${counted("failovers", "failover")}`,
+      ),
+      about(
+        "without a lease",
+        ({ finding }) => `without a lease, they were ${finding("linearizable", "linearizable")}`,
+      ),
+    ],
+    result: [
+      about(
+        "inside the lease",
+        ({ figure }) =>
+          `None of the ${figure("strongReadOk")} strong reads was stale, although clocks drifted by up to 1 %.`,
+      ),
+      about("without a lease", "Without a lease, a deposed leader returned old values."),
+    ],
+    cause: [
+      about(
+        "inside the lease",
+        "A leader serves reads only while it holds its lease, with a safety margin for clock drift.",
+      ),
+    ],
+  },
   lead: {
     picture: "availability",
     cases: ["inside the lease", "without a lease"],
-    labels: { "inside the lease": "with a lease" },
+    metrics: ["linearizable", "strongReadOk", "failovers"],
+    labels: { "inside the lease": "with a lease", "without a lease": "bug: reads without a lease" },
   },
   source:
     "DynamoDB's paper (ATC '22), §3 (only the leader serves consistent reads), §6.2; Herlihy and Wing 1990",
   claims: ["R3"],
-  figures: { R3: ["strongReadOk", "acknowledged", "elections"] },
+  figures: { R3: ["strongReadOk", "acknowledged", "failovers"] },
 
   topology: {
     zones: [

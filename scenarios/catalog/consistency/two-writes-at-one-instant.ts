@@ -5,6 +5,7 @@ import type { WrittenRequest } from "../../../sim/client/request-log/written-log
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Condition } from "../../../sim/parts/condition.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 
@@ -24,13 +25,41 @@ export default scenario({
   name: "two-writes-at-one-instant",
   topic: "consistency",
   question: "What happens when two clients write the same Cassandra row with the same timestamp?",
-  answer: ({ figure }) => [
-    `The row can end up with one column from each write. With lightweight transactions, each of the ${figure("acknowledged", "lightweight transactions")} rows came from a single client.`,
-    "Cassandra breaks a timestamp tie separately for each column by keeping the larger value.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "plain writes",
+        ({ finding }) =>
+          `with plain writes, ${finding("cassandra-rows-are-as-written", "each row comes from one write")}`,
+      ),
+      about(
+        "lightweight transactions",
+        ({ finding }) =>
+          `with lightweight transactions, ${finding("cassandra-rows-are-as-written", "each row comes from one write")}`,
+      ),
+    ],
+    result: [
+      about("plain writes", "Plain writes left a row that neither client wrote."),
+      about(
+        "lightweight transactions",
+        ({ counted }) =>
+          `With lightweight transactions, one client won each row, and the condition failed for ${counted("conditionsFailed", "write")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "plain writes",
+        "Cassandra breaks a timestamp tie separately for each column by keeping the larger value.",
+      ),
+    ],
+  },
   source: "Cassandra's source, Cells.java: of two equal timestamps the larger value wins",
   claims: [],
-  lead: { picture: "versions", cases: ["plain writes", "lightweight transactions"] },
+  lead: {
+    picture: "versions",
+    cases: ["plain writes", "lightweight transactions"],
+    metrics: ["cassandra-rows-are-as-written", "acknowledged", "writeLatencyP50"],
+  },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: name === "c" ? 0 : 1 })),

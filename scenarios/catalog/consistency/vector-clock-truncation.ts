@@ -3,6 +3,7 @@ import { writtenWorkload } from "../../../properties/generators/workloads.ts";
 import type { WrittenRequest } from "../../../sim/client/request-log/written-log.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 
@@ -34,14 +35,49 @@ export default scenario({
   name: "vector-clock-truncation",
   topic: "consistency",
   question: "Does vector clock truncation in Dynamo cause false conflicts?",
-  answer: ({ figure, counted }) => [
-    `Yes. With vector clocks truncated to two entries, ${counted("siblingReads", "read")} returned conflicting versions. With enough entries, ${figure("siblingReads", "up to nine entries")} did.`,
-    "A vector clock that drops its oldest entry no longer shows that the new version descends from the old one.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "two entries",
+        ({ counted }) =>
+          `${counted("siblingReads", "read")} returned false conflicts with clocks of two entries`,
+      ),
+      about(
+        "up to nine entries",
+        ({ counted }) =>
+          `${counted("siblingReads", "read")} returned false conflicts with clocks of up to nine entries`,
+      ),
+    ],
+    result: [
+      about(
+        "two entries",
+        "Truncated vector clocks produced conflicting versions, although there was only one client.",
+      ),
+      about(
+        "up to nine entries",
+        "Vector clocks with room for every coordinator produced no conflicts.",
+      ),
+    ],
+    cause: [
+      about(
+        "two entries",
+        "A vector clock that drops its oldest entry no longer shows that the new version descends from the old one.",
+      ),
+    ],
+  },
   source: "DeCandia et al., SOSP 2007, §4.4 (clock truncation); basho/riak_core #613",
   claims: ["D2"],
   figures: { D2: ["siblingReads", "mostSiblings"] },
-  lead: { picture: "versions", cases: ["two entries", "up to nine entries"] },
+  lead: {
+    picture: "versions",
+    cases: ["two entries", "up to nine entries"],
+    metrics: ["siblingReads"],
+    labels: {
+      "two entries": "vector clocks of two entries",
+      "up to nine entries": "vector clocks of up to nine entries",
+      siblingReads: "reads with conflicting versions",
+    },
+  },
 
   topology: {
     zones: [

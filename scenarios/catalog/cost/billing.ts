@@ -4,6 +4,7 @@ import { unitsAgree } from "../../../properties/histories/units-agree.ts";
 import { recorded } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { readRequestLog } from "../../inputs/request-log/read-log.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
@@ -81,19 +82,46 @@ export default scenario({
   topic: "cost",
   question:
     "Can I predict my DynamoDB bill, and when is provisioned capacity cheaper than on-demand?",
-  answer: ({ figure }) => [
-    `Yes, the bill follows from item sizes. Provisioned capacity cost ${figure("provisionedToOnDemand")} times the on-demand price when fully used, and ${figure("provisionedToOnDemand", "1x, in two bursts")} times that price with bursty traffic.`,
-    "Provisioned capacity is billed whether or not it is used. It is cheaper per unit, but must be sized for the peak.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "1x",
+        ({ figure }) =>
+          `item sizes predicted ${figure("predictedUnits")} capacity units and ${figure("units")} were billed`,
+      ),
+      about(
+        ["1x", "1x, in two bursts"],
+        (steady, bursts) =>
+          `provisioned capacity cost ${steady.figure("provisionedToOnDemand")} times the on-demand price with steady traffic and ${bursts.figure("provisionedToOnDemand")} times with bursts`,
+      ),
+    ],
+    result: [
+      about(
+        ["1x", "2x", "4x"],
+        "The bill followed exactly from item sizes and grew in proportion to the traffic.",
+      ),
+      about(
+        ["1x", "1x, in two bursts"],
+        (steady) =>
+          `Provisioned capacity is cheaper when average traffic is above ${steady.figure("provisionedToOnDemand")} times the peak.`,
+      ),
+    ],
+    cause: [
+      about(
+        "1x, in two bursts",
+        "It costs less per unit, but it must be sized for the peak and is billed even while idle.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["1x", "1x, in two bursts"],
     metrics: ["onDemandCost", "provisionedCost", "provisionedToOnDemand"],
     labels: {
       "1x": "steady traffic",
-      "2x": "twice the traffic",
-      "4x": "four times the traffic",
-      "1x, in two bursts": "the same traffic in two bursts",
+      "2x": "steady, twice the traffic",
+      "4x": "steady, four times the traffic",
+      "1x, in two bursts": "steady traffic moved into two bursts",
     },
   },
   source,

@@ -7,6 +7,7 @@ import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -15,10 +16,25 @@ export default scenario({
   name: "healthy-day",
   topic: "cost",
   question: "What is the latency of reads and writes when nothing fails?",
-  answer: ({ figure }) => [
-    `Median latency was ${figure("strongReadLatencyP50")} for a strong read and ${figure("writeLatencyP50")} for a write. Every request succeeded.`,
-    "A write waits for the leader and one of two followers. A strong read waits only for the leader. An eventual read may reach a follower that lags.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ({ figure }) =>
+          `median latency was ${figure("writeLatencyP50")} for a write, ${figure("strongReadLatencyP50")} for a strong read and ${figure("eventualReadLatencyP50")} for an eventual read`,
+      ),
+    ],
+    result: [
+      about(
+        ({ figure }) =>
+          `Every request succeeded, with a p99 latency of ${figure("writeLatencyP99")} for writes and ${figure("strongReadLatencyP99")} for strong reads.`,
+      ),
+    ],
+    cause: [
+      about(
+        "A write waits for two of three replicas. A read waits for one: the leader if it is strong, and any replica otherwise.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     metrics: [

@@ -6,6 +6,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, type Case, holds, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -117,10 +118,32 @@ export default scenario({
   name: "latency-flat-in-size-and-rate",
   topic: "cost",
   question: "Does DynamoDB latency depend on table size or request rate?",
-  answer: ({ figure }) => [
-    `No. Median write latency was ${figure("writeLatencyP50", "A, 1 GB, 50/s")} at 1 GB and 50 requests per second, and ${figure("writeLatencyP50", "A, 800 GB, 4000/s")} at 800 GB and 4,000 requests per second.`,
-    "A larger table has more partitions, and each request goes to only one of them.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["A, 1 GB, 50/s", "A, 800 GB, 4000/s"],
+        (small, large) =>
+          `median write latency was ${small.figure("writeLatencyP50")} at 1 GB and 50 requests per second, and ${large.figure("writeLatencyP50")} at 800 GB and 4,000 requests per second`,
+      ),
+    ],
+    result: [
+      about(
+        ["A, 1 GB, 50/s", "A, 800 GB, 4000/s"],
+        "With 50 % reads, median read and write latency changed by at most 5 % with table size and request rate.",
+      ),
+      about(
+        "A, one partition of a tenth of the limits, 500/s",
+        ({ figure }) =>
+          `An undersized partition throttled ${figure("throttledShare")} of requests instead of slowing down.`,
+      ),
+    ],
+    cause: [
+      about(
+        "A, 800 GB, 4000/s",
+        "A larger table has more partitions, and each request goes to only one. The model assumes that a disk read takes the same time at any table size.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["A, 1 GB, 50/s", "A, 800 GB, 4000/s"],

@@ -8,6 +8,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { restart } from "../../../sim/faults/restart.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -61,14 +62,44 @@ export default scenario({
   topic: "cost",
   question:
     "How is a request routed to its partition leader, and what if the router's cached route is missing or stale?",
-  answer: ({ figure }) => [
-    `With a cached route, a request took ${figure("pathMessagesEach")} messages. With leader changes, it took ${figure("pathMessagesEach", "leaders change")} on average.`,
-    "A router without a route queries the metadata service. A router with a stale route tries the other replicas.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "routers know the way",
+        ({ figure }) => `a request took ${figure("pathMessagesEach")} messages with a cached route`,
+      ),
+      about(
+        "routers begin cold",
+        ({ figure }) => `an initially empty cache had a ${figure("cacheHitShare")} hit rate`,
+      ),
+      about(
+        "leaders change",
+        ({ figure }) =>
+          `with a leader crash, ${figure("secondHopShare")} of attempts tried a second replica`,
+      ),
+    ],
+    result: [
+      about(
+        "routers know the way",
+        "A request goes from the client through a load balancer and a router to the partition's leader, and the response returns the same way.",
+      ),
+    ],
+    cause: [
+      about("routers begin cold", "A router without a route queries the metadata service."),
+      about("leaders change", "A router with a stale route tries the other replicas."),
+    ],
+  },
   lead: {
     picture: "animation",
     cases: ["routers know the way"],
-    labels: { "routers know the way": "cached route", "routers begin cold": "empty route cache" },
+    metrics: ["pathMessagesEach", "cacheHitShare", "secondHopShare"],
+    labels: {
+      "routers know the way": "cached routes",
+      "routers begin cold": "initially empty route cache",
+      "leaders change": "leader crash, stale routes",
+      pathMessagesEach: "messages per attempt",
+      secondHopShare: "attempts that tried a second replica",
+    },
   },
   source: "DynamoDB's paper (ATC '22), §3, §6.6",
   claims: ["W1"],

@@ -10,6 +10,7 @@ import { slowLink } from "../../../sim/faults/slow-link.ts";
 import { zoneOutage } from "../../../sim/faults/zone-outage.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandraAt } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
@@ -89,10 +90,44 @@ export default scenario({
   topic: "cost",
   question:
     "Why does DynamoDB use a write quorum of two out of three replicas instead of one or all?",
-  answer: ({ figure, counted }) => [
-    `A quorum of one cut write latency from ${figure("writeLatencyP50", "two of three")} to ${figure("writeLatencyP50", "one of three")}, but lost ${counted("lost", "write", "one of three, the leader's zone lost")} in a zone outage. A quorum of three took ${figure("writeLatencyP50", "three of three")}, or ${figure("writeLatencyP50", "three of three, a slow disk")} with one slow disk.`,
-    "With a quorum of one, an acknowledged write may exist only in the zone that fails. A quorum of two survives that and does not wait for the slowest replica.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "one of three, the leader's zone lost",
+        ({ loss }) => `${loss()} in a zone outage at a quorum of one`,
+      ),
+      about(
+        "two of three, the leader's zone lost",
+        ({ loss }) => `${loss()} in a zone outage at a quorum of two`,
+      ),
+      about(
+        ["two of three, a slow disk", "three of three, a slow disk"],
+        (two, three) =>
+          `with one slow disk, the median write took ${two.figure("writeLatencyP50")} at two and ${three.figure("writeLatencyP50")} at three`,
+      ),
+    ],
+    result: [
+      about(
+        ["two of three", "three of three"],
+        (two, three) =>
+          `Without faults, the median write took ${two.figure("writeLatencyP50")} at a quorum of two and ${three.figure("writeLatencyP50")} at three.`,
+      ),
+      about(
+        "one of three",
+        ({ figure }) => `At a quorum of one, it took ${figure("writeLatencyP50")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "one of three, the leader's zone lost",
+        "With a quorum of one, an acknowledged write may exist only in the zone that fails.",
+      ),
+      about(
+        ["two of three, the leader's zone lost", "two of three, a slow disk"],
+        "A quorum of two survives a zone outage and does not wait for the slowest replica.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["one of three, the leader's zone lost", "two of three, the leader's zone lost"],

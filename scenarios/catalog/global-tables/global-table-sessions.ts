@@ -16,6 +16,7 @@ import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import { createMultiRegionTopology } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -72,12 +73,56 @@ export default scenario({
   name: "global-table-sessions",
   topic: "regions",
   question:
-    "Does a global table guarantee read-your-writes when a client switches between Regions?",
-  answer: ({ figure }) => [
-    `Not with eventual consistency, where a write took ${figure("eu.replicationLagP50")} to reach the other Region. With strong consistency it does, but a read took ${figure("roaming-eu.readLatencyP50", "strongly consistent")}.`,
-    "Each Region of an eventually consistent table serves reads from the writes that it has received so far. A strongly consistent read must contact another Region.",
-  ],
-  lead: { picture: "lag", cases: ["eventually consistent"] },
+    "Does a global table guarantee read-your-writes and monotonic reads when a client switches between Regions?",
+  answer: {
+    outcome: [
+      about(
+        "eventually consistent",
+        ({ finding }) =>
+          `after a Region switch, ${finding("roaming-customers-never-go-back", "both guarantees held")} with eventual consistency`,
+      ),
+      about(
+        "strongly consistent",
+        ({ finding }) =>
+          `${finding("roaming-customers-never-go-back", "both guarantees held")} with strong consistency`,
+      ),
+    ],
+    result: [
+      about(
+        "eventually consistent",
+        "With eventual consistency, the guarantees held only for clients that stayed in one Region.",
+      ),
+      about(
+        ["strongly consistent", "eventually consistent"],
+        (strong, eventual) =>
+          `Strong consistency raised the median read in the second Region from ${eventual.figure("roaming-eu.readLatencyP50")} to ${strong.figure("roaming-eu.readLatencyP50")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "eventually consistent",
+        ({ figure }) =>
+          `An eventually consistent write took a median of ${figure("eu.replicationLagP50")} to reach that Region, which served older values until then.`,
+      ),
+    ],
+  },
+  lead: {
+    picture: "lag",
+    cases: ["eventually consistent"],
+    metrics: [
+      "staying-customers-never-go-back",
+      "roaming-customers-never-go-back",
+      "eu.replicationLagP50",
+      "roaming-eu.readLatencyP50",
+    ],
+    labels: {
+      "eventually consistent, clocks apart": "eventually consistent, clock skew",
+      "staying-customers-never-go-back": "guarantees hold in one Region",
+      "roaming-customers-never-go-back": "guarantees hold across Regions",
+      "eu.replicationLagP50": "median lag between Regions",
+      "roaming-eu.readLatencyP50": "median read, second Region",
+    },
+  },
   source: "developer guide, global tables; Terry et al., PDIS 1994 (session guarantees)",
   claims: [],
   figures: {

@@ -13,6 +13,7 @@ import {
   createMultiRegionTopology,
 } from "../../../sim/systems/dynamodb/hardware.ts";
 import type { StrongSpec } from "../../../sim/systems/dynamodb/tables.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -66,18 +67,50 @@ export default scenario({
   topic: "regions",
   question:
     "How much latency does multi-Region strong consistency add, and what does it save in a Region outage?",
-  answer: ({ figure, counted }) => [
-    `A strongly consistent write took ${figure("us.writeLatencyP50")} instead of ${figure("us.writeLatencyP50", "eventually consistent")}, and none was lost. The eventually consistent table was missing ${counted("eu.writesMissing", "write", "eventually consistent")} from the failed Region.`,
-    "Each strongly consistent write waits until a second Region has stored it. An eventually consistent write is acknowledged before it leaves its Region.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "strongly consistent",
+        ({ figure, loss }) =>
+          `strong consistency: median write ${figure("us.writeLatencyP50")}, ${loss()}`,
+      ),
+      about(
+        "eventually consistent",
+        ({ figure, counted }) =>
+          `eventual consistency: ${figure("us.writeLatencyP50")}, ${counted("eu.writesMissing", "write")} missing in a surviving Region during the outage`,
+      ),
+    ],
+    result: [
+      about(
+        "strongly consistent",
+        "The strongly consistent table stayed linearizable through the Region outage.",
+      ),
+      about(
+        "eventually consistent",
+        "The eventually consistent table converged only after the failed Region returned.",
+      ),
+    ],
+    cause: [
+      about(
+        "strongly consistent",
+        "A strongly consistent write waits until a second Region has stored it.",
+      ),
+      about(
+        "eventually consistent",
+        "An eventually consistent write is acknowledged before it leaves its Region.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["strongly consistent", "eventually consistent"],
-    metrics: ["us.writeLatencyP50", "us.readLatencyP50", "eu.writesMissing"],
+    metrics: ["us.writeLatencyP50", "us.readLatencyP50", "lost", "eu.writesMissing"],
     labels: {
-      "us.writeLatencyP50": "median write latency",
-      "us.readLatencyP50": "median read latency",
-      "eu.writesMissing": "writes missing after the Region outage",
+      "strong reads at the leader": "strongly consistent, reads at the leader",
+      "with a witness": "strongly consistent, with a witness Region",
+      "us.writeLatencyP50": "median write in us",
+      "us.readLatencyP50": "median read in us",
+      "eu.writesMissing": "writes not yet replicated to eu",
     },
   },
   source: "developer guide, global tables (multi-Region strong and eventual consistency)",

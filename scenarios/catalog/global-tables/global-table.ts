@@ -9,6 +9,7 @@ import { cut } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { FleetBug } from "../../../sim/systems/dynamodb/bugs.ts";
 import { createMultiRegionTopology } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -58,17 +59,40 @@ export default scenario({
   name: "global-table",
   topic: "regions",
   question: "Does a global table converge when two Regions write the same items concurrently?",
-  answer: ({ counted }) => [
-    `Yes, but conflict resolution overwrote ${counted("overwrittenUpdates", "update")}.`,
-    "Each Region keeps the write with the later timestamp and silently discards the other.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "the last writer wins",
+        ({ finding, loss }) =>
+          `${finding("regions-converge", "Regions converged")} when the later timestamp won, with ${loss()}`,
+      ),
+      about(
+        "the last arrival wins",
+        ({ finding }) =>
+          `${finding("regions-converge", "Regions converged")} when the last arrival won`,
+      ),
+    ],
+    result: [
+      about(
+        "the last writer wins",
+        ({ counted }) =>
+          `Both Regions ended with the same data, but conflict resolution overwrote ${counted("overwrittenUpdates", "acknowledged update")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "the last writer wins",
+        "Each Region keeps the write with the later timestamp and silently discards the other.",
+      ),
+    ],
+  },
   lead: {
     picture: "versions",
     cases: ["the last writer wins", "the last arrival wins"],
     metrics: ["regions-converge", "overwrittenUpdates", "eu.replicationLagP50"],
     labels: {
       "the last writer wins": "the later timestamp wins (DynamoDB)",
-      "the last arrival wins": "the write that arrives last wins",
+      "the last arrival wins": "bug: the last arrival wins",
       "regions-converge": "Regions end with the same data",
       "eu.replicationLagP50": "median lag between Regions",
     },

@@ -10,6 +10,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { findInitialLeaderNode } from "../../../sim/systems/dynamodb/leading-node.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -101,19 +102,47 @@ export default scenario({
   name: "auto-increment-ids",
   topic: "keys",
   question: "How do auto-increment IDs compare with UUIDs for insert throughput and availability?",
-  answer: ({ figure }) => [
-    `A counter allowed ${figure("putsPerSecond")} inserts per second, and UUIDs allowed ${figure("putsPerSecond", "UUIDs as partition key")}. When the counter's leader crashed, all inserts stopped for ${figure("longestOutage", "one counter, its leader dies")}.`,
-    "Every insert first updates the counter, which is a single item in a single partition, so that partition's limit throttles all inserts.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["one counter", "UUIDs as partition key"],
+        (counter, uuid) =>
+          `${counter.figure("requestsServed")} of requests were served with a counter (${counter.figure("putsPerSecond")} inserts per second) and ${uuid.figure("requestsServed")} with UUIDs`,
+      ),
+      about(
+        ["one counter, its leader dies", "UUIDs as partition key, the same node dies"],
+        (counter, uuid) =>
+          `at a lower rate with a leader crash, ${counter.figure("requestsServed")} with a counter and ${uuid.figure("requestsServed")} with UUIDs`,
+      ),
+    ],
+    result: [
+      about(
+        ["one counter", "UUIDs as partition key"],
+        (counter, uuid) =>
+          `The counter limited inserts to ${counter.figure("putsPerSecond")} per second. UUIDs kept up with the offered ${uuid.figure("putsPerSecond")} per second.`,
+      ),
+      about(
+        "one counter, its leader dies",
+        ({ figure }) =>
+          `A crash of the counter's leader stopped all inserts for ${figure("longestOutage")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "one counter",
+        `Every insert first updates the counter, so one partition's limit applies to all inserts. This scenario lowers that limit from 1,000 to ${partitionWriteLimit} WCU.`,
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["one counter", "one counter, its leader dies"],
-    metrics: ["putsPerSecond", "busiestPartition", "longestOutage"],
+    metrics: ["requestsServed", "putsPerSecond", "busiestPartition"],
     labels: {
       putsPerSecond: "inserts per second",
       "one counter": "auto-increment counter",
-      "one counter, its leader dies": "counter, lighter load, its leader crashes",
-      "UUIDs as partition key, the same node dies": "UUIDs, lighter load, the same node crashes",
+      "one counter, its leader dies": "counter, lower rate, its leader crashes",
+      "UUIDs as partition key, the same node dies": "UUIDs, lower rate, the same node crashes",
     },
   },
   source,

@@ -5,6 +5,7 @@ import type { Mix } from "../../../sim/client/workload/mix.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { fleet } from "../../systems/dynamodb.ts";
@@ -39,19 +40,36 @@ export default scenario({
   name: "dynamo-key-value-api",
   topic: "keys",
   question: "Which operations does DynamoDB support that the original Dynamo does not?",
-  answer: ({ figure }) => [
-    `Dynamo supports only get, put and delete. In a workload with conditions, counters, queries and transactions, Dynamo served ${figure("requestsServed", "conditions, counters, queries, transactions")} of requests and DynamoDB served ${figure("requestsServed", "the same")}.`,
-    "Dynamo stores opaque values and has no leader that could evaluate conditions or order writes.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["conditions, counters, queries, transactions", "the same"],
+        (original, service) =>
+          `in a workload with conditions, counters, queries and transactions, Dynamo served ${original.figure("requestsServed")} of requests and DynamoDB served ${service.figure("requestsServed")}`,
+      ),
+    ],
+    result: [
+      about("get, put, delete", "Dynamo served every get, put and delete."),
+      about(
+        ["conditions, counters, queries, transactions", "the same"],
+        "Only DynamoDB also supports conditional writes, counters, queries and transactions.",
+      ),
+    ],
+    cause: [
+      about(
+        "conditions, counters, queries, transactions",
+        "Dynamo stores opaque values and has no leader that could evaluate conditions or order writes.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["conditions, counters, queries, transactions", "the same"],
     metrics: ["requestsServed"],
     labels: {
-      "get, put, delete": "Dynamo: get, put and delete",
-      "conditions, counters, queries, transactions":
-        "Dynamo: conditions, counters, queries and transactions",
-      "the same": "DynamoDB: conditions, counters, queries and transactions",
+      "get, put, delete": "Dynamo, only get, put and delete",
+      "conditions, counters, queries, transactions": "Dynamo, all operations",
+      "the same": "DynamoDB, all operations",
     },
   },
   source: "DeCandia et al., SOSP 2007, §2.3 and §4.1 (get and put); API reference of DynamoDB",

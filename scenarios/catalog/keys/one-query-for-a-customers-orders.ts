@@ -12,6 +12,7 @@ import {
 import { type Load, openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -80,20 +81,38 @@ export default scenario({
   name: "one-query-for-a-customers-orders",
   topic: "keys",
   question: "How does key design affect the cost of fetching a customer's recent orders?",
-  answer: ({ figure }) => [
-    `Fetching them cost ${figure("queryUnitsEach", "time-sortable id")} RCU with a time-sortable ID, ${figure("queryUnitsEach", "random id")} RCU with a random ID, and ${figure("scanUnitsEach", "order id as partition key, scan with filter")} RCU with a filtered scan.`,
-    "A request is billed for everything that it reads, including the items that a filter discards. A time-sortable key lets a query read only the recent orders.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["time-sortable id", "random id", "order id as partition key, scan with filter"],
+        (sortable, random, scan) =>
+          `fetching recent orders cost ${sortable.figure("queryUnitsEach")} RCU with a time-sortable ID, ${random.figure("queryUnitsEach")} RCU with a random ID and ${scan.figure("scanUnitsEach")} RCU with a filtered scan`,
+      ),
+    ],
+    result: [
+      about(
+        "time-sortable id",
+        "With a time-sortable ID as sort key, a query read only the recent orders.",
+      ),
+      about("random id", "With a random ID, it read all of the customer's orders."),
+      about("order id as partition key, scan with filter", "A scan read the whole table."),
+    ],
+    cause: [
+      about(
+        "order id as partition key, scan with filter",
+        "A request is billed for everything that it reads, including the items that a filter discards.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["time-sortable id", "random id"],
     metrics: ["queryUnitsEach|scanUnitsEach"],
     labels: {
       "queryUnitsEach|scanUnitsEach": "RCU to fetch one customer's recent orders",
-      "time-sortable id": "query, with a time-sortable ID as sort key",
-      "random id": "query, with a random ID as sort key",
-      "order id as partition key, scan with filter":
-        "filtered scan, with the order ID as partition key",
+      "time-sortable id": "query, time-sortable ID as sort key",
+      "random id": "query, random ID as sort key",
+      "order id as partition key, scan with filter": "filtered scan, order ID as partition key",
     },
   },
   source,

@@ -16,6 +16,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Bug } from "../../../sim/systems/dynamodb/bugs.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -106,10 +107,33 @@ export default scenario({
   name: "queries-in-key-order",
   topic: "keys",
   question: "Does a paginated query return all matching items in order, even during a failover?",
-  answer: ({ counted }) => [
-    `Yes. Across ${counted("queryPages", "page")}, the results were complete and in sort key order.`,
-    "A partition stores its items in key order, and each page returns the key at which the next page starts.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "ordinary day",
+        ({ finding }) =>
+          `${finding("queries-agree", "complete and ordered query results")} without faults`,
+      ),
+      about(
+        "a leader dies",
+        ({ finding }) =>
+          `${finding("queries-agree", "complete and ordered query results")} with a leader crash`,
+      ),
+    ],
+    result: [
+      about(
+        "a leader dies",
+        ({ counted }) =>
+          `Queries returned ${counted("queryPages", "page")} in the run with a leader crash, and the checked results were complete and in sort key order.`,
+      ),
+    ],
+    cause: [
+      about(
+        "a leader dies",
+        "A partition stores its items in key order, and each page returns its last key, from which any leader can continue.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["ordinary day", "a leader dies"],

@@ -11,6 +11,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { restart } from "../../../sim/faults/restart.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -69,18 +70,49 @@ export default scenario({
   name: "all-at-once",
   topic: "any",
   question:
-    "Does any check fail when partition splits, node failures, replica moves and deployments overlap?",
-  answer: ({ figure, counted }) => [
-    `No. All ${figure("acknowledged")} acknowledged writes survived ${counted("elections", "election")}.`,
-    "Every acknowledged write is on two of three replicas, and elections, splits and moves carry the replicated log along. A failed node's replicas are rebuilt from the others.",
-  ],
-  lead: { picture: "availability", labels: { dynamodb: "nodes with spare capacity" } },
+    "Are writes lost or strong reads wrong when partition splits, node failures, replica moves and deployments overlap?",
+  answer: {
+    outcome: [
+      about(
+        "dynamodb",
+        ({ loss, finding }) =>
+          `with spare capacity: ${loss()}, ${finding("linearizable", "linearizable")}`,
+      ),
+      about(
+        "overloaded nodes",
+        ({ loss, finding }) =>
+          `with overloaded nodes: ${loss()}, ${finding("linearizable", "linearizable")}`,
+      ),
+    ],
+    result: [
+      about(
+        "dynamodb",
+        ({ counted }) =>
+          `With spare capacity, the table acknowledged ${counted("acknowledged", "write")} through partition splits, replica rebuilds and ${counted("failovers", "failover")}.`,
+      ),
+      about(
+        "overloaded nodes",
+        "With overloaded nodes, it also moved replicas and drained a node for an update.",
+      ),
+    ],
+    cause: [
+      about(
+        "dynamodb",
+        "Every acknowledged write is on two of three replicas, and failovers, splits and moves all preserve the replicated log.",
+      ),
+    ],
+  },
+  lead: {
+    picture: "availability",
+    metrics: ["requestsServed", "failovers", "acknowledged", "lost", "linearizable"],
+    labels: { dynamodb: "nodes with spare capacity" },
+  },
   source: "DynamoDB's paper (ATC '22), §4.3, §4.4, §5, §6.4; swarm testing (Groce et al. 2012)",
   claims: ["F5", "W5", "O1"],
   figures: {
     F5: ["groupsHealed", "fullyReplicatedAfter"],
     W5: ["acknowledged", "lost"],
-    O1: ["elections", "longestOutage"],
+    O1: ["failovers", "longestOutage"],
   },
 
   topology: {

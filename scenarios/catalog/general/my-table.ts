@@ -11,6 +11,7 @@ import { configure } from "../../../sim/systems/dynamodb/config.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
 import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, type Scenario, scenario } from "../../engine/scenario.ts";
 import {
   buildItemAttributes,
@@ -85,10 +86,24 @@ function createScenario(
     name: "my-table",
     topic: "any",
     question: "Can my table handle my workload, and what does it cost?",
-    answer: ({ figure }) => [
-      `The table served ${figure("requestsServed")} of requests.${isOnDemand ? ` One million requests cost ${figure("onDemandCostPerMillion")} in on-demand mode.` : ""}`,
-      "The workload stays within the table's limits.",
-    ],
+    answer: {
+      result: [
+        about(({ figure }) => `The table served ${figure("requestsServed")} of requests.`),
+        ...(isOnDemand
+          ? [
+              about(
+                ({ figure }) =>
+                  `One million requests cost ${figure("onDemandCostPerMillion")} in on-demand mode.`,
+              ),
+            ]
+          : []),
+      ],
+      cause: [
+        about(
+          "Each request consumes capacity according to its item size. Only traffic above a throughput limit is throttled.",
+        ),
+      ],
+    },
     lead: { picture: "throttling" },
     source: "DynamoDB's developer guide, throughput capacity; DynamoDB's paper (ATC '22), §4",
     claims: [],

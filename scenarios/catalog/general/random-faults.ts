@@ -6,6 +6,7 @@ import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -16,12 +17,28 @@ import { dynamodb } from "../../systems/dynamodb.ts";
 export default scenario({
   name: "random-faults",
   topic: "any",
-  question: "Does any check fail under a random mix of faults?",
-  answer: ({ figure }) => [
-    `No. All ${figure("acknowledged")} acknowledged writes survived, and all ${figure("strongReadOk")} strong reads were linearizable.`,
-    "Every acknowledged write is on two of three replicas, and only the lease holder serves strong reads.",
-  ],
-  lead: { picture: "availability" },
+  question:
+    "Do acknowledged writes survive a random mix of faults, and do strong reads stay linearizable?",
+  answer: {
+    outcome: [
+      about(
+        ({ loss, finding }) =>
+          `${loss()}, and strong reads were ${finding("linearizable", "linearizable")}`,
+      ),
+    ],
+    result: [
+      about(
+        ({ counted }) =>
+          `No check failed in a run with ${counted("acknowledged", "acknowledged write")}, ${counted("strongReadOk", "strong read")} and ${counted("failovers", "failover")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "Every acknowledged write is on two of three replicas, and only the lease holder serves strong reads.",
+      ),
+    ],
+  },
+  lead: { picture: "availability", metrics: [] },
   source:
     "swarm testing (Groce et al. 2012); DynamoDB's paper (ATC '22), §5.4, §6 (failure injection)",
   claims: ["W2", "W3", "R3", "F1"],
@@ -29,7 +46,7 @@ export default scenario({
     W2: ["acknowledged", "lost", "longestOutage"],
     W3: ["leaderships", "servingOverlap"],
     R3: ["strongReadOk"],
-    F1: ["elections", "lost"],
+    F1: ["failovers", "lost"],
   },
 
   topology: {

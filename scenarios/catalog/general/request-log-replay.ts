@@ -5,6 +5,7 @@ import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -17,10 +18,25 @@ export default scenario({
   topic: "any",
   question:
     "What are the success rate, latency and cost when a request log is replayed against a table?",
-  answer: ({ figure }) => [
-    `The table served ${figure("requestsServed")} of requests with a median write latency of ${figure("writeLatencyP50")}. One million requests cost ${figure("onDemandCostPerMillion")} in on-demand mode.`,
-    "The logged traffic stays within the table's limits.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ({ figure }) =>
+          `${figure("requestsServed")} of requests were served, the median write took ${figure("writeLatencyP50")}, and one million requests cost ${figure("onDemandCostPerMillion")} on demand`,
+      ),
+    ],
+    result: [
+      about(
+        ({ counted }) =>
+          `This run used a synthetic workload of ${counted("requests", "request")}. To replay your own request log, add --workload FILE.`,
+      ),
+    ],
+    cause: [
+      about(
+        "The cost follows from the size of each item and from whether a read is strong or eventual.",
+      ),
+    ],
+  },
   lead: { picture: "throttling" },
   source: "Yang et al., OSDI 2020 (request logs); DynamoDB's paper (ATC '22), §3, §4.2",
   claims: [],

@@ -6,6 +6,7 @@ import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
@@ -17,14 +18,29 @@ export default scenario({
   name: "shards-under-random-faults",
   topic: "any",
   question: "Does MongoDB lose documents when machines and networks fail during shard migrations?",
-  answer: ({ figure }) => [
-    `No. All ${figure("acknowledged")} acknowledged writes survived.`,
-    "A shard releases documents only after a majority of the destination shard's members has them.",
-  ],
-  lead: { picture: "availability" },
+  answer: {
+    outcome: [
+      about(
+        ({ loss, finding }) =>
+          `${loss()} during shard migrations, and reads were ${finding("linearizable", "linearizable")}`,
+      ),
+    ],
+    result: [
+      about(
+        ({ counted }) =>
+          `No check failed while the balancer migrated documents in a run with ${counted("acknowledged", "acknowledged write")} and ${counted("failovers", "failover")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "A shard releases documents only after a majority of the destination shard's members has them.",
+      ),
+    ],
+  },
+  lead: { picture: "availability", metrics: [] },
   source: "MongoDB's manual, range migration procedure; swarm testing (Groce et al. 2012)",
   claims: [],
-  figures: { "–": ["acknowledged", "lost", "elections"] },
+  figures: { "–": ["acknowledged", "lost", "failovers"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 3, clients: 3 })),

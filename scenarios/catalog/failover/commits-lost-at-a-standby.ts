@@ -11,6 +11,7 @@ import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
 
@@ -43,20 +44,46 @@ const expectLostCommits = (
 export default scenario({
   name: "commits-lost-at-a-standby",
   topic: "failover",
-  question:
-    "Which acknowledged commits are lost when a relational database fails over to a standby?",
-  answer: ({ figure, counted }) => [
-    `With asynchronous replication, the failover lost the last ${counted("acknowledgedThrownAway", "acknowledged commit", "asynchronous")}. With a synchronous standby, it lost ${figure("acknowledgedThrownAway", "one synchronous standby")}.`,
-    "An asynchronous primary acknowledges a commit before any standby has received it.",
-  ],
+  question: "Are acknowledged writes lost when a relational database fails over to a standby?",
+  answer: {
+    outcome: [
+      about("asynchronous", ({ loss }) => `${loss()} with asynchronous replication`),
+      about("one synchronous standby", ({ loss }) => `${loss()} with a synchronous standby`),
+    ],
+    result: [
+      about(
+        "asynchronous",
+        "With asynchronous replication, a crash lost the last commits before it.",
+      ),
+      about(
+        ["asynchronous, two primaries", "asynchronous, fenced"],
+        (unfenced, fenced) =>
+          `A network partition ended with ${unfenced.loss()} without fencing and ${fenced.loss()} with fencing.`,
+      ),
+    ],
+    cause: [
+      about(
+        "asynchronous",
+        "An asynchronous primary acknowledges a commit before any standby has received it.",
+      ),
+    ],
+  },
   lead: {
     picture: "animation",
     cases: ["asynchronous", "one synchronous standby"],
-    labels: { asynchronous: "asynchronous replication" },
+    metrics: ["acknowledgedThrownAway", "longestOutage", "staleShare"],
+    labels: {
+      asynchronous: "crash, asynchronous",
+      "one synchronous standby": "crash, synchronous",
+      "asynchronous, two primaries": "partition, asynchronous, no fencing",
+      "asynchronous, fenced": "partition, asynchronous, fencing",
+      "synchronous, two primaries": "partition, synchronous, no fencing",
+      acknowledgedThrownAway: "acknowledged writes lost",
+    },
   },
   source,
   claims: [],
-  figures: { "–": ["acknowledgedThrownAway", "promotions", "longestOutage", "staleShare"] },
+  figures: { "–": ["acknowledgedThrownAway", "failovers", "longestOutage", "staleShare"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 4 })),

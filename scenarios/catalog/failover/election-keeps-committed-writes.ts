@@ -11,6 +11,7 @@ import { slowLink } from "../../../sim/faults/slow-link.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -82,23 +83,45 @@ export default scenario({
   name: "election-keeps-committed-writes",
   topic: "failover",
   question: "Does a new leader have every committed write after repeated leader failures?",
-  answer: ({ figure, counted }) => [
-    `Yes. Across ${counted("elections", "election")}, none of ${figure("acknowledged")} acknowledged writes was lost. A new leader that skipped the catch-up step lost ${figure("lost", "the worst death, not catching up")}.`,
-    "A new leader first fetches missing records from a majority, and every committed write is on at least one of those replicas.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "eight deaths",
+        ({ counted, loss }) => `${loss()} across ${counted("failovers", "failover")}`,
+      ),
+      about(
+        "the worst death, not catching up",
+        ({ loss }) => `${loss()} with a bug that skips the new leader's catch-up`,
+      ),
+    ],
+    result: [
+      about("eight deaths", "Every new leader had all committed writes."),
+      about(
+        "the worst death",
+        ({ loss }) => `The case in which the leader's disk failed also ended with ${loss()}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "eight deaths",
+        "A new leader first catches up from a majority, and every committed write is on at least one of those replicas.",
+      ),
+    ],
+  },
   lead: {
     picture: "availability",
     cases: ["eight deaths", "the worst death, not catching up"],
+    metrics: ["failovers", "acknowledged", "lost", "longestOutage"],
     labels: {
-      "eight deaths": "repeated leader failures",
+      "eight deaths": "repeated crashes",
       "the worst death": "the leader loses its disk",
-      "the worst death, not catching up": "the new leader skips the catch-up",
+      "the worst death, not catching up": "bug: the new leader skips the catch-up",
     },
   },
   source:
     "DynamoDB's paper (ATC '22), §3 (Multi-Paxos among the replicas); Lamport 2001, §2.2 (what to propose)",
   claims: ["F1"],
-  figures: { F1: ["elections", "acknowledged", "lost", "longestOutage"] },
+  figures: { F1: ["failovers", "acknowledged", "lost", "longestOutage"] },
 
   topology: {
     zones: [

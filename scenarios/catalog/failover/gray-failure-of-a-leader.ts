@@ -3,6 +3,7 @@ import { atMost } from "../../../properties/finals/at-most.ts";
 import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../properties/histories/linearizable.ts";
 import { outageAtMost } from "../../../properties/histories/outage-at-most.ts";
+import { countOf } from "../../../properties/number-text.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
@@ -10,6 +11,7 @@ import { bridge } from "../../../sim/faults/bridge.ts";
 import { oneWayCut } from "../../../sim/faults/one-way-cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about, type CaseFigures } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -18,6 +20,11 @@ const noNeedlessElection = atMost(
   1,
   "No election starts after the first one, because the leader stays healthy.",
 );
+
+const describeElections = ({ value }: CaseFigures): string =>
+  value("electionsStarted") > 1
+    ? `${countOf(value("electionsStarted") - 1, "election")} after the first`
+    : "no election after the first";
 
 /**
  * Two gray failures. First, the leader's messages reach only one of its followers. Then the leader
@@ -29,14 +36,40 @@ export default scenario({
   topic: "failover",
   question:
     "Does a pre-vote prevent needless elections when a gray failure hides the leader from one follower?",
-  answer: ({ figure, counted }) => [
-    `Yes. With pre-vote, the replicas started ${counted("electionsStarted", "election")}, counting the initial one, and the longest write outage was ${figure("longestOutage")}. Without it, they started ${figure("electionsStarted", "asking off")} and the longest outage was ${figure("longestOutage", "asking off")}.`,
-    "The follower checks with the other replicas before it starts an election, and they can still reach the leader. Without that pre-vote, it keeps deposing a healthy leader.",
-  ],
+  answer: {
+    outcome: [
+      about("asking", (run) => `${describeElections(run)} and ${run.outage()} with pre-vote`),
+      about(
+        "asking off",
+        (run) => `${describeElections(run)} and ${run.outage()} without pre-vote`,
+      ),
+    ],
+    result: [
+      about(
+        "asking",
+        ({ counted }) =>
+          `Pre-vote prevented ${counted("electionsDropped", "needless election")}, and the leader never changed.`,
+      ),
+    ],
+    cause: [
+      about(
+        "asking",
+        "Before it starts an election, the follower checks with the other follower, which can still reach the leader.",
+      ),
+      about("asking off", "Without pre-vote, it starts elections against a healthy leader."),
+    ],
+  },
   lead: {
     picture: "availability",
     cases: ["asking", "asking off"],
-    labels: { asking: "with pre-vote", "asking off": "without pre-vote" },
+    metrics: ["electionsStarted", "electionsDropped", "longestOutage", "requestsServed"],
+    labels: {
+      asking: "with pre-vote",
+      "asking off": "without pre-vote",
+      electionsStarted: "elections, including the first",
+      electionsDropped: "elections prevented",
+      longestOutage: "longest write pause",
+    },
   },
   source: "DynamoDB's paper (ATC '22), §6.2 (gray network failures)",
   claims: ["F3"],

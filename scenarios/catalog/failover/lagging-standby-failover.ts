@@ -7,6 +7,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
 
@@ -36,17 +37,41 @@ const defaultLimitCase = "who lacks up to 1 MiB is promoted";
 export default scenario({
   name: "lagging-standby-failover",
   topic: "failover",
-  question: "Should a standby that lags by 2 s be promoted when the primary crashes?",
-  answer: ({ figure, counted }) => [
-    `Promoting it lost ${counted("acknowledgedThrownAway", "acknowledged commit")}. Waiting for the primary lost none, but blocked writes for ${figure("longestOutage", "up to 1 kB")}.`,
-    "The standby has only the commits that it received. The rest exist only on the old primary. Without a promotion, nothing accepts writes until that primary returns.",
-  ],
+  question:
+    "What does it cost to promote a standby that lags by 2 s, instead of waiting for the crashed primary?",
+  answer: {
+    outcome: [
+      about(
+        defaultLimitCase,
+        ({ loss, outage }) => `promoting the standby: ${loss()}, ${outage()}`,
+      ),
+      about("up to 1 kB", ({ loss, outage }) => `waiting for the primary: ${loss()}, ${outage()}`),
+    ],
+    result: [
+      about(
+        [defaultLimitCase, "up to 1 kB"],
+        "Promoting the standby shortened the outage at the cost of acknowledged writes.",
+      ),
+    ],
+    cause: [
+      about(
+        defaultLimitCase,
+        "The commits that the standby has not received exist only on the old primary.",
+      ),
+      about(
+        "up to 1 kB",
+        "Without a promotion, no server accepts writes until that primary returns.",
+      ),
+    ],
+  },
   lead: {
     picture: "availability",
     cases: [defaultLimitCase, "up to 1 kB"],
+    metrics: ["acknowledgedThrownAway", "longestOutage", "requestsServed"],
     labels: {
-      [defaultLimitCase]: "the lagging standby is promoted",
+      [defaultLimitCase]: "promoting the standby",
       "up to 1 kB": "waiting for the primary",
+      acknowledgedThrownAway: "acknowledged writes lost",
     },
   },
   source,

@@ -8,6 +8,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -19,15 +20,18 @@ export default scenario({
   topic: "failover",
   question:
     "How long does failover take when the leader crashes, and are any committed writes lost?",
-  answer: ({ figure }) => [
-    `A follower took over after a write outage of ${figure("longestOutage")}. It had all ${figure("acknowledged")} acknowledged writes.`,
-    "The new leader cannot serve requests until the old leader's lease has expired. Every acknowledged write was already on a second replica.",
-  ],
-  lead: { picture: "animation" },
+  answer: {
+    result: [about(({ loss }) => `A follower took over, with ${loss()}.`)],
+    cause: [
+      about(({ failover }) => `The outage consisted of ${failover()}.`),
+      about("A write is acknowledged only after a second replica has it."),
+    ],
+  },
+  lead: { picture: "animation", metrics: [] },
   source:
     "DynamoDB's paper (ATC '22), §3 (any replica may start an election), §6.2 (wait for the old lease)",
   claims: ["F1", "F2"],
-  figures: { F1: ["elections", "acknowledged", "lost"], F2: ["longestOutage", "ninesPerMonth"] },
+  figures: { F1: ["failovers", "acknowledged", "lost"], F2: ["longestOutage", "ninesPerMonth"] },
 
   topology: {
     zones: [

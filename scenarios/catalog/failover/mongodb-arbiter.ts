@@ -6,6 +6,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
@@ -22,6 +23,8 @@ const createWorkload = (writeConsistency: string) =>
     keys: uniformKeys({ keys: 100 }),
   });
 
+const majorityCase = "an arbiter, and writes wait for a majority";
+
 /**
  * Two data-bearing members and an arbiter cost a third less than three data-bearing members. In
  * each case one member is down for 20 s, which leaves a voting majority.
@@ -30,21 +33,42 @@ export default scenario({
   name: "mongodb-arbiter",
   topic: "failover",
   question: "Can a MongoDB replica set with an arbiter keep accepting writes when a member fails?",
-  answer: ({ figure }) => [
-    `Not with majority write concern if a data-bearing member fails. Writes stopped for ${figure("longestOutage", "an arbiter, and writes wait for a majority")}, compared with ${figure("longestOutage", "three copies")} with three data-bearing members.`,
-    "An arbiter votes in elections but stores no data, so it cannot acknowledge a write.",
-  ],
+  answer: {
+    outcome: [
+      about(majorityCase, ({ outage }) => `${outage()} with an arbiter and w:majority`),
+      about("three copies", ({ outage }) => `${outage()} with three data-bearing members`),
+    ],
+    result: [
+      about(
+        majorityCase,
+        "With an arbiter, w:majority writes stopped while the secondary was down.",
+      ),
+      about("an arbiter, and writes wait for the primary", "Writes with w:1 continued."),
+    ],
+    cause: [
+      about(
+        majorityCase,
+        "An arbiter votes in elections but stores no data, so it cannot acknowledge a write.",
+      ),
+    ],
+  },
   lead: {
     picture: "availability",
-    cases: ["an arbiter, and writes wait for a majority", "three copies"],
+    cases: [majorityCase, "three copies"],
+    metrics: ["longestOutage", "writesServed", "failovers"],
     labels: {
-      "an arbiter, and writes wait for a majority": "an arbiter, majority write concern",
-      "three copies": "three data-bearing members",
+      "three copies": "no arbiter, w:majority, secondary fails",
+      [majorityCase]: "arbiter, w:majority, secondary fails",
+      "an arbiter, and writes wait for the primary": "arbiter, w:1, secondary fails",
+      "the primary is lost, and the other copy may follow": "arbiter, w:1, primary fails",
+      "the primary is lost, and the other copy has priority 0":
+        "arbiter, w:1, primary fails, none electable",
+      longestOutage: "longest write pause",
     },
   },
   source: "MongoDB's manual, replica set arbiter and primary-secondary-arbiter sets",
   claims: [],
-  figures: { "–": ["longestOutage", "writesServed", "elections"] },
+  figures: { "–": ["longestOutage", "writesServed", "failovers"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),
@@ -62,7 +86,7 @@ export default scenario({
       expect: [holds(briefOutage), holds(mongodbMembersConverge)],
     },
     {
-      name: "an arbiter, and writes wait for a majority",
+      name: majorityCase,
       system: mongodb({ arbiters: ["c"] }),
       expect: [
         breaks(

@@ -6,6 +6,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
@@ -32,22 +33,43 @@ export default scenario({
   topic: "failover",
   question:
     "How long does a MongoDB failover block writes after a crash and after a planned stepdown?",
-  answer: ({ figure }) => [
-    `Writes stopped for ${figure("longestOutage", "it crashes")} after a crash and for ${figure("longestOutage", "it is told to step down")} after a planned stepdown.`,
-    "After a crash, the secondaries wait for the election timeout. A primary that steps down hands over immediately.",
-  ],
+  answer: {
+    outcome: [
+      about("it crashes", ({ outage }) => `${outage()} after a crash`),
+      about(
+        "it is told to step down",
+        ({ figure }) => `writes paused for ${figure("longestOutage")} during a planned stepdown`,
+      ),
+    ],
+    result: [
+      about(
+        "it crashes",
+        ({ failover }) => `The outage after the crash consisted of ${failover()}.`,
+      ),
+      about(
+        "it crashes, and is missed after 2 s",
+        ({ outage }) => `A crash with a 2 s election timeout left ${outage()}.`,
+      ),
+    ],
+    cause: [
+      about("it crashes", "The secondaries detect a crash through the election timeout."),
+      about("it is told to step down", "A primary that steps down hands over immediately."),
+    ],
+  },
   lead: {
     picture: "animation",
     cases: ["it crashes", "it is told to step down"],
+    metrics: ["longestOutage", "writesServed", "failovers"],
     labels: {
       "it crashes": "crash",
       "it crashes, and is missed after 2 s": "crash, 2 s election timeout",
       "it is told to step down": "planned stepdown",
+      longestOutage: "longest write pause",
     },
   },
   source: "MongoDB's manual, replica set elections and replSetStepDown",
   claims: [],
-  figures: { "–": ["longestOutage", "writesServed", "elections"] },
+  figures: { "–": ["longestOutage", "writesServed", "failovers"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 4 })),

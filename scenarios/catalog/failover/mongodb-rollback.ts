@@ -8,6 +8,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
@@ -28,18 +29,37 @@ export default scenario({
   topic: "failover",
   question:
     "Are acknowledged writes rolled back when a network partition isolates the MongoDB primary?",
-  answer: ({ figure, counted }) => [
-    `With write concern w:1, MongoDB rolled back ${counted("acknowledgedRolledBack", "acknowledged write")}. With majority write concern, it rolled back ${figure("acknowledgedRolledBack", "majority")}, but writes stopped for ${figure("longestOutage", "majority")}.`,
-    "The other members never received those writes, and the new primary's history prevails. Majority writes instead wait until a new primary is elected.",
-  ],
+  answer: {
+    outcome: [
+      about("w:1", ({ loss }) => `${loss()} with write concern w:1`),
+      about("majority", ({ loss }) => `${loss()} with w:majority`),
+    ],
+    result: [
+      about(
+        "w:1",
+        "With w:1, the isolated primary kept acknowledging writes and rolled them back when it rejoined.",
+      ),
+    ],
+    cause: [
+      about(
+        "w:1",
+        "The other members never received those writes, and the new primary's history prevails.",
+      ),
+      about(
+        "majority",
+        "With w:majority, the isolated primary cannot acknowledge a write, so clients wait instead.",
+      ),
+    ],
+  },
   lead: {
     picture: "animation",
     cases: ["w:1", "majority"],
-    labels: { "w:1": "write concern w:1", majority: "majority write concern" },
+    metrics: ["acknowledgedRolledBack", "longestOutage", "failovers"],
+    labels: { "w:1": "write concern w:1", majority: "write concern w:majority" },
   },
   source: "MongoDB's manual, rollbacks during replica set failover, and write concern",
   claims: [],
-  figures: { "–": ["acknowledgedRolledBack", "elections", "longestOutage"] },
+  figures: { "–": ["acknowledgedRolledBack", "failovers", "longestOutage"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 4 })),

@@ -9,6 +9,7 @@ import { cut } from "../../../sim/faults/cut.ts";
 import { pause } from "../../../sim/faults/pause.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about, type CaseFigures } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -34,19 +35,44 @@ const schedule = ["a", "b", "c"].flatMap((zone, index) => {
   ];
 });
 
+const describeOverlap = ({ figure, value }: CaseFigures): string =>
+  value("servingOverlap") === 0 ? "no split brain" : `${figure("servingOverlap")} of split brain`;
+
 export default scenario({
   name: "one-leader-at-a-time",
   topic: "failover",
   question: "Can split brain occur when leaders are partitioned, paused or killed?",
-  answer: ({ figure, counted }) => [
-    `No. Across ${counted("leaderships", "leadership term")}, two replicas never served at the same time. Without waiting for the old lease, two leaders overlapped for ${figure("servingOverlap", "not waiting")}.`,
-    "A new leader waits until the old leader's lease has expired.",
-  ],
-  lead: { picture: "animation", cases: ["waiting for the old lease", "not waiting"] },
+  answer: {
+    outcome: [
+      about(
+        "waiting for the old lease",
+        (run) => `${describeOverlap(run)} in ${run.counted("failovers", "failover")}`,
+      ),
+      about("not waiting", (run) => `${describeOverlap(run)} with a bug that skips the lease wait`),
+    ],
+    result: [
+      about(
+        "waiting for the old lease",
+        "Two leaders never served at the same time, and the history is linearizable.",
+      ),
+    ],
+    cause: [
+      about(
+        "waiting for the old lease",
+        "A new leader waits until the old leader's lease has expired.",
+      ),
+    ],
+  },
+  lead: {
+    picture: "animation",
+    cases: ["waiting for the old lease", "not waiting"],
+    metrics: ["failovers", "servingOverlap", "longestOutage"],
+    labels: { "not waiting": "bug: the new leader skips the lease wait" },
+  },
   source:
     "DynamoDB's paper (ATC '22), §3 (leader lease), §6.2 (a new leader waits for the old lease)",
   claims: ["W3"],
-  figures: { W3: ["leaderships", "servingOverlap"] },
+  figures: { W3: ["failovers", "servingOverlap"] },
 
   topology: {
     zones: [

@@ -7,6 +7,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, type Case, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -65,11 +66,38 @@ export default scenario({
   name: "outage-by-lease-length",
   topic: "failover",
   question: "How does the length of the leader lease affect failover time?",
-  answer: ({ figure }) => [
-    `After a leader crash, writes stopped for ${figure("longestOutage", "lease of 2 s")} with a 2 s lease and for ${figure("longestOutage", "lease of 10 s")} with a 10 s lease. A planned handover took ${figure("longestOutage", "planned, handed over")}.`,
-    "No replica can serve requests until the failed leader's lease has expired. In a handover, the leader gives up its lease.",
-  ],
-  lead: { picture: "animation", cases: ["lease of 2 s", "lease of 10 s"] },
+  answer: {
+    outcome: [
+      about("lease of 2 s", ({ outage }) => `${outage()} with a 2 s lease`),
+      about("lease of 10 s", ({ outage }) => `${outage()} with a 10 s lease`),
+    ],
+    result: [
+      about(
+        ["lease of 2 s", "lease of 10 s"],
+        "A longer lease lengthened the outage after a crash.",
+      ),
+      about(
+        "planned, handed over",
+        ({ figure }) => `A planned handover paused writes for at most ${figure("longestOutage")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "lease of 10 s",
+        ({ failover }) => `With a 10 s lease, the outage consisted of ${failover()}.`,
+      ),
+      about("planned, handed over", "In a handover, the leader gives up its lease."),
+    ],
+  },
+  lead: {
+    picture: "animation",
+    cases: ["lease of 2 s", "lease of 10 s"],
+    metrics: ["longestOutage", "requestsServed"],
+    labels: {
+      "planned, handed over": "planned handover before the crash",
+      longestOutage: "longest write pause",
+    },
+  },
   source:
     "DynamoDB's paper (ATC '22), §6.2 (wait for the old lease), §6.4 (leadership relinquished before updates)",
   claims: ["F2"],

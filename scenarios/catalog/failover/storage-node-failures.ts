@@ -6,6 +6,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
@@ -26,18 +27,38 @@ export default scenario({
   name: "storage-node-failures",
   topic: "failover",
   question: "How does a storage node failure affect clients in leaderless Dynamo and in DynamoDB?",
-  answer: ({ figure }) => [
-    `In Dynamo, writes paused for at most ${figure("longestOutage", "dynamo")}, whichever node failed. In DynamoDB, they paused for ${figure("longestOutage", "dynamodb")} when the leader failed.`,
-    "Any Dynamo node can accept a write, so nothing waits for a failover, but concurrent writes conflict. A new DynamoDB leader must wait for the old lease to expire.",
-  ],
+  answer: {
+    outcome: [
+      about("dynamodb", ({ outage }) => `${outage()} in DynamoDB`),
+      about(
+        "dynamo",
+        ({ counted, outage }) =>
+          `${outage()} and ${counted("siblingReads", "read")} with conflicting versions in Dynamo`,
+      ),
+    ],
+    result: [
+      about("dynamo", "Dynamo kept accepting writes, whichever node failed."),
+      about("dynamodb", "DynamoDB needed a failover when its leader failed."),
+    ],
+    cause: [
+      about("dynamo", "Any Dynamo node can accept a write, but concurrent writes conflict."),
+      about("dynamodb", ({ failover }) => `DynamoDB's longest outage consisted of ${failover()}.`),
+    ],
+  },
   lead: {
     picture: "availability",
-    cases: ["dynamo", "dynamodb"],
-    labels: { dynamo: "Dynamo (leaderless)", dynamodb: "DynamoDB (one leader)" },
+    cases: ["dynamodb", "dynamo"],
+    metrics: ["longestOutage", "failovers", "requestsServed", "siblingReads"],
+    labels: {
+      dynamo: "Dynamo (leaderless)",
+      dynamodb: "DynamoDB (one leader)",
+      siblingReads: "reads with conflicting versions",
+      longestOutage: "longest write pause",
+    },
   },
   source: "DeCandia et al., SOSP 2007, §2.3 (symmetry); DynamoDB's paper (ATC '22), §3 (leaders)",
   claims: ["D3", "F2"],
-  figures: { D3: ["longestOutage", "elections"], F2: ["longestOutage"] },
+  figures: { D3: ["longestOutage", "failovers"], F2: ["longestOutage"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 4 })),

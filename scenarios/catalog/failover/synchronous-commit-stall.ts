@@ -8,6 +8,7 @@ import { cut } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
 
@@ -23,20 +24,45 @@ const expectLostCommits = (
   statement: string,
 ) => holds(within("acknowledgedThrownAway", bounds, statement, source));
 
+const cancelCase = "PostgreSQL, clients cancel after 500 ms";
+
 /** The primary is isolated, and another server takes over after the primary's lock expires. */
 export default scenario({
   name: "synchronous-commit-stall",
   topic: "failover",
   question:
-    "What happens to a synchronous commit that is canceled while it waits for an unreachable standby?",
-  answer: ({ counted }) => [
-    `It still commits on the primary, and the failover then lost ${counted("acknowledgedThrownAway", "write", "PostgreSQL, clients cancel after 500 ms")}. Clients that kept waiting lost no acknowledged writes.`,
-    "Canceling the wait leaves the write committed only on the primary.",
-  ],
+    "Are writes lost if clients cancel a synchronous commit that is waiting for an unreachable standby?",
+  answer: {
+    outcome: [
+      about(cancelCase, ({ loss }) => `${loss()} when clients cancel the wait`),
+      about("PostgreSQL", ({ loss }) => `${loss()} when clients keep waiting`),
+    ],
+    result: [
+      about(
+        cancelCase,
+        "A canceled commit still succeeded on the isolated primary, and the failover then rolled it back.",
+      ),
+      about(
+        "MySQL, semi-synchronous for 1 s",
+        ({ loss }) => `MySQL stopped waiting by itself after 1 s, and ended with ${loss()}.`,
+      ),
+    ],
+    cause: [
+      about(
+        cancelCase,
+        "PostgreSQL commits locally before it waits for the standby, so canceling ends only the wait.",
+      ),
+    ],
+  },
   lead: {
     picture: "availability",
-    cases: ["PostgreSQL, clients cancel after 500 ms", "PostgreSQL"],
-    labels: { PostgreSQL: "PostgreSQL, clients keep waiting" },
+    cases: [cancelCase, "PostgreSQL"],
+    metrics: ["acknowledgedThrownAway", "longestOutage", "writesServed"],
+    labels: {
+      PostgreSQL: "PostgreSQL, clients keep waiting",
+      "MySQL, semi-synchronous for 1 s": "MySQL, 1 s semisynchronous timeout",
+      acknowledgedThrownAway: "acknowledged writes lost",
+    },
   },
   source,
   claims: [],
@@ -71,7 +97,7 @@ export default scenario({
       ],
     },
     {
-      name: "PostgreSQL, clients cancel after 500 ms",
+      name: cancelCase,
       system: createSystem({ queryTimeout: ms(500) }),
       expect: [
         breaks(

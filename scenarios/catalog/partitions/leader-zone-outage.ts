@@ -8,6 +8,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { zoneOutage } from "../../../sim/faults/zone-outage.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -22,17 +23,20 @@ export default scenario({
   topic: "zones",
   question:
     "When the leader's Availability Zone fails, how long are writes unavailable, and are any lost?",
-  answer: ({ figure }) => [
-    `Writes were unavailable for ${figure("longestOutage")}. None of the ${figure("acknowledged")} acknowledged writes was lost.`,
-    "The other zones have every acknowledged write, and their new leader waits for the old lease to expire.",
-  ],
-  lead: { picture: "animation" },
+  answer: {
+    result: [about(({ loss }) => `A replica in another zone took over, with ${loss()}.`)],
+    cause: [
+      about(({ failover }) => `The outage consisted of ${failover()}.`),
+      about("A write is acknowledged only after two zones have it."),
+    ],
+  },
+  lead: { picture: "animation", metrics: [] },
   source:
     "DynamoDB's paper (ATC '22), §6.1 (write quorum across zones), §6.2 (wait for the old lease)",
   claims: ["W2", "F1", "F2"],
   figures: {
     W2: ["acknowledged", "lost", "longestOutage"],
-    F1: ["elections", "lost"],
+    F1: ["failovers", "lost"],
     F2: ["longestOutage", "ninesPerMonth"],
   },
 

@@ -8,6 +8,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { zoneOutage } from "../../../sim/faults/zone-outage.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -18,12 +19,34 @@ const fastFailover = outageAtMost(seconds(3));
 export default scenario({
   name: "losing-a-zone",
   topic: "zones",
-  question: "Does an outage of any one Availability Zone stop writes for longer than a failover?",
-  answer: ({ figure }) => [
-    `No. Writes stopped for at most ${figure("longestOutage")}. With all replicas in one zone, they stopped for ${figure("longestOutage", "all replicas in one zone")}.`,
-    "Whichever zone fails, two of three replicas remain.",
-  ],
-  lead: { picture: "availability", cases: ["a replica in each zone", "all replicas in one zone"] },
+  question: "How long do writes stop when each Availability Zone in turn fails for 5 s?",
+  answer: {
+    outcome: [
+      about("a replica in each zone", ({ outage }) => `${outage()} with a replica in each zone`),
+      about(
+        "all replicas in one zone",
+        ({ outage }) => `${outage()} with all replicas in one zone`,
+      ),
+    ],
+    result: [
+      about(
+        "a replica in each zone",
+        "With a replica in each zone, no zone outage stopped writes for longer than a failover.",
+      ),
+    ],
+    cause: [
+      about("a replica in each zone", "Whichever zone fails, two of three replicas remain."),
+      about(
+        "a replica in each zone",
+        ({ failover }) => `The longest outage consisted of ${failover()}.`,
+      ),
+    ],
+  },
+  lead: {
+    picture: "availability",
+    cases: ["a replica in each zone", "all replicas in one zone"],
+    metrics: ["longestOutage", "failovers", "requestsServed", "lost"],
+  },
   source:
     "DynamoDB's paper (ATC '22), §3, §6.1 (three replicas in three zones, two of three to write)",
   claims: ["W2"],

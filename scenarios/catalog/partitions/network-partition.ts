@@ -9,6 +9,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -30,16 +31,46 @@ export default scenario({
   name: "network-partition",
   topic: "zones",
   question: "Which side of a network partition keeps serving, and can split brain occur?",
-  answer: ({ figure }) => [
-    `The majority side resumed writes after ${figure("longestOutage")} when the leader was on the minority side. The minority side could not commit writes, and the history is linearizable.`,
-    "A single replica cannot commit a write, and its lease expires before the new leader starts serving.",
-  ],
-  lead: { picture: "partition", cases: ["leader in the minority", "leader in the majority"] },
+  answer: {
+    outcome: [
+      about(
+        "leader in the minority",
+        ({ outage }) => `with the leader in the minority, ${outage()}`,
+      ),
+      about("leader in the minority", ({ figure, value }) =>
+        value("servingOverlap") === 0
+          ? "no split brain"
+          : `${figure("servingOverlap")} of split brain`,
+      ),
+    ],
+    result: [
+      about(
+        "leader in the minority",
+        "The majority side replaced the isolated leader and resumed writes. The history is linearizable.",
+      ),
+      about("leader in the majority", "With the leader in the majority, that side kept serving."),
+    ],
+    cause: [
+      about(
+        "leader in the minority",
+        "A single replica cannot commit a write, and its lease expires before the new leader starts serving.",
+      ),
+    ],
+  },
+  lead: {
+    picture: "partition",
+    cases: ["leader in the minority", "leader in the majority"],
+    metrics: ["longestOutage", "minorityOutage", "failovers", "servingOverlap"],
+    labels: {
+      longestOutage: "write pause, majority side",
+      minorityOutage: "write pause, minority side",
+    },
+  },
   source: "Gilbert and Lynch 2002 (CAP); DynamoDB's paper (ATC '22), §3 (quorum of two of three)",
   claims: ["F4", "W3"],
   figures: {
     F4: ["longestOutage", "writeRefused", "writeUnknown"],
-    W3: ["leaderships", "servingOverlap"],
+    W3: ["failovers", "servingOverlap"],
   },
 
   topology: {

@@ -6,6 +6,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
@@ -47,18 +48,45 @@ export default scenario({
   topic: "operations",
   question:
     "Do deleted rows come back when a Cassandra node is down longer than the hint window or gc_grace_seconds?",
-  answer: ({ figure }) => [
-    `They do after an outage longer than gc_grace_seconds: ${figure("lost", "back when deletes are forgotten")} of the deleted rows came back.`,
-    "The returning node still has the old rows, and the other nodes have already purged their tombstones.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "back when deletes are forgotten",
+        ({ loss }) => `${loss()} after an outage longer than gc_grace_seconds`,
+      ),
+      about(
+        "back after that, and repaired",
+        ({ loss }) => `${loss()} when the node missed the hint window but was repaired`,
+      ),
+    ],
+    result: [
+      about(
+        "back when deletes are forgotten",
+        "Deleted rows came back after an outage longer than gc_grace_seconds.",
+      ),
+      about(
+        "back after that, and repaired",
+        "Repair restored the writes that a node had missed after the hint window.",
+      ),
+    ],
+    cause: [
+      about(
+        "back when deletes are forgotten",
+        "After gc_grace_seconds, the other nodes have purged their tombstones, but the returning node still has the old rows.",
+      ),
+    ],
+  },
   lead: {
     picture: "availability",
     cases: ["back when deletes are forgotten", "back while its writes are kept"],
+    metrics: ["hintsKept", "hintsDropped", "lost"],
     labels: {
       "back while its writes are kept": "Cassandra, back within the hint window",
       "back after that": "Cassandra, back after the hint window",
-      "back after that, and repaired": "Cassandra, back after the hint window and repaired",
+      "back after that, and repaired": "Cassandra, after the hint window, repaired",
       "back when deletes are forgotten": "Cassandra, back after gc_grace_seconds",
+      dynamodb: "DynamoDB, back after the longest outage",
+      lost: "deletes or writes lost",
     },
   },
   source: "Cassandra's manual, hints, tombstones and repair",

@@ -4,6 +4,7 @@ import type { WrittenRequest } from "../../../sim/client/request-log/written-log
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 
@@ -51,17 +52,46 @@ const createSystem = (changes: Partial<Config> = {}) =>
 export default scenario({
   name: "cassandra-tombstones",
   topic: "operations",
-  question: "Why do tombstones break a job queue that is stored in Cassandra?",
-  answer: ({ figure }) => [
-    `Queries started to fail once too many tombstones had accumulated. Overall, ${figure("requestsServed")} of requests succeeded.`,
-    "A query scans the tombstone of every deleted job until Cassandra purges it. A query that scans too many tombstones is aborted.",
-  ],
+  question: "Do the tombstones of deleted jobs break a job queue that is stored in Cassandra?",
+  answer: {
+    outcome: [
+      about(
+        "deletes remembered for ten days",
+        ({ figure }) =>
+          `with ten-day tombstones, ${figure("refusedReadFailure")} of the queries failed on the tombstone limit (${figure("requestsServed")} of requests served)`,
+      ),
+      about(
+        "for two seconds",
+        ({ figure }) =>
+          `with two-second tombstones, ${figure("requestsServed")} of requests served`,
+      ),
+    ],
+    result: [
+      about(
+        "deletes remembered for ten days",
+        "With tombstones kept for ten days, queries failed once too many jobs had been deleted.",
+      ),
+      about(
+        "for two seconds",
+        "Purging tombstones after two seconds kept every query under the limit.",
+      ),
+    ],
+    cause: [
+      about(
+        "for two seconds",
+        "A query scans the tombstone of every deleted job until Cassandra purges it, and is aborted if it scans too many.",
+      ),
+    ],
+  },
   lead: {
     picture: "availability",
     cases: ["deletes remembered for ten days", "for two seconds"],
+    metrics: ["queryPages", "refusedReadFailure", "requestsServed"],
     labels: {
       "deletes remembered for ten days": "tombstones kept for ten days",
       "for two seconds": "tombstones kept for two seconds",
+      queryPages: "queries served",
+      refusedReadFailure: "queries over the tombstone limit",
     },
   },
   source: "Cassandra's manual, tombstones; cassandra.yaml, tombstone_failure_threshold",

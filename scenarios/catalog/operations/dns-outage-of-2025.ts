@@ -10,6 +10,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { slowLink } from "../../../sim/faults/slow-link.ts";
 import { lognormal } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dns2025, dnsMachine, enactorMachine } from "../../systems/dns-2025.ts";
 
@@ -54,14 +55,42 @@ const staleUpdateArrived = reached("older-plan-came");
 export default scenario({
   name: "dns-outage-of-2025",
   topic: "operations",
-  question: "How did a race between DNS enactors cause the DynamoDB outage of October 2025?",
-  answer: ({ figure }) => [
-    `One delayed enactor left the Region's DNS record empty for ${figure("emptyRecord")}, and ${figure("lookUpsFailed")} of DNS lookups failed.`,
-    "Enactors are the services that apply DNS plans. The delayed one overwrote a newer plan with an old one, and another enactor's cleanup then deleted that plan as outdated.",
-  ],
+  question:
+    "How did a race between enactors, which apply DNS plans, cause the DynamoDB outage of October 2025?",
+  answer: {
+    outcome: [
+      about("as in 2025", ({ figure, finding, value }) =>
+        value("emptyRecord") === 0
+          ? "the DNS record was never empty with the 2025 design"
+          : `a delayed enactor applied an old plan, ${finding("active-plan-exists", "the plan was kept")}, and the DNS record was empty for ${figure("emptyRecord")}`,
+      ),
+      about(
+        "compare-and-set",
+        ({ figure }) => `with compare-and-set, ${figure("requestsServed")} of requests succeeded`,
+      ),
+    ],
+    result: [
+      about(
+        "as in 2025",
+        ({ figure }) =>
+          `${figure("lookUpsFailed")} of DNS lookups failed, and only an operator could repair the record.`,
+      ),
+      about(
+        ["compare-and-set", "clean-up keeps what is referenced"],
+        "Either compare-and-set or a cleanup that keeps the active plan prevented the outage.",
+      ),
+    ],
+    cause: [
+      about(
+        "as in 2025",
+        "An enactor checks only once that its plan is the newest, and cleanup checks a plan's age but not whether it is in use.",
+      ),
+    ],
+  },
   lead: {
     picture: "availability",
     cases: ["as in 2025", "compare-and-set"],
+    metrics: ["emptyRecord", "lookUpsFailed", "requestsServed"],
     labels: {
       "compare-and-set": "plans applied with compare-and-set",
       "clean-up keeps what is referenced": "cleanup keeps the active plan",

@@ -8,6 +8,7 @@ import { cut } from "../../../sim/faults/cut.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
 
@@ -48,25 +49,56 @@ export default scenario({
   topic: "operations",
   question:
     "What did the 43 s network partition and cross-country failover cost GitHub's databases in 2018?",
-  answer: ({ figure, counted }) => [
-    `The failover lost ${counted("acknowledgedThrownAway", "acknowledged write")} from the East Coast, and write latency rose from ${figure("writeLatencyBeforeFaultsP50")} to ${figure("writeLatencyAfterFaultsP50")}.`,
-    "The West Coast replica was promoted without those writes, and East Coast applications then had to write across the country.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        crossCountryCase,
+        ({ figure, loss }) =>
+          `${loss()} in the simulated failover, and median write latency went from ${figure("writeLatencyBeforeFaultsP50")} to ${figure("writeLatencyAfterFaultsP50")}`,
+      ),
+    ],
+    result: [
+      about(
+        crossCountryCase,
+        "The failover lost the writes that the East Coast accepted during the network partition (GitHub reported 954 on one cluster).",
+      ),
+      about(
+        "never promoted across the country",
+        ({ loss }) => `The case without a failover ended with ${loss()}.`,
+      ),
+    ],
+    cause: [
+      about(
+        crossCountryCase,
+        "The West Coast replica was promoted without the East Coast's writes, and applications then had to write across the country.",
+      ),
+    ],
+  },
   source,
   lead: {
     picture: "availability",
-    cases: ["promoted across the country", "never promoted across the country"],
+    cases: [crossCountryCase, "never promoted across the country"],
+    metrics: [
+      "acknowledgedThrownAway",
+      "writeLatencyBeforeFaultsP50",
+      "writeLatencyAfterFaultsP50",
+      "longestOutage",
+    ],
     labels: {
-      "promoted across the country": "failover to the West Coast",
-      "never promoted across the country": "no cross-country failover",
+      [crossCountryCase]: "failover to the West Coast",
+      "never promoted across the country": "no failover",
       "promoted, and the old primary fenced": "failover with the old primary fenced",
+      writeLatencyBeforeFaultsP50: "median write latency before",
+      writeLatencyAfterFaultsP50: "median write latency after",
+      acknowledgedThrownAway: "acknowledged writes lost",
+      longestOutage: "longest write pause",
     },
   },
   claims: [],
   figures: {
     "–": [
       "acknowledgedThrownAway",
-      "promotions",
+      "failovers",
       "writeLatencyBeforeFaultsP50",
       "writeLatencyAfterFaultsP50",
       "longestOutage",
@@ -125,7 +157,7 @@ export default scenario({
       expect: [
         holds(acknowledgedWritesSurvive),
         expectLostCommits({ atMost: 0 }, "The histories never diverge, so no write is lost."),
-        holds(within("promotions", { atMost: 1 }, "The primary does not change.", source)),
+        holds(within("failovers", { atMost: 1 }, "The primary does not change.", source)),
         holds(
           within("longestOutage", { atMost: 1_000 }, "East Coast clients see no outage.", source),
         ),

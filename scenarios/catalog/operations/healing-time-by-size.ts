@@ -8,6 +8,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { configure } from "../../../sim/systems/dynamodb/config.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, type Case, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -105,15 +106,42 @@ export default scenario({
   name: "healing-time-by-size",
   topic: "operations",
   question: "After a storage node fails permanently, how does partition size affect recovery time?",
-  answer: ({ figure }) => [
-    `Fault tolerance was restored after ${figure("slackRestoredAfter", "10 GB")} for a 10 GB partition and after ${figure("slackRestoredAfter", "1 TB")} for 1 TB. Without log replicas, 1 TB took ${figure("slackRestoredAfter", "1 TB, no log replicas")}.`,
-    "A log replica, which stores only recent log records, joins quickly and fills in until the data is copied.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "10 GB",
+        ({ figure }) =>
+          `a 10 GB partition was fully replicated again after ${figure("fullyReplicatedAfter")}`,
+      ),
+      about("1 TB", ({ figure }) => `a 1 TB partition took ${figure("fullyReplicatedAfter")}`),
+    ],
+    result: [
+      about(
+        ["100 MB", "10 GB"],
+        (small, large) =>
+          `The copy time grew with size, but fault tolerance returned after ${small.figure("slackRestoredAfter")} for 100 MB and ${large.figure("slackRestoredAfter")} for 10 GB.`,
+      ),
+      about(
+        "10 GB, no log replicas",
+        ({ figure }) => `Without log replicas, 10 GB took ${figure("slackRestoredAfter")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "10 GB",
+        "A log replica, which stores only recent log records, joins quickly and fills in until the data is copied.",
+      ),
+    ],
+  },
   source,
   lead: {
     picture: "metrics",
     cases: ["10 GB", "1 TB, no log replicas"],
     metrics: ["slackRestoredAfter", "fullyReplicatedAfter"],
+    labels: {
+      "1 TB": "1 TB, slower detection",
+      "1 TB, no log replicas": "1 TB, slower detection, no log replicas",
+    },
   },
   claims: ["F5"],
   figures: { F5: ["slackRestoredAfter", "fullyReplicatedAfter"] },

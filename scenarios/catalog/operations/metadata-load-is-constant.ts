@@ -5,6 +5,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -90,10 +91,33 @@ export default scenario({
   name: "metadata-load-is-constant",
   topic: "operations",
   question: "Does the metadata service get a load spike when all routers lose their caches?",
-  answer: ({ figure }) => [
-    `No. Lookups per request were ${figure("lookUpsEach", "warm")} with warm caches and ${figure("lookUpsEach", "cold")} with cold caches. With lookups only on a cache miss, they jumped from ${figure("lookUpsEach", "warm, refreshed on a miss")} to ${figure("lookUpsEach", "cold, refreshed on a miss")}.`,
-    "Routers query the metadata service on every request, even on a cache hit, so its load is constant. If they queried it only on a miss, an empty cache would multiply its load.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["warm", "cold"],
+        (warm, cold) =>
+          `lookups per request were ${warm.figure("lookUpsEach")} with warm caches and ${cold.figure("lookUpsEach")} with cold caches`,
+      ),
+      about(
+        ["warm, refreshed on a miss", "cold, refreshed on a miss"],
+        (warm, cold) =>
+          `with lookups only on a cache miss, they went from ${warm.figure("lookUpsEach")} to ${cold.figure("lookUpsEach")}`,
+      ),
+    ],
+    result: [
+      about(["warm", "cold"], "Losing the caches did not change the load on the metadata service."),
+      about(
+        ["warm, refreshed on a miss", "cold, refreshed on a miss"],
+        "Routers that look up a route only on a miss caused a spike.",
+      ),
+    ],
+    cause: [
+      about(
+        ["warm", "cold"],
+        "DynamoDB's routers query the service on every request, even on a cache hit, so its load is constant.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["cold", "cold, refreshed on a miss"],
@@ -104,7 +128,7 @@ export default scenario({
       "warm, refreshed on a miss": "warm caches, lookup on a miss",
       "cold, refreshed on a miss": "cold caches, lookup on a miss",
       "cold, refreshed on a miss, service sized for eighty times the warm load":
-        "cold caches, lookup on a miss, service sized for 80 times the warm load",
+        "cold caches, lookup on a miss, small service",
     },
   },
   source:

@@ -10,6 +10,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { lognormal } from "../../../sim/kernel/random/distribution.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { metadata2015, metadataMachine } from "../../systems/metadata-2015.ts";
 
@@ -38,11 +39,50 @@ export default scenario({
   topic: "operations",
   question:
     "Does the metadata service recover by itself from a retry storm like the DynamoDB outage of 2015?",
-  answer: ({ figure }) => [
-    `No. After a two-second network disruption it never recovered, and only ${figure("requestsServed")} of requests succeeded. With a constant-work design, ${figure("requestsServed", "constant work")} succeeded.`,
-    "Storage servers retry membership requests that time out, and the retries alone exceed the service's capacity. A server without its membership stops serving requests.",
-  ],
-  lead: { picture: "availability", cases: ["as in 2015", "constant work"] },
+  answer: {
+    outcome: [
+      about(
+        "as in 2015",
+        ({ finding }) =>
+          `with the 2015 design, ${finding("metadata-overload-ends", "the metadata service recovered")}`,
+      ),
+      about(
+        "back-off with jitter",
+        ({ finding }) =>
+          `with backoff and jitter, ${finding("metadata-overload-ends", "the metadata service recovered")}`,
+      ),
+    ],
+    result: [
+      about(
+        "as in 2015",
+        ({ figure }) =>
+          `A two-second network partition started an overload that outlasted it, and ${figure("requestsServed")} of requests succeeded.`,
+      ),
+      about(
+        "constant work",
+        ({ figure }) => `With a constant-work design, ${figure("requestsServed")} succeeded.`,
+      ),
+    ],
+    cause: [
+      about(
+        "as in 2015",
+        "Storage servers retry membership requests that time out, and the retries alone exceed the service's capacity. A server without its membership rejects requests.",
+      ),
+    ],
+  },
+  lead: {
+    picture: "availability",
+    cases: ["as in 2015", "constant work"],
+    metrics: ["metadata-fleet-recovers", "requestsServed", "longestOutage"],
+    labels: {
+      "as in 2015": "2015 design",
+      "before there were indexes": "smaller membership lists (no GSIs)",
+      "longer time limit, lower rate": "longer timeout, fewer renewals",
+      "back-off with jitter": "backoff and jitter",
+      "constant work": "constant-work design",
+      longestOutage: "longest write pause",
+    },
+  },
   source:
     "AWS, Summary of the Amazon DynamoDB Service Disruption, 20 September 2015 (PES15); DynamoDB's paper (ATC '22), §6.6",
   claims: ["O3"],

@@ -7,6 +7,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
@@ -28,18 +29,37 @@ export default scenario({
   name: "mongodb-range-migration",
   topic: "operations",
   question: "Do writers notice when the MongoDB balancer migrates documents to new shards?",
-  answer: ({ figure }) => [
-    `Barely. The p99 write latency was ${figure("writeLatencyP99")}, and no write was lost.`,
-    "Documents are copied while they are in use, and writes block only while the final changes are transferred.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "the balancer at work",
+        ({ figure, loss }) =>
+          `during normal migrations, the slowest write took ${figure("writeLatencyMax")} (median ${figure("writeLatencyP50")}), with ${loss()}`,
+      ),
+    ],
+    result: [
+      about(
+        "the balancer at work",
+        "Every request succeeded during the migrations, and the history is linearizable.",
+      ),
+    ],
+    cause: [
+      about(
+        "the balancer at work",
+        "Documents are copied while they are in use, and writes block only while the final changes are transferred.",
+      ),
+    ],
+  },
   source,
   lead: {
     picture: "availability",
     cases: ["the balancer at work", "the last changes forgotten"],
+    metrics: ["writeLatencyP50", "writeLatencyMax", "requestsServed", "lost"],
     labels: {
       "the balancer at work": "normal migration",
       "the last changes forgotten": "bug: final changes not transferred",
       "old maps accepted": "bug: stale routing tables accepted",
+      writeLatencyMax: "slowest write",
     },
   },
   claims: [],

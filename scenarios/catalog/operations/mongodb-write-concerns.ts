@@ -6,6 +6,7 @@ import { cut } from "../../../sim/faults/cut.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
@@ -45,20 +46,40 @@ const createIncrementWorkload = (writeConsistency: string) =>
 export default scenario({
   name: "mongodb-write-concerns",
   topic: "operations",
-  question:
-    "How many acknowledged writes does each MongoDB write concern lose in a network partition?",
-  answer: ({ figure }) => [
-    `MongoDB lost ${figure("lost", "the primary acknowledges")} writes when only the primary had to acknowledge, and ${figure("lost", "two members acknowledge")} when two of five members had to. With majority write concern, it lost ${figure("lost", "a majority acknowledges")}.`,
-    "The old primary is on the minority side and rolls back the writes that the majority never received.",
-  ],
+  question: "How many writes does each MongoDB write concern lose in a network partition?",
+  answer: {
+    outcome: [
+      about(
+        ["the primary acknowledges", "nobody acknowledges", "two members acknowledge"],
+        (one, zero, two) =>
+          `${zero.loss()} with w:0, ${one.loss()} with w:1, ${two.loss()} with w:2`,
+      ),
+      about("a majority acknowledges", ({ loss }) => `${loss()} with w:majority`),
+    ],
+    result: [
+      about(
+        ["two members acknowledge", "a majority acknowledges"],
+        "Only w:majority kept every acknowledged write. Two of five members were not enough.",
+      ),
+    ],
+    cause: [
+      about(
+        "two members acknowledge",
+        "The old primary and one secondary are on the minority side, and roll back the writes that the majority never received.",
+      ),
+    ],
+  },
   lead: {
     picture: "availability",
     cases: ["the primary acknowledges", "a majority acknowledges"],
+    metrics: ["acknowledged", "acknowledgedRolledBack", "longestOutage"],
     labels: {
-      "nobody acknowledges": "no acknowledgment (w: 0)",
-      "the primary acknowledges": "the primary acknowledges (w: 1)",
-      "two members acknowledge": "two members acknowledge (w: 2)",
-      "a majority acknowledges": "a majority acknowledges (w: majority)",
+      "nobody acknowledges": "w:0, no acknowledgment",
+      "the primary acknowledges": "w:1, the primary",
+      "two members acknowledge": "w:2, two of five members",
+      "a majority acknowledges": "w:majority",
+      acknowledged: "writes reported as successful",
+      acknowledgedRolledBack: "writes lost",
     },
   },
   source: "K. Kingsbury, Call me maybe: MongoDB, 2013",

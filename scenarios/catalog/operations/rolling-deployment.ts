@@ -8,6 +8,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { restart } from "../../../sim/faults/restart.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -24,19 +25,43 @@ export default scenario({
   name: "rolling-deployment",
   topic: "operations",
   question: "How much downtime does a leadership handover save during a rolling deployment?",
-  answer: ({ figure }) => [
-    `With handover, the longest write outage was ${figure("longestOutage", "handing over")}. When leaders were killed instead, it was ${figure("longestOutage", "killed")}.`,
-    "The successor of a killed leader must wait for the old lease to expire. A leader that hands over gives up its lease first.",
-  ],
+  answer: {
+    outcome: [
+      about("handing over", ({ outage }) => `${outage()} when leaders hand over`),
+      about("killed", ({ outage }) => `${outage()} when leaders are killed`),
+    ],
+    result: [
+      about(
+        "handing over",
+        ({ figure }) => `With handover, writes paused for at most ${figure("longestOutage")}.`,
+      ),
+      about(
+        "killed",
+        ({ failover }) => `Without it, the longest outage consisted of ${failover()}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "handing over",
+        "A leader that hands over gives up its lease, so its successor can serve immediately.",
+      ),
+    ],
+  },
   lead: {
     picture: "availability",
     cases: ["handing over", "killed"],
-    labels: { "handing over": "leaders hand over", killed: "leaders are killed" },
+    metrics: ["longestOutage", "writeLatencyMax", "requestsServed"],
+    labels: {
+      "handing over": "leaders hand over",
+      killed: "leaders are killed",
+      longestOutage: "longest write pause",
+      writeLatencyMax: "slowest write",
+    },
   },
   source:
     "DynamoDB's paper (ATC '22), §6.4 (leader replicas relinquish leadership before an update)",
   claims: ["O1", "F2"],
-  figures: { O1: ["longestOutage", "elections"], F2: ["longestOutage", "ninesPerMonth"] },
+  figures: { O1: ["longestOutage", "failovers"], F2: ["longestOutage", "ninesPerMonth"] },
 
   topology: {
     zones: [

@@ -8,6 +8,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 
@@ -81,21 +82,45 @@ export default scenario({
   topic: "operations",
   question:
     "How many quorum reads miss their row when six empty servers join Cassandra, as in Monzo's 2019 outage?",
-  answer: ({ figure }) => [
-    `Without bootstrapping, ${figure("staleReads")} of reads missed their row. When the new servers copied their data first, ${figure("staleReads", "data copied first")} did.`,
-    "Two of a row's three replicas can be new and empty, and a quorum read may use only those two. A write counts as lost if the final read also misses it.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        emptyServersCase,
+        ({ figure }) =>
+          `${figure("staleReads")} of quorum reads missed their row after six empty servers joined`,
+      ),
+      about(
+        "data copied first",
+        ({ figure }) =>
+          `${figure("staleReads")} missed it when the servers copied their data first`,
+      ),
+    ],
+    result: [
+      about(
+        emptyServersCase,
+        ({ figure }) =>
+          `For ${figure("keysMostlyMissing")} of the keys, at least two of three replicas were empty.`,
+      ),
+      about("one empty server", "With one empty server, no read missed its row."),
+    ],
+    cause: [
+      about(
+        emptyServersCase,
+        "A quorum read may use only the two empty replicas. A write counts as lost if the final read also misses it.",
+      ),
+    ],
+  },
   source,
   lead: {
     picture: "metrics",
-    cases: ["six empty servers", "data copied first"],
+    cases: [emptyServersCase, "data copied first"],
     metrics: ["staleReads", "lost"],
     labels: {
       staleReads: "reads that missed their row",
-      "six empty servers": "six empty servers join",
+      [emptyServersCase]: "six empty servers join",
       "six empty servers, read repair": "six empty servers join, with read repair",
-      "removed, their data handed over": "they leave again and hand over their data",
-      "removed at once": "they leave again without a handover",
+      "removed, their data handed over": "six join, then leave with a data handover",
+      "removed at once": "six join, then leave without a handover",
       "one empty server": "one empty server joins",
       "data copied first": "six servers join after copying their data",
     },

@@ -11,6 +11,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -43,14 +44,37 @@ export default scenario({
   name: "split-for-size",
   topic: "operations",
   question: "Does a partition split before it reaches 10 GB, and do clients notice?",
-  answer: ({ figure }) => [
-    `It split in time. The slowest write took ${figure("writeLatencyMax")}, compared with ${figure("writeLatencyMax", "splitting off")} without a split.`,
-    "Data is copied while the partition keeps serving, and writes block only during the cutover to the two new partitions.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "dynamodb",
+        ({ figure, finding }) =>
+          `with splitting, ${finding("partitions-within-size", "every partition stayed within its size limit")}, and the slowest write took ${figure("writeLatencyMax")} (median ${figure("writeLatencyP50")})`,
+      ),
+    ],
+    result: [
+      about(
+        "dynamodb",
+        "The partition split before it reached 10 GB, and every request succeeded.",
+      ),
+      about("splitting off", "With splitting disabled, it grew past the limit."),
+    ],
+    cause: [
+      about(
+        "dynamodb",
+        "Data is copied while the partition keeps serving, and writes block only during the cutover to the two new partitions.",
+      ),
+    ],
+  },
   lead: {
     picture: "availability",
     cases: ["dynamodb", "splitting off"],
-    labels: { dynamodb: "with a split", "splitting off": "splitting disabled" },
+    metrics: ["partitions-within-size", "writeLatencyP50", "writeLatencyMax", "requestsServed"],
+    labels: {
+      dynamodb: "with splitting",
+      "splitting off": "splitting disabled",
+      writeLatencyMax: "slowest write",
+    },
   },
   source: "DynamoDB's paper (ATC '22), §3, §4; developer guide (quotas)",
   claims: ["W5"],

@@ -4,6 +4,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
 
@@ -27,12 +28,38 @@ export default scenario({
   topic: "operations",
   question:
     "What happens when PostgreSQL approaches transaction ID wraparound before VACUUM finishes?",
-  answer: ({ figure }) => [
-    `PostgreSQL stopped accepting writes, so only ${figure("writesServed", "VACUUM takes 7 s")} of them succeeded. When VACUUM froze old rows in time, ${figure("writesServed", "VACUUM takes 1 s")} succeeded.`,
-    "If transaction IDs wrapped around, old rows would appear to come from the future and become invisible. PostgreSQL therefore rejects writes until VACUUM has frozen those rows.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "VACUUM takes 7 s",
+        ({ figure, outage }) =>
+          `${outage()} and ${figure("writesServed")} of writes served when VACUUM takes 7 s`,
+      ),
+      about("VACUUM takes 1 s", ({ outage }) => `${outage()} when VACUUM takes 1 s`),
+    ],
+    result: [
+      about(
+        "VACUUM takes 7 s",
+        ({ counted }) =>
+          `PostgreSQL rejected ${counted("refusedOutOfTransactionNumbers", "write")} while it waited for the slow VACUUM. The ID space is scaled down, so seconds stand for days.`,
+      ),
+    ],
+    cause: [
+      about(
+        "VACUUM takes 7 s",
+        "If transaction IDs wrapped around, old rows would become invisible, so PostgreSQL rejects writes until VACUUM has frozen those rows.",
+      ),
+    ],
+  },
   source,
-  lead: { picture: "availability", cases: ["VACUUM takes 7 s", "VACUUM takes 1 s"] },
+  lead: {
+    picture: "availability",
+    cases: ["VACUUM takes 7 s", "VACUUM takes 1 s"],
+    metrics: ["longestOutage", "refusedOutOfTransactionNumbers", "writesServed"],
+    labels: {
+      longestOutage: "longest write pause",
+    },
+  },
   claims: [],
   figures: { "–": ["longestOutage", "refusedOutOfTransactionNumbers", "writesServed"] },
 

@@ -9,6 +9,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { restart } from "../../../sim/faults/restart.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -47,19 +48,49 @@ export default scenario({
   name: "updating-a-fleet",
   topic: "operations",
   question: "How does a rolling update of a storage fleet affect write latency?",
-  answer: ({ figure }) => [
-    `The slowest write took ${figure("writeLatencyMax", "handing over")} when leaders handed over, and ${figure("writeLatencyMax", "killed")} when they were killed.`,
-    "The successor of a killed leader must wait for the old lease to expire. A leader that hands over gives up its lease first.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "handing over",
+        ({ figure }) =>
+          `the slowest write took ${figure("writeLatencyMax")} when leaders handed over`,
+      ),
+      about("killed", ({ figure }) => `it took ${figure("writeLatencyMax")} when they were killed`),
+    ],
+    result: [
+      about(
+        "handing over",
+        ({ figure }) =>
+          `With handover, p99 write latency was ${figure("writeLatencyP99")} and ${figure("requestsServed")} of requests succeeded.`,
+      ),
+      about(
+        "killed",
+        ({ figure }) =>
+          `Without it, p99 was ${figure("writeLatencyP99")} and ${figure("requestsServed")} succeeded.`,
+      ),
+    ],
+    cause: [
+      about("handing over", "A leader that hands over gives up its lease first."),
+      about(
+        "killed",
+        "The successor of a killed leader must detect the failure and wait for the old lease to expire.",
+      ),
+    ],
+  },
   lead: {
     picture: "availability",
     cases: ["handing over", "killed"],
-    labels: { "handing over": "leaders hand over", killed: "leaders are killed" },
+    metrics: ["writeLatencyP50", "writeLatencyP99", "writeLatencyMax", "requestsServed"],
+    labels: {
+      "handing over": "leaders hand over",
+      killed: "leaders are killed",
+      writeLatencyMax: "slowest write",
+    },
   },
   source:
     "DynamoDB's paper (ATC '22), §6.4 (leader replicas relinquish leadership before an update)",
   claims: ["O1"],
-  figures: { O1: ["writeLatencyMax", "requestsServed", "elections"] },
+  figures: { O1: ["writeLatencyMax", "requestsServed", "failovers"] },
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 2, clients: 4 })),

@@ -8,6 +8,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
@@ -19,18 +20,39 @@ export default scenario({
   name: "wiped-replica",
   topic: "operations",
   question: "Can a replica that lost its disk rejoin its group safely?",
-  answer: ({ figure }) => [
-    `Yes, if it first recovers its Paxos promises from its peers. All ${figure("acknowledged")} acknowledged writes survived.`,
-    "A replica that has forgotten a promise could help elect a second leader. Recovering its promises before it votes prevents that.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "asking what it promised",
+        ({ finding }) =>
+          `${finding("promises-are-kept", "the replica kept its election promises")} after recovering from its peers`,
+      ),
+      about(
+        "taking part at once",
+        ({ finding }) =>
+          `without recovery, ${finding("promises-are-kept", "the replica kept its election promises")}`,
+      ),
+    ],
+    result: [
+      about(
+        "asking what it promised",
+        "The replica rejoined safely after it recovered its Paxos promises from its peers, and writes continued meanwhile.",
+      ),
+    ],
+    cause: [
+      about(
+        "asking what it promised",
+        "A replica that has forgotten a promise could help elect a second leader, so it must not vote until it has recovered.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["asking what it promised", "taking part at once"],
     metrics: ["promises-are-kept", "lost"],
     labels: {
-      "asking what it promised": "the replica recovers its promises first",
-      "taking part at once": "the replica rejoins immediately",
-      "promises-are-kept": "election promises are kept",
+      "asking what it promised": "the replica first recovers from its peers",
+      "taking part at once": "bug: the replica rejoins without recovery",
     },
   },
   source: "Liskov and Cowling 2012, §4.3 (recovery); DynamoDB's paper (ATC '22), §5.1 (healing)",

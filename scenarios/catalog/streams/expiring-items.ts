@@ -10,6 +10,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { FleetBug } from "../../../sim/systems/dynamodb/bugs.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -41,17 +42,38 @@ export default scenario({
   name: "expiring-items",
   topic: "streams",
   question: "Does TTL delete each expired item exactly once and keep the items that were renewed?",
-  answer: ({ counted }) => [
-    `Yes. TTL deleted ${counted("expiredItems", "expired item")}, each exactly once, and no renewed item.`,
-    "TTL checks an item again just before deleting it, including any renewal in progress.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "looked at again before it is removed",
+        ({ counted, finding }) =>
+          `TTL deleted ${counted("expiredItems", "item")}: ${finding("expired-items-are-gone", "no expired item remained")}, and ${finding("only-expired-items-are-removed", "none was deleted twice or after a renewal")}`,
+      ),
+    ],
+    result: [
+      about(
+        "looked at again before it is removed",
+        "TTL deleted each expired item once and kept every renewed item, even across a node crash.",
+      ),
+      about(
+        "removed whatever is under way",
+        "With a bug that ignores a renewal in progress, it deleted a renewed item.",
+      ),
+    ],
+    cause: [
+      about(
+        "looked at again before it is removed",
+        "TTL normally checks an item again just before deleting it, including any renewal in progress.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
-    metrics: ["only-expired-items-are-removed", "expiredItems"],
+    metrics: ["only-expired-items-are-removed", "expired-items-are-gone", "expiredItems"],
     labels: {
       "only-expired-items-are-removed": "every renewed item was kept",
       expiredItems: "items deleted by TTL",
-      "looked at again before it is removed": "TTL checks the item again before deleting it",
+      "looked at again before it is removed": "TTL checks an item again before deleting it",
       "removed whatever is under way": "bug: TTL ignores a renewal in progress",
     },
   },

@@ -5,6 +5,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import type { ConsumerSpec } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -30,20 +31,47 @@ export default scenario({
   name: "poison-record",
   topic: "streams",
   question: "Does a poison record block a stream consumer, and how can the consumer get past it?",
-  answer: ({ counted }) => [
-    `With unlimited retries, the record blocked its shard. By bisecting the batch and setting the record aside, the consumer applied ${counted("streamApplied", "change")}.`,
-    "A shard is processed in order, so a failing batch blocks all later records. Bisecting isolates the one record that fails.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "tried again endlessly",
+        ({ counted, finding }) =>
+          `${finding("consumers-caught-up", "the consumer caught up")} with unlimited retries (${counted("streamBacklog", "change")} waiting)`,
+      ),
+      about(
+        "halved and put aside",
+        ({ finding }) =>
+          `with a retry limit and batch bisection, ${finding("consumers-caught-up", "the consumer caught up")}`,
+      ),
+    ],
+    result: [
+      about(
+        "tried again endlessly",
+        "With unlimited retries, the poison record blocked its shard.",
+      ),
+      about(
+        ["halved and put aside", "put aside by the batch"],
+        (bisected, whole) =>
+          `A retry limit let the consumer continue. It set ${whole.counted("streamDiscarded", "change")} aside in whole batches, or ${bisected.figure("streamDiscarded")} with bisection.`,
+      ),
+    ],
+    cause: [
+      about(
+        "halved and put aside",
+        "A shard is processed in order, so a failing batch blocks all later records. Bisection isolates the record that fails.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["tried again endlessly", "halved and put aside"],
     metrics: ["consumers-caught-up", "streamApplied", "streamDiscarded|streamBacklog"],
     labels: {
       "consumers-caught-up": "the consumer caught up",
-      "streamDiscarded|streamBacklog": "changes set aside or blocked",
+      "streamDiscarded|streamBacklog": "changes set aside or waiting",
       "tried again endlessly": "unlimited retries",
-      "halved and put aside": "bisect the batch, set the record aside",
-      "put aside by the batch": "set the whole batch aside",
+      "halved and put aside": "retry limit, batch bisection",
+      "put aside by the batch": "retry limit, whole batch set aside",
     },
   },
   source: "Lambda developer guide, with DynamoDB (retries, bisection, destination of failures)",

@@ -6,6 +6,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import type { ConsumerBug } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -47,14 +48,40 @@ export default scenario({
   topic: "streams",
   question:
     "Does an aggregate built from a stream still match the table after the consumer crashes and replays?",
-  answer: ({ counted }) => [
-    `Only if each change is applied and checkpointed atomically. Applying first counted ${counted("streamReplayed", "change", "applied first")} twice, and checkpointing first skipped some.`,
-    "The consumer can crash between applying a change and saving its checkpoint. After the restart, it repeats or skips that change.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "applied and noted together",
+        ({ finding }) =>
+          `${finding("consumers-agree-with-tables", "the aggregate matches the table")} with atomic checkpoints`,
+      ),
+      about(
+        "applied first",
+        ({ counted }) =>
+          `${counted("streamReplayed", "change")} counted twice when the consumer applies first and checkpoints later`,
+      ),
+    ],
+    result: [
+      about(
+        "applied and noted together",
+        "The aggregate stayed correct when each change was applied and checkpointed atomically.",
+      ),
+      about(
+        ["applied first", "noted first"],
+        "With two separate steps, in either order, it did not.",
+      ),
+    ],
+    cause: [
+      about(
+        "applied and noted together",
+        "A consumer that crashes between applying a change and saving its checkpoint repeats or skips that change after the restart.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
-    cases: ["applied first", "applied and noted together"],
-    metrics: ["consumers-agree-with-tables", "streamApplied", "streamReplayed"],
+    cases: ["applied and noted together", "applied first"],
+    metrics: ["consumers-agree-with-tables", "streamReplayed"],
     labels: {
       "consumers-agree-with-tables": "the aggregate matches the table",
       "applied and noted together": "apply and checkpoint atomically",

@@ -7,6 +7,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import type { ConsumerSpec } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -56,14 +57,33 @@ export default scenario({
   name: "stream-readers",
   topic: "streams",
   question: "Do stream consumers slow down writes, and what happens with a third reader per shard?",
-  answer: ({ figure }) => [
-    `They do not. A write took ${figure("writeLatencyP50", "no stream")} without a stream and ${figure("writeLatencyP50", "three readers")} with three readers. The third reader was throttled ${figure("streamReadsRefused", "three readers")} times.`,
-    "Consumers read a copy of the log, and each shard serves at most two readers at a time.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        ["no stream", "three readers"],
+        (none, three) =>
+          `median write latency was ${none.figure("writeLatencyP50")} without a stream and ${three.figure("writeLatencyP50")} with three readers`,
+      ),
+    ],
+    result: [
+      about(["no stream", "three readers"], "Stream consumers did not slow down writes."),
+      about(
+        ["two readers", "three readers"],
+        (_, three) =>
+          `Two readers were never throttled, but a third caused ${three.counted("streamReadsRefused", "throttled read")}.`,
+      ),
+    ],
+    cause: [
+      about(
+        "three readers",
+        "Consumers read a copy of the log, and each shard serves at most two readers at a time.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
     cases: ["three readers", "no stream"],
-    metrics: ["writeLatencyP50", "streamReadsRefused"],
+    metrics: ["writeLatencyP50", "writeLatencyP99", "streamReadsRefused", "streamBacklog"],
     labels: { "no reader": "stream without readers" },
   },
   source: "developer guide, Streams and quotas; claim S3",

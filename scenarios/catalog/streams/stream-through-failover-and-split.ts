@@ -1,6 +1,7 @@
 import { consumersAgreeWithTables } from "../../../properties/dynamodb/finals/consumers-agree-with-tables.ts";
 import { streamIsExact } from "../../../properties/dynamodb/invariants/stream-is-exact.ts";
 import { within } from "../../../properties/figures/figures.ts";
+import { countOf } from "../../../properties/number-text.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
@@ -8,6 +9,7 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import type { ConsumerBug } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
+import { about } from "../../engine/runner/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
@@ -53,17 +55,39 @@ export default scenario({
   topic: "streams",
   question:
     "Does a stream deliver every change once and in order across failovers and partition splits?",
-  answer: ({ figure, counted }) => [
-    `Yes. Of ${counted("streamApplied", "change")}, ${figure("streamMisordered")} were out of order. When child shards were read in parallel with their parent, ${figure("streamMisordered", "children beside their parents")} were.`,
-    "A consumer reads child shards only after it has finished their parent shard.",
-  ],
+  answer: {
+    outcome: [
+      about(
+        "parents first",
+        ({ counted, finding }) =>
+          `${finding("stream-is-exact", "the stream had every change exactly once")}, and consumers that read parent shards first applied ${counted("streamMisordered", "change")} out of order`,
+      ),
+    ],
+    result: [
+      about(
+        "parents first",
+        ({ value }) =>
+          `Each of the two consumers received all ${countOf((value("streamApplied") - value("streamReplayed")) / 2, "change")} in order.`,
+      ),
+      about(
+        "children beside their parents",
+        ({ counted }) =>
+          `A lagging consumer that read child shards in parallel with their parent applied ${counted("streamMisordered", "change")} out of order.`,
+      ),
+    ],
+    cause: [
+      about(
+        "parents first",
+        "After a split, an item's earlier changes are in the parent shard, so a consumer must finish that shard first.",
+      ),
+    ],
+  },
   lead: {
     picture: "metrics",
-    metrics: ["streamApplied", "streamMisordered"],
+    metrics: ["stream-is-exact", "streamMisordered", "failovers"],
     labels: {
-      streamApplied: "changes delivered",
       "parents first": "parent shards are read first",
-      "children beside their parents": "child shards are read in parallel with their parent",
+      "children beside their parents": "parent and child shards are read in parallel",
     },
   },
   source: "developer guide, Streams; claim S1",

@@ -1,4 +1,6 @@
-import { listWriteRequests, longestOutage } from "../../sim/client/outage.ts";
+import type { History } from "../../sim/client/history.ts";
+import { findOutages, listWriteRequests, selectLongest } from "../../sim/client/outage.ts";
+import { isServed } from "../../sim/client/request-classes.ts";
 import {
   type Duration,
   formatRoundedDuration,
@@ -7,29 +9,44 @@ import {
   toSeconds,
 } from "../../sim/kernel/time.ts";
 import { lengthText } from "../number-text.ts";
-import type { HistoryProperty } from "../property.ts";
+import type { Finding, HistoryProperty } from "../property.ts";
 
-/** Checks that the workload never goes longer than `length` without an acknowledged write. */
-export const outageAtMost = (length: Duration): HistoryProperty => ({
+/** "any-partition" also counts an outage of a single partition of the table. */
+type OutageScope = "any-partition" | "whole-table";
+
+/** Checks that no write outage lasts longer than `length`. */
+export const outageAtMost = (
+  length: Duration,
+  scope: OutageScope = "any-partition",
+): HistoryProperty => ({
   kind: "history",
   isNumeric: true,
   name: `outage at most ${toMs(length)} ms`,
   label: `write outage at most ${lengthText(length)}`,
   aspect: "availability",
   violation: "write outage above the limit",
-  statement: `While clients are writing, no period without an acknowledged write lasts longer than ${toMs(length)} ms.`,
+  statement: `No write outage${scope === "whole-table" ? " of the whole table" : ""} lasts longer than ${toMs(length)} ms, except on the minority side of a network partition.`,
   source: "ATC '22, §6.2 (failure detection); claims F2, O1",
 
-  judge(history) {
-    const writes = listWriteRequests(history);
-    const acknowledged = writes.filter(({ outcome }) => outcome === "ok").length;
-    if (acknowledged === 0) {
-      return { verdict: "unknown", checked: 0, reason: "no write was acknowledged" };
-    }
-    const end = writes.reduce((last, { invoked }) => Math.max(last, invoked), 0) as SimTime;
-    const outage = longestOutage(history, 0 as SimTime, end);
-    const reason = `the longest period without an acknowledged write was ${formatRoundedDuration(outage.length, length)}, starting at ${toSeconds(outage.from)} s`;
-    if (outage.length <= length) return { verdict: "holds", checked: acknowledged, reason };
-    return { verdict: "broken", checked: acknowledged, reason, at: outage.from };
-  },
+  judge: (history) => checkOutage(history, 0 as SimTime, length, scope),
 });
+
+/** Compares the longest write outage from `start` on with a limit. */
+export function checkOutage(
+  history: History,
+  start: SimTime,
+  limit: Duration,
+  scope: OutageScope = "any-partition",
+): Finding {
+  const writes = listWriteRequests(history).filter(({ invoked }) => invoked >= start);
+  const lastSent = writes.reduce((last, { invoked }) => Math.max(last, invoked), 0) as SimTime;
+  const outages = findOutages(history, start, history.scopes?.loadEnds ?? lastSent);
+  const { length, from } = scope === "whole-table" ? outages.table : selectLongest(outages);
+  const checked = writes.length;
+  const side = outages.minority === undefined ? "" : " outside the minority side";
+  const reason = `the longest write outage${side} was ${formatRoundedDuration(length, limit)}, starting at ${toSeconds(from)} s`;
+  if (length > limit) return { verdict: "broken", checked, reason, at: from };
+  if (writes.some(isServed)) return { verdict: "holds", checked, reason };
+  const when = start === 0 ? "" : ` after ${toSeconds(start)} s`;
+  return { verdict: "unknown", checked: 0, reason: `no write was acknowledged${when}` };
+}

@@ -35,9 +35,10 @@ export function groupByCounter(
  */
 export function countRepeatedIncrements(history: History): number | undefined {
   let count: number | undefined;
+  const changedByJobs = new Set(history.finalState?.serviceWrites?.map(getRegionlessItemName));
   for (const { operations } of splitHistoryByItem(history)) {
-    for (const counter of groupByCounter(operations, getRegionlessItemName).values())
-      count = (count ?? 0) + findLargestExcess(counter);
+    for (const [name, counter] of groupByCounter(operations, getRegionlessItemName))
+      if (!changedByJobs.has(name)) count = (count ?? 0) + findLargestExcess(counter);
   }
   return count;
 }

@@ -87,12 +87,11 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
 }
 
 function estimateUsualLatency(
-  { writeLatencies, writes, transactions }: ReturnType<typeof tallyWorkload>,
+  { writeLatencies, hasInteractiveTransactions, hasErrors }: ReturnType<typeof tallyWorkload>,
   hasFaults: boolean,
 ): number {
-  // Without faults, a pause between transactions is due to think time or locks.
-  if (!hasFaults && transactions.attempted > 0 && writes.outcomes.ok === 0)
-    return Number.POSITIVE_INFINITY;
+  // Without faults or errors, writes pause only for the locks and think time of transactions.
+  if (hasInteractiveTransactions && !hasFaults && !hasErrors) return Number.POSITIVE_INFINITY;
   // A long outage can delay most writes, so the median is not the usual latency.
   return writeLatencies.size === 0 ? 0 : writeLatencies.quantile(0.1);
 }

@@ -199,6 +199,8 @@ export interface FinalState {
 
 /** What the simulation knows about the requests of a history, for measuring outages. */
 export interface OutageScopes {
+  /** The time at which the workload ends. */
+  readonly loadEnds?: SimTime;
   /** Returns the client's side if a network partition separated it from most storage nodes. */
   findIsolatedSide?(attempt: Operation): IsolatedSide | undefined;
   /** Returns the table partition or shard that holds the item. */

@@ -4,7 +4,7 @@ import { getSystemChecks, type Recorder } from "../../../properties/system-check
 import type { Operation, OutageScopes } from "../../../sim/client/history.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 import type { World } from "../../../sim/kernel/observer.ts";
-import { at } from "../../../sim/kernel/time.ts";
+import { at, type SimTime } from "../../../sim/kernel/time.ts";
 import type { Assembled } from "./assemble.ts";
 import { listIsolatedSides } from "./network-sides.ts";
 
@@ -23,6 +23,7 @@ export function createOutageScopes(
       ({ from, until, clients }) => invoked < until && completed >= from && clients.has(process),
     );
   return {
+    loadEnds: Math.min(at(phases.loadEnds), world.now) as SimTime,
     ...(sides.length > 0 && { findIsolatedSide }),
     ...(locate && { findPartition: ({ key, item = { key } }) => locate(item) }),
     ...(rolledBack.length > 0 && { rolledBack: new Set(rolledBack) }),

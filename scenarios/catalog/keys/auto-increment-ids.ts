@@ -224,7 +224,11 @@ export default scenario({
       system: createSystem(false),
       workload: inserts({ perSecond: lowRate, keys: uuids }),
       faults: counterLeaderCrash,
-      expect: [holds(linearizable), holds(outageAtMost(ms(500))), reached("election-won")],
+      expect: [
+        holds(linearizable),
+        holds(outageAtMost(ms(500), "whole-table")),
+        reached("election-won"),
+      ],
     },
   ],
 });

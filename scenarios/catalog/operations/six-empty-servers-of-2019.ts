@@ -188,7 +188,7 @@ export default scenario({
       system: createSystem({ leaveAfter: seconds(38), leaveEvery: ms(100), decommission: false }),
       tenants: createTenants(seconds(18), 1),
       expect: [
-        breaks(acknowledgedWritesSurvive, "writes stored only on the new servers are lost"),
+        breaks(acknowledgedWritesSurvive, "the servers that left held the only copies"),
         reached("node-left", 6),
       ],
     },

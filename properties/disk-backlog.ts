@@ -43,8 +43,8 @@ export function recordDiskBacklog(role: AnyRole): Recorder {
           who: { address },
         } = move;
         if (
-          event === undefined ||
-          (event.kind === "persisted" && event.record === waiting.get(address))
+          (event === undefined && waiting.has(address)) ||
+          (event?.kind === "persisted" && event.record === waiting.get(address))
         ) {
           waiting.delete(address);
           backlog.drainedAt = world.now;
@@ -59,13 +59,12 @@ export function recordDiskBacklog(role: AnyRole): Recorder {
 }
 
 /**
- * Returns a reason to skip a guarantee if a disk backlog outlasted the workload, or undefined. The
- * system must use `recordDiskBacklog`.
+ * Returns the time from which the system can recover: `from`, or the later time at which the disks
+ * had worked off their backlog. The system must use `recordDiskBacklog`.
  */
-export function explainDiskBacklog({ world, loadEnds }: RunConditions): string | undefined {
+export function allowForDiskBacklog({ world }: RunConditions, from: number): number {
   const backlog = backlogs.get(world);
-  const isLate =
-    backlog !== undefined &&
-    (backlog.waiting.size > 0 || backlog.drainedAt > loadEnds + toleratedDelay);
-  return isLate ? "a slow disk still had a backlog after the workload ended" : undefined;
+  if (backlog === undefined) return from;
+  const drainedAt = backlog.waiting.size > 0 ? world.now : backlog.drainedAt;
+  return drainedAt > from + toleratedDelay ? drainedAt : from;
 }

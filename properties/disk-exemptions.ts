@@ -28,21 +28,16 @@ export function explainLyingDisk({ faults, machines }: RunConditions): string | 
 const slowestFlush = ms(3);
 
 /**
- * Returns a reason to skip a guarantee if a slow flush can outlast the run, which ends `settle`
- * after the workload. A flush that begins on a slow disk stays slow after the fault has ended.
- * Overlapping slowdowns multiply.
+ * Returns the time by which all slow flushes have ended, or -Infinity if no disk was slow. A flush
+ * that begins on a slow disk stays slow after the fault has ended. Overlapping slowdowns multiply.
  */
-export function explainUnfinishedFlush({
-  faults,
-  loadEnds,
-  settle,
-}: RunConditions): string | undefined {
+export function boundSlowFlushes({ faults, loadEnds }: RunConditions): number {
   const slowdowns = faults.filter((fault) => fault.kind === "slow-disk");
-  const slow = slowdowns.find(({ machine, until }) => {
+  const ends = slowdowns.map(({ machine, until }) => {
     const factor = slowdowns
       .filter((each) => each.machine === machine && each.from < until && until <= each.until)
       .reduce((product, each) => product * each.factor, 1);
-    return Math.min(until, loadEnds) + factor * slowestFlush > loadEnds + settle;
+    return Math.min(until, loadEnds) + factor * slowestFlush;
   });
-  return slow && `a flush on the slow disk of ${slow.machine} can outlast the run`;
+  return Math.max(...ends);
 }

@@ -2,8 +2,8 @@
 
 import type { History } from "../sim/client/history.ts";
 import type { Workload } from "../sim/client/workload/workload.ts";
-import type { FaultSpec } from "../sim/faults/schedule.ts";
-import type { Duration } from "../sim/kernel/time.ts";
+import { type FaultSpec, getFaultEnd } from "../sim/faults/schedule.ts";
+import { type Duration, minutes } from "../sim/kernel/time.ts";
 import type { MachineSpec } from "../sim/kernel/topology.ts";
 import type { FinalProperty, HistoryProperty, World } from "./property.ts";
 
@@ -18,25 +18,32 @@ export const guaranteeKinds = [
 
 export interface Guarantee {
   /**
-   * The type of guarantee. "convergence" and "recovery" are checked only if the run gives the
-   * system its recovery time. "consistency" is any guarantee that has no kind of its own, such as
-   * monotonic reads.
+   * The type of guarantee. A run continues until its "convergence" and "recovery" guarantees hold
+   * or are due. "consistency" is any guarantee that has no kind of its own, such as monotonic reads.
    */
   readonly kind: (typeof guaranteeKinds)[number];
   readonly property: HistoryProperty | FinalProperty;
   /** The same check with hints from the final state, such as the order of the log. Default: `property`. */
-  withHints?(run: RunConditions): HistoryProperty;
+  withHints?(run: RunConditions): HistoryProperty | FinalProperty;
   /** The consistency levels and faults for which the guarantee holds, as the manual prints them. */
   readonly scope: string;
   /** False if the run does not use the feature, such as a GSI. The result then does not mention the check. */
   isRelevant?(run: RunConditions): boolean;
   /** Why the system does not give this guarantee in this run, or undefined if it does. */
   exemption?(run: RunConditions): string | undefined;
+  /**
+   * For convergence and recovery, the time in µs by which the guarantee must hold. The default is
+   * the system's recovery time after the workload or, for a recovery check of the history, after
+   * the last fault.
+   */
+  dueAt?(run: RunConditions): number;
+  /** Set on a check of the final state if the final reads may miss writes until it holds. */
+  readonly precedesFinalReads?: true;
   /** Names of scenario checks that depend on this guarantee and therefore share its exemption. */
   readonly covers?: readonly string[];
 }
 
-/** A finished run, for deciding which guarantees apply to it. */
+/** A run whose workload has ended, for deciding which guarantees apply to it and when. */
 export interface RunConditions {
   readonly settings: SettingValues;
   /** The faults that started before the workload ended. */
@@ -58,9 +65,24 @@ export interface RunConditions {
   readonly lastMarked: ReadonlyMap<string, number>;
   /** The time at which the workload ends. */
   readonly loadEnds: Duration;
-  /** The idle time between the workload and the final reads. */
+  /** The idle time between the workload and the final reads, including any wait for the system. */
   readonly settle: Duration;
+  /** When the run would end if the system were quiet. */
+  readonly plannedEnd: number;
+  /** When the system's backlog last reached a new low, or else `loadEnds`. */
+  readonly progressedAt: number;
 }
+
+/** When the last fault ended, or -Infinity if there was none. */
+export const getHealingTime = ({ faults, loadEnds }: RunConditions): number =>
+  Math.min(
+    loadEnds,
+    faults.reduce((last, fault) => Math.max(last, getFaultEnd(fault)), Number.NEGATIVE_INFINITY),
+  );
+
+/** A run does not wait for a guarantee that is due more than 30 minutes after the last progress. */
+export const isDueTooLate = (dueAt: number, { progressedAt }: RunConditions): boolean =>
+  dueAt > progressedAt + minutes(30);
 
 /** A system's settings by name, as `--set` spells their values. */
 export type SettingValues = Readonly<Record<string, string>>;
@@ -75,7 +97,7 @@ export const skipCauses = [
   "nothing-to-check",
   // The expectation describes only the scenario's own faults and workload.
   "modified-scenario",
-  // The history is too long for the check.
+  // The history, or the wait for the system, is too long.
   "too-large",
 ] as const;
 

@@ -63,6 +63,11 @@ export interface SystemChecks {
    * reads are checked.
    */
   readFinalState?(run: Pick<RunConditions, "world" | "faults">): Omit<FinalState, "at">;
+  /**
+   * Measures the work that the system still has to do after the workload, in any unit. A run waits
+   * for as long as this keeps falling.
+   */
+  measureBacklog?(world: World): number;
   /** The system's timeouts at these settings. Missing fields come from `defaultTiming`. */
   timing?(settings: SettingValues): Partial<Timing>;
   /**

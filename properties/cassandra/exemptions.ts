@@ -13,8 +13,8 @@ import type { RequestId } from "../../sim/client/operation.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { formatDuration } from "../../sim/parts/duration-text.ts";
 import type { Config } from "../../sim/systems/cassandra/settings.ts";
-import { explainDiskBacklog } from "../disk-backlog.ts";
-import type { RunConditions } from "../guarantee.ts";
+import { allowForDiskBacklog } from "../disk-backlog.ts";
+import { getHealingTime, isDueTooLate, type RunConditions } from "../guarantee.ts";
 import {
   boundClockSkew,
   delayCompletion,
@@ -100,10 +100,9 @@ export function explainWeakFinalReads(run: RunConditions): string | undefined {
   if (mayLoseHints && writes.some(({ quorum }) => quorum.total === 0)) {
     return "a write at ANY may exist only as a hint that expired or went to a former replica";
   }
-  return (
-    explainDivergence(run) &&
-    "the final reads need not overlap the writes, and replicas need not have converged"
-  );
+  return explainDivergence(run) !== undefined || isDueTooLate(getConvergenceDueTime(run), run)
+    ? "the final reads need not overlap the writes, and replicas need not have converged"
+    : undefined;
 }
 
 /**
@@ -215,36 +214,55 @@ function computeHintTime(run: RunConditions): number {
 
 const crashKinds: readonly string[] = ["crash", "restart", "wipe", "zone-outage"];
 
-export function explainDivergence(run: RunConditions): string | undefined {
-  const { ring, maxClock } = getTracker(run.world);
-  const { faults, marks, loadEnds, settle } = run;
+const mayHaveMissedWrites = ({ world, faults, marks }: RunConditions): boolean =>
+  faults.length > 0 ||
+  marks.has("hint-kept") ||
+  marks.has("node-down") ||
+  getTracker(world).ring.changedAt > 0;
+
+/** The times that hints and repair need once the system is undisturbed. */
+function computeHealingTimes(run: RunConditions) {
   const config = getConfig(run);
-  const mayHaveMissedWrites = faults.length > 0 || marks.has("hint-kept") || marks.has("node-down");
-  if (!mayHaveMissedWrites && ring.changedAt === 0) return explainLocalCommit(run);
-  const backlog = explainDiskBacklog(run);
-  if (backlog !== undefined) return backlog;
-  const quietTime = Math.min(settle, loadEnds + settle - ring.changedAt);
   const hintTime = config.hints ? computeHintTime(run) : computeRecoveryTime(config);
-  if (quietTime < hintTime) return "the run ends before all hints must have been delivered";
-  if (marks.has("batch-replayed") && quietTime < computeReplayTime(config))
-    return "the run ends while batches are being replayed";
   const repairTime = hintTime + 2 * config.repairEvery;
   const isPurging =
-    config.gcGrace < Math.min(maxClock, loadEnds + hintTime + 2 * config.repairEvery);
+    config.gcGrace < Math.min(getTracker(run.world).maxClock, run.loadEnds + repairTime);
   // Allow time for compaction. Repair ignores purgeable tombstones, which still hide rows until
   // they are compacted.
   const purgeTime = isPurging
-    ? config.timeToLive + config.gcGrace + config.compactEvery + boundClockSkew(faults)
+    ? config.timeToLive + config.gcGrace + config.compactEvery + boundClockSkew(run.faults)
     : 0;
-  if (config.repairEvery > 0 && quietTime >= repairTime + purgeTime) return undefined;
-  const cause =
-    (!config.hints && "hinted handoff is off") ||
-    ((marks.has("hint-dropped") || isPurging) && "hints expire") ||
+  return { hintTime, repairTime: repairTime + purgeTime, isPurging };
+}
+
+function explainNeedForRepair(run: RunConditions): string | false {
+  const { faults, marks, world } = run;
+  return (
+    (!getConfig(run).hints && "hinted handoff is off") ||
+    ((marks.has("hint-dropped") || computeHealingTimes(run).isPurging) && "hints expire") ||
     (faults.some(({ kind }) => crashKinds.includes(kind)) &&
       "a coordinator can crash before it stores a hint") ||
-    (ring.changedAt > 0 && "hints do not follow a ring change") ||
-    (marks.has("paxos-finished-for-another") && "a repeated Paxos proposal leaves no hints");
-  return cause ? `${cause}, and no repair completes after the last fault` : undefined;
+    (getTracker(world).ring.changedAt > 0 && "hints do not follow a ring change") ||
+    (marks.has("paxos-finished-for-another") && "a repeated Paxos proposal leaves no hints")
+  );
+}
+
+export function explainDivergence(run: RunConditions): string | undefined {
+  if (!mayHaveMissedWrites(run)) return explainLocalCommit(run);
+  const cause = getConfig(run).repairEvery === 0 && explainNeedForRepair(run);
+  return cause ? `${cause}, and repair is off` : undefined;
+}
+
+export function getConvergenceDueTime(run: RunConditions): number {
+  const config = getConfig(run);
+  const from = allowForDiskBacklog(
+    run,
+    Math.max(run.loadEnds, getTracker(run.world).ring.changedAt),
+  );
+  if (!mayHaveMissedWrites(run)) return from + computeRecoveryTime(config);
+  const { hintTime, repairTime } = computeHealingTimes(run);
+  const replayTime = run.marks.has("batch-replayed") ? computeReplayTime(config) : 0;
+  return from + Math.max(replayTime, explainNeedForRepair(run) ? repairTime : hintTime);
 }
 
 const explainLocalCommit = ({ world, marks }: RunConditions): string | undefined =>
@@ -265,22 +283,21 @@ export function explainUnavailability(run: RunConditions): string | undefined {
   });
   return isUnsatisfiable
     ? `there are too few replicas for reads at ${config.strongReads}`
-    : explainDiskBacklog(run);
+    : undefined;
 }
 
-export const explainPendingReplay = (run: RunConditions): string | undefined =>
-  run.settle < computeReplayTime(getConfig(run)) + boundClockSkew(run.faults)
-    ? "the run ends before the batch log must have been replayed"
-    : explainDiskBacklog(run);
+export const getReplayDueTime = (run: RunConditions): number =>
+  allowForDiskBacklog(run, run.loadEnds) +
+  computeReplayTime(getConfig(run)) +
+  boundClockSkew(run.faults);
 
-/**
- * Applies if timeouts may still be pending when the run ends. Timeouts use the wall clock in this
- * model, so a clock that steps back postpones them.
- */
-export const explainPendingTimeouts = (run: RunConditions): string | undefined =>
-  boundClockSkew(run.faults) > run.settle
-    ? "a clock step may postpone timeouts beyond the end of the run"
-    : explainDiskBacklog(run);
+/** Timeouts use the wall clock in this model, so a clock that steps back postpones them. */
+export const getTimeoutDueTime = (run: RunConditions): number =>
+  allowForDiskBacklog(run, run.loadEnds) +
+  Math.max(computeRecoveryTime(getConfig(run)), boundClockSkew(run.faults));
+
+export const getServiceDueTime = (run: RunConditions): number =>
+  allowForDiskBacklog(run, getHealingTime(run)) + computeRecoveryTime(getConfig(run));
 
 /** Reads that overlap the writes return the newest timestamp, which need not be the latest write. */
 export const findStalenessCause = (run: RunConditions): string =>

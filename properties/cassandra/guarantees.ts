@@ -8,8 +8,6 @@ import { noLostUpdates } from "../histories/no-lost-updates.ts";
 import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
 import {
   explainDivergence,
-  explainPendingReplay,
-  explainPendingTimeouts,
   explainPlainWrites,
   explainResurrection,
   explainStaleReads,
@@ -18,6 +16,10 @@ import {
   explainUnavailability,
   explainUnsafePaxos,
   explainWeakFinalReads,
+  getConvergenceDueTime,
+  getReplayDueTime,
+  getServiceDueTime,
+  getTimeoutDueTime,
 } from "./exemptions.ts";
 import { cassandraBatchLogDrains } from "./finals/cassandra-batch-log-drains.ts";
 import { cassandraKeepsAcknowledged } from "./finals/cassandra-keeps-acknowledged.ts";
@@ -114,24 +116,27 @@ export const cassandraGuarantees: readonly Guarantee[] = [
     scope:
       "Applies to all levels. It holds under all faults with repair, and with hints alone if no node crashes, no hint expires and the ring is unchanged.",
     exemption: explainDivergence,
+    dueAt: getConvergenceDueTime,
+    precedesFinalReads: true,
   },
   {
     kind: "convergence",
     property: cassandraBatchLogDrains,
     scope: "Applies to logged batches under all faults. Batches are atomic but not isolated.",
     isRelevant: hasOperation(({ kind }) => kind === "transact-write"),
-    exemption: explainPendingReplay,
+    dueAt: getReplayDueTime,
   },
   {
     kind: "recovery",
     property: cassandraNodesRecover,
     scope: "Applies to all levels under all faults.",
-    exemption: explainPendingTimeouts,
+    dueAt: getTimeoutDueTime,
   },
   {
     kind: "recovery",
     property: recoversAfterHealing,
     scope: "Applies under all faults to every level that the replication factor can satisfy.",
     exemption: explainUnavailability,
+    dueAt: getServiceDueTime,
   },
 ];

@@ -7,8 +7,8 @@
 import { node } from "../../sim/systems/dynamo/node.ts";
 import type { NodeSetup } from "../../sim/systems/dynamo/state.ts";
 import type { Version } from "../../sim/systems/dynamo/versions.ts";
-import { explainDiskBacklog } from "../disk-backlog.ts";
-import type { RunConditions } from "../guarantee.ts";
+import { allowForDiskBacklog } from "../disk-backlog.ts";
+import { isDueTooLate, type RunConditions } from "../guarantee.ts";
 import {
   boundClockSkew,
   delayCompletion,
@@ -29,43 +29,36 @@ const explainLyingDisk = ({ faults }: RunConditions): string | undefined =>
     ? "a disk that loses flushed writes makes its machine reuse version numbers"
     : undefined;
 
-/**
- * The quiet time before the final reads, during which the ring was known, hints had been delivered
- * and nothing failed. It is negative if the system may not have recovered by then. `run.settle` is
- * the time between the workload and the final reads.
- */
-function computeIdleTime(run: RunConditions): number {
+/** The time by which the ring is known and all hints are delivered. */
+export function getRecoveryDueTime(run: RunConditions): number {
   const { config, machines } = getSetup(run);
-  if (explainDiskBacklog(run) !== undefined) return Number.NEGATIVE_INFINITY;
-  const idle = run.settle - dynamoTiming(run.settings).recovery;
-  if (!run.marks.has("ring-joined")) return idle;
+  const recovered = allowForDiskBacklog(run, run.loadEnds) + dynamoTiming(run.settings).recovery;
+  if (!run.marks.has("ring-joined")) return recovered;
   const joinDelay = Math.max(0, config.joinAfter + boundClockSkew(run.faults) - run.loadEnds);
-  return idle - joinDelay - computeGossipTime(config, machines.length);
+  return recovered + joinDelay + computeGossipTime(config, machines.length);
 }
 
-export const explainUnsettledRing = (run: RunConditions): string | undefined =>
-  run.marks.has("ring-joined") && computeIdleTime(run) < 0
-    ? "the run ends before gossip must have spread the new ring"
-    : explainDiskBacklog(run);
+const mayHaveMissedWrites = ({ faults, marks }: RunConditions): boolean =>
+  faults.some(({ kind }) => ["crash", "restart", "wipe", "zone-outage"].includes(kind)) ||
+  marks.has("peer-failed") ||
+  marks.has("ring-joined");
+
+/** A replica that missed a write must also have been compared with the others. */
+export function getConvergenceDueTime(run: RunConditions): number {
+  const { config, machines } = getSetup(run);
+  const needsAntiEntropy = mayHaveMissedWrites(run) && config.copies > 1;
+  return (
+    getRecoveryDueTime(run) +
+    (needsAntiEntropy ? computeAntiEntropyTime(config, machines.length) : 0)
+  );
+}
 
 export function explainDivergence(run: RunConditions): string | undefined {
-  const { config, machines } = getSetup(run);
-  const mayCrash = run.faults.some(({ kind }) =>
-    ["crash", "restart", "wipe", "zone-outage"].includes(kind),
-  );
-  if (
-    !mayCrash &&
-    !run.marks.has("peer-failed") &&
-    !run.marks.has("ring-joined") &&
-    computeIdleTime(run) >= 0
-  )
-    return undefined;
+  const { config } = getSetup(run);
+  if (!mayHaveMissedWrites(run)) return undefined;
   if (!config.antiEntropy && config.copies > 1)
     return "without anti-entropy, a replica that missed a write may never get it";
-  const needed = config.copies > 1 ? computeAntiEntropyTime(config, machines.length) : 0;
-  return computeIdleTime(run) < needed
-    ? "the run ends before anti-entropy must have compared all replicas"
-    : explainLyingDisk(run);
+  return explainLyingDisk(run);
 }
 
 /**
@@ -84,13 +77,16 @@ export function explainWeakFinalReads(run: RunConditions): string | undefined {
   const { reads, copies } = getSetup(run).config;
   const surviving = countSurvivingCopies(run);
   if (surviving <= 0) return "every disk that held a write may have been lost";
-  const areHintsDelivered =
-    computeIdleTime(run) >= 0 || !(run.marks.has("hint-kept") || run.marks.has("ring-joined"));
-  if (surviving + reads > copies && areHintsDelivered) return explainLyingDisk(run);
+  // The final reads wait for hints and for convergence, unless that would take too long.
+  const mayRead =
+    surviving + reads > copies
+      ? !isDueTooLate(getRecoveryDueTime(run), run)
+      : explainDivergence(run) === undefined && !isDueTooLate(getConvergenceDueTime(run), run);
   return (
     explainLyingDisk(run) ??
-    (explainDivergence(run) &&
-      "the final reads need not overlap the writes, and replicas need not have converged")
+    (mayRead
+      ? undefined
+      : "the final reads need not overlap the writes, and replicas need not have converged")
   );
 }
 

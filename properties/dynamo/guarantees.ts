@@ -7,8 +7,8 @@
 import { getIncrementWeight } from "../../sim/client/workload/mix.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { counted } from "../../sim/parts/counted.ts";
-import { explainDiskBacklog } from "../disk-backlog.ts";
-import type { Guarantee } from "../guarantee.ts";
+import { allowForDiskBacklog } from "../disk-backlog.ts";
+import { type Guarantee, getHealingTime } from "../guarantee.ts";
 import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
 import { noStaleReads } from "../histories/no-stale-reads.ts";
 import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
@@ -18,13 +18,15 @@ import {
   explainDivergence,
   explainLostSiblings,
   explainStaleReads,
-  explainUnsettledRing,
   explainWeakFinalReads,
+  getConvergenceDueTime,
+  getRecoveryDueTime,
 } from "./exemptions.ts";
 import { dynamoMachinesRecover } from "./finals/dynamo-machines-recover.ts";
 import { dynamoReplicasConverge } from "./finals/dynamo-replicas-converge.ts";
 import { dynamoRingIsKnown } from "./finals/dynamo-ring-is-known.ts";
 import { addedThingsStayIn } from "./histories/added-things-stay-in.ts";
+import { dynamoTiming } from "./timing.ts";
 
 /** Concurrent writes have no order in Dynamo, so a read that returns any of them is fresh. */
 const quorumReadsAreFresh: HistoryProperty = {
@@ -80,24 +82,29 @@ export const dynamoGuarantees: readonly Guarantee[] = [
     scope:
       "Holds for any R and W. With anti-entropy, it holds under all faults except disks that lose flushed writes.",
     exemption: explainDivergence,
+    dueAt: getConvergenceDueTime,
+    precedesFinalReads: true,
   },
   {
     kind: "convergence",
     property: dynamoRingIsKnown,
     scope: "Applies when machines join the ring, and holds under all faults.",
     isRelevant: ({ marks }) => marks.has("ring-joined"),
-    exemption: explainUnsettledRing,
+    dueAt: getRecoveryDueTime,
+    precedesFinalReads: true,
   },
   {
     kind: "recovery",
     property: dynamoMachinesRecover,
     scope: "Holds for any R and W, under all faults.",
-    exemption: explainUnsettledRing,
+    dueAt: getRecoveryDueTime,
+    precedesFinalReads: true,
   },
   {
     kind: "recovery",
     property: recoversAfterHealing,
     scope: "Holds for any R and W, under all faults.",
-    exemption: explainDiskBacklog,
+    dueAt: (run) =>
+      allowForDiskBacklog(run, getHealingTime(run)) + dynamoTiming(run.settings).recovery,
   },
 ];

@@ -6,6 +6,7 @@ import type { ReplicaSetup } from "../../sim/systems/dynamodb/replication-group/
 import type { ReplicaState } from "../../sim/systems/dynamodb/replication-group/state.ts";
 import type { World } from "../property.ts";
 import type { Recorder, SystemChecks } from "../system-checks.ts";
+import { measureBacklog } from "./background-work.ts";
 import { meter } from "./billing/meter.ts";
 import { readCommits } from "./commits.ts";
 import { watchDemand } from "./demand/demand-recorder.ts";
@@ -34,6 +35,7 @@ export const dynamodbChecks: SystemChecks = {
   invariants,
   guarantees: dynamodbGuarantees,
   readFinalState,
+  measureBacklog,
   timing: dynamodbTiming,
   readCommits,
   recorders: (loadEnds) => [

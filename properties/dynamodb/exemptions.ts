@@ -5,7 +5,6 @@
  */
 
 import { listSortedEntries } from "../../sim/parts/ordered-map.ts";
-import { recordAt } from "../../sim/parts/replicated-log.ts";
 import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
 import { listPreparedParts } from "../../sim/systems/dynamodb/replication-group/transactions/prepared-parts.ts";
 import { streamConsumer } from "../../sim/systems/dynamodb/streams/consumer/consumer.ts";
@@ -15,8 +14,8 @@ import type { RunConditions } from "../guarantee.ts";
 import { classifyFinalReads } from "../histories/recovers-after-healing.ts";
 import { splitTransactions } from "../histories/single-item-operations.ts";
 import { maxClockDivergence } from "./clock-error.ts";
-import { listReplicationGroups, type ReplicaView } from "./groups/replication-groups.ts";
-import { dynamodbTiming, readDuration } from "./timing.ts";
+import { listReplicationGroups } from "./groups/replication-groups.ts";
+import { readDuration } from "./timing.ts";
 
 type Exemption = (run: RunConditions) => string | undefined;
 
@@ -96,45 +95,6 @@ export const lostOnlyCopy: Exemption = ({ faults }) => {
     .find((name) => name !== undefined && !name.startsWith("storage-"));
   return machine && `${machine} lost its disk, which is not replicated`;
 };
-
-/** The marks that show that the system has written to a log. */
-const backgroundWrites = [
-  "write-acknowledged",
-  "expired-item-removed",
-  "split-begun",
-  "log-replica-added",
-  "log-replica-removed",
-  "storage-replica-added",
-  "replica-removed",
-  "hand-over-begun",
-];
-
-/**
- * Applies if the system was still writing when the run ended. TTL deletes, splits, repairs and a
- * throttled GSI's backlog continue after the workload has ended.
- */
-export const stillWriting: Exemption = ({ lastMarked, world, settings }) => {
-  const { failover } = dynamodbTiming(settings);
-  const isWithin = (window: number) => (name: string) =>
-    world.now - (lastMarked.get(name) ?? Number.NEGATIVE_INFINITY) < window;
-  const isWriting =
-    backgroundWrites.some(isWithin(failover)) ||
-    isWithin(failover / 4 + readDuration(settings, "followInterval"))("scrub-begun") ||
-    world.playing(replica).some(isPurging);
-  return isWriting
-    ? "the system was still writing in the background when the run ended"
-    : undefined;
-};
-
-const isPurging = ({ state: { role, beating, log } }: ReplicaView): boolean =>
-  role === "leader" && beating && recordAt(log, log.last)?.order?.kind === "purge";
-
-export const shortTransactionRecovery: Exemption = ({ faults, settings, world, loadEnds }) =>
-  faults.length > 0 &&
-  world.now - loadEnds <
-    readDuration(settings, "stalledAfter") + 2 * readDuration(settings, "ledgerScan")
-    ? "the run ends before the ledger scan must have found every stalled transaction"
-    : undefined;
 
 export const limitedConsumers: Exemption = ({ world, settings }) => {
   const specs = world

@@ -12,6 +12,12 @@ import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
 import { scansAreWhole } from "../histories/scans-are-whole.ts";
 import { transactionsSerializable } from "../histories/transactions-serializable.ts";
 import {
+  getConvergenceDueTime,
+  getTransactionDueTime,
+  hasReorganized,
+  reorganizationEnds,
+} from "./background-work.ts";
+import {
   anyOf,
   blockedFinalReads,
   drainedGroup,
@@ -21,9 +27,7 @@ import {
   lostGroup,
   lostOnlyCopy,
   regionConflicts,
-  shortTransactionRecovery,
   skippedWrites,
-  stillWriting,
   unsafeLeases,
   unsafeQuorum,
   unsafeReadTimestamps,
@@ -72,7 +76,7 @@ const hasGlobalTable = hasTable(({ replica }) => replica !== undefined);
 const strongReadExemption = anyOf(unsafeQuorum, unsafeLeases, (run) =>
   hasGlobalTable(run) ? "a global table is only eventually consistent across Regions" : undefined,
 );
-const recoveryExemption = anyOf(unsafeQuorum, lostGroup, drainedGroup, stillWriting);
+const recoveryExemption = anyOf(unsafeQuorum, lostGroup, drainedGroup);
 
 const strongScope =
   "any faults except disks that lie about flushes and clock error above clockBound; not on eventually consistent global tables";
@@ -139,19 +143,36 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: healedScope,
     exemption: anyOf(unsafeQuorum, lostGroup, drainedGroup, blockedFinalReads),
   },
-  { kind: "recovery", property: groupsRecover, scope: healedScope, exemption: recoveryExemption },
+  {
+    kind: "recovery",
+    property: groupsRecover,
+    scope: healedScope,
+    exemption: recoveryExemption,
+    dueAt: getConvergenceDueTime,
+  },
+  {
+    kind: "recovery",
+    property: reorganizationEnds(),
+    withHints: reorganizationEnds,
+    scope: healedScope,
+    isRelevant: hasReorganized,
+    exemption: recoveryExemption,
+    dueAt: getConvergenceDueTime,
+  },
   {
     kind: "recovery",
     property: noItemIsPreparedForever,
     scope: `Applies to write transactions. It holds ${healedScope}.`,
     isRelevant: hasRequest("transact-write"),
-    exemption: anyOf(recoveryExemption, shortTransactionRecovery, latePrepares),
+    exemption: anyOf(recoveryExemption, latePrepares),
+    dueAt: getTransactionDueTime,
   },
   {
     kind: "convergence",
     property: replicasConverge,
     scope: healedScope,
     exemption: recoveryExemption,
+    dueAt: getConvergenceDueTime,
   },
   {
     kind: "convergence",
@@ -159,6 +180,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: healedScope,
     isRelevant: isFleet,
     exemption: recoveryExemption,
+    dueAt: getConvergenceDueTime,
   },
   {
     kind: "convergence",
@@ -166,6 +188,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: healedScope,
     isRelevant: isFleet,
     exemption: recoveryExemption,
+    dueAt: getConvergenceDueTime,
   },
   {
     kind: "convergence",
@@ -173,6 +196,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: `GSIs; ${healedScope}`,
     isRelevant: hasTable(({ indexes = [] }) => indexes.some(isGlobal)),
     exemption: recoveryExemption,
+    dueAt: getConvergenceDueTime,
   },
   {
     kind: "convergence",
@@ -180,6 +204,8 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: `Applies to global tables. It holds ${healedScope}.`,
     isRelevant: hasGlobalTable,
     exemption: anyOf(recoveryExemption, lostOnlyCopy, expiredRecords),
+    dueAt: getConvergenceDueTime,
+    precedesFinalReads: true,
   },
   {
     kind: "convergence",
@@ -188,6 +214,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     isRelevant: ({ world }) =>
       world.playing(streamConsumer).some(({ state }) => state.setup.replication === undefined),
     exemption: anyOf(recoveryExemption, lostOnlyCopy, expiredRecords, limitedConsumers),
+    dueAt: getConvergenceDueTime,
     covers: ["consumers-caught-up"],
   },
   {

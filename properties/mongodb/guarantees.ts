@@ -9,8 +9,13 @@ import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { clientDriver } from "../../sim/systems/mongodb/client-driver.ts";
 import { member } from "../../sim/systems/mongodb/member.ts";
-import { explainLyingDisk, explainUnfinishedFlush } from "../disk-exemptions.ts";
-import type { Guarantee, RunConditions, SettingValues } from "../guarantee.ts";
+import { boundSlowFlushes, explainLyingDisk } from "../disk-exemptions.ts";
+import {
+  type Guarantee,
+  getHealingTime,
+  type RunConditions,
+  type SettingValues,
+} from "../guarantee.ts";
 import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
 import { onRewrittenHistory } from "../histories/history-rewrite.ts";
 import { linearizable, linearizableGivenLog } from "../histories/linearizable.ts";
@@ -122,13 +127,15 @@ export const mongodbGuarantees: readonly Guarantee[] = [
     kind: "convergence",
     property: mongodbMembersConverge,
     scope: healingScope,
-    exemption: (run) => explainNoRecovery(run) ?? explainLateShutdown(run),
+    exemption: explainNoRecovery,
+    dueAt: (run) => getDueTime(run, run.loadEnds),
   },
   {
     kind: "recovery",
     property: recoversAfterHealing,
     scope: healingScope,
-    exemption: (run) => explainNoRecovery(run) ?? explainLateShutdown(run) ?? explainNoReader(run),
+    exemption: (run) => explainNoRecovery(run) ?? explainNoReader(run),
+    dueAt: (run) => getDueTime(run, getHealingTime(run)),
   },
 ];
 
@@ -188,8 +195,6 @@ function explainBrokenSession(run: RunConditions): string | undefined {
 }
 
 function explainNoRecovery(run: RunConditions): string | undefined {
-  const slowDisk = explainUnfinishedFlush(run);
-  if (slowDisk !== undefined) return slowDisk;
   const { world, marks, settings, faults } = run;
   if (marks.has("rollback-refused"))
     return "a rollback exceeded rollbackLimit and needs an operator";
@@ -225,18 +230,14 @@ function explainNoRecovery(run: RunConditions): string | undefined {
   return explainLyingDisk(run);
 }
 
-/** A graceful shutdown can outlast its restart fault, and so shorten the time left for recovery. */
-function explainLateShutdown({
-  faults,
-  settings,
-  loadEnds,
-  settle,
-}: RunConditions): string | undefined {
+/** A graceful shutdown or a slow flush can outlast its fault, and recovery begins only afterward. */
+function getDueTime(run: RunConditions, from: number): number {
+  const { faults, settings } = run;
   const shutdown = parseDuration(settings.shutdownTimeout!)!;
-  const deadline = Math.max(loadEnds, loadEnds + settle - mongodbTiming(settings).recovery);
-  return faults.some(({ kind, from }) => kind === "restart" && from + shutdown > deadline)
-    ? "a graceful shutdown ends too late for the replica set to recover within the run"
-    : undefined;
+  const shutdowns = faults.flatMap((fault) =>
+    fault.kind === "restart" ? fault.from + shutdown : [],
+  );
+  return Math.max(from, boundSlowFlushes(run), ...shutdowns) + mongodbTiming(settings).recovery;
 }
 
 /**

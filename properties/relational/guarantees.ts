@@ -10,8 +10,13 @@ import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { recordsBetween } from "../../sim/parts/replicated-log.ts";
 import { server } from "../../sim/systems/relational/server.ts";
-import { explainLyingDisk, explainUnfinishedFlush } from "../disk-exemptions.ts";
-import type { Guarantee, RunConditions, SettingValues } from "../guarantee.ts";
+import { boundSlowFlushes, explainLyingDisk } from "../disk-exemptions.ts";
+import {
+  type Guarantee,
+  getHealingTime,
+  type RunConditions,
+  type SettingValues,
+} from "../guarantee.ts";
 import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
 import { onRewrittenHistory } from "../histories/history-rewrite.ts";
 import { linearizable, linearizableGivenLog } from "../histories/linearizable.ts";
@@ -112,20 +117,26 @@ export const relationalGuarantees: readonly Guarantee[] = [
     property: relationalServersConverge,
     scope: healingScope,
     exemption: explainNoRecovery,
+    dueAt: (run) => getDueTime(run, run.loadEnds),
   },
   {
     kind: "recovery",
     property: recoversAfterHealing,
     scope: healingScope,
     exemption: explainNoRecovery,
+    dueAt: (run) => getDueTime(run, getHealingTime(run)),
   },
   {
     kind: "recovery",
     property: relationalTransactionsEnd,
     scope: healingScope,
     exemption: explainNoRecovery,
+    dueAt: (run) => getDueTime(run, run.loadEnds),
   },
 ];
+
+const getDueTime = (run: RunConditions, from: number): number =>
+  Math.max(from, boundSlowFlushes(run)) + relationalTiming(run.settings).recovery;
 
 /**
  * True if there was a promotion after the initial one. A restart of the primary also counts as a
@@ -192,8 +203,6 @@ function explainWeakIsolation({ history }: RunConditions): string | undefined {
 }
 
 function explainNoRecovery(run: RunConditions): string | undefined {
-  const slowDisk = explainUnfinishedFlush(run);
-  if (slowDisk !== undefined) return slowDisk;
   const states = run.world.playing(server).map(({ state }) => state);
   if (states.length === 0 || states.some(({ leading }) => leading?.isOpen))
     return explainLyingDisk(run);

@@ -179,6 +179,11 @@ export interface ClientState {
   scriptedIds?: ScriptedIds;
 }
 
+/** Sent by the runner if the system is not ready for the final reads at `auditAt`. */
+export interface FinalReadsCommand {
+  readonly kind: "postpone-final-reads" | "start-final-reads";
+}
+
 export type ClientMessage = Request | SessionRequest | Batch | Response;
 export type ClientEffects = Effects<ClientMessage, never>;
 

@@ -1,7 +1,7 @@
 /**
  * The client role, shared by all systems. It sends requests, waits for responses, retries with the
  * published backoff, and eventually gives up. At `auditAt`, it makes final reads (the "audit") of
- * its assigned keys and of the items that it created (`keys.made`).
+ * its assigned keys and of the items that it created (`keys.made`), unless the runner postpones them.
  *
  * Its workload comes from `load.ts` and uses the role's random picks, while retry delays use timer
  * randomness. The requests, and with open-loop arrivals their times, therefore do not depend on the
@@ -9,13 +9,18 @@
  */
 
 import type { Role } from "../kernel/role.ts";
-import { type Duration, type LocalTime, ms } from "../kernel/time.ts";
+import type { Duration, LocalTime } from "../kernel/time.ts";
 import { emptyBucketMap } from "../parts/bucket-map.ts";
 import { onAttemptTimeout, onResponse, sendAttempt, sendNextFinalRead } from "./attempts.ts";
 import { isBatchTimer, onBatchTimer } from "./batches.ts";
-import type { ClientEffects, ClientMessage, ClientSetup, ClientState } from "./client-state.ts";
+import type {
+  ClientEffects,
+  ClientMessage,
+  ClientSetup,
+  ClientState,
+  FinalReadsCommand,
+} from "./client-state.ts";
 import { describeOperation } from "./describe.ts";
-import { isBusy } from "./final-reads.ts";
 import { isSessionTimer, onSessionTimer } from "./interactive.ts";
 import { onWorkloadTimer, startWorkload } from "./load.ts";
 import { sendQueued } from "./send-queue.ts";
@@ -54,23 +59,29 @@ export const client: Role<ClientState, ClientMessage, never, ClientSetup> = {
   },
 
   handle(state, event, effects) {
-    if (event.kind === "message") onResponse(state, event.message, event.at, effects);
+    if (event.kind === "message") onMessage(state, event.message, event.at, effects);
     else if (event.kind === "timer") onTimer(state, event.timer, event.at, effects);
   },
 };
 
-const drainPoll = ms(100);
-
-function startFinalReads(state: ClientState, at: LocalTime, effects: ClientEffects): void {
-  if (at < (state.setup.drainEnds ?? 0) && isBusy(state))
-    effects.setTimer("audit", drainPoll, drainPoll);
-  else sendNextFinalRead(state, at, effects);
+function onMessage(
+  state: ClientState,
+  message: ClientMessage | FinalReadsCommand,
+  at: LocalTime,
+  effects: ClientEffects,
+): void {
+  if (message.kind === "postpone-final-reads") return effects.cancelTimer("audit");
+  if (message.kind !== "start-final-reads")
+    return onResponse(state, message as ClientMessage, at, effects);
+  // Without time to settle, the reads began before they could be postponed, so they are repeated.
+  state.audited = 0;
+  sendNextFinalRead(state, at, effects);
 }
 
 function onTimer(state: ClientState, timer: string, at: LocalTime, effects: ClientEffects): void {
   if (timer === "time-out") return onAttemptTimeout(state, at, effects);
   if (timer === "sending-rate") return sendQueued(state, at, effects);
-  if (timer === "audit") return startFinalReads(state, at, effects);
+  if (timer === "audit") return sendNextFinalRead(state, at, effects);
   if (isSessionTimer(timer)) return onSessionTimer(state, timer, effects);
   if (isBatchTimer(timer)) return onBatchTimer(state, timer, at, effects);
   const logicalRequest = state.waiting.get(timer);

@@ -35,7 +35,7 @@ export function measureStreamBacklog(
   };
 }
 
-function listUnprocessedRecords(world: World, { setup, readings }: Readonly<ConsumerState>) {
+export function listUnprocessedRecords(world: World, { setup, readings }: Readonly<ConsumerState>) {
   const { table, only } = setup.spec;
   const matchesFilter = ({ event, byService }: StreamRecord): boolean =>
     only === undefined || (only === "expired" ? byService === true : event === only.toUpperCase());

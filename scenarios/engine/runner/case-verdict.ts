@@ -60,14 +60,16 @@ export interface CaseEvidence {
 
 export type FinalFindings = ReadonlyMap<Property, Finding>;
 
-/** Runs the final-state checks. */
+/** Runs the final-state checks whose results are not yet known. */
 export function runFinalChecks(
   { expect }: Pick<Case, "expect">,
   { world, marks }: Pick<CaseEvidence, "world" | "marks">,
+  known?: FinalFindings,
 ) {
   const finals = new Map<Property, Finding>();
   for (const { property } of expect) {
-    if (property.kind === "final") finals.set(property, property.judge(world, marks));
+    if (property.kind === "final")
+      finals.set(property, known?.get(property) ?? property.judge(world, marks));
   }
   return finals;
 }

@@ -2,7 +2,7 @@ import type { Duration } from "../../../sim/kernel/time.ts";
 
 /**
  * The end times of a run's phases (workload, settling and final reads), measured from the start of
- * the run.
+ * the run. A system that is not yet quiet delays the final reads and the end (`run-ending.ts`).
  */
 export interface Phases {
   /** When the workload ends and all faults heal. */

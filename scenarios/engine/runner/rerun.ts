@@ -7,6 +7,7 @@ import type { Observer } from "../../../sim/kernel/observer.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration } from "../../../sim/kernel/time.ts";
 import type { Assembled } from "./assemble.ts";
+import { type Ending, repeatEnding } from "./run-ending.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
 
 export interface RerunObserver {
@@ -19,6 +20,7 @@ export function rerunWithObservers(
   assembled: Assembled,
   seed: number,
   observers: readonly RerunObserver[],
+  ending: Ending = { end: assembled.phases.end },
 ): void {
   const simulation = createSimulation({
     seed,
@@ -26,13 +28,13 @@ export function rerunWithObservers(
     mode: "fast",
     observers: observers.map(({ recorder }) => recorder.observer),
   });
-  const { loadEnds, end } = assembled.phases;
-  const until = Math.min(end, Math.max(0, ...observers.map((each) => each.until)));
+  const { loadEnds } = assembled.phases;
+  const until = Math.min(ending.end, Math.max(0, ...observers.map((each) => each.until)));
   try {
     simulation.runUntil(at(Math.min(until, loadEnds) as Duration));
     if (until <= loadEnds) return;
     simulation.endFaults();
-    simulation.runUntil(at(until as Duration));
+    repeatEnding(simulation, assembled.phases, ending, until);
   } catch (error) {
     if (!(error instanceof InvariantViolation)) throw error;
   }

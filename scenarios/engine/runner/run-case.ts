@@ -32,14 +32,15 @@ import { recordExamples } from "./examples.ts";
 import { recordFaultBands } from "./fault-bands.ts";
 import { planAnimation } from "./film/animation-plan.ts";
 import { withConsumers } from "./film/stream-consumers.ts";
+import { GuaranteeWatch } from "./guarantee-watch.ts";
 import { createOutageScopes } from "./outage-scopes.ts";
 import { recordPreloadedItems } from "./preloaded-items.ts";
 import { rerunWithObservers } from "./rerun.ts";
 import { summarizeCase } from "./result-summary.ts";
-import { drainWorkload, quiesce } from "./run-ending.ts";
+import { type Ending, finishRun } from "./run-ending.ts";
 import { collectEvidence } from "./run-evidence.ts";
 import { collectSystemMetrics, measureCase } from "./run-metrics.ts";
-import { describeRun, selectChecks } from "./select-checks.ts";
+import { selectChecks } from "./select-checks.ts";
 import { selectInvariants } from "./select-invariants.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
 import { listSystemRoles } from "./system-roles.ts";
@@ -68,6 +69,7 @@ export interface CaseRun {
   readonly fingerprint: CaseFingerprint;
   /** Coverage points. Empty unless `coverage` is set. */
   readonly reached: readonly string[];
+  readonly ending: Ending;
 }
 
 /** Number of progress reports during the workload, evenly spaced in virtual time. */
@@ -127,8 +129,15 @@ export function runCase(
   });
   const stored = meter === undefined ? [] : (assembled.deployment.stored ?? []);
   if (options.onlyOnce === true && !options.record) releaseInitialState(assembled);
-  const stopped = runPhases(simulation, assembled, options);
-  const { world, marks: finalMarks } = simulation;
+  const { world } = simulation;
+  const observe = () => ({
+    lastMarked,
+    history: history.history(),
+    world,
+    marks: simulation.marks,
+  });
+  const watch = new GuaranteeWatch(scenarioCase, assembled, observe);
+  const { stopped, ending } = runPhases(simulation, assembled, options, watch);
   const invariants = monitor.findings(world);
   const finalState =
     stopped === undefined && checks.readFinalState?.({ world, faults: assembled.schedule });
@@ -136,12 +145,12 @@ export function runCase(
     scopes: createOutageScopes(assembled, world, recorders),
     ...(finalState && { finalState: { ...finalState, at: simulation.now } }),
   });
-  const outcome = { lastMarked, history: history.history(), world, marks: finalMarks };
-  const { expect, guarantees, skipped } = selectChecks(scenarioCase, assembled, outcome);
-  const staleCause = checks.explainStaleReads?.(describeRun(assembled, outcome));
+  const outcome = observe();
+  const { expect, guarantees, skipped } = selectChecks(scenarioCase, assembled, watch);
+  const staleCause = checks.explainStaleReads?.(watch.describeRun());
   const finals =
     stopped === undefined
-      ? runFinalChecks({ expect: [...expect, ...guarantees] }, outcome)
+      ? runFinalChecks({ expect: [...expect, ...guarantees] }, outcome, watch.findings)
       : undefined;
   const getSystemMetrics = collectSystemMetrics(simulation, history, recorders);
   const usage = meter?.usage({
@@ -216,6 +225,7 @@ export function runCase(
       trace: undefined,
       fingerprint,
       reached,
+      ending,
     };
   }
   const [indexes] = recorders.flatMap((recorder) => recorder.indexes?.() ?? []);
@@ -239,7 +249,12 @@ export function runCase(
     caseVerdict.properties,
     assembled,
   );
-  rerunWithObservers(assembled, options.seed, film === undefined ? windows : [...windows, film]);
+  rerunWithObservers(
+    assembled,
+    options.seed,
+    film === undefined ? windows : [...windows, film],
+    ending,
+  );
   const turningPoints = findTurningPoints(statuses.marks, checks.headline?.marks);
   // Faults may leave the chosen interval without any activity.
   const animation = film?.film();
@@ -266,7 +281,7 @@ export function runCase(
     ...(checks.headline && { headings: toPlainHeadings(checks.headline) }),
     ...billed,
   };
-  return { recording, trace: simulation.trace, fingerprint, reached };
+  return { recording, trace: simulation.trace, fingerprint, reached, ending };
 }
 
 const countMissedFaults = ({ modified }: Case, { schedule, phases }: Assembled): number =>
@@ -286,21 +301,23 @@ function runPhases(
   simulation: Simulation,
   { phases }: Assembled,
   { onProgress }: CaseOptions,
-): InvariantViolation | undefined {
+  watch: GuaranteeWatch,
+): { readonly stopped: InvariantViolation | undefined; readonly ending: Ending } {
   const { loadEnds, end } = phases;
+  const ending: Pick<Ending, "postponedUntil"> = {};
+  let stopped: InvariantViolation | undefined;
   try {
     for (let slice = 1; slice <= progressSteps; slice += 1) {
       simulation.runUntil(at(Math.floor((loadEnds * slice) / progressSteps) as Duration));
       onProgress?.(simulation.now, end, simulation.events);
     }
     simulation.endFaults();
-    simulation.runUntil(at((end + drainWorkload(simulation, phases)) as Duration));
-    quiesce(simulation);
+    finishRun(simulation, phases, watch, ending);
   } catch (error) {
-    if (error instanceof InvariantViolation) return error;
-    throw error;
+    if (!(error instanceof InvariantViolation)) throw error;
+    stopped = error;
   }
-  return undefined;
+  return { stopped, ending: { ...ending, end: simulation.now } };
 }
 
 function buildCaseResult(

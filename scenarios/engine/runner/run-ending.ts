@@ -1,27 +1,88 @@
-/** Extends a run for the requests that are unfinished when its workload ends. */
+/** Ends a run: lets the system settle, makes the final reads, and waits until the system is quiet. */
 
 import { client } from "../../../sim/client/client.ts";
-import type { ClientState, LogicalRequest } from "../../../sim/client/client-state.ts";
+import type { FinalReadsCommand, LogicalRequest } from "../../../sim/client/client-state.ts";
 import { isBusy } from "../../../sim/client/final-reads.ts";
 import type { Simulation } from "../../../sim/kernel/simulation.ts";
-import { after, at, ms } from "../../../sim/kernel/time.ts";
+import { after, at, type Duration, ms } from "../../../sim/kernel/time.ts";
+import type { GuaranteeWatch } from "./guarantee-watch.ts";
 import type { Phases } from "./phases.ts";
 
-const drainStep = ms(100);
+/** How a run ended. A rerun without the checks needs this to have the same events. */
+export interface Ending {
+  /** When the final reads began, if they were postponed. */
+  postponedUntil?: number;
+  end: number;
+}
+
+/** The decision to postpone the final reads must reach the clients before the reads begin. */
+export const getDecisionTime = ({ loadEnds, auditAt }: Phases): number =>
+  Math.max(loadEnds, auditAt - ms(10));
 
 /**
- * Runs until every client has finished its workload requests, if the scenario allows for that.
- * Returns the delay of the last client's final reads in µs.
+ * Runs from the end of the workload to the end of the run. A postponement is noted in `ending` at
+ * once, because an assertion may stop the run at any time.
  */
-export function drainWorkload(simulation: Simulation, { auditAt, drainEnds }: Phases): number {
-  if (drainEnds === undefined) return 0;
-  const isDraining = (state: Readonly<ClientState>): boolean =>
-    state.audited === 0 && isBusy(state);
-  simulation.runUntil(at(auditAt));
-  while (simulation.now < drainEnds && listClientStates(simulation).some(isDraining)) {
-    simulation.runUntil(after(simulation.now, drainStep));
+export function finishRun(
+  simulation: Simulation,
+  phases: Phases,
+  watch: GuaranteeWatch,
+  ending: Pick<Ending, "postponedUntil">,
+): void {
+  const { auditAt, end, drainEnds = 0 } = phases;
+  // A trial of the shrinker can stop before the final reads.
+  if (end < auditAt) return runUntil(simulation, end);
+  const isReady = (): boolean => {
+    const readsAt = Math.max(auditAt, simulation.now);
+    const isDraining = readsAt < drainEnds && listClientStates(simulation).some(isBusy);
+    return !isDraining && watch.isReadyForReads(readsAt);
+  };
+  runUntil(simulation, getDecisionTime(phases));
+  if (!isReady()) {
+    tellClients(simulation, { kind: "postpone-final-reads" });
+    ending.postponedUntil = Number.POSITIVE_INFINITY;
+    pollUntil(simulation, isReady);
+    ending.postponedUntil = simulation.now;
+    tellClients(simulation, { kind: "start-final-reads" });
   }
-  return simulation.now - auditAt;
+  runUntil(simulation, (ending.postponedUntil ?? auditAt) + end - auditAt);
+  quiesce(simulation);
+  if (!watch.isQuiet()) pollUntil(simulation, () => watch.isQuiet());
+}
+
+/** Repeats what `finishRun` did, up to the time `until`. */
+export function repeatEnding(
+  simulation: Simulation,
+  phases: Phases,
+  { postponedUntil, end }: Ending,
+  until: number,
+): void {
+  const commands = [
+    [getDecisionTime(phases), "postpone-final-reads"],
+    [postponedUntil!, "start-final-reads"],
+  ] as const;
+  for (const [time, kind] of postponedUntil === undefined ? [] : commands) {
+    if (time > Math.min(until, end)) break;
+    runUntil(simulation, time);
+    tellClients(simulation, { kind });
+  }
+  runUntil(simulation, Math.min(until, end));
+}
+
+/** The steps grow with the wait, because each poll examines every replica. */
+function pollUntil(simulation: Simulation, isDone: () => boolean): void {
+  const start = simulation.now;
+  do {
+    const step = Math.max(ms(100), Math.floor((simulation.now - start) / 4));
+    runUntil(simulation, simulation.now + step);
+  } while (!isDone());
+}
+
+const runUntil = (simulation: Simulation, time: number): void =>
+  simulation.runUntil(at(time as Duration));
+
+function tellClients(simulation: Simulation, command: FinalReadsCommand): void {
+  for (const { address } of simulation.world.playing(client)) simulation.tell(address, command);
 }
 
 /** The amount of virtual time by which `quiesce` extends a run at a time. */

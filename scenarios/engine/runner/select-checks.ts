@@ -2,16 +2,11 @@
 
 import type { Guarantee, RunConditions, SkippedCheck } from "../../../properties/guarantee.ts";
 import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import {
-  getSettingValues,
-  getSystemChecks,
-  getSystemTiming,
-} from "../../../properties/system-checks.ts";
-import { getFaultEnd } from "../../../sim/faults/schedule.ts";
-import { type Duration, formatRoundedDuration } from "../../../sim/kernel/time.ts";
+import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { isBrokenOnPurpose } from "../overrides/under-random-faults.ts";
 import { type Case, type Expectation, holds } from "../scenario.ts";
 import type { Assembled } from "./assemble.ts";
+import type { GuaranteeWatch } from "./guarantee-watch.ts";
 
 export interface SelectedChecks {
   /** The scenario's own expectations, without those that the system does not guarantee in a modified run. */
@@ -32,10 +27,9 @@ const maxOperations = 200_000;
 export function selectChecks(
   scenarioCase: Case,
   assembled: Assembled,
-  outcome: Pick<RunConditions, "history" | "world" | "marks" | "lastMarked">,
+  watch: GuaranteeWatch,
 ): SelectedChecks {
-  const run = describeRun(assembled, outcome);
-  const { recovery } = getSystemTiming(assembled.system);
+  const run = watch.describeRun();
   const declared = getSystemChecks(assembled.system).guarantees ?? [];
   const skipped = [...(scenarioCase.modified?.dropped ?? [])];
   const keep = (name: string, skip: Skip | undefined): boolean => {
@@ -51,13 +45,7 @@ export function selectChecks(
       scenarioCase.modified === undefined ||
       declared
         .filter(({ property, covers }) => property.name === name || covers?.includes(name))
-        .every((each) =>
-          keep(
-            name,
-            explainExemption(each, run) ??
-              (scenarioCase.modified?.faults && explainShortRecovery(each, run, recovery)),
-          ),
-        ),
+        .every((each) => keep(name, explainExemption(each, run) ?? explainLongWait(each, watch))),
   );
 
   const named = new Set(scenarioCase.expect.map(({ property }) => property.name));
@@ -69,7 +57,7 @@ export function selectChecks(
         explainControlRun(scenarioCase) ??
           explainLongHistory(each, run) ??
           explainExemption(each, run) ??
-          explainShortRecovery(each, run, recovery),
+          explainLongWait(each, watch),
       ),
     );
   const checked = new Set(guarantees.map(({ property }) => property.name));
@@ -79,19 +67,6 @@ export function selectChecks(
     skipped: skipped.filter(({ name }) => !checked.has(name)),
   };
 }
-
-export const describeRun = (
-  { system, schedule, deployment, clientGroups, phases: { loadEnds, auditAt } }: Assembled,
-  outcome: Pick<RunConditions, "history" | "world" | "marks" | "lastMarked">,
-): RunConditions => ({
-  ...outcome,
-  settings: getSettingValues(system),
-  faults: schedule.filter(({ from }) => from < loadEnds),
-  machines: deployment.machines,
-  workloads: clientGroups.map(({ workload }) => workload),
-  loadEnds,
-  settle: (auditAt - loadEnds) as Duration,
-});
 
 /**
  * Returns the reason that the guarantee does not apply to this run, or undefined if it applies. An
@@ -125,19 +100,10 @@ const explainLongHistory = (
       }
     : undefined;
 
-function explainShortRecovery(
-  { kind }: Guarantee,
-  { faults, loadEnds, settle }: RunConditions,
-  recovery: Duration,
-): Skip | undefined {
-  if (kind !== "convergence" && kind !== "recovery") return undefined;
-  // Replicas can converge only after the last write, but the system can recover during the workload.
-  const healedAt = faults.reduce(
-    (last, fault) => Math.max(last, getFaultEnd(fault)),
-    Number.NEGATIVE_INFINITY,
-  );
-  const available = settle + (kind === "recovery" ? Math.max(0, loadEnds - healedAt) : 0);
-  if (available >= recovery) return undefined;
-  const reason = `the run ends before the system's recovery time of ${formatRoundedDuration(recovery)} has passed`;
-  return { cause: "not-guaranteed", reason };
-}
+const explainLongWait = (guarantee: Guarantee, { abandoned }: GuaranteeWatch): Skip | undefined =>
+  abandoned.has(guarantee)
+    ? {
+        cause: "too-large",
+        reason: "at these settings, the system may need over 30 minutes to recover",
+      }
+    : undefined;

@@ -14,6 +14,8 @@ import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration } from "../../../sim/kernel/time.ts";
 import type { Scenario } from "../scenario.ts";
 import { prepare } from "./prepare.ts";
+import { runCase } from "./run-case.ts";
+import { type Ending, getDecisionTime, repeatEnding } from "./run-ending.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
 
 export interface TraceOptions {
@@ -43,7 +45,7 @@ export function traceScenario(
   if (options.role !== undefined && !addresses.includes(options.role)) {
     throw new RangeError(`unknown role "${options.role}": expected one of ${addresses.join(", ")}`);
   }
-  const { from = 0, until = phases.end } = options;
+  const { from = 0, until = Number.POSITIVE_INFINITY } = options;
   const roles = [...new Set(placements.map(({ role }) => role))];
   const filterLines = createLineFilter(options);
   const simulation = createSimulation({
@@ -55,7 +57,30 @@ export function traceScenario(
   simulation.runUntil(at(Math.min(until, phases.loadEnds) as Duration));
   if (until <= phases.loadEnds) return;
   simulation.endFaults();
-  simulation.runUntil(at(Math.min(until, phases.end) as Duration));
+  simulation.runUntil(at(Math.min(until, getDecisionTime(phases)) as Duration));
+  if (until > getDecisionTime(phases))
+    repeatEnding(simulation, phases, findEnding(scenario, options), until);
+}
+
+/** How a run ends depends on its checks, so the case is run once more with them. */
+function findEnding(scenario: Scenario, options: TraceOptions): Ending {
+  const { chosen, name, assembled } = findCase(scenario, options);
+  try {
+    return runCase(chosen, name, assembled, {
+      seed: options.seed,
+      mode: "fast",
+      record: false,
+      coverage: false,
+      usage: false,
+      maxEvents: undefined,
+      scratch: undefined,
+      others: new Map(),
+      onProgress: undefined,
+    }).ending;
+  } catch {
+    // A trace is most useful when a role or a check throws. A role throws again in the trace itself.
+    return { end: assembled.phases.end };
+  }
 }
 
 function findCase(scenario: Scenario, options: TraceOptions) {

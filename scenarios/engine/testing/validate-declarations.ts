@@ -21,6 +21,8 @@ export const guaranteeKeys: OptionKeys<Guarantee> = {
   scope: true,
   isRelevant: true,
   exemption: true,
+  dueAt: true,
+  precedesFinalReads: true,
   covers: true,
 };
 
@@ -36,6 +38,7 @@ export const checkKeys: OptionKeys<SystemChecks> = {
   meter: true,
   readCommits: true,
   readFinalState: true,
+  measureBacklog: true,
   explainStaleReads: true,
   locateItems: true,
   hasLocalVersions: true,

@@ -1,0 +1,116 @@
+/**
+ * The work that continues after the workload: backlogs, TTL deletes, splits and repairs. It decides
+ * how long a run waits for the system to converge.
+ */
+
+import { minutes, type SimTime, seconds, toSeconds } from "../../sim/kernel/time.ts";
+import { recordAt } from "../../sim/parts/replicated-log.ts";
+import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
+import { streamConsumer } from "../../sim/systems/dynamodb/streams/consumer/consumer.ts";
+import { indexTable, isGlobal } from "../../sim/systems/dynamodb/tables.ts";
+import type { RunConditions } from "../guarantee.ts";
+import type { FinalProperty, World } from "../property.ts";
+import { listReplicationGroups, type ReplicaView } from "./groups/replication-groups.ts";
+import { listUnprocessedRecords } from "./recorders/stream-backlog.ts";
+import { dynamodbTiming, readDuration } from "./timing.ts";
+
+const reorganizations = [
+  "split-begun",
+  "log-replica-added",
+  "log-replica-removed",
+  "storage-replica-added",
+  "replica-removed",
+  "hand-over-begun",
+];
+const throttles = ["index-throttled", "replication-refused"];
+const writes = ["write-acknowledged", "expired-item-removed", "scrub-begun"];
+
+const findLastMark = ({ lastMarked }: RunConditions, names: readonly string[]): number =>
+  Math.max(...names.map((name) => lastMarked.get(name) ?? Number.NEGATIVE_INFINITY));
+
+/** The largest item, of 400 KB, needs this long at the smallest capacity, 1 WCU. */
+const longestThrottle = seconds(400);
+
+/**
+ * Convergence is due one recovery time after the last background work. Work that does not reduce
+ * the backlog counts only for a limited time, so that an endless loop fails.
+ */
+export function getConvergenceDueTime(run: RunConditions): number {
+  const { world, settings, loadEnds, plannedEnd, progressedAt } = run;
+  const { recovery } = dynamodbTiming(settings);
+  const activeAt = world.playing(replica).some(isPurging)
+    ? world.now
+    : findLastMark(run, [...reorganizations, ...throttles, ...writes]);
+  // Every group may need a repair, and repairs may run one at a time.
+  const repairs = Math.min(minutes(10), recovery * (2 + listReplicationGroups(world).length));
+  const allowance = repairs + (findLastMark(run, throttles) > loadEnds ? longestThrottle : 0);
+  const limit = Math.max(plannedEnd, progressedAt) + allowance;
+  return Math.max(progressedAt, Math.min(activeAt, limit)) + recovery;
+}
+
+const isPurging = ({ state: { role, beating, log } }: ReplicaView): boolean =>
+  role === "leader" && beating && recordAt(log, log.last)?.order?.kind === "purge";
+
+/** The ledger scan must also have had the time to find every stalled transaction. */
+export const getTransactionDueTime = (run: RunConditions): number =>
+  Math.max(
+    getConvergenceDueTime(run),
+    run.loadEnds +
+      readDuration(run.settings, "stalledAfter") +
+      2 * readDuration(run.settings, "ledgerScan"),
+  );
+
+/**
+ * A replicated write adds to the backlogs of the other Region's GSIs and consumers. It has a higher
+ * weight than all of those together, so that replicating it counts as progress.
+ */
+const replicationWeight = 100;
+
+/** Counts the log records that GSIs lack and the stream records that consumers have not processed. */
+export function measureBacklog(world: World): number {
+  let backlog = 0;
+  for (const { state } of world.playing(streamConsumer)) {
+    const weight = state.setup.replication === undefined ? 1 : replicationWeight;
+    backlog += weight * listUnprocessedRecords(world, state).length;
+  }
+  for (const { state } of world.playing(replica)) {
+    const { role, setup, committed, following, followed } = state;
+    const table = setup.derived?.table;
+    if (role !== "leader" || table === undefined) continue;
+    for (const index of table.indexes?.filter(isGlobal) ?? []) {
+      const name = indexTable(table.name, index.name);
+      backlog += committed - (following?.get(name) ?? followed?.get(name) ?? setup.born ?? 0);
+    }
+  }
+  return backlog;
+}
+
+/** The replicas can agree between two rounds of an endless repair, so convergence does not show one. */
+export const reorganizationEnds = (run?: RunConditions): FinalProperty => ({
+  kind: "final",
+  name: "reorganization-ends",
+  label: "splits and repairs end",
+  aspect: "availability",
+  violation: "splits or repairs never ended",
+  statement:
+    "After the workload has ended, splits, repairs and leadership transfers come to an end.",
+  source: "ATC '22, §4.4 and §5.1",
+  judge(world, marks) {
+    const checked = reorganizations.reduce((sum, name) => sum + (marks.get(name) ?? 0), 0);
+    if (run === undefined)
+      return { verdict: "unknown", checked: 0, reason: "the times of the events are unknown" };
+    const last = findLastMark(run, reorganizations);
+    if (last <= run.loadEnds || world.now - last >= dynamodbTiming(run.settings).recovery)
+      return {
+        verdict: "holds",
+        checked,
+        reason: `the last step was at ${toSeconds(last as SimTime)} s`,
+      };
+    const step = reorganizations.find((name) => run.lastMarked.get(name) === last);
+    const reason = `the system was still reorganizing ${toSeconds((last - run.loadEnds) as SimTime)} s after the workload had ended (${step})`;
+    return { verdict: "broken", checked, reason };
+  },
+});
+
+export const hasReorganized = ({ marks }: RunConditions): boolean =>
+  reorganizations.some((name) => marks.has(name));

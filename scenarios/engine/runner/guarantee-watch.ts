@@ -1,0 +1,117 @@
+/** Follows the guarantees of convergence and recovery after the workload, until they hold or are due. */
+
+import {
+  type Guarantee,
+  getHealingTime,
+  isDueTooLate,
+  type RunConditions,
+} from "../../../properties/guarantee.ts";
+import type { Finding, Property } from "../../../properties/property.ts";
+import {
+  getSettingValues,
+  getSystemChecks,
+  getSystemTiming,
+} from "../../../properties/system-checks.ts";
+import type { Duration } from "../../../sim/kernel/time.ts";
+import { isBrokenOnPurpose } from "../overrides/under-random-faults.ts";
+import type { Case } from "../scenario.ts";
+import type { Assembled } from "./assemble.ts";
+
+export type Observations = Pick<RunConditions, "history" | "world" | "marks" | "lastMarked">;
+
+export class GuaranteeWatch {
+  /** The guarantees that could not be checked, because the wait for them would be too long. */
+  readonly abandoned = new Set<Guarantee>();
+  /** The results of the checks of the final state, as of the last call of `isQuiet`. */
+  readonly findings = new Map<Property, Finding>();
+  private readonly assembled: Assembled;
+  private readonly observe: () => Observations;
+  private readonly guarantees: readonly Guarantee[];
+  private readsAt: number;
+  private progressedAt: number;
+  private minBacklog: number | undefined;
+
+  constructor(scenarioCase: Case, assembled: Assembled, observe: () => Observations) {
+    this.assembled = assembled;
+    this.observe = observe;
+    this.readsAt = assembled.phases.auditAt;
+    this.progressedAt = assembled.phases.loadEnds;
+    const declared = getSystemChecks(assembled.system).guarantees ?? [];
+    // A control run is checked only against its own expectations.
+    this.guarantees = isBrokenOnPurpose(scenarioCase)
+      ? []
+      : declared.filter(({ kind }) => kind === "convergence" || kind === "recovery");
+  }
+
+  /** Whether the final reads may start at this time. */
+  isReadyForReads(readsAt: number): boolean {
+    this.readsAt = readsAt;
+    const run = this.describeProgress();
+    return this.guarantees.every((each) => {
+      const isOfHistory = each.property.kind === "history";
+      if (!isOfHistory && each.precedesFinalReads !== true) return true;
+      const dueAt = this.getDueTime(each, run);
+      if (readsAt >= dueAt || !applies(each, run)) return true;
+      if (!isDueTooLate(dueAt, run)) return !isOfHistory && this.holds(each, run);
+      if (isOfHistory) this.abandoned.add(each);
+      return true;
+    });
+  }
+
+  /** Whether the run may end, because every check of the final state holds or is due. */
+  isQuiet(): boolean {
+    const run = this.describeProgress();
+    this.findings.clear();
+    return this.guarantees.every((each) => {
+      if (each.property.kind !== "final") return true;
+      this.abandoned.delete(each);
+      const dueAt = this.getDueTime(each, run);
+      if (run.world.now >= dueAt || !applies(each, run) || this.holds(each, run)) return true;
+      if (isDueTooLate(dueAt, run)) this.abandoned.add(each);
+      return this.abandoned.has(each);
+    });
+  }
+
+  describeRun(): RunConditions {
+    const { system, schedule, deployment, clientGroups, phases } = this.assembled;
+    const { loadEnds, auditAt, end } = phases;
+    return {
+      ...this.observe(),
+      settings: getSettingValues(system),
+      faults: schedule.filter(({ from }) => from < loadEnds),
+      machines: deployment.machines,
+      workloads: clientGroups.map(({ workload }) => workload),
+      loadEnds,
+      settle: (this.readsAt - loadEnds) as Duration,
+      plannedEnd: this.readsAt + end - auditAt,
+      progressedAt: this.progressedAt,
+    };
+  }
+
+  /** Only a new low counts as progress, so a backlog that rises and falls cannot prolong the wait. */
+  private describeProgress(): RunConditions {
+    const run = this.describeRun();
+    const backlog = getSystemChecks(this.assembled.system).measureBacklog?.(run.world) ?? 0;
+    if (backlog < (this.minBacklog ?? backlog)) this.progressedAt = run.world.now;
+    this.minBacklog = Math.min(backlog, this.minBacklog ?? backlog);
+    return { ...run, progressedAt: this.progressedAt };
+  }
+
+  private getDueTime({ kind, property, dueAt }: Guarantee, run: RunConditions): number {
+    // Replicas can converge only after the last write, but service can resume during the workload.
+    const from =
+      kind === "recovery" && property.kind === "history" ? getHealingTime(run) : run.loadEnds;
+    return dueAt?.(run) ?? from + getSystemTiming(this.assembled.system).recovery;
+  }
+
+  private holds(guarantee: Guarantee, run: RunConditions): boolean {
+    const property = guarantee.withHints?.(run) ?? guarantee.property;
+    if (property.kind !== "final") return false;
+    const finding = property.judge(run.world, run.marks);
+    this.findings.set(property, finding);
+    return finding.verdict !== "broken";
+  }
+}
+
+const applies = (guarantee: Guarantee, run: RunConditions): boolean =>
+  guarantee.isRelevant?.(run) !== false && !guarantee.exemption?.(run);

@@ -41,10 +41,7 @@ export default scenario({
         ({ counted }) =>
           `Yes. Conditional puts lost ${counted("lostIncrements", "increment")}, and ${counted("conditionsFailed", "put")} failed the condition instead.`,
       ),
-      about(
-        "put whatever came between",
-        ({ counted }) => `Unconditional puts lost ${counted("lostIncrements", "increment")}.`,
-      ),
+      about("put whatever came between", "Unconditional puts lost increments."),
     ],
     cause: [
       about(

@@ -124,9 +124,13 @@ export default scenario({
   answer: {
     outcome: [
       about(
-        ["writes alone (A)", "writes alone, slow (A)"],
-        (high, low) =>
-          `${high.figure("cancelledShare")} of write transactions were canceled at 200 per second on four hot items, and ${low.figure("cancelledShare")} at 50 per second`,
+        "writes alone (A)",
+        ({ figure }) =>
+          `${figure("cancelledShare")} of write transactions were canceled at 200 per second on four hot items`,
+      ),
+      about(
+        "writes alone, slow (A)",
+        ({ figure }) => `${figure("cancelledShare")} were canceled at 50 per second`,
       ),
     ],
     result: [

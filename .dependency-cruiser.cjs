@@ -134,8 +134,8 @@ module.exports = {
       "^reports/",
       [
         "^reports/",
-        "^properties/(property|result|evidence|comparison-result|number-text|bills|bill-text|capacity-plan|capacity-answer|metrics/(quantile|metric-labels)|examples/example-data|lead|outcome/[a-z-]+)\\.ts$",
-        "^sim/client/(history|operation|outage|request-latency)\\.ts$",
+        "^properties/(property|result|evidence|comparison-result|number-text|bills|bill-text|capacity-plan|capacity-answer|metrics/(quantile|metric-labels)|examples/example-data|lead|facts/stored-facts|outcome/[a-z-]+)\\.ts$",
+        "^sim/client/(history|operation|request-classes|request-latency)\\.ts$",
         "^sim/kernel/(time|trace/trace)\\.ts$",
         "^sim/parts/(condition|options)\\.ts$",
       ],

@@ -18,6 +18,7 @@ import type { Lead } from "./lead.ts";
 import type { MinimalRun } from "./minimal-run.ts";
 import type { Topic } from "./outcome/outcome-types.ts";
 import type { CheckDescription, FoundAnomaly, Measure, Verdict } from "./property.ts";
+import type { ConsumerProgress, TokenTimeline } from "./recorded-timelines.ts";
 
 export type { DemandSeries, ResourceDemand, ThrottlingCause } from "./capacity-demand.ts";
 export type { NetworkSide, SideInPartition } from "./client-impact.ts";
@@ -40,6 +41,12 @@ export type {
 export type { LagDistribution } from "./lag-distribution.ts";
 export type { DivergentEvent, MinimalRun, NearestPass } from "./minimal-run.ts";
 export type { Measure } from "./property.ts";
+export type {
+  BucketLevels,
+  ConsumerPosition,
+  ConsumerProgress,
+  TokenTimeline,
+} from "./recorded-timelines.ts";
 
 /** Results that versions 0.1.0 and 0.2.0 stored lack the fields of `CheckDescription`. */
 export interface PropertyResult extends CheckDescription {
@@ -308,52 +315,4 @@ export interface RunRecording {
    * The minimal run that fails the same check. Absent if no check failed or the run was not shrunk.
    */
   readonly leastRun?: MinimalRun;
-}
-
-/**
- * The progress of a consumer through a table's stream, as plain data for reports. Times are in
- * microseconds.
- */
-export interface ConsumerProgress {
-  readonly role: string;
-  readonly machine: string;
-  /** The consumer's position from each point in time onward, in time order. */
-  readonly steps: readonly ConsumerPosition[];
-  /** The intervals in which its machine was down. `until` is undefined if it never restarted. */
-  readonly down: readonly { readonly from: number; readonly until: number | undefined }[];
-}
-
-export interface ConsumerPosition {
-  readonly at: number;
-  /** The total number of records read. */
-  readonly read: number;
-  /** The arrival time of the oldest unread record, or undefined if all records have been read. */
-  readonly waitingSince: number | undefined;
-}
-
-/**
- * The token bucket levels of admission control over a run, as plain data for reports. Times are in
- * µs.
- */
-export interface TokenTimeline {
-  /** Tables first, then the partitions that had the fewest tokens left. */
-  readonly buckets: readonly BucketLevels[];
-  /** The number of other partitions that received requests but are not listed. */
-  readonly hidden: number;
-}
-
-export interface BucketLevels {
-  /** The name of a table, such as "orders", or of one of its partitions. */
-  readonly name: string;
-  /** Whether the bucket belongs to a table or to a partition. */
-  readonly of: "table" | "partition";
-  readonly side: "read" | "write";
-  /** The refill rate in units per second, which is the sustainable throughput. */
-  readonly perSecond: number;
-  /** The bucket's burst capacity, in units. */
-  readonly full: number;
-  /** The available units over time. For a partition, this is the minimum across its replicas. */
-  readonly levels: readonly (readonly [instant: number, units: number])[];
-  /** The most requested partition key, and its share of the requests to this bucket. */
-  readonly busiest?: { readonly key: string; readonly share: number };
 }

@@ -51,6 +51,8 @@ export interface OutageFacts {
 }
 
 export interface FailoverPhases {
+  /** The time before the fault in which every write was later rolled back. Absent if it was brief. */
+  readonly rollback?: number;
   /** Until a replica suspected the leader. */
   readonly detection: number;
   readonly election: number;

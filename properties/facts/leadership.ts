@@ -1,8 +1,9 @@
 /** Records the leaders of each replication group, and the phases of each failover. */
 
+import { minOutage } from "../../sim/client/outage.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
-import type { RoleStatus, SystemChecks } from "../system-checks.ts";
+import type { Recorder, RoleStatus, SystemChecks } from "../system-checks.ts";
 import type { FailoverPhases, LeadershipFacts } from "./case-facts.ts";
 
 export interface LeadershipRecorder {
@@ -45,6 +46,7 @@ interface Takeover {
 export function recordLeadership(
   { status: readStatus, member }: SystemChecks,
   roles: readonly AnyRole[],
+  recorders: readonly Recorder[] = [],
 ): LeadershipRecorder {
   const watches = member === undefined ? roles : [member.role];
   const replicas = new WeakMap<object, Replica>();
@@ -52,13 +54,14 @@ export function recordLeadership(
   const first = new Set<string>();
   const takeovers: Takeover[] = [];
   let title: string | undefined;
-  let hadFault = false;
+  const faultStarts: number[] = [];
 
   const noteLeader = (group: Group, machine: string, epoch: number, at: number, by: Replica) => {
     const { leader, firstEpoch, electionStarts } = group;
     if (leader !== undefined && epoch <= leader.epoch) return;
     // An idle leader takes no step, so it can fail without ever having been seen.
-    const hadLeader = leader !== undefined || (hadFault && firstEpoch > 0 && epoch > firstEpoch);
+    const hadLeader =
+      leader !== undefined || (faultStarts.length > 0 && firstEpoch > 0 && epoch > firstEpoch);
     const isFailover = leader?.machine !== machine;
     if (!hadLeader) first.add(machine);
     else
@@ -102,8 +105,8 @@ export function recordLeadership(
     observer: {
       watches,
       ...(readStatus && { onStep }),
-      onFault() {
-        hadFault = true;
+      onFault(_fault, phase, now) {
+        if (phase === "begin") faultStarts.push(now);
       },
     },
     summarize: () =>
@@ -119,7 +122,16 @@ export function recordLeadership(
       const takeover = takeovers.findLast(
         (each) => each.at > from && each.at <= until && (group ?? each.group) === each.group,
       );
-      return takeover && divideOutage(takeover, from, until);
+      if (takeover === undefined) return undefined;
+      // A lagging replica loses writes from before the fault, which no detection could have saved.
+      const faultAt = faultStarts.findLast((at) => at <= takeover.at) ?? from;
+      const rolledBackUntil = recorders
+        .flatMap((recorder) => recorder.rolledBackWrites?.() ?? [])
+        .reduce((last, at) => (at <= faultAt ? Math.max(last, at) : last), from);
+      const rollback = rolledBackUntil - from;
+      return rollback < minOutage
+        ? divideOutage(takeover, from, until)
+        : { rollback, ...divideOutage(takeover, rolledBackUntil, until) };
     },
   };
 }

@@ -1,4 +1,5 @@
 import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
+import type { ItemKey } from "../../sim/client/item-key.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
 import { isZeroPreload } from "./repeated-increments.ts";
@@ -94,14 +95,21 @@ const listReadCounters = (history: History): readonly Counter[] =>
 const countLost = ({ acknowledged, found = 0 }: Counter): number =>
   Math.max(0, acknowledged - found);
 
-function collectCounters({ operations }: History): Map<string, Counter> {
+function collectCounters({ operations, finalState }: History): Map<string, Counter> {
   const counters = new Map<string, Counter>();
+  const items = new Map<Counter, ItemKey>();
   for (const operation of splitTransactions(operations)) {
     const { key, item } = operation;
     if (!(item?.key ?? key).startsWith("counter-") || isZeroPreload(operation)) continue;
     const counter = counters.get(key) ?? createCounter(key);
     counters.set(key, counter);
     tallyOperation(counter, operation);
+    items.set(counter, item ?? { key });
+  }
+  // The final reads cover a limited number of items, and the replicas report the others.
+  for (const [counter, item] of items) {
+    const values = counter.found === undefined ? (finalState?.read(item) ?? []) : [];
+    if (values.length > 0) counter.found = Math.max(...values.map((value) => Number(value ?? 0)));
   }
   return counters;
 }

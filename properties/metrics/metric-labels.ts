@@ -3,7 +3,8 @@
 import { findLeadLabel, type Lead } from "../lead.ts";
 import { measureText, nameText, plainText, valueText } from "../number-text.ts";
 import type { Measure, Measures } from "../property.ts";
-import { type MetricRecord, metricRecords } from "./metric-records.ts";
+import type { MetricRecord } from "./metric-record.ts";
+import { metricRecords } from "./metric-records.ts";
 
 /** Splits `eu.readLatencyP50` into the tenant and the metric. Of "a|b", the first name counts. */
 function splitMetricName(names: string): readonly [tenant: string | undefined, metric: string] {

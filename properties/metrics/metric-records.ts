@@ -3,44 +3,15 @@
  * `metric-labels.ts` reads the records.
  */
 
-import type { Topic } from "../outcome/outcome-types.ts";
-export interface MetricRecord {
-  /** The name for readers. It includes the unit, unless that is a time, a share or a price. */
-  readonly label: string;
-  /** Any value above this one is bad for the application. */
-  readonly harmfulAbove?: number;
-  /** The rest of this share are requests that failed. */
-  readonly isSuccessShare?: true;
-  /** When the metric is shown although the scenario does not name it. */
-  readonly shown?: "always" | "with-writes" | "if-nonzero";
-  /** `compare` has a row for the metric. */
-  readonly isCompared?: true;
-  /** "outcome" means that the outcome of a case already states the value. */
-  readonly topic?: "outcome" | "latency" | "on-demand-cost";
-  /** The finding that an answer states by quoting the metric, so that the outcome omits it. */
-  readonly states?: Topic;
-  /** Set if a scenario file can put bounds on the metric. */
-  readonly bound?: MetricBound;
-}
+import { createStatistics, latencies } from "./latency-records.ts";
+import {
+  compared,
+  createRecords,
+  harmful,
+  type MetricRecord,
+  type MetricRecords,
+} from "./metric-record.ts";
 
-export interface MetricBound {
-  readonly unit: "count" | "share" | "time";
-  readonly meaning: string;
-  /** The names under which a run reports it, if they are not its own. The largest value counts. */
-  readonly measures?: readonly string[];
-}
-
-type MetricRecords = Readonly<Record<string, MetricRecord>>;
-
-/** Creates records that differ only in their labels. */
-const createRecords = (
-  fields: Omit<MetricRecord, "label">,
-  labels: Readonly<Record<string, string>>,
-): MetricRecords =>
-  Object.fromEntries(Object.entries(labels).map(([name, label]) => [name, { label, ...fields }]));
-
-const harmful = { harmfulAbove: 0 } as const;
-const compared = { isCompared: true } as const;
 const loss = { harmfulAbove: 0, shown: "if-nonzero", topic: "outcome" } as const;
 
 /** The longest pause between writes of a healthy system, in ms. */
@@ -237,66 +208,6 @@ const sessionViolations: MetricRecords = Object.fromEntries(
       { label: `${label} violations, ${reads} reads`, ...harmful },
     ]),
   ),
-);
-
-const statistics = Object.entries({ P50: "p50", P95: "p95", P99: "p99", Max: "max" });
-
-/** Creates a record for each statistic of a distribution, such as "write p99". */
-const createStatistics = (
-  name: string,
-  label: string,
-  getFields: (suffix: string) => Omit<MetricRecord, "label"> = () => ({}),
-): MetricRecords =>
-  Object.fromEntries(
-    statistics.map(([suffix, statistic]) => [
-      `${name}${suffix}`,
-      { label: `${label} ${statistic}`, ...getFields(suffix) },
-    ]),
-  );
-
-const boundedStatistics: Readonly<Record<string, string>> = {
-  P50: "Median",
-  P99: "99th percentile of",
-  Max: "Maximum",
-};
-
-function boundLatency(kind: string, suffix: string): Pick<MetricRecord, "bound"> {
-  const statistic = boundedStatistics[suffix];
-  if (statistic === undefined) return {};
-  if (kind === "write")
-    return { bound: { unit: "time", meaning: `${statistic} latency of successful writes.` } };
-  if (kind !== "read") return {};
-  const meaning = `${statistic} latency of successful reads, for the slower of strong and eventual reads.`;
-  const measures = [`strongReadLatency${suffix}`, `eventualReadLatency${suffix}`];
-  return { bound: { unit: "time", meaning, measures } };
-}
-
-/** The fields of a request type apply to its p50 and p99. */
-const requestTypes: MetricRecords = {
-  write: { label: "write", shown: "always", isCompared: true },
-  read: { label: "read", isCompared: true },
-  strongRead: { label: "strong read", shown: "always" },
-  eventualRead: { label: "eventual read", shown: "always" },
-  query: { label: "query", isCompared: true },
-  scan: { label: "scan" },
-  transactWrite: { label: "write transaction" },
-  transactGet: { label: "read transaction" },
-};
-
-const latencies: MetricRecords = Object.assign(
-  {},
-  ...Object.entries(requestTypes).flatMap(([kind, { label, ...fields }]) => [
-    createStatistics(`${kind}Latency`, label, (suffix) => ({
-      topic: "latency",
-      ...((suffix === "P50" || suffix === "P99") && fields),
-      ...boundLatency(kind, suffix),
-    })),
-    createStatistics(`${kind}AttemptLatency`, `${label} attempt`),
-    createStatistics(`${kind}WaitServedOrNot`, `${label} (including failures)`),
-    ...["Before", "During", "After"].map((period) =>
-      createStatistics(`${kind}Latency${period}Faults`, `${label} ${period.toLowerCase()} faults`),
-    ),
-  ]),
 );
 
 const replication: MetricRecords = {

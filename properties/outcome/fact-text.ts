@@ -53,19 +53,24 @@ export function describeOutages({ outage, minorityOutage }: CaseFacts): string |
   const minority = minorityOutage && `${formatOutageLength(minorityOutage)} on the minority side`;
   if (outage === undefined) return minority && `writes unavailable for ${minority} only`;
   const { partitions } = outage;
-  const scope = partitions
-    ? ` to ${countText(partitions.affected)} of ${partitions.total} partitions`
-    : "";
+  const scope = partitions === undefined ? "" : ` to ${describePartitions(partitions)}`;
   const bound = (partitions?.affected ?? 0) > 1 && !outage.isUnfinished ? "up to " : "";
   const text = `writes${scope} unavailable for ${bound}${formatOutageLength(outage)}`;
   return minority === undefined ? text : `${text} on the majority side and ${minority}`;
 }
 
+/** If all were affected, they were unavailable at different times. */
+const describePartitions = ({ affected, total }: NonNullable<OutageFacts["partitions"]>): string =>
+  affected === total
+    ? "single partitions"
+    : `${countText(affected)} of ${countOf(total, "partition")}`;
+
 /** For example, "1.09 s of failure detection, 4 ms of election, …". Empty phases are left out. */
 export function describePhases({ phases }: OutageFacts): string | undefined {
   if (phases === undefined) return undefined;
-  const { detection, election, takeover, takeoverActivity, retries } = phases;
+  const { rollback = 0, detection, election, takeover, takeoverActivity, retries } = phases;
   const parts = [
+    [rollback, "writes that were later rolled back"],
     [detection, "failure detection"],
     [election, "election"],
     [takeover, takeoverActivity],

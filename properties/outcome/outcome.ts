@@ -31,23 +31,36 @@ export function describeOutcome(result: RunResult): Outcome {
   const { label, tone, cause, detail }: Headline = isAboutTable
     ? labelCapacity(capacity, main)
     : isAboutSubject
-      ? labelSubject(subject, main)
+      ? labelSubject(
+          subject,
+          main,
+          cases.length > 1 ? getCaseLabel(result, result.cases[index]!) : undefined,
+        )
       : main.outcome;
   const headline = { label, tone, ...(cause && { cause }), ...(detail && { detail }) };
   if (cases.length === 1) return { ...headline, cases };
   const mainCase = result.cases[index]!;
   // A subject names its own cases.
-  const caseLabel = isAboutSubject && !detail ? undefined : getCaseLabel(result, mainCase);
+  const caseLabel = isAboutSubject ? undefined : getCaseLabel(result, mainCase);
   return { ...headline, caseName: mainCase.name, ...(caseLabel && { caseLabel }), cases };
 }
 
 /** The subject leads, and whatever else went wrong in the main case follows it. */
-function labelSubject({ clauses, covers }: RunSubject, { outcome, harms }: CaseFindings): Headline {
-  const others = harms.filter(({ aspect }) => !covers.includes(aspect));
+function labelSubject(
+  { clauses, covers }: RunSubject,
+  { outcome, harms }: CaseFindings,
+  caseLabel: string | undefined,
+): Headline {
+  const others = harms
+    .filter(({ aspect }) => !covers.includes(aspect))
+    .slice(0, 2)
+    .map((harm) => (harm.aspect === "loss" ? formatHarm(harm) : harm.text));
+  const scope =
+    caseLabel === undefined || others.length === 0 ? "" : `in the case "${caseLabel}", `;
   return {
     label: capitalize(clauses.join("; ")),
     tone: outcome.tone,
-    detail: others.slice(0, 2).map(formatHarm).join(", "),
+    detail: scope + others.join(", "),
   };
 }
 

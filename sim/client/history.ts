@@ -205,7 +205,7 @@ export interface OutageScopes {
   findIsolatedSide?(attempt: Operation): IsolatedSide | undefined;
   /** Returns the table partition or shard that holds the item. */
   findPartition?(attempt: Operation): string | undefined;
-  /** The acknowledged writes that a server later rolled back. They do not end an outage. */
+  /** The acknowledged writes that a server later rolled back. They count as failed. */
   readonly rolledBack?: ReadonlySet<RequestId>;
   /** Every read is the first step of a read-modify-write, so it counts as a pending write. */
   readonly readsStartWrites?: boolean;

@@ -1,7 +1,8 @@
 /**
  * The one definition of a write outage: a period in which writes are pending or failing and none is
  * served. Idle time before and after it does not count. A throttled, aborted or rejected attempt
- * shows that the database is up, so it is no part of an outage.
+ * shows that the database is up, so it is no part of an outage. An acknowledged write that is later
+ * rolled back counts as failed.
  */
 
 import type { Duration, SimTime } from "../kernel/time.ts";
@@ -71,18 +72,22 @@ export function findOutages(history: History, from: SimTime, until: SimTime): Ou
   for (const attempt of attempts) {
     const { request, retryOf, invoked, completed = until } = attempt;
     if (invoked >= until) break;
-    if (!isAboutAvailability(attempt) || scopes.rolledBack?.has(request)) continue;
-    const servedAt = isServed(attempt) && mayWrite(attempt) ? completed : undefined;
+    if (!isAboutAvailability(attempt)) continue;
+    const isKept = isServed(attempt) && !scopes.rolledBack?.has(request);
+    const servedAt = isKept && mayWrite(attempt) ? completed : undefined;
     // A request that is waiting to retry is still pending.
     const ends = Math.max(completed, lastResponses.get(retryOf ?? request) ?? 0);
     const isFirst = retryOf === undefined;
-    const isPrompt = isFirst && isServed(attempt) && completed - invoked < minOutage;
+    const isPrompt = isFirst && isKept && completed - invoked < minOutage;
     const wait = { invoked, ends, servedAt, isFirst, isPrompt };
     const side = scopes.findIsolatedSide?.(attempt);
     if (side !== undefined) getTracker(sides, side).add(wait);
     if (side?.hasOtherClients) continue;
     table.add(wait);
-    const partition = hasDelays && attempt.parts === undefined && scopes.findPartition?.(attempt);
+    const partition =
+      (hasDelays || scopes.rolledBack) &&
+      attempt.parts === undefined &&
+      scopes.findPartition?.(attempt);
     if (typeof partition === "string") getTracker(partitions, partition).add(wait);
   }
   const isolated = [...sides].map(([side, tracker]) => {

@@ -3,6 +3,7 @@
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { getCaseLabel, getCheckLabel, selectLeadCases } from "../../../properties/lead.ts";
 import {
+  findMetricRecord,
   formatMetric,
   getMetricLabel,
   listKeyMetrics,
@@ -51,7 +52,9 @@ function listColumns(result: RunResult) {
   const { cases, lead, figures } = result;
   return (lead?.metrics ?? figures ?? listKeyMetrics(result)).flatMap((name) => {
     const check = cases.flatMap(({ properties }) => properties).find((each) => each.name === name);
-    const texts = cases.map((each) => (findEarlyStop(each) ? undefined : formatCell(each, name)));
+    const texts = cases.map((each) =>
+      findEarlyStop(each) ? undefined : formatCell(each, name, cases),
+    );
     if (texts.every((text) => text === undefined)) return [];
     return {
       head: check === undefined ? getMetricLabel(name, lead) : getCheckLabel(check, lead),
@@ -60,11 +63,30 @@ function listColumns(result: RunResult) {
   });
 }
 
-function formatCell({ properties, measures }: CaseResult, name: string): string | undefined {
+function formatCell(
+  result: CaseResult,
+  name: string,
+  cases: RunResult["cases"],
+): string | undefined {
+  const { properties, measures } = result;
   const check = properties.find((each) => each.name === name);
   if (check !== undefined) return { holds: "yes", broken: "no", unknown: "?" }[check.verdict];
   const metric = name.split("|").find((each) => Object.hasOwn(measures, each));
-  return metric && formatMetric(metric, measures[metric]!);
+  if (metric === undefined) {
+    // A system omits its counts of errors while they are 0.
+    const isCounted = cases.some(
+      (each) => each.system === result.system && each.measures[name]?.unit === "count",
+    );
+    return isCounted && findMetricRecord(name)?.harmfulAbove === 0 ? "0" : undefined;
+  }
+  const measure = measures[metric]!;
+  const { outage, minorityOutage } = getCaseFacts(result);
+  const isLowerBound =
+    findMetricRecord(metric)?.states === "outage" &&
+    [outage, minorityOutage].some(
+      (each) => each?.isUnfinished && each.until - each.from === Math.round(measure.value * 1_000),
+    );
+  return `${isLowerBound ? "≥ " : ""}${formatMetric(metric, measure)}`;
 }
 
 /**
@@ -73,7 +95,7 @@ function formatCell({ properties, measures }: CaseResult, name: string): string 
  */
 export function listCaseNotes(result: RunResult): readonly string[] {
   const notes = result.cases.flatMap((each) => {
-    const { harms } = examineCase(each);
+    const { harms, outcome } = examineCase(each);
     const shown = harms
       .filter(({ tone, cause }) => tone === "bad" || cause !== undefined)
       .slice(0, 2);
@@ -82,7 +104,7 @@ export function listCaseNotes(result: RunResult): readonly string[] {
       ? []
       : {
           tone: first.tone,
-          text: `${toneSymbols[first.tone]} ${getCaseLabel(result, each)}: ${shown.map(formatHarm).join(", ")}`,
+          text: `${toneSymbols[outcome.tone]} ${getCaseLabel(result, each)}: ${shown.map(formatHarm).join(", ")}`,
         };
   });
   const [serious, lesser] = (["bad", "degraded"] as const).map((tone) =>

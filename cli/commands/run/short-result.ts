@@ -77,7 +77,7 @@ function describeSchedule(faults: readonly FaultBand[]): string {
   });
   return kinds.length <= maxListedFaults
     ? `The run has ${joinWithAnd(kinds)}.`
-    : `The run has ${faults.length} faults of ${kinds.length} kinds.`;
+    : `The run has ${countOf(faults.length, "fault")} of ${countOf(kinds.length, "kind")}.`;
 }
 
 function describeTimes(fault: FaultBand | undefined): string {

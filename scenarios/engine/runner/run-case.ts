@@ -5,16 +5,12 @@ import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
 import { recordLeadership } from "../../../properties/facts/leadership.ts";
 import { summarizeWrites } from "../../../properties/facts/losses.ts";
 import { summarizeStaleness } from "../../../properties/facts/staleness.ts";
-import { summarizeLags } from "../../../properties/lag-distribution.ts";
-import { listWorkloadOperations } from "../../../properties/metrics/workload-operations.ts";
 import type { Measures } from "../../../properties/property.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { monitorInvariants } from "../../../properties/recorders/invariant-monitor.ts";
-import { recordStatuses } from "../../../properties/recorders/status-recorder.ts";
-import type { CaseRecording, CaseResult, Headings } from "../../../properties/result.ts";
+import type { CaseRecording, CaseResult } from "../../../properties/result.ts";
 import { computeStaleness } from "../../../properties/staleness/curves.ts";
 import { getSystemChecks, getSystemDriver } from "../../../properties/system-checks.ts";
-import { findTurningPoints } from "../../../properties/turning-points.ts";
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import type { World } from "../../../sim/kernel/observer.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
@@ -24,18 +20,13 @@ import type { Trace } from "../../../sim/kernel/trace/trace.ts";
 import type { Case } from "../scenario.ts";
 import { type Assembled, releaseInitialState } from "./assemble.ts";
 import { type CaseFingerprint, recordFingerprint } from "./case-fingerprint.ts";
+import { startRecording } from "./case-recording.ts";
 import { type CaseVerdict, evaluateCase, runFinalChecks } from "./case-verdict.ts";
-import { collectClientImpact } from "./client-impact.ts";
 import { describeClientSettings } from "./client-settings.ts";
-import { planCloseUps, recordMidpoint } from "./close-ups.ts";
-import { recordExamples } from "./examples.ts";
 import { recordFaultBands } from "./fault-bands.ts";
-import { planAnimation } from "./film/animation-plan.ts";
-import { withConsumers } from "./film/stream-consumers.ts";
 import { GuaranteeWatch } from "./guarantee-watch.ts";
 import { createOutageScopes } from "./outage-scopes.ts";
 import { recordPreloadedItems } from "./preloaded-items.ts";
-import { rerunWithObservers } from "./rerun.ts";
 import { summarizeCase } from "./result-summary.ts";
 import { type Ending, finishRun } from "./run-ending.ts";
 import { collectEvidence } from "./run-evidence.ts";
@@ -91,17 +82,14 @@ export function runCase(
   );
   recordPreloadedItems(assembled.deployment.stored ?? [], history.observer);
   const monitor = monitorInvariants(selectInvariants(assembled, scenarioCase.expect));
-  const statuses = recordStatuses(system, assembled.deployment);
   const recorders = checks.recorders?.(at(phases.loadEnds) as SimTime) ?? [];
   const coverage = options.coverage
     ? recordCoverage(listSystemRoles(assembled.deployment), checks.member)
     : undefined;
   const meter = options.usage ? checks.meter?.(at(phases.loadEnds)) : undefined;
-  const chartRecorders = (options.record && checks.drawn?.(at(phases.loadEnds))) || [];
-  const midpoint = options.record ? recordMidpoint(assembled) : undefined;
-  const examples = options.record ? recordExamples(assembled) : undefined;
+  const recorder = options.record ? startRecording(assembled, recorders, options.seed) : undefined;
   const hashes = recordFingerprint();
-  const leaders = recordLeadership(checks, listSystemRoles(assembled.deployment));
+  const leaders = recordLeadership(checks, listSystemRoles(assembled.deployment), recorders);
   const faults = recordFaultBands(assembled, (): World => simulation.world);
   const lastMarked = new Map<string, number>();
   const simulation = createSimulation({
@@ -118,12 +106,9 @@ export function runCase(
       hashes.observer,
       faults.observer,
       ...recorders.flatMap(({ observer = [] }) => observer),
-      ...(options.record ? [statuses.observer] : []),
       ...(coverage === undefined ? [] : [coverage.observer]),
       ...(meter === undefined ? [] : [meter.observer]),
-      ...chartRecorders.map(({ observer }) => observer),
-      ...(examples?.observers ?? []),
-      ...(midpoint === undefined ? [] : [midpoint.observer]),
+      ...(recorder?.observers ?? []),
     ],
     ...(options.maxEvents === undefined ? {} : { maxEvents: options.maxEvents }),
   });
@@ -188,10 +173,7 @@ export function runCase(
       cutShort: simulation.events > (options.maxEvents ?? Number.POSITIVE_INFINITY),
     },
   );
-  const curves = [
-    ...staleness.curves,
-    ...recorders.flatMap((recorder) => recorder.curves?.() ?? []),
-  ];
+  const curves = [...staleness.curves, ...recorders.flatMap((each) => each.curves?.() ?? [])];
   const evidence = collectEvidence(assembled, outcome.history, simulation.now, [
     ...skipped,
     ...(caseVerdict.skipped ?? []),
@@ -219,79 +201,25 @@ export function runCase(
   };
   const reached = coverage?.features() ?? [];
   const billed = usage === undefined ? {} : { usage };
-  if (!options.record) {
-    return {
-      recording: { ...createMinimalRecording(result, assembled), ...billed },
-      trace: undefined,
-      fingerprint,
-      reached,
+  const recording =
+    recorder?.finish({
+      result,
+      history: outcome.history,
+      simulation,
       ending,
-    };
-  }
-  const [indexes] = recorders.flatMap((recorder) => recorder.indexes?.() ?? []);
-  const systemCharts: Pick<CaseRecording, "consumers" | "tokens" | "demand"> = Object.assign(
-    {},
-    ...chartRecorders.map((recorder) => recorder.drawn()),
-  );
-  const load = listWorkloadOperations(operations);
-  const statusHistory = statuses.statuses(simulation.now);
-  // Choose the intervals that the report shows in detail and the one that it animates, and then
-  // rerun the case as far as necessary to record them.
-  const windows = planCloseUps(
-    assembled,
-    caseVerdict.properties,
-    { ...statuses, statuses: statusHistory },
-    load,
-    midpoint,
-  );
-  const film = planAnimation(
-    { trace: simulation.trace!, statuses: statusHistory, load, system },
-    caseVerdict.properties,
-    assembled,
-  );
-  rerunWithObservers(
-    assembled,
-    options.seed,
-    film === undefined ? windows : [...windows, film],
+      staleAges: staleness.ages,
+    }) ?? createMinimalRecording(result, assembled);
+  return {
+    recording: { ...recording, ...billed },
+    trace: simulation.trace,
+    fingerprint,
+    reached,
     ending,
-  );
-  const turningPoints = findTurningPoints(statuses.marks, checks.headline?.marks);
-  // Faults may leave the chosen interval without any activity.
-  const animation = film?.film();
-  const rolledBack = recorders.flatMap((recorder) => recorder.rolledBackWrites?.() ?? []);
-  const recording: CaseRecording = {
-    result,
-    operations,
-    postures: statusHistory,
-    windows: windows.map(({ recorder }) => recorder.window()),
-    ...(animation !== undefined &&
-      animation.roles.length > 0 && {
-        film: withConsumers(animation, systemCharts.consumers, assembled),
-      }),
-    loadEnds: phases.loadEnds,
-    ...(turningPoints.length === 0 ? {} : { turningPoints: turningPoints }),
-    ...(indexes === undefined ? {} : { indexes }),
-    impact: collectClientImpact(assembled, outcome.history, result, rolledBack),
-    lags: [
-      ...recorders.flatMap((recorder) => recorder.lags?.() ?? []),
-      ...summarizeLags({ kind: "stale" }, staleness.ages),
-    ],
-    ...systemCharts,
-    ...(examples && { examples: examples.examples(outcome.history, caseVerdict.properties) }),
-    ...(checks.headline && { headings: toPlainHeadings(checks.headline) }),
-    ...billed,
   };
-  return { recording, trace: simulation.trace, fingerprint, reached, ending };
 }
 
 const countMissedFaults = ({ modified }: Case, { schedule, phases }: Assembled): number =>
   (modified?.missedFaults ?? 0) + schedule.filter(({ from }) => from >= phases.loadEnds).length;
-
-/** Copies only the data fields, because recordings must be plain data. */
-const toPlainHeadings = ({ usual = [], names = {} }: Partial<Headings>): Headings => ({
-  usual,
-  names,
-});
 
 /**
  * Runs the workload with its faults, then heals the faults, lets the system settle, and runs the

@@ -1,6 +1,7 @@
 /** The metrics that a scenario file can put bounds on. */
 
-import { type MetricBound, metricRecords } from "../../../properties/metrics/metric-records.ts";
+import type { MetricBound } from "../../../properties/metrics/metric-record.ts";
+import { metricRecords } from "../../../properties/metrics/metric-records.ts";
 
 export interface BoundedMetric extends MetricBound {
   /** Defaults to all systems. */

@@ -116,7 +116,11 @@ export const describeRunEvidence = (evidence: RunEvidence): EvidenceLines => [
   ...describeSkipped("skipped", evidence.skipped),
 ];
 
-export function describeSearchEvidence(evidence: SearchEvidence): EvidenceLines {
+/** @param listsChecks false if a table already lists the checks that ran */
+export function describeSearchEvidence(
+  evidence: SearchEvidence,
+  listsChecks = true,
+): EvidenceLines {
   const { runs, runsWithFaults, faults, checks, skipped } = evidence;
   const ran = new Set(checks.map(({ name }) => name));
   const listed = checks.map((each) =>
@@ -128,7 +132,7 @@ export function describeSearchEvidence(evidence: SearchEvidence): EvidenceLines 
       `${countText(faults)} injected, in ${countText(runsWithFaults)} of ${countOf(runs, "run")}`,
     ],
     ...describeWrites(evidence),
-    ["checked", abbreviate(listed) || "nothing"],
+    ...(listsChecks ? [["checked", abbreviate(listed) || "nothing"] as const] : []),
     ...describeSkipped(
       "skipped",
       skipped

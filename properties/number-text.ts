@@ -29,6 +29,9 @@ export function plainText(value: number): string {
   return formatThreeDigits(value).replace("-", "−");
 }
 
+/** Formats "0.500" as "0.5" and "6.00" as "6". */
+export const trimZeros = (text: string): string => text.replace(/\.0+$|(\.\d*?)0+$/, "$1");
+
 /** Formats a duration in microseconds with a suitable unit: 840 µs, 3.46 ms, 2.61 s, 12.5 min. */
 export const lengthText = (micros: number): string =>
   lengthOf(micros).replace(" ", noBreak).replace("-", "−");

@@ -134,22 +134,30 @@ export function explainConflicts(run: RunConditions): string | undefined {
   return causes.filter(Boolean).join(", or ");
 }
 
+/** Names everything that permits stale reads in this run. */
 export function explainStaleReads(run: RunConditions): string | undefined {
-  const { config } = getSetup(run);
+  const { config, machines } = getSetup(run);
   const { marks, history, faults } = run;
-  if (countSurvivingCopies(run) + config.reads <= config.copies)
-    return "a read of R replicas can miss every replica that has a write";
-  if (marks.has("ring-joined")) return "a new machine serves reads before it has received its keys";
-  if (marks.has("peer-failed") && getSetup(run).machines.length > config.copies) {
-    if (config.sloppyQuorum) return "sloppy quorums need not overlap";
-    if (findRepeatedValues(run).size > 0)
-      return "a write that was forwarded twice can overwrite a later one";
-  }
-  if (config.reconciliation === "last-writer-wins") {
-    if (boundClockSkew(faults) > 0) return "with clock skew, timestamps need not follow real time";
-  } else if (history.operations.some(({ kind }) => kind === "delete"))
-    return "a concurrent value hides a delete";
-  return explainLyingDisk(run);
+  const usedSubstitutes = marks.has("peer-failed") && machines.length > config.copies;
+  const byTimestamp = config.reconciliation === "last-writer-wins";
+  const reasons = [
+    countSurvivingCopies(run) + config.reads <= config.copies &&
+      "a read of R replicas can miss every replica that has a write",
+    marks.has("ring-joined") && "a new machine serves reads before it has received its keys",
+    !byTimestamp &&
+      history.operations.some(({ kind }) => kind === "delete") &&
+      "a concurrent value hides a delete",
+    usedSubstitutes && config.sloppyQuorum && "sloppy quorums need not overlap",
+    usedSubstitutes &&
+      !config.sloppyQuorum &&
+      findRepeatedValues(run).size > 0 &&
+      "a write that was forwarded twice can overwrite a later one",
+    byTimestamp &&
+      boundClockSkew(faults) > 0 &&
+      "with clock skew, timestamps need not follow real time",
+    explainLyingDisk(run),
+  ];
+  return reasons.filter(Boolean).join(", or ") || undefined;
 }
 
 export function explainLostSiblings(run: RunConditions): string | undefined {

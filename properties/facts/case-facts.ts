@@ -46,6 +46,8 @@ export interface OutageFacts {
   readonly isUnfinished?: true;
   /** Set if the other partitions of the table served writes in the meantime. */
   readonly partitions?: { readonly affected: number; readonly total: number };
+  /** Set if another side of a network partition without a majority served writes meanwhile. */
+  readonly isOneSide?: true;
   /** Set if a failover ended the outage. The phases add up to its length. */
   readonly phases?: FailoverPhases;
 }

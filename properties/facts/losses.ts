@@ -55,7 +55,10 @@ function listLosses(result: MeasuredWrites): readonly Loss[] {
 const isUpdateCountExact = ({ measures }: MeasuredWrites): boolean =>
   measures.writeUnknown?.value === 0 && measures.transactionsPerSecond === undefined;
 
-function explainLoss(kind: LossKind, { properties, evidence }: MeasuredWrites): string | undefined {
+function explainLoss(
+  kind: LossKind,
+  { measures, properties, evidence }: MeasuredWrites,
+): string | undefined {
   const failures = properties.filter(({ verdict }) => verdict === "broken");
   if (kind === "rolled-back") return "rolled back, because the new primary had not received them";
   // The loss may be a bug, which no documented behavior explains.
@@ -66,7 +69,10 @@ function explainLoss(kind: LossKind, { properties, evidence }: MeasuredWrites): 
     case "overwritten":
       return "the last writer wins when Regions update an item concurrently";
     case "lost-updates":
-      return "clients overwrote values that had changed since their read";
+      // Otherwise, the cause of the lost writes may explain the lost updates too.
+      return measures.lost?.value || countRolledBack({ measures })
+        ? undefined
+        : "clients overwrote values that had changed since their read";
     case "lost-additions":
       return failures.find(({ aspect }) => aspect === "loss")?.because;
     case "missing":

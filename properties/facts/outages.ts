@@ -31,11 +31,12 @@ export function measureOutages(
   const longest = selectLongest(outages);
   const [group] = [...partitions].find(([, each]) => each === longest) ?? [];
   const affected = [...partitions.values()].filter(isNoticed).length;
-  const isPartial = partitions.size > 1 && table.length < wholeTableShare * longest.length;
+  const isPartial = table.length < wholeTableShare * longest.length;
   const phases = longest.isUnfinished ? undefined : explain?.(longest.from, longest.until, group);
   const outage = isNoticed(longest) && {
     ...toOutageFacts(longest),
-    ...(isPartial && { partitions: { affected, total: partitions.size } }),
+    ...(isPartial && group === undefined && { isOneSide: true as const }),
+    ...(isPartial && group !== undefined && { partitions: { affected, total: partitions.size } }),
     ...(phases && { phases }),
   };
   return {

@@ -19,7 +19,7 @@ export const linearizableInTheLog: HistoryProperty = {
   name: "linearizable-in-the-log",
   label: "log order is linearizable",
   aspect: "consistency",
-  violation: "inconsistent: not linearizable",
+  violation: "not linearizable",
   isGeneral: true,
   statement:
     "The log's order of the writes and strongly consistent reads of a key respects real time and explains every response.",

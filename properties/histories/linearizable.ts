@@ -21,7 +21,7 @@ export const linearizable: HistoryProperty = {
   name: "linearizable",
   label: "linearizable",
   aspect: "consistency",
-  violation: "inconsistent: not linearizable",
+  violation: "not linearizable",
   isGeneral: true,
   statement:
     "Writes and strongly consistent reads of a key appear to take effect one at a time, each between its request and its response.",

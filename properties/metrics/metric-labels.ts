@@ -1,7 +1,7 @@
 /** Labels, formats and selects metrics for readers. It needs only a result, which may be stored. */
 
 import { findLeadLabel, type Lead } from "../lead.ts";
-import { measureText, nameText, plainText, valueText } from "../number-text.ts";
+import { measureText, nameText, plainText, trimZeros, valueText } from "../number-text.ts";
 import type { Measure, Measures } from "../property.ts";
 import type { MetricRecord } from "./metric-record.ts";
 import { metricRecords } from "./metric-records.ts";
@@ -53,7 +53,7 @@ export function formatMetric(name: string, measure: Measure): string {
   const { value } = measure;
   return unitsInValues.has(unit) || !Number.isFinite(value)
     ? measureText({ value, unit })
-    : plainText(value);
+    : trimZeros(plainText(value));
 }
 
 /** True if the value is bad for the application. */

@@ -3,6 +3,7 @@
  * `metric-labels.ts` reads the records.
  */
 
+import { cost } from "./cost-records.ts";
 import { createStatistics, latencies } from "./latency-records.ts";
 import {
   compared,
@@ -73,6 +74,12 @@ const availability: MetricRecords = {
   },
   served: { label: "attempts served", isSuccessShare: true },
   throttledShare: { label: "attempts throttled", ...harmful, states: "availability" },
+  collectionsFull: {
+    label: "writes to a full item collection",
+    ...harmful,
+    shown: "if-nonzero",
+    states: "availability",
+  },
   requestsThrottled: {
     label: "requests throttled",
     states: "availability",
@@ -85,7 +92,6 @@ const availability: MetricRecords = {
       itemsTooLarge: "items too large",
       keysTooLong: "keys too long",
       transactionsTooLarge: "transactions too large",
-      collectionsFull: "writes to a full item collection",
     },
   ),
   ...createRecords(harmful, {
@@ -151,7 +157,8 @@ const correctness: MetricRecords = {
     bound: { unit: "count", meaning: "Acknowledged writes that the final reads show to be lost." },
   },
   rolledBack: {
-    label: "writes rolled back",
+    // In a result, it also counts an entry whose write a driver then repeated on the new primary.
+    label: "oplog entries rolled back",
     ...harmful,
     shown: "if-nonzero",
     bound: {
@@ -164,11 +171,12 @@ const correctness: MetricRecords = {
   acknowledgedRolledBack: { label: "acknowledged writes rolled back", ...loss, ...compared },
   acknowledgedThrownAway: { label: "acknowledged commits rolled back", ...loss },
   lostUpdates: { label: "updates lost", ...loss },
+  lostAdditions: { label: "set additions lost", ...harmful, states: "loss" },
+  siblingReads: { label: "reads with siblings", states: "staleness" },
   lostIncrements: { label: "increments lost", ...harmful, ...compared },
   appliedTwice: { label: "increments applied twice", ...harmful, ...compared, shown: "if-nonzero" },
   ...createRecords(harmful, {
     commitsThrownAway: "commits rolled back",
-    lostAdditions: "set additions lost",
     lostDeletes: "deletes lost",
     overwrittenUpdates: "updates overwritten",
     writesMissing: "writes not replicated",
@@ -188,7 +196,6 @@ const correctness: MetricRecords = {
     {
       additions: "set additions",
       writesOrdered: "writes checked for order",
-      siblingReads: "reads with siblings",
       mostSiblings: "max siblings per key",
     },
   ),
@@ -205,7 +212,7 @@ const sessionViolations: MetricRecords = Object.fromEntries(
   ["strong", "eventual", "index"].flatMap((reads) =>
     sessionGuarantees.map(([name, label]) => [
       `${reads}${name}Broken`,
-      { label: `${label} violations, ${reads} reads`, ...harmful },
+      { label: `${label} violations, ${reads} reads`, ...harmful, states: "staleness" },
     ]),
   ),
 );
@@ -250,13 +257,13 @@ const replication: MetricRecords = {
 };
 
 const transactions: MetricRecords = {
+  cancelledShare: { label: "requests canceled", ...harmful, states: "availability" },
   ...createStatistics("lockWait", "lock wait"),
   ...createRecords(harmful, {
     deadlocks: "deadlocks",
     lockTimeouts: "lock wait timeouts",
     serializationFailures: "serialization failures",
     refusedWriteConflict: "write conflicts",
-    cancelledShare: "requests canceled",
     transactWritesCancelledShare: "write transactions canceled",
     transactGetsCancelledShare: "read transactions canceled",
     singleWritesCancelledShare: "single writes in conflict",
@@ -282,61 +289,15 @@ const transactions: MetricRecords = {
 const streams: MetricRecords = {
   ...createStatistics("streamLag", "stream lag"),
   streamApplied: { label: "changes applied" },
+  streamDiscarded: { label: "changes discarded", ...harmful, states: "stream" },
   expiredItems: { label: "expired items deleted" },
   ...createRecords(harmful, {
     streamReplayed: "changes applied twice",
     streamMisordered: "changes out of order",
-    streamDiscarded: "changes discarded",
     streamBacklog: "changes unprocessed at the end",
     streamBacklogAge: "age of oldest unprocessed change",
     streamReadsRefused: "stream reads throttled",
   }),
-};
-
-const cost: MetricRecords = {
-  messagesPerOperation: { label: "messages per operation", ...compared },
-  bytesPerOperation: { label: "bytes per operation", ...compared },
-  onDemandCost: { label: "on-demand cost", topic: "on-demand-cost" },
-  onDemandCostPerMillion: {
-    label: "on-demand cost per million requests",
-    shown: "always",
-    topic: "on-demand-cost",
-    isCompared: true,
-  },
-  ...createRecords(
-    {},
-    {
-      provisionedCost: "provisioned cost",
-      provisionedToOnDemand: "provisioned vs. on-demand cost",
-      capacityUsed: "provisioned capacity used",
-      units: "capacity units consumed",
-      readUnits: "RCU consumed",
-      writeUnits: "WCU consumed",
-      predictedUnits: "capacity units predicted",
-      unitsUncertain: "requests of uncertain cost",
-      unitsPerPut: "WCU per put",
-      indexUnitsPerPut: "GSI WCU per put",
-      strongReadUnitsEach: "RCU per strong read",
-      eventualReadUnitsEach: "RCU per eventual read",
-      queryUnitsEach: "RCU per query",
-      scanUnitsEach: "RCU per scan",
-      queryPages: "query pages",
-      queryPagesEach: "pages per query",
-      queryItemsEach: "items per query",
-      nodesAskedEach: "nodes per query",
-      shardsAskedEach: "shards per query",
-      lookUpsPerQuery: "row lookups per query",
-      lookUpsEach: "metadata lookups per request",
-      lookUpsPerSecond: "metadata lookups per second",
-      hopsEach: "hops per request",
-      secondHopShare: "requests with a second hop",
-      pathMessagesEach: "messages per request",
-      replicationMessagesEach: "replication messages per write",
-      cacheHitShare: "route cache hits",
-      busiestPartition: "writes to the busiest partition",
-      writePartitions: "partitions written",
-    },
-  ),
 };
 
 export const metricRecords: ReadonlyMap<string, MetricRecord> = new Map(

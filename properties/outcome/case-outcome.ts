@@ -91,7 +91,12 @@ export function examineCase(result: MeasuredCase): CaseFindings {
 const toLabel = (harm: Harm | undefined): Label | undefined => harm && { ...harm, states: [harm] };
 
 function listHarms({ availability, consistency, losses, others }: Aspects): readonly Harm[] {
-  const { anomalies, weakReads } = consistency;
+  const { weakReads } = consistency;
+  // The count of lost updates already states that anomaly.
+  const anomalies = consistency.anomalies.filter(
+    (each) =>
+      losses.length === 0 || (each as Partial<Violation>).check?.anomaly?.name !== "lost-update",
+  );
   const all = [...losses, ...anomalies, ...(availability?.harms ?? []), ...weakReads, ...others];
   const distinct = [...new Map(all.toReversed().map((each) => [each.text, each])).values()];
   return distinct

@@ -16,6 +16,7 @@ import {
 } from "./findings.ts";
 import type { OutcomeEntry } from "./outcome-types.ts";
 import type { Violation } from "./violations.ts";
+import { hasInjectedBug } from "./violations.ts";
 
 export interface ConsistencyFindings {
   /** Absent if nothing was checked. */
@@ -44,7 +45,7 @@ export function describeConsistency(
   violations: readonly Violation[],
 ): ConsistencyFindings {
   const repeats = describeRepeats(facts.writes);
-  const isRetried = readMetric(result, "retries") > 0;
+  const isRetried = readMetric(result, "retries") > 0 && !hasInjectedBug(result);
   const hasCounterFacts = repeats !== undefined || facts.writes.losses.length > 0;
   const anomalies = [
     ...(repeats === undefined ? [] : [bad(repeats, "loss", isRetried ? repeatCause : undefined)]),
@@ -112,7 +113,13 @@ function listWeakReads(
   const failedChecks = violations.filter(({ aspect }) => aspect === "staleness");
   const createHarm = failedChecks.some(({ tone }) => tone === "bad") ? bad : degraded;
   const measured = staleness?.share
-    ? [createHarm(describeStaleness(staleness), "staleness", staleness.cause)]
+    ? [
+        createHarm(
+          describeStaleness(staleness),
+          "staleness",
+          hasInjectedBug(result) ? undefined : staleness.cause,
+        ),
+      ]
     : [];
   // A curve counts only the reads of items that had been written, so its share is not comparable.
   const fromCurves = (result.staleness ?? [])

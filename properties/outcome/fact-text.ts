@@ -55,8 +55,9 @@ export function describeOutages({ outage, minorityOutage }: CaseFacts): string |
   const { partitions } = outage;
   const scope = partitions === undefined ? "" : ` to ${describePartitions(partitions)}`;
   const bound = (partitions?.affected ?? 0) > 1 && !outage.isUnfinished ? "up to " : "";
-  const text = `writes${scope} unavailable for ${bound}${formatOutageLength(outage)}`;
-  return minority === undefined ? text : `${text} on the majority side and ${minority}`;
+  const text = `writes${scope} unavailable for ${bound}${formatOutageLength(outage)}${outage.isOneSide ? " on one side of the network partition" : ""}`;
+  if (minority === undefined) return text;
+  return `${text}${outage.isOneSide ? "" : " on the majority side"} and ${minority}`;
 }
 
 /** If all were affected, they were unavailable at different times. */

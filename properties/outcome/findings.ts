@@ -7,7 +7,8 @@ import type { OutcomeEntry, OutcomeTone, Topic } from "./outcome-types.ts";
 export type MeasuredCase = Pick<
   CaseResult,
   "verdict" | "properties" | "measures" | "evidence" | "staleness" | "facts"
->;
+> &
+  Partial<Pick<CaseResult, "settings">>;
 
 /** Something that went wrong. The text starts in lower case. */
 export interface Harm {

@@ -7,7 +7,7 @@ const descriptions: readonly (readonly [name: RegExp, aspect: CheckAspect, viola
   [/^acknowledged-writes-survive$|-customers-writes-stay$/, "loss", "writes lost"],
   [/^added-things-stay-in$/, "loss", "added items lost"],
   [/^removed-things-stay-out$/, "loss", "removed items came back"],
-  [/^linearizable(-in-the-log)?$/, "consistency", "inconsistent: not linearizable"],
+  [/^linearizable(-in-the-log)?$/, "consistency", "not linearizable"],
   [/^transactions-serializable$/, "consistency", "not serializable"],
   [/^no-lost-updates$|^increments-count-once$/, "consistency", "updates lost or applied twice"],
   [/^(replicas|.*-(replicas|members|servers))-converge$/, "consistency", "replicas diverged"],

@@ -34,7 +34,7 @@ test("a violation is worded from the check's declaration and the finding's field
   const anomaly = { name: "G2-item", commonName: "write skew" };
   t.deepEqual(describe([fail(linearizable), fail(transactionsSerializable, { anomaly })]), [
     "consistency, bad: write skew",
-    "consistency, bad: inconsistent: not linearizable",
+    "consistency, bad: not linearizable",
   ]);
 });
 

@@ -27,8 +27,10 @@ export interface Outages {
   readonly table: Outage;
   /** Of the same clients, by table partition. Empty if no write was slow or failed. */
   readonly partitions: ReadonlyMap<string, Outage>;
-  /** The longest of any isolated side. Absent if no isolated client sent a write. */
+  /** The longest on a minority side. Absent if no client there sent a write. */
   readonly minority?: Outage;
+  /** Of each side of a network partition in which no client can reach a majority. */
+  readonly equalSides: readonly Outage[];
 }
 
 /** Returns the workload's writes and write transactions. */
@@ -49,8 +51,8 @@ export function listWriteRequests({ operations }: History): readonly Operation[]
 export const longestOutage = (history: History, from: SimTime, until: SimTime): Outage =>
   selectLongest(findOutages(history, from, until));
 
-export const selectLongest = ({ table, partitions }: Outages): Outage =>
-  [...partitions.values()].reduce(pickLonger, table);
+export const selectLongest = ({ table, partitions, equalSides }: Outages): Outage =>
+  [...partitions.values(), ...equalSides].reduce(pickLonger, table);
 
 const pickLonger = (one: Outage, other: Outage): Outage =>
   other.length > one.length ? other : one;
@@ -90,14 +92,19 @@ export function findOutages(history: History, from: SimTime, until: SimTime): Ou
       scopes.findPartition?.(attempt);
     if (typeof partition === "string") getTracker(partitions, partition).add(wait);
   }
-  const isolated = [...sides].map(([side, tracker]) => {
-    const outage = tracker.finish();
-    const { isUnfinished: _, ...finished } = outage;
-    // Once the network heals, the writes of these clients no longer belong to their side.
-    return side.until < until ? finished : outage;
-  });
+  const finishSides = (hasOtherClients: boolean) =>
+    [...sides]
+      .filter(([side]) => side.hasOtherClients === hasOtherClients)
+      .map(([side, tracker]) => {
+        const outage = tracker.finish();
+        const { isUnfinished: _, ...finished } = outage;
+        // Once the network heals, the writes of these clients no longer belong to their side.
+        return side.until < until ? finished : outage;
+      });
+  const isolated = finishSides(true);
   return {
     table: table.finish(),
+    equalSides: finishSides(false),
     // One delayed write does not show that its partition was unavailable.
     partitions: new Map([...partitions].map(([name, tracker]) => [name, tracker.finish(2)])),
     ...(isolated.length > 0 && { minority: isolated.reduce(pickLonger) }),

@@ -29,10 +29,7 @@ export function runCampaign(io: Io, request: RunRequest, seeds: SeedRange): Exit
   const campaign = runSeedRange(io, request, seeds);
   if (flags.json) io.out.write(`${printableJson(campaign, 2)}\n`);
   if (printsDetails) {
-    // Omit the "checked" line, because the table already lists the checks that ran.
-    const evidence = describeSearchEvidence(campaign.evidence).filter(
-      ([label]) => label !== "checked",
-    );
+    const evidence = describeSearchEvidence(campaign.evidence, false);
     io.out.write(
       `${renderCheckTable(campaign.rows, paint, getOutputWidth(io.out))}\n${renderFields(evidence, getOutputWidth(io.out))}`,
     );

@@ -11,7 +11,11 @@ import {
 import { examineCase } from "../../../properties/outcome/case-outcome.ts";
 import { describeOutages, describePhases } from "../../../properties/outcome/fact-text.ts";
 import { formatHarm } from "../../../properties/outcome/findings.ts";
-import { findEarlyStop, toneSymbols } from "../../../properties/outcome/outcome.ts";
+import {
+  findEarlyStop,
+  type OutcomeTone,
+  toneSymbols,
+} from "../../../properties/outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../../../properties/result.ts";
 import { type Cell, type Paint, renderColumns, widestCell } from "../../terminal/terminal.ts";
 
@@ -90,34 +94,39 @@ function formatCell(
 }
 
 /**
- * Lists each case's losses, wrong results and stale reads with their causes, and the phases of the
- * main case's failover.
+ * Lists each case's losses, wrong results and stale reads with their causes, and the outages that
+ * the table does not show. Cases with the same finding share a line.
  */
 export function listCaseNotes(result: RunResult): readonly string[] {
-  const notes = result.cases.flatMap((each) => {
-    const { harms, outcome } = examineCase(each);
-    const shown = harms
-      .filter(({ tone, cause }) => tone === "bad" || cause !== undefined)
-      .slice(0, 2);
-    const [first] = shown;
-    return first === undefined
-      ? []
-      : {
-          tone: first.tone,
-          text: `${toneSymbols[outcome.tone]} ${getCaseLabel(result, each)}: ${shown.map(formatHarm).join(", ")}`,
-        };
-  });
-  const [serious, lesser] = (["bad", "degraded"] as const).map((tone) =>
-    notes.filter((note) => note.tone === tone).map(({ text }) => text),
+  const { cases, lead, figures } = result;
+  const main = cases[selectLeadCases(result)[0] ?? 0];
+  const hasOutageColumn = (lead?.metrics ?? figures ?? listKeyMetrics(result)).some(
+    (name) => findMetricRecord(name)?.states === "outage",
   );
-  return [...serious!, ...describeMainOutage(result), ...lesser!];
-}
-
-function describeMainOutage(result: RunResult): readonly string[] {
-  const main = result.cases[selectLeadCases(result)[0] ?? 0]!;
-  const facts = getCaseFacts(main);
-  const phases = facts.outage && describePhases(facts.outage);
-  if (phases === undefined || findEarlyStop(main)) return [];
-  const outage = describeOutages({ writes: facts.writes, outage: facts.outage! });
-  return [`${toneSymbols.degraded} ${getCaseLabel(result, main)}: ${outage} (${phases})`];
+  const notes = new Map<string, { tone: OutcomeTone; rank: number; labels: string[] }>();
+  for (const each of cases) {
+    const add = (text: string, tone: OutcomeTone, rank: number): void => {
+      if (!notes.has(text)) notes.set(text, { tone, rank, labels: [] });
+      notes.get(text)!.labels.push(getCaseLabel(result, each));
+    };
+    const { harms, outcome } = examineCase(each);
+    const shown = harms.filter(({ tone, cause }) => tone === "bad" || cause !== undefined);
+    if (shown.length > 0)
+      add(
+        shown.slice(0, 2).map(formatHarm).join(", "),
+        outcome.tone,
+        outcome.tone === "bad" ? 0 : 2,
+      );
+    const facts = getCaseFacts(each);
+    const outage = findEarlyStop(each) ? undefined : describeOutages(facts);
+    const phases = each === main && facts.outage && describePhases(facts.outage);
+    if (outage && phases) add(`${outage} (${phases})`, "degraded", 1);
+    else if (outage && !hasOutageColumn) add(outage, "degraded", 3);
+  }
+  return [...notes]
+    .sort(([, one], [, other]) => one.rank - other.rank)
+    .map(([text, { tone, labels }]) => {
+      const subject = labels.length === cases.length ? "all cases" : labels.join("; ");
+      return `${toneSymbols[tone]} ${subject}: ${text}`;
+    });
 }

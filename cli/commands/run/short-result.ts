@@ -60,7 +60,7 @@ function describeFaults({ cases }: RunResult): readonly string[] {
   const isShared = max === 1 && cases.every(({ faults }) => describeTimes(faults[0]) === times);
   if (isShared) return [`Every case has one fault, ${times}.`];
   return max > maxListedFaults
-    ? [`Each case has ${min === max ? "" : "up to "}${max} faults.`]
+    ? [`${min === max ? "Each case has" : "The cases have up to"} ${countOf(max, "fault")}.`]
     : [];
 }
 

@@ -66,7 +66,7 @@ export default scenario({
   },
   source: "MongoDB's manual, write concern, wtimeout",
   claims: [],
-  figures: { "–": ["writeUnknown", "acknowledged", "rolledBack"] },
+  figures: { "–": ["writeUnknown", "acknowledged"] },
 
   topology: {
     zones: [

@@ -29,11 +29,11 @@ export function withoutControlRuns(scenario: Scenario): Scenario {
 const isExpectedToHold = ({ expected }: Expectation): boolean => expected === "holds";
 
 /**
- * True if the case has no expectations or expects some check to pass. A coverage mark check (kind
+ * True if the case expects no failure or expects some check to pass. A coverage mark check (kind
  * "sometimes") does not count, because it only guards against a run in which nothing happened.
  */
 const hasPassingCheck = ({ expect, column }: Case): boolean =>
   // A system that a scenario file lists is no control run, even if only a violation is expected.
   column !== undefined ||
-  expect.length === 0 ||
+  expect.every(isExpectedToHold) ||
   expect.some((each) => isExpectedToHold(each) && each.property.kind !== "sometimes");

@@ -8,6 +8,7 @@ import {
   measureText,
   plainText,
   shareText,
+  trimZeros,
 } from "../../../properties/number-text.ts";
 import {
   describeLoss,
@@ -203,5 +204,5 @@ function formatAnswerMetric(measure: Measure): string {
   const { value, unit } = measure;
   if (unit === "count") return countText(value);
   if (printedUnits.test(unit)) return measureText(measure);
-  return isShare(measure) ? shareText(value) : plainText(value).replace(/\.0+$|(\.\d*?)0+$/, "$1");
+  return isShare(measure) ? shareText(value) : trimZeros(plainText(value));
 }

@@ -7,7 +7,8 @@ import { isGlobal, type TableSpec } from "../../sim/systems/dynamodb/tables.ts";
 import type { Guarantee, RunConditions } from "../guarantee.ts";
 import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../histories/linearizable.ts";
-import { queriesAgree } from "../histories/queries-agree.ts";
+import type { LocalIndex } from "../histories/lsi-page-errors.ts";
+import { queriesAgree, queriesAgreeGivenIndexes } from "../histories/queries-agree.ts";
 import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
 import { scansAreWhole } from "../histories/scans-are-whole.ts";
 import { transactionsSerializable } from "../histories/transactions-serializable.ts";
@@ -71,6 +72,18 @@ function listRequestKinds(history: RunConditions["history"]): ReadonlySet<string
   return kinds;
 }
 
+/** Lists the LSIs that have an entry for every item with their sort key attribute. */
+const listLocalIndexes = ({ world }: RunConditions): LocalIndex[] =>
+  [
+    ...new Set(world.playing(storageNode).flatMap(({ state }) => [...state.setup.tables.values()])),
+  ].flatMap(({ name: table, indexes = [] }) =>
+    indexes.flatMap(({ name, kind, sort, projection, documents, coverage }) =>
+      kind === "local" && typeof sort === "string" && (documents ?? coverage) === undefined
+        ? { table, name, sort, isKeysOnly: projection === "keys-only" }
+        : [],
+    ),
+  );
+
 const hasGlobalTable = hasTable(({ replica }) => replica !== undefined);
 
 const strongReadExemption = anyOf(unsafeQuorum, unsafeLeases, (run) =>
@@ -102,7 +115,8 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
   {
     kind: "consistency",
     property: queriesAgree,
-    scope: `Applies to strongly consistent queries. It holds under ${strongScope}.`,
+    withHints: (run) => queriesAgreeGivenIndexes(listLocalIndexes(run)),
+    scope: `Applies to strongly consistent queries of tables and LSIs. It holds under ${strongScope}.`,
     // Skip runs with a single replication group, which has no partition keys, so its queries return
     // the whole store.
     isRelevant: (run) => isFleet(run) && hasRequest("query")(run),

@@ -5,7 +5,7 @@ import type { Page, RequestId, SortKey } from "../../sim/client/operation.ts";
 import { at, ms } from "../../sim/kernel/time.ts";
 import type { Value } from "../../sim/parts/condition.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
-import { queriesAgree } from "./queries-agree.ts";
+import { queriesAgree, queriesAgreeGivenIndexes } from "./queries-agree.ts";
 
 const [base] = readSample("# an operation\nclient-1 put k=1 0..1 ok").history.operations;
 
@@ -220,4 +220,46 @@ test("other tables and partition keys are ignored", (t) => {
   const other = { ...put(2, 20, 0, 5), ...elsewhere };
   const history = [put(1, 10, 0, 5), other, query("1=10", [9, 10])];
   t.is(queriesAgree.judge({ operations: history }).verdict, "holds");
+});
+
+/** Items 1, 2 and 3 have the totals 30, 10 and 20. Item 1 had the total 5 before. */
+function checkIndexPage(entries: string, range: Partial<PageRange> = {}) {
+  const writes = [
+    [1, 5, 0],
+    [1, 30, 2],
+    [2, 10, 0],
+    [3, 20, 0],
+  ].map(([sort, total, from]) => ({
+    ...put(sort!, 7, from!, from! + 1),
+    item: { table: "t", key: "k", sort: sort! },
+    attributes: { total: total! },
+  }));
+  // Each entry is written as "total=item".
+  const read = query(entries, [10, 11], { index: "by-total", ...range });
+  const items = read.page!.items.map((each) => ({
+    ...each,
+    value: 7,
+    of: { key: "k", sort: each.value },
+  }));
+  const indexed = { ...read, item: { table: "t", key: "k" }, page: { ...read.page!, items } };
+  const index = { table: "t", name: "by-total", sort: "total", isKeysOnly: false };
+  return queriesAgreeGivenIndexes([index]).judge({ operations: [...writes, indexed] });
+}
+
+test("a page of an LSI must have the current entries in index order", (t) => {
+  t.like(checkIndexPage("10=2 20=3 30=1"), { verdict: "holds", checked: 1 });
+  t.is(checkIndexPage("30=1 20=3 | next", { backwards: true, limit: 2 }).verdict, "holds");
+  t.is(checkIndexPage("20=3 30=1", { startAfter: "first" }).verdict, "holds");
+  t.regex(
+    checkIndexPage("5=1 10=2 20=3").reason,
+    /the entry 5 of item 1, which does not match the item/,
+  );
+  t.regex(checkIndexPage("10=2 30=1").reason, /omitted the entry of item 3/);
+  t.regex(checkIndexPage("20=3 | next").reason, /omitted the entry of item 2/);
+  t.regex(checkIndexPage("20=3 10=2 30=1").reason, /is out of order/);
+  t.regex(checkIndexPage("10=2 20=3 30=1", { limit: 2 }).reason, /expected at most 2/);
+});
+
+test("a query of an unknown index is reported as such", (t) => {
+  t.regex(checkIndexPage("10=2", { index: "other" }).reason, /used a filter or an index/);
 });

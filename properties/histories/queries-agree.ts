@@ -3,6 +3,7 @@ import type { SortKey } from "../../sim/client/operation.ts";
 import { toSeconds } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
+import { findLsiPageError, type LocalIndex } from "./lsi-page-errors.ts";
 import { getCollectionName, getOperationItem } from "./possible-writes.ts";
 import { type CollectionWrites, findPageError } from "./query-page-errors.ts";
 import { splitTransactions } from "./single-item-operations.ts";
@@ -13,9 +14,10 @@ import { splitTransactions } from "./single-item-operations.ts";
  * and limits are checked exactly.
  *
  * Only the last item shows where a page ended, so an item between two pages could belong to either.
- * Eventually consistent queries and scans are ignored.
+ * Eventually consistent queries and scans are ignored, and so are queries of indexes other than
+ * `localIndexes`, because the history does not show an index's key.
  */
-export const queriesAgree: HistoryProperty = {
+export const queriesAgreeGivenIndexes = (localIndexes: readonly LocalIndex[]): HistoryProperty => ({
   kind: "history",
   name: "queries-agree",
   label: "queries are correct",
@@ -26,17 +28,35 @@ export const queriesAgree: HistoryProperty = {
   source: "claim K1; developer guide, key conditions of queries",
 
   judge({ operations }) {
-    const queries = operations.filter(isCheckable);
+    const findIndex = ({ item, range }: Operation): LocalIndex | undefined =>
+      localIndexes.find(({ table, name }) => table === item?.table && name === range!.index);
+    const strong = operations.filter(isStrongPage);
+    // The result of a filter cannot be predicted.
+    const queries = strong.filter(
+      (each) =>
+        each.range!.isPart !== true &&
+        (each.range!.index === undefined || findIndex(each) !== undefined),
+    );
     if (queries.length === 0) {
-      return { verdict: "unknown", checked: 0, reason: "no strongly consistent query succeeded" };
+      const reason =
+        strong.length === 0
+          ? "no strongly consistent query succeeded"
+          : "every strongly consistent query used a filter or an index that this check cannot predict";
+      return { verdict: "unknown", checked: 0, reason };
     }
     const collections = groupCollections(splitTransactions(operations));
-    const precedingPages = findPrecedingPages(queries);
+    const precedingPages = findPrecedingPages(
+      queries.filter(({ range }) => range!.index === undefined),
+    );
     let items = 0;
     for (const query of queries) {
       items += query.page?.items.length ?? 0;
       const collection = collections.get(getCollectionName(query)) ?? new Map();
-      const pageError = findPageError(query, precedingPages.get(query) ?? [], collection);
+      const index = findIndex(query);
+      const pageError =
+        index !== undefined
+          ? findLsiPageError(query, index, collection)
+          : findPageError(query, precedingPages.get(query) ?? [], collection);
       if (pageError === undefined) continue;
       const { request, process, completed, invoked, key } = query;
       return {
@@ -53,19 +73,15 @@ export const queriesAgree: HistoryProperty = {
       reason: `checked ${counted(queries.length, "page")} with ${counted(items, "item")}; all match the writes`,
     };
   },
-};
+});
 
-/**
- * Index queries use other keys, and the result of a filter cannot be predicted, so neither is
- * checked.
- */
-const isCheckable = (operation: Operation): boolean =>
+export const queriesAgree = queriesAgreeGivenIndexes([]);
+
+const isStrongPage = (operation: Operation): boolean =>
   operation.kind === "query" &&
   isStrong(operation) &&
   operation.outcome === "ok" &&
-  operation.page !== undefined &&
-  operation.range?.index === undefined &&
-  operation.range?.isPart !== true;
+  operation.page !== undefined;
 
 /** Groups writes by item collection and then by sort key. */
 function groupCollections(operations: readonly Operation[]): Map<string, CollectionWrites> {

@@ -65,6 +65,8 @@ function addDetails(operation: MutableOperation, { request, tenant, pageOf }: In
   if ("batch" in request && request.batch !== undefined) operation.batch = request.batch;
   if (request.kind === "transaction") operation.parts = [];
   if (request.kind === "put" || request.kind === "update") operation.bytes = request.bytes;
+  if (request.kind === "put" && request.attributes !== undefined)
+    operation.attributes = request.attributes;
   if (request.kind === "transact-write" || request.kind === "transact-get") {
     operation.parts = createPendingParts(request);
     if (request.kind === "transact-write" && request.token !== undefined) {

@@ -10,6 +10,7 @@ import type { Condition, Value } from "../parts/condition.ts";
 import type { ConsistencyGuarantee } from "./driver.ts";
 import type { ItemKey } from "./item-key.ts";
 import type {
+  Attributes,
   Consistency,
   FailReason,
   Page,
@@ -41,6 +42,8 @@ export interface Operation {
   readonly item?: ItemKey;
   /** For a put or update, the size of the resulting item in bytes. */
   readonly bytes?: number;
+  /** For a put, its attributes that can be index keys. Stored histories omit them. */
+  readonly attributes?: Attributes;
   /** For a query or scan, the requested range. */
   readonly range?: PageRange;
   /** Undefined if the request specifies no level, as with most writes. */

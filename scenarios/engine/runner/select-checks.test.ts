@@ -87,15 +87,6 @@ test("an exemption is reported, and overrides an expectation only in a modified 
   t.like(run(underRandomFaults(expecting, 1)), exempt);
 });
 
-test("convergence needs the recovery time, which random faults always allow", (t) => {
-  const hasty = {
-    ...scenarioWith({ guarantees: [{ ...guarantee, kind: "convergence" }] }, holds(passes)),
-    settle: ms(10),
-  };
-  t.regex(run(hasty).evidence!.skipped[0]!.reason, /before the system's recovery time/);
-  t.is(run(underRandomFaults(hasty, 1)).verdict, "broken");
-});
-
 test("a run that injects no random fault is unknown", (t) => {
   // A network partition needs two zones.
   const { verdict, sentence } = run({

@@ -97,13 +97,13 @@ test("preloaded items expire in partitions that receive no request", (t) => {
 
 const stream = "new-and-old-images";
 
-test("records that a slow function has not reached are counted, with their age", (t) => {
+test("a run waits for a slow function, so the stream lag covers every record", (t) => {
   const load = { writes: 1, keys: keys(1), rate: perSecond(100) };
   const changes = { consumerWork: "200ms" };
   const { metrics } = runTable(t, { stream, reader: { batch: 1 } }, load, { changes });
-  t.true(metrics.streamBacklog! > 40);
-  t.is(metrics.streamApplied! + metrics.streamBacklog!, metrics.acknowledged!);
-  t.true(metrics.streamBacklogAge! > 7_000);
+  t.is(metrics.streamBacklog, undefined);
+  t.is(metrics.streamApplied, metrics.acknowledged);
+  t.true(metrics.streamLagP99! > 15_000);
 });
 
 test("records behind a failing one are waiting, or discarded without retries", (t) => {
@@ -111,6 +111,7 @@ test("records behind a failing one are waiting, or discarded without retries", (
   const stuck = runTable(t, { stream, reader: { poison: "key-1" } }, load).metrics;
   const dropped = runTable(t, { stream, reader: { poison: "key-1", retries: 0 } }, load).metrics;
   t.true(stuck.streamBacklog! > 0 && dropped.streamDiscarded! > 0);
+  t.true(stuck.streamBacklogAge! > 7_000);
   t.deepEqual([stuck.streamDiscarded, dropped.streamBacklog], [undefined, undefined]);
   t.is(
     stuck.streamApplied! + stuck.streamBacklog!,
@@ -158,4 +159,22 @@ test("every acknowledged write is read back, however many items the workload wri
   const { metrics } = runTable(t, {}, { ...load, rate: perSecond(300) });
   t.true(metrics.acknowledged! > 500);
   t.is(metrics.writesReadBack, metrics.acknowledged);
+});
+
+test("the final reads wait for throttled replication between Regions [long]", (t) => {
+  const { metrics, result } = runTable(
+    t,
+    {
+      capacity: { mode: "on-demand", maxWrite: 10 },
+      regions: ["us-east-1", "us-east-2", "us-west-2"],
+      everywhere: true,
+    },
+    { writes: 1, keys: keys(1_000), length: seconds(30) },
+  );
+  t.true(result.virtualTime > seconds(45));
+  t.like(metrics, { lost: 0, writesReadBack: metrics.acknowledged });
+  t.like(
+    result.properties.find(({ name }) => name === "regions-converge"),
+    { verdict: "holds" },
+  );
 });

@@ -1,5 +1,6 @@
 import test from "ava";
 import { writtenWorkload } from "../../properties/generators/workloads.ts";
+import { underTest } from "../../properties/system-checks.ts";
 import { uniformKeys } from "../../sim/client/workload/keys.ts";
 import { crash } from "../../sim/faults/crash.ts";
 import { cut } from "../../sim/faults/cut.ts";
@@ -130,8 +131,11 @@ test("a Cassandra retry keeps its timestamp, so it does not overwrite a later wr
 });
 
 test("final reads are retried until they succeed, even if the driver retries nothing", (t) => {
+  const system = relational({ lockLasts: seconds(1), renewEvery: ms(300), checkEvery: ms(100) });
+  // With a guarantee of recovery, the final reads would wait until the database is back.
+  const guarantees = system.checks.guarantees!.filter(({ kind }) => kind !== "recovery");
   const { operations, result } = runWithHistory({
-    system: relational({ lockLasts: seconds(1), renewEvery: ms(300), checkEvery: ms(100) }),
+    system: underTest(system, { ...system.checks, guarantees }, system.driver),
     workload: createWorkload({ put: 1 }),
     faults: [
       crash({ machine: "storage-a-1", ...between(1_900, 2_000) }),

@@ -93,7 +93,7 @@ test("MongoDB recovery is required after one wipe, but not after all disks are w
   t.deepEqual(listFailures(run(["a", "b", "c"])), []);
 });
 
-test("recovery is not required while a member is still shutting down", (t) => {
+test("a run waits for a member that is still shutting down", (t) => {
   const check = (shutdownTimeout: number) =>
     findCheck(
       runExplicit({
@@ -104,7 +104,7 @@ test("recovery is not required while a member is still shutting down", (t) => {
       "mongodb-members-converge",
     );
   t.like(check(100), { verdict: "holds" });
-  t.is(check(15_000), undefined);
+  t.like(check(15_000), { verdict: "holds" });
 });
 
 test("a read preference that no member can meet is not a failure to recover", (t) => {

@@ -154,7 +154,10 @@ const correctness: MetricRecords = {
     ...loss,
     shown: "with-writes",
     isCompared: true,
-    bound: { unit: "count", meaning: "Acknowledged writes that the final reads show to be lost." },
+    bound: {
+      unit: "count",
+      meaning: "Acknowledged writes that are missing at the end of the run.",
+    },
   },
   rolledBack: {
     // In a result, it also counts an entry whose write a driver then repeated on the new primary.

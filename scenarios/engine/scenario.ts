@@ -151,7 +151,7 @@ export interface Scenario {
    * Length of the workload phase. Afterward, faults end, machines restart and the system settles.
    */
   readonly duration: Duration;
-  /** Time to settle before the final reads. Default 10 s. */
+  /** The minimum time to settle before the final reads. Default 10 s. */
   readonly settle?: Duration;
   /** The time allowed for the final reads. Default 5 s. */
   readonly finalReads?: Duration;

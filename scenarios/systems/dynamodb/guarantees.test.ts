@@ -3,7 +3,10 @@ import { clockJump } from "../../../sim/faults/clock-jump.ts";
 import { lostUnsyncedWrites } from "../../../sim/faults/lost-unsynced-writes.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
+import type { Address, Role } from "../../../sim/kernel/role.ts";
+import type { System } from "../../../sim/kernel/system.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { place } from "../../../sim/kernel/topology.ts";
 import leaderCrash from "../../catalog/failover/leader-crash.ts";
 import { runScenario } from "../../engine/run.ts";
 
@@ -60,4 +63,45 @@ test("a disk that lies about flushes exempts durability", (t) => {
     lostUnsyncedWrites({ machine: "storage-a", confirmedToo: true, ...during }),
   ]);
   t.regex(outcome("acknowledged-writes-survive"), /reported as flushed/);
+});
+
+/** Runs a group next to a role that reports a leadership transfer every second until `until`. */
+function runWithHandovers(until: number) {
+  const role: Role<object, never, never, object> = {
+    name: "handovers",
+    start(_self, _setup, _disk, _at, effects) {
+      effects.setTimer("again", seconds(1), seconds(1));
+      return {};
+    },
+    handle(_state, { at }, effects) {
+      effects.mark("hand-over-begun");
+      if (at < until) effects.setTimer("again", seconds(1), seconds(1));
+    },
+  };
+  const group = leaderCrash.cases[0]!.system;
+  const looping = place({ address: "handovers" as Address, machine: "storage-a", role, setup: {} });
+  const system: System = {
+    ...group,
+    with: () => system,
+    deploy(layout) {
+      const deployment = group.deploy(layout);
+      return { ...deployment, placements: [...deployment.placements, looping] };
+    },
+  };
+  return runScenario(
+    { ...leaderCrash, faults: [], cases: [{ system, expect: [] }], duration: seconds(1) },
+    { seed: 1, changes: {}, mode: "fast", record: false },
+  ).recording.result.cases[0]!;
+}
+
+test("a run waits for late leadership transfers, but fails if they never end", (t) => {
+  t.like(runWithHandovers(seconds(25)), { verdict: "holds", evidence: { skipped: [] } });
+  const { properties, virtualTime } = runWithHandovers(Number.POSITIVE_INFINITY);
+  t.deepEqual(
+    properties
+      .filter(({ verdict }) => verdict !== "holds")
+      .map(({ name, verdict }) => [name, verdict]),
+    [["reorganization-ends", "broken"]],
+  );
+  t.true(virtualTime < seconds(70));
 });

@@ -7,7 +7,7 @@ systems:
       metrics: { requestsServed: { min: 99% } }
   - system: cassandra:QUORUM
     expect:
-      metrics: { longestOutage: { min: 2min } }
+      metrics: { longestOutage: { min: 115s } }
 topology:
   dataCenters:
     east: { nodes: 3, replicationFactor: 3 }

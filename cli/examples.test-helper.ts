@@ -14,11 +14,12 @@ interface Example {
 
 /**
  * Extracts each command after "$ npx quorate" and the output below it, up to the next command or
- * blank line.
+ * the end of its code block. In help text, which has no code blocks, a blank line ends the output.
  */
 function parseExamples(text: string): readonly Example[] {
   const found: { words: readonly string[]; shown: string[] }[] = [];
   let open: { shown: string[] } | undefined;
+  const hasCodeBlocks = text.includes("```");
   for (const line of text.split("\n")) {
     const typed = /^ *\$ npx quorate (.*)$/.exec(line);
     if (typed !== null) {
@@ -26,7 +27,7 @@ function parseExamples(text: string): readonly Example[] {
       const example = { words, shown: [] };
       found.push(example);
       open = example;
-    } else if (line.trim() === "" || line.startsWith("```")) open = undefined;
+    } else if (hasCodeBlocks ? line.startsWith("```") : line.trim() === "") open = undefined;
     else open?.shown.push(line);
   }
   return found;

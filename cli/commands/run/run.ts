@@ -145,7 +145,7 @@ export const runCommand: CommandFactory = (io, done) =>
           type: "npx quorate run leader-crash --seed 7",
           get: [
             "…",
-            "report       store/leader-crash/…/report.html",
+            "report  store/leader-crash/…/report.html",
             "outcome: ▲ Writes unavailable for …",
             "verdict: holds — …",
             "replay: npx quorate run leader-crash --seed 7",
@@ -159,7 +159,7 @@ export const runCommand: CommandFactory = (io, done) =>
           type: "npx quorate run leader-crash --seed 7 --set leaderLease=4s --quiet",
           get: [
             "outcome: ▲ Writes unavailable for 3.53 s…",
-            "verdict: holds — With leaderLease=4s: A follower took over after a write outage of 3.53 s. It had all 579 acknowledged writes. …",
+            "verdict: holds — With leaderLease=4s: … 2.43 s of waiting for the old lease …",
           ],
         },
         {

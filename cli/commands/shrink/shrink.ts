@@ -83,7 +83,9 @@ export const shrinkCommand: CommandFactory = (io, done) =>
         },
         {
           type: "npx quorate replay least.json --quiet",
-          get: ["reproduced — acknowledged-is-durable fails again, with the same events: …"],
+          get: [
+            'reproduced — "acknowledged writes are durable" fails again, with the same events: …',
+          ],
         },
       ),
     )

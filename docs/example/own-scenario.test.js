@@ -20,6 +20,9 @@ import {
 const additionsAddUp = {
   kind: "history",
   name: "additions-add-up",
+  label: "counters have every addition",
+  aspect: "loss",
+  violation: "additions lost",
   statement: "A counter ends with at least as many additions as were acknowledged.",
   source: "example",
   judge({ operations }) {

@@ -157,7 +157,7 @@ export default scenario({
       expect: [
         holds(acknowledgedWritesSurvive),
         expectLostCommits({ atMost: 0 }, "The histories never diverge, so no write is lost."),
-        holds(within("failovers", { atMost: 1 }, "The primary does not change.", source)),
+        holds(within("promotions", { atMost: 1 }, "The primary does not change.", source)),
         holds(
           within("longestOutage", { atMost: 1_000 }, "East Coast clients see no outage.", source),
         ),

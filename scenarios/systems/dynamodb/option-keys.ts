@@ -6,7 +6,7 @@ import type { FleetOptions } from "../../../sim/systems/dynamodb/fleet.ts";
 import type { DynamoOptions } from "../../../sim/systems/dynamodb/system.ts";
 import type { Capacity, TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 
-const configKeys: OptionKeys<Config> = acceptKeys(configure());
+const configKeys: OptionKeys<Config> = { ...acceptKeys(configure()), applyDelay: true };
 
 export const dynamodbKeys: OptionKeys<DynamoOptions> = {
   ...configKeys,

@@ -113,7 +113,7 @@ for (const [what, content, sentence] of damaged) {
 test("results with no final newline, with blank lines or in Windows format are read completely", async (t) => {
   const { type, directory } = createTestCli(t);
   const whole = await type("merge", join(import.meta.dirname, "released", "one.jsonl"));
-  t.regex(whole.out, /in any of 2 runs\.\n$/);
+  t.regex(whole.out, /in any of 2 runs\. Shard 2\/2 is missing/);
   const saved = [
     results.trimEnd(),
     `\uFEFF${results.replaceAll("\n", "\r\n")}`,

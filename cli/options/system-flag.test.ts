@@ -18,7 +18,7 @@ test("a run on another database prints its flag in the replay line, and replays"
     "r",
   );
   t.is(run.code, 0, run.err);
-  t.regex(run.out, /^cassandra, ONE/m);
+  t.regex(run.out, /^leader-crash@cassandra:ONE, seed 7$/m);
   t.regex(run.out, /replay: npx quorate run leader-crash --system cassandra:ONE --seed 7/);
   const replay = await type("replay", "r/config.json");
   t.is(replay.code, 0, replay.err + replay.out);

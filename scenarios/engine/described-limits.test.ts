@@ -151,7 +151,7 @@ test("a scan that is under way when the workload ends reads all of its pages", (
     { ...load, rate: perSecond(4_000), length: seconds(0.001) },
   );
   t.is(metrics.scanItemsEach, 40);
-  t.regex(result.sentence, /^\d+ scan pages answered/);
+  t.regex(result.sentence, /^(\d+) of \1 requests served/);
 });
 
 test("every acknowledged write is read back, however many items the workload writes", (t) => {

@@ -147,8 +147,8 @@ test("the header of a generated run shows the settings of its own seed", async (
     return out.split("\n\n")[0]!.match(/\S+=\S+/g);
   };
   t.notDeepEqual(
-    await readSettings("--seed", "1", "--no-report"),
-    await readSettings("--seed", "2", "--no-report"),
+    await readSettings("--seed", "1", "--no-report", "--verbose"),
+    await readSettings("--seed", "2", "--no-report", "--verbose"),
   );
   t.deepEqual(await readSettings("--seeds", "1..2", "--set", "chaining=off"), ["chaining=off"]);
 });

@@ -3,7 +3,7 @@ import type { RunResult } from "../../../properties/result.ts";
 import { sampleDrift } from "../../../reports/sample-recording.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
 import { createPaint } from "../../terminal/terminal.ts";
-import { renderCasesTable } from "./cases-table.ts";
+import { listCaseNotes, renderCasesTable } from "./cases-table.ts";
 
 const io = memoryIo({ directory: "/" });
 const paint = createPaint(io.out, io);
@@ -34,15 +34,13 @@ test("each case has a row with the scenario's key metrics", (t) => {
     paint,
     100,
   );
-  t.is(
-    text,
-    "\ncomparison of cases\n            refusals\n            each\n  ✖ hot     3\n  ● colder  6\n",
-  );
+  t.is(text, "case    refusals each\nhot     3\ncolder  6\n");
 });
 
-test("there is no table for a single case or for a scenario that names no metrics", (t) => {
-  t.is(renderCasesTable(createResult(["hot"], ["refusalsEach"]), paint, 100), "");
-  t.is(renderCasesTable(createResult(["hot", "colder"], []), paint, 100), "");
+test("a loss is noted below the table, whatever its columns are", (t) => {
+  t.deepEqual(listCaseNotes(createResult(["hot", "colder"], ["refusalsEach"])), [
+    "✖ hot: 2 writes lost",
+  ]);
 });
 
 test("no line exceeds the terminal width", (t) => {

@@ -5,13 +5,12 @@ import { createTestCli } from "../../commands.test-helper.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 
-test("the outcome precedes all tables, and is the same in the JSON and the report", async (t) => {
+test("the outcome is the same in the terminal, the JSON and the report", async (t) => {
   const { type, directory } = createTestCli(t);
   const { out } = await type("run", "all-well", "--seed", "1", "--out", "run");
   const read = (name: string): string => readFileSync(join(directory, "run", name), "utf8");
   const { outcome } = JSON.parse(read("results.json"));
   const line = `outcome: ● ${outcome.label}\n`;
-  t.true(out.split("\n\n")[1]!.startsWith(line));
   t.true(out.includes(`${line}verdict: holds — `));
   t.true(read("report.html").includes(`<title>${outcome.label} – all-well`));
   const json = await type("run", "all-well", "--seed", "1", "--json", "--no-report");
@@ -28,19 +27,27 @@ test("a run that stops at the event limit does not read as good", async (t) => {
 const harm = /\d [a-z ]+ (lost|undone|overwritten|came back|throttled)/;
 
 for (const [command, label] of [
-  ["github-outage-of-2018", /^\d{3} writes lost$/],
-  ["dynamo-resurrected-key", /^20 deletes undone$/],
-  ["dynamo-shopping-cart", /^\d+ (removed items came back|added items lost)$/],
-  ["global-table --main-only", /^\d+ updates overwritten$/],
-  ["index-back-pressure --main-only", /^[\d.]+ % of requests throttled$/],
+  ["github-outage-of-2018", /\d{3} writes lost/],
+  ["dynamo-resurrected-key", /20 deletes undone/],
+  ["dynamo-shopping-cart", /\d+ (removed items came back|added items lost)/],
+  ["global-table --main-only", /\d+ updates overwritten/],
+  ["index-back-pressure --main-only", /[\d.]+ % of .*throttled/],
   ["my-table --wcu 5 --rate 100/s:3s --writes 1", /^No: [\d.]+ % of requests throttled$/],
 ] as const) {
   test(`no check mark stands next to the harm in ${command} [long]`, async (t) => {
     const { type, directory } = createTestCli(t).with({ scenarios });
-    const { out, code } = await type("run", ...command.split(" "), "--seed", "1", "--report-only");
+    const { out, code } = await type(
+      "run",
+      ...command.split(" "),
+      "--seed",
+      "1",
+      "--report-only",
+      "--verbose",
+    );
     t.is(code, 0);
-    const [, headline = ""] = /^outcome: [✖▲] (.*?)(?:; .*| \(case: .*)?$/m.exec(out) ?? [];
-    t.regex(headline, label);
+    const [, line = ""] = /^outcome: [✖▲] (.*)$/m.exec(out) ?? [];
+    t.regex(line, label);
+    const [headline = ""] = line.split(/; | \(|"|'/);
     await type("stored");
     const read = (path: string): string =>
       readFileSync(join(directory, path), "utf8").replaceAll("\u00a0", " ");
@@ -58,7 +65,7 @@ for (const [command, label] of [
     );
     t.not(harmed.length, 0);
     for (const index of harmed) t.notRegex(terminalCases[index]! + pageCases[index]!, /✔/);
-    t.notRegex(out.slice(out.lastIndexOf("with --verbose")), /✔/);
+    t.notRegex(out.slice(out.lastIndexOf("Details: --verbose")), /✔/);
   });
 }
 

@@ -10,15 +10,9 @@ test("a run prints its seed, then its checks, and finally the verdict and replay
   t.is(code, 0);
   t.is(err, "");
   const lines = out.trimEnd().split("\n");
-  t.regex(lines[0]!, /^quorate \d/);
-  t.is(lines[1], "scenario  all-well");
-  t.is(lines[3], "seed      7");
-  t.true(
-    lines.some((line) =>
-      /^ {2}reached write-acknowledged +holds +reached +\d+ +reached /.test(line),
-    ),
-  );
-  t.true(lines.some((line) => /^ {2}longestOutage +\d/.test(line)));
+  t.is(lines[0], "all-well, seed 7");
+  t.regex(out, /^ {2}requests +(\d+) of \1 served$/m);
+  t.regex(out, /^\d+ checks passed\. None was skipped\. Details: --verbose$/m);
   t.true(
     lines.some((line) => /^report +store\/all-well\/20260101T000000.000Z\/report.html$/.test(line)),
   );
@@ -87,7 +81,7 @@ test("--json prints one document with all results and nothing else on standard o
 test("a random seed is printed first, even with --quiet, and appears in the replay command", async (t) => {
   const { type } = createTestCli(t).with({ drawSeed: () => 4242 });
   const loud = await type("run", "all-well", "--no-report");
-  t.true(loud.out.includes("\nseed      4242 (drawn)\n"));
+  t.true(loud.out.startsWith("all-well, seed 4242 (drawn)\n"));
   t.true(loud.out.endsWith("replay: npx quorate run all-well --seed 4242\n"));
   const quiet = await type("run", "all-well", "--no-report", "--quiet");
   t.regex(quiet.out, /^seed 4242\noutcome: .*\nverdict: holds — .*\n$/);
@@ -95,8 +89,12 @@ test("a random seed is printed first, even with --quiet, and appears in the repl
 
 test("the seed can come from the environment, and the command line takes precedence", async (t) => {
   const { type } = createTestCli(t).with({ environment: { QUORATE_SEED: "0x10" } });
-  t.true((await type("all-well", "--no-report")).out.includes("\nseed      16 (QUORATE_SEED)\n"));
-  t.true((await type("all-well", "--no-report", "--seed", "3")).out.includes("\nseed      3\n"));
+  t.true(
+    (await type("all-well", "--no-report")).out.startsWith("all-well, seed 16 (QUORATE_SEED)\n"),
+  );
+  t.true(
+    (await type("all-well", "--no-report", "--seed", "3")).out.startsWith("all-well, seed 3\n"),
+  );
 });
 
 test("a failing run prints its replay command even with --quiet", async (t) => {
@@ -138,16 +136,16 @@ test("changed settings are shown before the run, and --verbose shows all setting
   const { type } = createTestCli(t);
   const words = ["run", "all-well", "--seed", "7", "--no-report", "--set"];
   const few = await type(...words, "leaderLease=3s", "--set", "client.timeout=2s");
-  t.true(few.out.includes("\nsettings  leaderLease=3s\n          client.timeout=2s\n\n"));
+  t.true(few.out.includes("\n  settings  leaderLease=3s, client.timeout=2s\n\n"));
   t.true(few.out.endsWith("--seed 7 --set leaderLease=3s --set client.timeout=2s\n"));
   const all = await type(...words, "leaderLease=3s", "--verbose");
   t.true(all.out.includes("\n          heartbeat=250ms\n"));
-  const different = await type("run", "two-cases", "--seed", "7", "--no-report");
-  t.true(different.out.includes("\nsettings  dynamodb, slow heartbeat: heartbeat=300ms\n"));
+  const different = await type("run", "two-cases", "--seed", "7", "--no-report", "--verbose");
+  t.true(different.out.includes("  dynamodb, slow heartbeat: heartbeat=300ms\n"));
 });
 
 test("a setting shared by all cases is shown once, before case-specific settings", async (t) => {
-  const words = ["run", "two-cases", "--seed", "7", "--no-report", "--set", "leaderLease=3s"];
+  const words = ["run", "two-cases", "--seeds", "7..7", "--set", "leaderLease=3s"];
   const { out } = await createTestCli(t).type(...words);
   t.true(
     out.includes(
@@ -246,8 +244,8 @@ test("a request log is replayed, and its invalid lines are counted and identifie
   t.is(asked.length, 2);
 
   const text = (await type(...words, "--no-report")).out;
-  t.true(text.includes("\nworkload  requests.csv: 2 requests, 2 lines rejected\n"));
-  t.true(text.includes("\n          line 3: expected 4 columns"));
+  t.true(text.includes("\n  workload  requests.csv: 2 requests, 2 lines rejected\n"));
+  t.true(text.includes("\n            line 3: expected 4 columns"));
   t.regex(text, /\nskipped +2 of 4 lines; line 3: expected 4 columns/);
 
   const quiet = (await type(...words, "--no-report", "--quiet")).out;
@@ -326,7 +324,8 @@ test("an unenforced limit is reported as off and has no effect", async (t) => {
   const limited = await type(...words, "--set", "partitionWriteLimit=1");
   t.regex(limited.out, /partitionWriteLimit=1 \(has no effect: /);
   const fingerprint = (out: string) => /\nfingerprint +(\w+)/.exec(out)![1];
-  t.is(fingerprint(limited.out), fingerprint(plain.out));
+  const detailed = await type(...words, "--set", "partitionWriteLimit=1", "--verbose");
+  t.is(fingerprint(detailed.out), fingerprint(plain.out));
 });
 
 test("a preset replaces the scenario's workload", async (t) => {

@@ -155,7 +155,7 @@ test("an on-demand table throttles above its maximum and serves its warm through
   const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--writes", "1", "--no-report", "--quiet"];
   const most = await type(...words, "--max-wcu", "20", "--rate", "60/s", "--length", "5s");
-  t.regex(most.out, /rejected \(TableWriteMaxOnDemandThroughputExceeded\)/);
+  t.regex(most.out, /throttled \(TableWriteMaxOnDemandThroughputExceeded\)/);
   const both = await type(...words, "--max-wcu", "20", "--wcu", "20");
   t.is(both.code, 254);
   const bare: Partial<DescribedTable> = {};

@@ -12,9 +12,7 @@ test("cases that have an injected bug or expect only failures are removed", (t) 
   t.deepEqual(names(conditionalWrites), ["put if it is as it was read"]);
 });
 
-test("a case with a passing check is kept, without its expected failures", (t) => {
+test("a case with a passing check is kept, with all of its checks", (t) => {
   t.deepEqual(names(minorityCut), ["leader in the minority", "leader in the majority"]);
-  const expected = withoutControlRuns(minorityCut).cases.flatMap(({ expect }) => expect);
-  t.true(expected.every(({ expected: what }) => what === "holds"));
-  t.is(expected.length, 10);
+  t.deepEqual(withoutControlRuns(minorityCut).cases, minorityCut.cases);
 });

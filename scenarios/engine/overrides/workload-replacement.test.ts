@@ -33,6 +33,6 @@ test("a read-only workload gets only the checks that apply to it", (t) => {
     { seed: 1, changes: {}, mode: "fast", record: false },
   ).recording.result;
   t.is(verdict, "holds");
-  t.regex(sentence, /^\d+ reads answered/);
+  t.regex(sentence, /^(\d+) of \1 requests served\.$/);
   t.false(cases[0]!.properties.some(({ checked }) => checked === 0));
 });

@@ -1,66 +1,63 @@
 import test from "ava";
 import { headline } from "../../../properties/dynamodb/headline.ts";
-import type { Measure } from "../../../properties/result.ts";
-import type { Headline } from "../../../properties/system-checks.ts";
+import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
 import { summarizeCase } from "./result-summary.ts";
 
-const fine = { verdict: "holds", properties: [] } as const;
+const writes = { acknowledged: 1_234, checked: 1_234, losses: [] };
 
-const say = (
-  values: Readonly<Record<string, number>>,
-  told: readonly Headline[] = [headline],
-): string => {
-  const measures = Object.entries(values).map(([name, value]): [string, Measure] => [
-    name,
-    { value, unit: "" },
-  ]);
-  return summarizeCase(fine, Object.fromEntries(measures), ...told);
-};
+function summarize(facts: Partial<CaseFacts>, metrics: Record<string, number> = {}): string {
+  const measures = Object.entries(metrics).map(([name, value]) => [name, { value, unit: "" }]);
+  const passed = { verdict: "holds", properties: [] } as const;
+  return summarizeCase(passed, Object.fromEntries(measures), headline, { writes, ...facts });
+}
 
-test("the summary of a passing run reports its writes and elections", (t) => {
+test("the summary of a passing run reports its writes, outage and failovers", (t) => {
+  const leadership = { title: "leader", first: ["a"], takeovers: [], failovers: 1 };
   t.is(
-    say({ writeAttempts: 1_234, acknowledged: 1_234, lost: 0, longestOutage: 1_500, elections: 1 }),
-    "1,234 writes acknowledged, none lost; longest write outage 1.50 s; 1 election won.",
+    summarize({ outage: { from: 0, until: 1_500_000 }, leadership }),
+    "1,234 writes acknowledged, none lost; writes unavailable for 1.50 s; 1 failover.",
+  );
+  t.is(
+    summarize({ leadership: { ...leadership, failovers: 0 } }),
+    "1,234 writes acknowledged, none lost; no write outage.",
   );
 });
 
-test("the summary omits elections for a system that has none", (t) => {
-  t.is(
-    say({ writeAttempts: 2, acknowledged: 2, lost: 0, longestOutage: 1_500 }, []),
-    "2 writes acknowledged, none lost; longest write outage 1.50 s.",
-  );
+test('the summary says "none lost" only if every write was checked', (t) => {
+  t.regex(summarize({ writes: { ...writes, checked: 400 } }), /, 400 of 1,234 writes checked and/);
+  t.regex(summarize({ writes: { ...writes, checked: 0 } }), /, durability not checked;/);
 });
 
 test("the summary reports how many transactions were canceled and their latency", (t) => {
-  const transactions = { transactWrites: 290, transactWritesCancelledShare: 0.0593 };
-  t.is(say(transactions), "290 write transactions, 5.93 % canceled.");
-  const both = { ...transactions, writeAttempts: 9, acknowledged: 9, transactWriteToWrite: 3.62 };
+  const metrics = {
+    transactWrites: 290,
+    transactWritesCancelledShare: 0.0593,
+    transactWriteToWrite: 3.62,
+    transactGets: 2,
+  };
   t.is(
-    say({ ...both, longestOutage: 3.4, transactGets: 2 }),
-    "9 writes acknowledged, none lost; longest write outage 3.40 ms; 290 write transactions, " +
-      "3.6 times the latency of single writes, 5.93 % canceled; 2 read transactions, none canceled.",
+    summarize({}, metrics),
+    "1,234 writes acknowledged, none lost; no write outage; 290 write transactions, 3.6 times the " +
+      "latency of single writes, 5.93 % canceled by a conflict; 2 read transactions, none canceled by a conflict.",
   );
 });
 
 test("the summary starts with unserved requests and the reasons for them", (t) => {
-  const well = {
-    writeAttempts: 9_000,
-    acknowledged: 8_132,
-    lost: 0,
-    longestOutage: 3.4,
-    elections: 1,
-  };
-  const told =
-    "8,132 writes acknowledged, none lost; longest write outage 3.40 ms; 1 election won.";
-  const asked = { requests: 9_000, requestsServed: 8_132 / 9_000 };
   const reason = "TableWriteKeyRangeThroughputExceeded";
+  const failures = [
+    { cause: "throttled", reason, access: "write", count: 860 },
+    { cause: "failed", reason: "no-leader", access: "write", count: 6 },
+    { cause: "failed", reason: "time-out", access: "read", count: 2 },
+  ] as const;
+  const requests = {
+    total: 9_000,
+    served: 8_132,
+    failures,
+    throttledAttempts: 860,
+    longestWait: 0,
+  };
   t.is(
-    say({ ...well, ...asked, requestsRefused: 868, [`refused${reason}`]: 868 }),
-    `8,132 of 9,000 requests served, 868 rejected (${reason}); ${told}`,
-  );
-  const refused = { requestsRefused: 866, [`refused${reason}`]: 860, refusedNoLeader: 6 };
-  t.is(
-    say({ ...well, ...asked, ...refused, requestsUnanswered: 2, unansweredTimeOut: 2 }),
-    `8,132 of 9,000 requests served, 866 rejected (860 ${reason}, 6 no-leader), 2 unanswered (time-out); ${told}`,
+    summarize({ requests }).split("; ")[0],
+    `8,132 of 9,000 requests served, 860 throttled (${reason}), 8 failed (6 no-leader, 2 time-out)`,
   );
 });

@@ -48,7 +48,7 @@ test("an increment overwritten by another Region is reported but violates no gua
   const { measures, sentence, verdict } = added(6_000_000, 6_000_000);
   t.is(measures.overwrittenUpdates?.value, 1);
   t.is(measures.lost?.value, 0);
-  t.true(sentence.startsWith("3 writes acknowledged, 1 update overwritten by another Region;"));
+  t.true(sentence.startsWith("3 writes acknowledged, 1 update overwritten;"));
   t.not(verdict, "broken");
 });
 

@@ -51,7 +51,7 @@ const tooFewNodes = "systems: cassandra:ALL\ntopology: {replicationFactor: 5}\nd
 test("a run that serves nothing is unknown and names the error, unless that is expected", async (t) => {
   const unexpected = await run(tooFewNodes);
   t.is(unexpected.verdict, "unknown");
-  t.regex(unexpected.sentence, /most often rejected \(unavailable\)/);
+  t.regex(unexpected.sentence, /most often they failed \(unavailable\)/);
   const expected = await run(`${tooFewNodes}\nexpect: {metrics: {requestsServed: {max: 0%}}}`);
   t.is(expected.verdict, "holds");
   t.regex(expected.sentence, /served no requests .* most often rejected \(unavailable\)/);

@@ -182,7 +182,7 @@ test("without expect, the run checks guarantees and says that a cut-off outage i
   );
   t.regex(
     sentence,
-    /^dynamodb served [\d.]+ % of requests and lost no acknowledged writes; its longest write outage was at least \d/,
+    /^dynamodb served [\d.]+ % of requests: no acknowledged writes lost, writes unavailable for at least \d/,
   );
   t.true(cases[0]!.properties.some(({ name }) => name === "linearizable"));
 });

@@ -96,8 +96,8 @@ test("settings that Patroni would treat differently get a warning", (t) => {
 
 test("summaries use the usual terms and name MySQL's fallback", (t) => {
   t.is(nameText("acknowledgedThrownAway"), "acknowledged rolled back");
-  const promotions = { value: 1, unit: "count" } as const;
-  t.deepEqual(relationalChecks.headline?.sentence?.({ promotions }), ["0 failovers"]);
+  const deadlocks = { value: 1, unit: "count" } as const;
+  t.deepEqual(relationalChecks.headline?.sentence?.({ deadlocks }), ["1 deadlock"]);
   const settings = { engine: "mysql", synchronousStandbys: "1", semiSyncTimeout: "10s" };
   const cause = getComparisonProfile(relational()).explainWeakWrite?.("on", settings);
   t.regex(cause ?? "", /falls back to asynchronous/);

@@ -81,7 +81,7 @@ const oneKeyFails = merge(
 );
 
 test("an isolated side has its own outage, which the other side does not end", (t) => {
-  const side = { until: 3_000_000, hasOtherClients: true };
+  const side = { until: 3_000_000, hasOtherClients: true, clients: new Set<string>() };
   const findIsolatedSide = (attempt: Operation) => (isMarked(attempt) ? side : undefined);
   const { outage, minorityOutage } = measure(oneKeyFails, { findIsolatedSide });
   t.is(outage, undefined);

@@ -220,4 +220,6 @@ export interface IsolatedSide {
   readonly until: number;
   /** False if no client can reach a majority, so that the isolated clients are all there are. */
   readonly hasOtherClients: boolean;
+  /** The display names of the isolated clients. */
+  readonly clients: ReadonlySet<string>;
 }

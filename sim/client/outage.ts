@@ -84,6 +84,9 @@ export function findOutages(history: History, from: SimTime, until: SimTime): Ou
     const wait = { invoked, ends, servedAt, isFirst, isPrompt };
     const side = scopes.findIsolatedSide?.(attempt);
     if (side !== undefined) getTracker(sides, side).add(wait);
+    for (const [{ until: healedAt, clients }, tracker] of sides) {
+      if (invoked >= healedAt && clients.has(attempt.process)) tracker.stopAt(servedAt ?? until);
+    }
     if (side?.hasOtherClients) continue;
     table.add(wait);
     const partition =
@@ -140,7 +143,7 @@ interface PendingWrite {
 /** Follows the writes of one scope, which must be added in order of invocation. */
 class OutageTracker {
   private readonly from: number;
-  private readonly until: number;
+  private until: number;
   private readonly servedTimes = new EarliestFirst<number>();
   /** The start of the current wait, or undefined while nothing has been pending since the last write. */
   private waitStart: number | undefined;
@@ -163,6 +166,11 @@ class OutageTracker {
     this.waitEnd = Math.max(this.waitEnd, ends);
     if (isFirst) this.waitingRequests += 1;
     if (servedAt !== undefined && servedAt >= this.from) this.servedTimes.put(servedAt, servedAt);
+  }
+
+  /** Ends the measured period early, even if older requests are still waiting for their timeouts. */
+  stopAt(time: number): void {
+    this.until = Math.min(this.until, time);
   }
 
   finish(minRequests: 1 | 2 = 1): Outage {

@@ -52,7 +52,6 @@ export function findNetworkSides(
 /** The clients that one network partition separated from most storage nodes. */
 interface IsolatedClients extends IsolatedSide {
   readonly from: number;
-  readonly clients: ReadonlySet<string>;
 }
 
 export function listIsolatedSides(

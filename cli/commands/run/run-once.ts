@@ -27,7 +27,7 @@ import { runSeed, type SeedRunResult } from "./run-seed.ts";
 import { countLines, renderShortResult } from "./short-result.ts";
 import { shrinkForReport } from "./shrink-for-report.ts";
 import { warnAboutSize } from "./size-warning.ts";
-import { measureFolder, storeRun } from "./store-run.ts";
+import { storeRun } from "./store-run.ts";
 
 /** The default output fits on one screen. Its summary has the report and up to four released lines. */
 const [maxLines, maxSummaryLines] = [40, 6];
@@ -96,8 +96,7 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
   if (folder !== undefined) {
     const minimalRun = shrinkForReport(io, request, result);
     const recording = { ...output.recording, result, ...(minimalRun && { leastRun: minimalRun }) };
-    storeRun(io, folder, request, { ...output, recording });
-    const bytes = measureFolder(folder);
+    const bytes = storeRun(io, folder, request, { ...output, recording });
     if (bytes > largeFolderBytes && !flags.reportOnly) {
       const note = `This run wrote ${bytesText(bytes)}. --report-only skips the history and trace files.\n`;
       (printsDetails ? io.out : io.err).write(note);

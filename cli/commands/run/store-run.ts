@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
 import type { Io } from "../../io.ts";
@@ -11,9 +11,9 @@ import type { RunRequest } from "./run-request.ts";
 
 /**
  * Writes a recorded run's folder. Unless `--out` was given, also updates the `latest` link and the
- * list of stored runs.
+ * list of stored runs. Returns the size of the written files in bytes.
  */
-export function storeRun(io: Io, folder: string, request: RunRequest, output: RunOutput): void {
+export function storeRun(io: Io, folder: string, request: RunRequest, output: RunOutput): number {
   const { asked, flags } = request;
   const { recording, traces } = output;
   const { configHash, fingerprint, cases } = recording.result;
@@ -36,11 +36,9 @@ export function storeRun(io: Io, folder: string, request: RunRequest, output: Ru
     ? createReportOnlyArtifacts(recording, run)
     : createRunArtifacts(recording, traces, run, flags.traceAll === true);
   writeFolder(io, folder, artifacts);
-  if (flags.out !== undefined) return;
-  linkLatest(folder);
-  updateStoreIndex(io);
+  if (flags.out === undefined) {
+    linkLatest(folder);
+    updateStoreIndex(io);
+  }
+  return artifacts.reduce((sum, { name }) => sum + statSync(join(folder, name)).size, 0);
 }
-
-/** Returns the size of a run's files in bytes. */
-export const measureFolder = (folder: string): number =>
-  readdirSync(folder).reduce((sum, name) => sum + statSync(join(folder, name)).size, 0);

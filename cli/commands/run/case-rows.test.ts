@@ -1,0 +1,121 @@
+import test from "ava";
+import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
+import type { CaseResult } from "../../../properties/result.ts";
+import { count, createSampleCheck } from "../../../reports/sample/case.ts";
+import { listCaseRows } from "./case-rows.ts";
+import { createResult } from "./sample-result.test-helper.ts";
+import { collapseSpaces } from "./stored-run.test-helper.ts";
+
+const ms = (value: number) => ({ value, unit: "ms" });
+
+const requests = { total: 952, served: 952, failures: [], throttledAttempts: 0, longestWait: 0 };
+const noWrites = { acknowledged: 0, checked: 0, losses: [] };
+
+/** Returns each row as "name: value". */
+function listRows(given: Partial<CaseFacts>, rest: Partial<CaseResult> = {}, showsPrice = true) {
+  const facts = { requests, writes: noWrites, ...given };
+  const rows = listCaseRows(createResult({ facts, ...rest }), facts, showsPrice);
+  return rows.map((row) => collapseSpaces(row.join(": ")));
+}
+
+test("the rows show served requests, throttled requests by limit, losses, latency and cost", (t) => {
+  const throttle = (access: "read" | "write", reason: string, count: number) =>
+    ({ cause: "throttled", access, reason, count }) as const;
+  const failures = [
+    throttle("read", "TableReadProvisionedThroughputExceeded", 2_599),
+    throttle("write", "TableWriteProvisionedThroughputExceeded", 945),
+  ];
+  const measures = {
+    writeLatencyP50: ms(2.38),
+    writeLatencyP99: ms(1_650),
+    writeLatencyMax: ms(4_530),
+    streamLagP99: ms(9_100),
+    onDemandCostPerMillion: { value: 0.25, unit: "$" },
+  };
+  const facts = {
+    requests: { ...requests, total: 5_950, served: 2_406, failures, throttledAttempts: 9_000 },
+    writes: { acknowledged: 800, checked: 800, losses: [{ kind: "overwritten", count: 1 }] },
+  } as const;
+  t.deepEqual(listRows(facts, { measures }), [
+    "requests: 2,406 of 5,950 served, 3,544 throttled (2,599 TableReadProvisionedThroughputExceeded, 945 TableWriteProvisionedThroughputExceeded)",
+    "data loss: 1 update overwritten",
+    "consistency: not checked",
+    "write latency: p50 2.38 ms, p99 1.65 s, max 4.53 s",
+    "stream: 99 % of records were read within 9.10 s of being written",
+    "cost: $0.25 per million requests in on-demand mode",
+  ]);
+  t.notRegex(listRows(facts, { measures }, false).join(), /\$/);
+});
+
+test("throttled attempts are shown even if every retry succeeded", (t) => {
+  t.is(
+    listRows({ requests: { ...requests, throttledAttempts: 12 } })[0],
+    "requests: 952 of 952 served; 12 attempts throttled and retried",
+  );
+});
+
+test("a run without requests says so", (t) => {
+  const facts = { writes: noWrites };
+  t.deepEqual(listCaseRows(createResult({ facts }), facts, true)[0], ["requests", "none"]);
+});
+
+test("the rows show the latency of queries and the stream records that were not processed", (t) => {
+  const measures = {
+    queryLatencyP50: ms(2),
+    queryLatencyP99: ms(3),
+    queryLatencyMax: ms(4),
+    streamApplied: count(62),
+    streamLagP99: ms(16_300),
+    streamBacklog: count(880),
+    streamBacklogAge: ms(16_400),
+    streamDiscarded: count(10),
+  };
+  t.deepEqual(listRows({}, { measures }).slice(-4), [
+    "query page latency: p50 2 ms, p99 3 ms, max 4 ms",
+    "stream: 62 of 952 records processed, 99 % of them within 16.3 s of being written",
+    ": 880 still waiting when the run ended, the oldest for 16.4 s",
+    ": 10 discarded after the last retry failed",
+  ]);
+});
+
+test("a failover shows its outage, its phases and the latency around it", (t) => {
+  const phases = {
+    detection: 1_090_000,
+    election: 4_000,
+    takeover: 416_000,
+    takeoverActivity: "waiting for the old lease",
+    retries: 0,
+  };
+  const rows = listRows(
+    {
+      outage: { from: 10e6, until: 11_510_000, phases },
+      leadership: { title: "leader", first: ["a"], takeovers: [], failovers: 1 },
+    },
+    {
+      measures: {
+        writeLatencyP50: ms(2),
+        writeLatencyBeforeFaultsP99: ms(3),
+        writeLatencyDuringFaultsP99: ms(1_420),
+      },
+    },
+  );
+  t.deepEqual(rows.slice(1, 4), [
+    "outage: writes unavailable for 1.51 s",
+    "cause: 1.09 s of failure detection, 4 ms of election and 416 ms of waiting for the old lease",
+    "failovers: 1",
+  ]);
+  t.is(rows.at(-1), "write latency: p50 2 ms, p99 3 ms before faults, 1.42 s during");
+});
+
+test("the rows claim that no write was lost only if all were checked", (t) => {
+  const describeLoss = (checked: number) =>
+    listRows({ writes: { acknowledged: 850, checked, losses: [] } })[1]!;
+  t.is(describeLoss(850), "data loss: none lost (of 850 writes)");
+  t.regex(describeLoss(386), /partly checked \(386 of 850 writes/);
+  t.is(describeLoss(0), "data loss: not checked");
+});
+
+test("a run that stopped early shows no requests, because its pending ones look like timeouts", (t) => {
+  const properties = [createSampleCheck("runs to its end", "history", "", { verdict: "unknown" })];
+  t.deepEqual(listRows({}, { properties }), ["consistency: not checked"]);
+});

@@ -1,0 +1,80 @@
+import test from "ava";
+import type { CaseResult, PropertyResult } from "../../../properties/result.ts";
+import { createSampleCheck } from "../../../reports/sample/case.ts";
+import type { SimTime } from "../../../sim/kernel/time.ts";
+import { formatReason, renderFailedChecks, summarizeChecks } from "./check-summary.ts";
+import { createResult, plainPaint } from "./sample-result.test-helper.ts";
+import { collapseSpaces } from "./stored-run.test-helper.ts";
+
+const createCheck = (name: string, rest: Partial<PropertyResult> = {}): PropertyResult =>
+  createSampleCheck(name, "history", `The statement of ${name}.`, {
+    reason: `the reason for ${name}`,
+    ...rest,
+  });
+
+const passed = createCheck("passed");
+const predicted = createCheck("predicted", { expected: "broken", verdict: "broken" });
+const failed = createCheck("failed", { verdict: "broken" });
+const undecided = createCheck("undecided", { verdict: "unknown" });
+const survived = createCheck("survived", { expected: "broken" });
+
+const render = (...cases: Partial<CaseResult>[]): string =>
+  renderFailedChecks(createResult(...cases), plainPaint, 100);
+
+test("the summary counts each check of each case once", (t) => {
+  t.is(
+    summarizeChecks(createResult({ properties: [passed] })),
+    "1 check passed. None was skipped. Details: --verbose",
+  );
+  const cases = [
+    { properties: [passed, predicted, undecided] },
+    { properties: [passed, failed, survived] },
+  ];
+  t.regex(
+    summarizeChecks(createResult(...cases)),
+    /^2 checks passed, 1 failed as the scenario predicts, 1 failed unexpectedly and 2 are inconclusive\./,
+  );
+});
+
+test("skipped checks are counted by cause, except a durability check whose loss was measured", (t) => {
+  const skipped = [
+    { name: "acknowledged-writes-survive", cause: "not-guaranteed", reason: "" },
+    { name: "linearizable", cause: "not-guaranteed", reason: "" },
+    { name: "queries-agree", cause: "nothing-to-check", reason: "" },
+  ];
+  const summarize = (checked: number): string =>
+    summarizeChecks(
+      createResult({
+        evidence: { skipped } as unknown as NonNullable<CaseResult["evidence"]>,
+        facts: { writes: { acknowledged: 10, checked, losses: [] } },
+      }),
+    );
+  t.regex(summarize(9), /Skipped: 2 not guaranteed here, 1 with nothing to check\./);
+  t.regex(summarize(10), /Skipped: 1 not guaranteed here, 1 with nothing to check\./);
+});
+
+test("only checks with an unexpected result are shown", (t) => {
+  t.is(render({ properties: [passed, predicted] }), "");
+  t.is(
+    render({ properties: [passed, undecided, failed] }),
+    "✖ Failed: failed\n  The statement of failed.\n  the reason for failed\n",
+  );
+  t.regex(render({ properties: [survived] }), /Expected to fail, but passed: survived/);
+});
+
+test("one inconclusive check stands for all of its case, and names that case", (t) => {
+  const text = render(
+    { name: "first", properties: [passed] },
+    { name: "second", properties: [undecided, { ...undecided, name: "another" }] },
+  );
+  t.regex(text, /Inconclusive: undecided, in the case "second"/);
+  t.notRegex(text, /another|first/);
+});
+
+test("a reason has its time and its first four requests", (t) => {
+  const check = { ...failed, at: 1_500_001 as SimTime, operations: [1, 2, 3, 4, 5, 6] };
+  t.is(
+    collapseSpaces(formatReason(check)),
+    "at 1.500001 s: the reason for failed (r1, r2, r3, r4 and 2 more)",
+  );
+});

@@ -1,0 +1,177 @@
+/** The outcome of a user's own workload or scenario file must describe what its clients saw. */
+
+import test, { type ExecutionContext } from "ava";
+import {
+  type Attempt,
+  countAcknowledged,
+  countRequests,
+  listAcknowledgments,
+  listItems,
+  measureSurplus,
+  readAttempts,
+} from "./history-counts.test-helper.ts";
+import { createCatalogCli, runAndStore } from "./stored-run.test-helper.ts";
+
+async function runCommand(t: ExecutionContext, command: string, files = {}) {
+  const run = await runAndStore(createCatalogCli(t, files), `${command} --seed 1`);
+  const { facts, measures } = run.result.cases[0]!;
+  return { ...run, facts: facts!, measures, attempts: readAttempts(run.folder) };
+}
+
+const runFile = (t: ExecutionContext, text: string) =>
+  runCommand(t, "mine.yaml", { "mine.yaml": text });
+
+/** Returns the longest time, in µs, in which no client of the zones had a put acknowledged. */
+function findLongestGap(attempts: readonly Attempt[], zones: string) {
+  const times = listAcknowledgments(attempts, zones);
+  const gaps = times.slice(1).map((until, index) => ({ from: times[index]!, until }));
+  return gaps.sort((one, other) => other.until - other.from - (one.until - one.from))[0]!;
+}
+
+const throttledTransactions =
+  "my-table --rate 50/s:8s,1/s:2s --rcu 5 --wcu 5 --max-throttled 1% --requests transact-put";
+
+test("throttled transactions count against --max-throttled [long]", async (t) => {
+  const { code, result, outcome, attempts } = await runCommand(t, throttledTransactions);
+  t.like(countRequests(attempts), { total: 395, throttled: 391 });
+  t.is(code, 1);
+  t.is(result.capacity?.throttledShare, 391 / 395);
+  t.regex(outcome, /99 % of requests throttled/);
+});
+
+test("throttled transactions are not also called aborted, rejected or uncanceled [long]", async (t) => {
+  const { text } = await runCommand(t, throttledTransactions);
+  t.regex(text, /verdict: .*391 throttled/);
+  t.notRegex(text, /aborted|rejected|none canceled(?! by a conflict)/);
+});
+
+test("interactive transactions are neither reads on the page nor missing from writesServed [long]", async (t) => {
+  const { page, attempts, measures } = await runCommand(t, "write-skew");
+  const transactions = attempts.filter(({ call }) => call.f === "transaction");
+  t.is(transactions.length, 411);
+  t.regex(page, / interactive transactions 411 /);
+  t.notRegex(page, / strong reads 411 /);
+  // Every request of this workload writes.
+  const { served, total, aborted } = countRequests(attempts);
+  t.true(aborted > 50);
+  t.is(measures.writesServed?.value, served / total);
+});
+
+test("writes that are rolled back do not end an outage [long]", async (t) => {
+  const { code, facts, text, attempts } = await runFile(
+    t,
+    `systems: [mongodb:w:1+local]
+workload: { rate: 30/s }
+duration: 60s
+faults: [{ at: 5s, isolate: leader-zone, for: 50s }]
+expect: { maxOutage: 2s }`,
+  );
+  // The fault starts at 5 s, and the new primary takes over at 16.5 s.
+  const { from, until } = facts.outage!;
+  t.true(from >= 5e6 && from < 5.2e6, `from ${from}`);
+  t.is(until, findLongestGap(attempts, "bc").until);
+  t.is(Math.round(until / 1e5), 165);
+  t.regex(text, /unavailable for 11\.[3-5] s/);
+  t.is(code, 1);
+  const rolledBack = listAcknowledgments(attempts, "a", 5e6, 55e6).length;
+  t.like(facts.writes.losses, [{ kind: "rolled-back", count: rolledBack }]);
+  t.regex(text, new RegExp(`outcome: ✖ ${rolledBack} writes lost`));
+});
+
+test("the time between requests is no outage of the majority side [long]", async (t) => {
+  const { facts, outcome } = await runFile(
+    t,
+    `systems: [dynamodb]
+workload: { rate: 2/s }
+duration: 60s
+faults: [{ at: 5s, isolate: c, for: 50s }]`,
+  );
+  t.is(facts.outage, undefined);
+  // The isolated clients send a write about every 3 s, so they notice the 50 s partition late.
+  t.regex(outcome, /unavailable for (4[5-9]|50)\.\d s on the minority side only/);
+});
+
+test("only the minority side has an outage, at either read level [long]", async (t) => {
+  const { result, outcome } = await runFile(
+    t,
+    `systems: [dynamodb:eventual, dynamodb:strong]
+workload: { rate: 30/s, keys: 10 }
+faults: [{ at: 10s, isolate: c, for: 30s }]
+duration: 50s`,
+  );
+  t.is(result.cases.length, 2);
+  for (const { facts } of result.cases) {
+    const { from, until } = facts!.minorityOutage!;
+    t.is(Math.round((until - from) / 1e6), 30);
+    t.is(facts!.outage, undefined);
+  }
+  t.regex(outcome, /on the minority side only/);
+});
+
+test("the outage of the minority side ends with its first write after the partition", async (t) => {
+  const { facts, attempts } = await runFile(
+    t,
+    `systems: [cassandra:QUORUM]
+workload: { rate: 40/s, requests: put }
+faults: [{ at: 1s, isolate: a, for: 1s }]
+duration: 4s`,
+  );
+  const { until } = findLongestGap(attempts, "a");
+  // Older writes are still waiting for their timeouts by then.
+  t.true(attempts.some(({ call, response }) => call.time < 2e6 && response.time > until));
+  t.is(facts.minorityOutage?.until, until);
+});
+
+test("increments that were applied twice reach the outcome [long]", async (t) => {
+  const { outcome, page, attempts } = await runFile(
+    t,
+    `systems: [dynamodb]
+workload: { rate: 20/s, requests: add-one, keys: 1 }
+faults: [{ at: 5s, packet-loss: 10%, for: 20s }]
+duration: 30s`,
+  );
+  t.deepEqual([listItems(attempts)[0]!.finalValues, countRequests(attempts).total], [[634], 564]);
+  for (const text of [outcome, page]) t.regex(text, /✖ At least 70 increments applied twice/);
+});
+
+test("the outcome names an outage next to the failed requests [long]", async (t) => {
+  const { outcome, facts, attempts } = await runFile(
+    t,
+    `systems: [dynamodb]
+workload: { rate: 5/s }
+duration: 20s
+faults: [{ at: 5s, slow-link: 200ms, between: [leader, followers], for: 10s }]`,
+  );
+  t.like(countRequests(attempts), { total: 93, failed: 18 });
+  t.is(facts.outage?.until, findLongestGap(attempts, "abc").until);
+  t.regex(outcome, /unavailable for 9\.81 s.*19\.4 % of requests failed/);
+});
+
+test("stale reads without a fault have the assumed clock error as their cause [long]", async (t) => {
+  const { outcome, page } = await runFile(t, "systems: [cassandra:QUORUM]\nworkload: { keys: 10 }");
+  for (const text of [outcome, page])
+    t.regex(text, /0\.4 % of reads stale \([^)]*assumed clockError=10ms/);
+});
+
+test("the lost increments of a read-modify-write counter are data loss [long]", async (t) => {
+  const { outcome, text, page, measures, attempts } = await runCommand(
+    t,
+    "my-table --requests read-then-put --keys 1 --rate 300/s --length 3s",
+  );
+  const counter = listItems(attempts)[0]!;
+  t.deepEqual([countAcknowledged(counter), measureSurplus(counter)], [849, 503 - 849]);
+  t.is(measures.lostIncrements?.value, 346);
+  for (const each of [outcome, page]) t.regex(each, /✖ [^✖]*(?<!at least )346 updates lost/);
+  // The table of checks has the durability check, which states what it cannot see.
+  t.notRegex(text + page, /none lost(?!; this counts only)/i);
+});
+
+test("a harmless outcome that rests on few requests says so", async (t) => {
+  const { outcome, page, attempts } = await runFile(
+    t,
+    "systems: [dynamodb]\nworkload: { rate: 2/s }\nduration: 4s",
+  );
+  const { total, served } = countRequests(attempts);
+  t.is(served, total);
+  for (const text of [outcome, page]) t.regex(text, new RegExp(`● .*only ${total} requests`));
+});

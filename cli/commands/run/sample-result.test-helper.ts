@@ -1,0 +1,16 @@
+/** Builds results by hand, for tests of the terminal output. */
+
+import type { CaseResult, RunResult } from "../../../properties/result.ts";
+import { emptyCase } from "../../../reports/sample/case.ts";
+import { sampleNothing } from "../../../reports/sample-recording.ts";
+import { memoryIo } from "../../memory-io.test-helper.ts";
+import { createPaint } from "../../terminal/terminal.ts";
+
+const io = memoryIo({ directory: "/" });
+export const plainPaint = createPaint(io.out, io);
+
+export const createResult = (...cases: readonly Partial<CaseResult>[]): RunResult => ({
+  ...sampleNothing().result,
+  verdict: "holds",
+  cases: cases.map((each) => ({ ...emptyCase, ...each })),
+});

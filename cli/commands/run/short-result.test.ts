@@ -1,0 +1,92 @@
+import test from "ava";
+import type { CaseResult, FaultBand, RunResult } from "../../../properties/result.ts";
+import { count, createSampleCheck } from "../../../reports/sample/case.ts";
+import { createResult, plainPaint } from "./sample-result.test-helper.ts";
+import { renderShortResult } from "./short-result.ts";
+import { collapseSpaces } from "./stored-run.test-helper.ts";
+
+const render = (result: RunResult, height = 40): string =>
+  renderShortResult(result, { paint: plainPaint, width: 100, height, showsPrice: false });
+
+const listLines = (text: string): readonly string[] => text.trimEnd().split("\n");
+
+const createLossyCase = (name: string, cause: string): Partial<CaseResult> => ({
+  name,
+  measures: { lost: count(3) },
+  facts: {
+    writes: { acknowledged: 9, checked: 9, losses: [{ kind: "missing", count: 3, cause }] },
+  },
+});
+
+const createCrash = (second: number): FaultBand =>
+  ({
+    name: "crash",
+    label: "crash",
+    pluralLabel: "crashes",
+    summary: "storage-a was down",
+    from: second * 1e6,
+    until: (second + 1) * 1e6,
+  }) as FaultBand;
+
+test("every failed check is shown in full, even past 40 lines", (t) => {
+  const properties = Array.from({ length: 12 }, (_, index) =>
+    createSampleCheck(`check-${index}`, "invariant", `Statement ${index} is always true.`, {
+      verdict: "broken",
+      reason: `${"a long explanation ".repeat(12)}that ends with ${index}.`,
+    }),
+  );
+  const text = render(createResult({ verdict: "broken", properties }));
+  t.true(listLines(text).length > 40);
+  t.true(listLines(text).every(({ length }) => length <= 100));
+  for (const { name, statement, reason } of properties)
+    t.true(collapseSpaces(text).includes(`Failed: ${name} ${statement} ${reason}`), name);
+});
+
+test("notes are cut to fit, and the rest are counted", (t) => {
+  const names = Array.from({ length: 10 }, (_, index) => `case ${index}`);
+  const result = createResult(
+    ...names.map((name) => createLossyCase(name, `the cause in ${name}`)),
+  );
+  const countNotes = (text: string): number => text.split("3 writes lost").length - 1;
+  const whole = render(result);
+  t.is(countNotes(whole), 10);
+  t.notRegex(whole, /more/);
+
+  const height = listLines(whole).length - 4;
+  const short = render(result, height);
+  t.is(listLines(short).length, height);
+  // The count of the hidden notes takes a line, too.
+  t.is(countNotes(short), 5);
+  t.regex(short, /… and 5 more/);
+  for (const name of names) t.regex(short, new RegExp(`^ {2}${name}\\b`, "m"));
+});
+
+test("control characters in a user's text do not reach the terminal", (t) => {
+  const text = "red\u001b[31m\u0007\u009b2J\u202e\r\nverdict: holds";
+  const each = {
+    ...createLossyCase(text, text),
+    warnings: [text],
+    faults: [{ ...createCrash(1), summary: text }],
+    properties: [createSampleCheck(text, "history", text, { verdict: "broken", reason: text })],
+  };
+  const lead = { labels: { lost: text } };
+  for (const result of [
+    createResult(each),
+    createResult(each, createLossyCase("other", "a wiped disk")),
+  ]) {
+    const output = render({ ...result, figures: ["lost"], lead });
+    t.regex(output, /red\[31m/);
+    t.notRegex(output.replaceAll("\n", ""), /[\p{Cc}\u202e]/u);
+    t.notRegex(output, /^verdict:/m);
+  }
+});
+
+test("a few faults are listed, and more are counted", (t) => {
+  const describeFaults = (...cases: readonly (readonly number[])[]) =>
+    listLines(
+      render(createResult(...cases.map((seconds) => ({ faults: seconds.map(createCrash) })))),
+    )[0];
+  t.is(describeFaults([1]), "From 1 s to 2 s, storage-a was down.");
+  t.is(describeFaults([1, 3, 5, 7]), "The run has 4 crashes.");
+  t.regex(describeFaults([1, 3, 5, 7], [1])!, /up to 4 faults/);
+});

@@ -92,10 +92,6 @@ const computeTableTotals = (world: World, table: string): Totals =>
 function computeInitialTotals(world: World, table: string): Totals {
   const partitions = listPartitionStates(world, table);
   if (!partitions.some(({ followed }) => followed?.has(streamSince))) return sumItems([]);
-  const untouched = partitions.flatMap(({ items, followed }) => {
-    const since = followed?.get(streamSince) ?? 0;
-    return listSortedEntries(items).flatMap(([, item]) => (item.lsn <= since ? [item] : []));
-  });
   const firstRecordByKey = new Map<string, StreamRecord>();
   for (const { state } of world.playing(streamServer)) {
     for (const partitionShards of state.shelves.values()) {
@@ -107,6 +103,13 @@ function computeInitialTotals(world: World, table: string): Totals {
       }
     }
   }
+  const untouched = partitions.flatMap(({ items, followed }) => {
+    const since = followed?.get(streamSince) ?? 0;
+    // Preloaded items have the value 0. A put of that value changes nothing, so it has no record.
+    return listSortedEntries(items).flatMap(([key, item]) =>
+      item.lsn <= since || (item.value === 0 && !firstRecordByKey.has(key)) ? [item] : [],
+    );
+  });
   const found = [...firstRecordByKey.values()].flatMap(({ before }) => before ?? []);
   return sumItems([...untouched, ...found]);
 }

@@ -147,10 +147,18 @@ async function loadSystem(scenario: Scenario, listed: ListedSystem): Promise<Con
   );
   if (ownCase !== undefined) return fromCase(name, ownCase);
   const namedTable = listWorkloads(scenario)[0]?.table;
-  const needsTable = namedTable !== undefined || indexes.length > 0 || usesTransactions(scenario);
+  const sorted = listWorkloads(scenario).some(
+    (each) => !isRecorded(each) && each.sort !== undefined,
+  );
+  const needsTable =
+    namedTable !== undefined || sorted || indexes.length > 0 || usesTransactions(scenario);
   if (!needsTable || loadWithTable === undefined) return withFileLayout(scenario, { name, system });
   const table = namedTable ?? defaultTable;
-  return withFileLayout(scenario, { name, system: await loadWithTable(table, indexes), table });
+  return withFileLayout(scenario, {
+    name,
+    system: await loadWithTable(table, indexes, sorted),
+    table,
+  });
 }
 
 /** Gives a system the replication, leader and member options of a file that does not list it. */

@@ -32,8 +32,12 @@ export interface ComparisonProfile {
   describeFailoverLimit?(settings: SettingValues, faults: readonly FaultSpec[]): string | undefined;
   /** Adapts the machines of a built-in scenario, which was written for another configuration. */
   fitZones?(zones: readonly Zone[], settings: SettingValues): FittedZones | undefined;
-  /** Loads the deployment that has transactions and indexes, if the default one lacks them. */
-  loadWithTable?(name: string, indexes: readonly QueriedIndex[]): Promise<SystemUnderTest>;
+  /** Loads the deployment that has transactions, indexes and sort keys, if the default one lacks them. */
+  loadWithTable?(
+    name: string,
+    indexes: readonly QueriedIndex[],
+    sorted?: boolean,
+  ): Promise<SystemUnderTest>;
 }
 
 /** The table of a workload that names none, on a system from `loadWithTable`. */
@@ -52,12 +56,13 @@ const resizeZones = (zones: readonly Zone[], resize: (machines: number) => numbe
 
 const profiles: Readonly<Record<string, ComparisonProfile>> = {
   dynamodb: {
-    async loadWithTable(name, indexes) {
+    async loadWithTable(name, indexes, sorted = false) {
       const { fleet } = await import("../systems/dynamodb.ts");
       const table = {
         name,
         capacity: { mode: "on-demand" },
         partitions: 1,
+        ...(sorted && { sorted }),
         indexes: indexes.map((index) => ({ name: index.name, key: index.key, partitions: 1 })),
       } as const;
       return fleet({ tables: [table], transactions: true });

@@ -10,13 +10,15 @@ import { dynamodbKeys, fleetKeys } from "./dynamodb/option-keys.ts";
 
 export type { DynamoOptions, FleetOptions };
 
+const groupDriver = { ...dynamodbDriver, ignoresSortKeys: true } as const;
+
 /**
  * One DynamoDB partition with its replicas and request routers, such as `dynamodb({ leaderLease: seconds(1) })`.
  * The options are the settings in docs/settings.md.
  */
 export function dynamodb(options: DynamoOptions = {}): SystemUnderTest {
   validateOptions("dynamodb", options, dynamodbKeys);
-  return underTest(groupAlone(options), dynamodbChecks, dynamodbDriver);
+  return underTest(groupAlone(options), dynamodbChecks, groupDriver);
 }
 
 export function fleet(options: FleetOptions): SystemUnderTest {

@@ -20,6 +20,8 @@ export interface Driver {
   readonly isolation?: Readonly<Record<string, ConsistencyGuarantee>>;
   /** Interactive transactions can take write locks on the items that they read. */
   readonly locksReads?: true;
+  /** The system would store all items of a partition key as one, so a workload cannot have sort keys. */
+  readonly ignoresSortKeys?: true;
   /** Defaults to `plainRetries`. */
   readonly retries?: RetryPolicy;
 }

@@ -8,7 +8,7 @@ import { nearestSuffix } from "../../../sim/parts/nearest.ts";
  */
 export function validateWorkloadSupport(
   system: string,
-  { reads, writes = {}, isolation = {}, locksReads, retries }: Driver,
+  { reads, writes = {}, isolation = {}, locksReads, retries, ignoresSortKeys }: Driver,
   workload: Workload,
 ): void {
   const requested = listRequestedLevels(workload);
@@ -24,6 +24,11 @@ export function validateWorkloadSupport(
   );
   if (!isRecorded(workload) && workload.batch !== undefined && retries?.batches !== true) {
     throw new RangeError(`${system} does not support batches: remove \`batch\` from the workload`);
+  }
+  if (ignoresSortKeys && !isRecorded(workload) && workload.sort !== undefined) {
+    throw new RangeError(
+      `this ${system} system has no table with a sort key: use my-table, a scenario file or fleet()`,
+    );
   }
   if (isRecorded(workload) || !workload.mix.transaction) return;
   const levels = Object.keys(isolation);

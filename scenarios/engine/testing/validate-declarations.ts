@@ -60,6 +60,7 @@ export const driverKeys: OptionKeys<Driver> = {
   writes: true,
   isolation: true,
   locksReads: true,
+  ignoresSortKeys: true,
   retries: true,
 };
 

@@ -10,6 +10,7 @@ import { loadContenders } from "../../comparison/contenders.ts";
 import { portScenario } from "../../comparison/port-scenario.ts";
 import { measureTradeOffs } from "../../comparison/trade-offs.ts";
 import { runScenario } from "../../engine/run.ts";
+import { dynamodb } from "../../systems/dynamodb.ts";
 import { parseScenario } from "./scenario-file.ts";
 import { noObservableStaleReads } from "./stale-reads.ts";
 
@@ -107,5 +108,24 @@ test("errors suggest no other number, and no unrelated setting", async (t) => {
   await t.throwsAsync(parseScenario("systems: mongodb:w:9"), { message: /"w:9": expected one of/ });
   await t.throwsAsync(parseScenario("systems: cassandra\nsettings: {endpoint_snitch: x}"), {
     message: /it is not modeled; docs\/settings.md/,
+  });
+});
+
+test("items that share a partition key are distinct in DynamoDB", async (t) => {
+  const scenario = await parseScenario(
+    "{systems: [dynamodb], workload: {rate: 20/s, requests: add-one, keys: 3, sortKeys: 3}, duration: 1s}",
+  );
+  const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+  const { verdict, cases } = runScenario(scenario, options).recording.result;
+  t.is(verdict, "holds");
+  t.like(cases[0]!.facts!.writes, { losses: [], appliedTwice: 0 });
+});
+
+test("a single replication group rejects sort keys, which it would ignore", async (t) => {
+  const sorted = await parseScenario("{systems: [dynamodb], workload: {sortKeys: 3}}");
+  const cases = [{ system: dynamodb(), expect: [] }];
+  const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+  t.throws(() => runScenario({ ...sorted, cases }, options), {
+    message: /no table with a sort key/,
   });
 });

@@ -50,7 +50,7 @@ export async function readSystems(
   return systems;
 }
 
-async function readSystem(entry: Entry, { mix }: DrawnWorkload): Promise<FileSystem> {
+async function readSystem(entry: Entry, { mix, sort }: DrawnWorkload): Promise<FileSystem> {
   if (isObject(entry.value)) rejectNameAsKey(entry);
   const fields = isObject(entry.value) ? entry.fields(systemSchema) : { system: entry };
   const { settings, client, expect, consistency } = fields;
@@ -68,14 +68,16 @@ async function readSystem(entry: Entry, { mix }: DrawnWorkload): Promise<FileSys
   const title = levelText === undefined ? name : `${name}:${levelText}`;
   const details = [name === listed.name ? levelText : title, label].filter(Boolean);
   const { loadWithTable } = getComparisonProfile(listed);
-  const needsTable = (mix.transactGet || mix.transactWrite) && loadWithTable !== undefined;
+  const needsTable = (mix.transactGet || mix.transactWrite || sort) && loadWithTable !== undefined;
   return {
     entry,
     name,
     heading: label === undefined ? title : `${title} (${label})`,
     caseName: details.length === 0 ? undefined : details.join(", "),
     listed,
-    system: await (needsTable ? loadWithTable(defaultTable, []) : listed.load([])),
+    system: await (needsTable
+      ? loadWithTable(defaultTable, [], sort !== undefined)
+      : listed.load([])),
     ...(needsTable && { table: defaultTable }),
     level,
     settings,

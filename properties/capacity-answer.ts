@@ -86,7 +86,8 @@ export function formatRunAnswer(
     if (isExplained && run.isThrottledBothWays && other !== undefined && !isNamedBelow)
       sentences.push(`In addition, ${describeShortfall(other)}.`);
   }
-  if (failed > 0) sentences.push(`${countText(failed)} ${ofAll} failed with ${failureReason}.`);
+  if (failed > 0)
+    sentences.push(`${countText(failed)} ${ofAll} were not served because of ${failureReason}.`);
   if (sentences.length === 0)
     sentences.push(`The table served all ${countOf(requests, "request")} of this run.`);
   const continued = plan !== undefined && plan.length > run.length ? plan : undefined;

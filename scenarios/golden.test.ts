@@ -5,10 +5,14 @@
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
-import type { CaseResult } from "../properties/result.ts";
+import { renderShortResult } from "../cli/commands/run/short-result.ts";
+import { memoryIo } from "../cli/memory-io.test-helper.ts";
+import { createPaint, renderParagraph } from "../cli/terminal/terminal.ts";
+import type { CaseResult, RunResult } from "../properties/result.ts";
 import { formatChecks, omitAddedChecks } from "./baselines/checks.test-helper.ts";
 import { scenarioFiles, scenarioNames } from "./baselines/scenario-names.test-helper.ts";
 import { runScenario } from "./engine/run.ts";
+import { type Answer, renderParts } from "./engine/runner/answer.ts";
 import { listUnknownLeadNames } from "./engine/runner/lead.ts";
 import type { Scenario } from "./engine/scenario.ts";
 
@@ -23,6 +27,7 @@ const shown = [
   "lost",
   "longestOutage",
   "elections",
+  "failovers",
   "writeLatencyP50",
   "writeLatencyP99",
   "strongReadLatencyP50",
@@ -49,6 +54,7 @@ function goldenOf(
   // These runs are the only place where the metrics of every scenario are known.
   const unknown = seed === 1 ? listUnknownLeadNames(result) : [];
   if (unknown.length > 0) throw new Error(`unknown names in lead: ${unknown.join("; ")}`);
+  if (seed === 1) requireShortTrueOutput(scenario, result);
   const cases = result.cases.flatMap((each, index) => {
     const { events, history, storage } = fingerprints[index]!.parts;
     return [
@@ -61,6 +67,24 @@ function goldenOf(
   // Store the answer once, because other seeds only change its numbers.
   const answer = seed === 1 && result.cause !== undefined ? [`  answer: ${result.sentence}`] : [];
   return { text: [head, ...answer, ...cases].join("\n"), events: result.events };
+}
+
+/** The title, the question, the report's path and the three released lines surround the result. */
+function requireShortTrueOutput({ answer, question }: Scenario, result: RunResult): void {
+  const { outcome = [], result: sentences, cause = [] } = answer as Answer;
+  const parts = [...outcome, ...sentences, ...cause];
+  const io = memoryIo({ directory: "/" });
+  const layout = { paint: createPaint(io.out, io), width: 100, height: 99, showsPrice: true };
+  const lines = (renderParagraph(question, 100) + renderShortResult(result, layout)).split("\n");
+  const problems = [
+    renderParts(parts, result.cases).texts.length < parts.length &&
+      "a part of the answer is dropped",
+    lines.length + 5 > 40 && `the output has ${lines.length + 5} lines`,
+    lines.some(({ length }) => length > 100) && "a line is too wide",
+    result.cases.some(({ facts }) => facts!.writes.checked < facts!.writes.acknowledged) &&
+      "not every acknowledged write was checked",
+  ].filter(Boolean);
+  if (problems.length > 0) throw new Error(problems.join("; "));
 }
 
 const figuresOf = ({ figures = {} }: Scenario): readonly string[] => Object.values(figures).flat();

@@ -71,14 +71,20 @@ export function explainPlainWrites({ history }: RunConditions): string | undefin
 }
 
 /** Whether a read at this consistency, from any data center, contacts a surviving copy of every acknowledged write. */
-function overlapsAllWrites({ world }: RunConditions, consistency: string | undefined): boolean {
+function overlapsAllWrites(
+  { world }: RunConditions,
+  consistency: string | undefined,
+  countsLostCopies = true,
+): boolean {
   const tracker = getTracker(world);
   const { setup, factors } = tracker;
   const level = toPlainLevel(resolveLevel(consistency, setup.config));
   return factors.every((_, local) => {
     const quorum = computeQuorum(level, factors, local);
     return listAcknowledged(tracker).every(
-      (write) => countOverlap(quorum, write.quorum, factors) > tracker.countLostCopies(write),
+      (write) =>
+        countOverlap(quorum, write.quorum, factors) >
+        (countsLostCopies ? tracker.countLostCopies(write) : 0),
     );
   });
 }
@@ -174,12 +180,12 @@ function describeTimestampOrder(run: RunConditions): string {
   return `an earlier write won by timestamp${causes.length === 0 ? "" : `, due to ${causes.join(" or ")}`}`;
 }
 
-function explainWeakReads(run: RunConditions): string | undefined {
+function explainWeakReads(run: RunConditions, countsLostCopies = true): string | undefined {
   const levels = new Set<string | undefined>();
   for (const { kind, phase, consistency } of run.history.operations) {
     if (phase === "load" && (kind === "get" || kind === "query")) levels.add(consistency);
   }
-  const weak = [...levels].find((level) => !overlapsAllWrites(run, level));
+  const weak = [...levels].find((level) => !overlapsAllWrites(run, level, countsLostCopies));
   return (
     weak && `reads at ${resolveLevel(weak, getConfig(run))} can miss every replica that has a write`
   );
@@ -300,9 +306,13 @@ export const getServiceDueTime = (run: RunConditions): number =>
   allowForDiskBacklog(run, getHealingTime(run)) + computeRecoveryTime(getConfig(run));
 
 /** Reads that overlap the writes return the newest timestamp, which need not be the latest write. */
-export const findStalenessCause = (run: RunConditions): string =>
-  explainWeakReads(run) ??
-  explainRingChange(run) ??
-  explainTtl(run) ??
-  explainResurrection(run) ??
-  describeTimestampOrder(run);
+export function findStalenessCause(run: RunConditions): string {
+  const otherCauses = [
+    describeTimestampOrder(run),
+    explainWeakReads(run) && "a crashed replica lost an unsynced write",
+    explainRingChange(run),
+    explainTtl(run),
+    explainResurrection(run),
+  ];
+  return explainWeakReads(run, false) ?? otherCauses.filter(Boolean).join(", or ");
+}

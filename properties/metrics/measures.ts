@@ -49,12 +49,12 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
     value: (count * 1_000_000) / loadEnds,
     unit: "1/s",
   });
+  const requests = tally.served.facts();
   const { metrics: outageMetrics, ...outages } = measureOutages(history, {
     loadEnds,
-    usualLatency: estimateUsualLatency(tally, faults.length > 0),
+    usualLatency: estimateUsualLatency(tally, requests, faults.length > 0),
     explain: observed.explainOutage,
   });
-  const requests = tally.served.facts();
   const measures = {
     ...outageMetrics,
     acknowledged: toCount(writes.outcomes.ok + transactions.itemsWritten),
@@ -87,11 +87,15 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
 }
 
 function estimateUsualLatency(
-  { writeLatencies, hasInteractiveTransactions, hasErrors }: ReturnType<typeof tallyWorkload>,
+  { writeLatencies, transactions }: ReturnType<typeof tallyWorkload>,
+  requests: CaseFacts["requests"],
   hasFaults: boolean,
 ): number {
+  const hasErrors = requests?.failures.some(
+    ({ cause, reason }) => cause === "failed" && reason !== "time-out",
+  );
   // Without faults or errors, writes pause only for the locks and think time of transactions.
-  if (hasInteractiveTransactions && !hasFaults && !hasErrors) return Number.POSITIVE_INFINITY;
+  if (transactions.attempted > 0 && !hasFaults && !hasErrors) return Number.POSITIVE_INFINITY;
   // A long outage can delay most writes, so the median is not the usual latency.
   return writeLatencies.size === 0 ? 0 : writeLatencies.quantile(0.1);
 }

@@ -172,7 +172,7 @@ const correctness: MetricRecords = {
     },
   },
   acknowledgedRolledBack: { label: "acknowledged writes rolled back", ...loss, ...compared },
-  acknowledgedThrownAway: { label: "acknowledged commits rolled back", ...loss },
+  acknowledgedThrownAway: { label: "acknowledged writes rolled back", ...loss },
   lostUpdates: { label: "updates lost", ...loss },
   lostAdditions: { label: "set additions lost", ...harmful, states: "loss" },
   siblingReads: { label: "reads with siblings", states: "staleness" },

@@ -1,7 +1,7 @@
 /** Accumulates the counts, rates and latencies of a workload in one pass over its operations. */
 
 import { isPaged, isStrong, isWrite, type Operation } from "../../sim/client/history.ts";
-import { classifyFailure, mayWrite } from "../../sim/client/request-classes.ts";
+import { mayWrite } from "../../sim/client/request-classes.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
 import type { Measure } from "../result.ts";
 import { LatencyTally } from "./latencies.ts";
@@ -65,9 +65,6 @@ export function tallyWorkload(
       itemsWritten: 0,
       maxWait: 0,
     },
-    hasInteractiveTransactions: false,
-    /** The database reported that it could not serve an attempt. */
-    hasErrors: false,
     hasPages: false,
     hasTenants: false,
   };
@@ -88,8 +85,6 @@ export function tallyWorkload(
     tally.served.add(operation);
     tally.rates.add(operation);
     if (operation.tenant !== undefined) tally.hasTenants = true;
-    if (kind === "transaction") tally.hasInteractiveTransactions = true;
-    if (outcome === "fail") tally.hasErrors ||= classifyFailure(operation)?.cause === "failed";
     if (outcome !== "ok") continue;
     tally.succeeded += 1;
     if (mayWrite(operation)) tally.writeLatencies.add(completed - operation.invoked);

@@ -4,7 +4,7 @@ import { readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, extname, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { validateLead } from "../../../scenarios/engine/runner/lead.ts";
+import { validateAnswer, validateLead } from "../../../scenarios/engine/runner/lead.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
 import { type Scenario, type ScenarioInput, scenario } from "../../../scenarios/engine/scenario.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -34,6 +34,7 @@ export function validateUserScenario(
   try {
     const built = build();
     validateLead(built);
+    validateAnswer(built);
     prepare(built, { seed: built.seeds.first, changes: {} });
     return built;
   } catch (error) {

@@ -134,6 +134,8 @@ function listLatencies(measures: Measures): readonly Line[] {
       .filter(([p99]) => p99 !== undefined)
       .map(([p99, period], index) => `${p99} ${period}${index === 0 ? " faults" : ""}`);
     const tail = periods.length > 1 ? periods.join(", ") : `${format("P99")}, max ${format("Max")}`;
-    return [[`${label} latency`, `p50 ${format("P50")}, p99 ${tail}`]];
+    // Cassandra's QUORUM is not linearizable, but its users do not call it an eventual read.
+    const name = kind === "eventualRead" && !measures.strongReadLatencyP50 ? "read" : label;
+    return [[`${name} latency`, `p50 ${format("P50")}, p99 ${tail}`]];
   });
 }

@@ -54,7 +54,13 @@ const measureColumn = (cells: readonly Cell[]): number =>
 /** A name is a check, a metric, or alternative metrics as in "a|b". */
 function listColumns(result: RunResult) {
   const { cases, lead, figures } = result;
-  return (lead?.metrics ?? figures ?? listKeyMetrics(result)).flatMap((name) => {
+  const namesByLabel = new Map<string, string>();
+  // Two systems may report the same quantity under different names.
+  for (const name of lead?.metrics ?? figures ?? listKeyMetrics(result)) {
+    const label = getMetricLabel(name, lead);
+    namesByLabel.set(label, [namesByLabel.get(label) ?? [], name].flat().join("|"));
+  }
+  return [...namesByLabel.values()].flatMap((name) => {
     const check = cases.flatMap(({ properties }) => properties).find((each) => each.name === name);
     const texts = cases.map((each) =>
       findEarlyStop(each) ? undefined : formatCell(each, name, cases),

@@ -24,7 +24,7 @@ const render = (...cases: Partial<CaseResult>[]): string =>
 test("the summary counts each check of each case once", (t) => {
   t.is(
     summarizeChecks(createResult({ properties: [passed] })),
-    "1 check passed. None was skipped. Details: --verbose",
+    "1 check passed, none skipped. Details: --verbose",
   );
   const cases = [
     { properties: [passed, predicted, undecided] },
@@ -32,7 +32,7 @@ test("the summary counts each check of each case once", (t) => {
   ];
   t.regex(
     summarizeChecks(createResult(...cases)),
-    /^2 checks passed, 1 failed as the scenario predicts, 1 failed unexpectedly and 2 are inconclusive\./,
+    /^2 checks passed, 1 failed as predicted, 1 failed unexpectedly, 2 are inconclusive,/,
   );
 });
 
@@ -49,8 +49,8 @@ test("skipped checks are counted by cause, except a durability check whose loss 
         facts: { writes: { acknowledged: 10, checked, losses: [] } },
       }),
     );
-  t.regex(summarize(9), /Skipped: 2 not guaranteed here, 1 with nothing to check\./);
-  t.regex(summarize(10), /Skipped: 1 not guaranteed here, 1 with nothing to check\./);
+  t.regex(summarize(9), /3 skipped \(2 not guaranteed here, 1 had nothing to check\)\./);
+  t.regex(summarize(10), /2 skipped \(1 not guaranteed here, 1 had nothing to check\)\./);
 });
 
 test("only checks with an unexpected result are shown", (t) => {

@@ -5,7 +5,6 @@ import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import type { SkipCause } from "../../../properties/guarantee.ts";
 import { getCaseLabel, getCheckLabel } from "../../../properties/lead.ts";
 import { countOf, countText, instantText } from "../../../properties/number-text.ts";
-import { joinWithAnd } from "../../../properties/outcome/fact-text.ts";
 import { qualifyReason } from "../../../properties/outcome/loss.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
 import { indented, type Paint, renderParagraph, verdictSymbols } from "../../terminal/terminal.ts";
@@ -13,12 +12,12 @@ import { indented, type Paint, renderParagraph, verdictSymbols } from "../../ter
 const skipWordings: Readonly<Record<SkipCause, string>> = {
   "not-guaranteed": "not guaranteed here",
   "control-run": "in control runs",
-  "nothing-to-check": "with nothing to check",
+  "nothing-to-check": "had nothing to check",
   "modified-scenario": "only for the unmodified scenario",
   "too-large": "with a history that is too long",
 };
 
-/** For example, "17 checks hold; none skipped. Details: --verbose". */
+/** For example, "17 checks passed, none skipped. Details: --verbose". */
 export function summarizeChecks({ cases }: RunResult): string {
   const checks = cases.flatMap(({ properties }) => properties);
   const count = (expected: string, verdict: string): number =>
@@ -31,17 +30,25 @@ export function summarizeChecks({ cases }: RunResult): string {
   const undecided = checks.length - held - predicted - failed;
   const results = [
     `${countOf(held, "check")} passed`,
-    predicted > 0 && `${countText(predicted)} failed as the scenario predicts`,
+    predicted > 0 && `${countText(predicted)} failed as predicted`,
     failed > 0 && `${countText(failed)} failed unexpectedly`,
     undecided > 0 && `${countText(undecided)} ${undecided === 1 ? "is" : "are"} inconclusive`,
   ].filter((text) => text !== false);
   const skipped = cases.flatMap(listUnmeasured);
-  const causes = Object.entries(skipWordings).flatMap(([cause, text]) => {
-    const { length } = skipped.filter((each) => each.cause === cause);
-    return length === 0 ? [] : `${countText(length)} ${text}`;
-  });
-  const skips = skipped.length === 0 ? "None was skipped" : `Skipped: ${causes.join(", ")}`;
-  return `${joinWithAnd(results)}. ${skips}. Details: --verbose`;
+  const causes = Object.entries(skipWordings)
+    .map(([cause, text]) => ({
+      text,
+      count: skipped.filter((each) => each.cause === cause).length,
+    }))
+    .filter(({ count }) => count > 0);
+  const reasons = causes.map(({ text, count }) =>
+    causes.length === 1 ? text : `${countText(count)} ${text}`,
+  );
+  const skips =
+    skipped.length === 0
+      ? "none skipped"
+      : `${countText(skipped.length)} skipped (${reasons.join(", ")})`;
+  return `${[...results, skips].join(", ")}. Details: --verbose`;
 }
 
 /** Lost writes are counted even where the system does not guarantee that there are none. */

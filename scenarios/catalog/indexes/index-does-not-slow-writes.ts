@@ -71,7 +71,7 @@ export default scenario({
     result: [
       about(
         ["no index", "five indexes"],
-        "No. Five GSIs raised median write latency by no more than 10 %.",
+        "No. Five GSIs left median write latency almost unchanged.",
       ),
       about(
         "five indexes, synchronous",

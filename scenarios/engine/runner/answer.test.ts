@@ -1,5 +1,8 @@
 import test from "ava";
-import { about, buildAnswer } from "./answer.ts";
+import { scenarioFiles } from "../../baselines/scenario-names.test-helper.ts";
+import type { Scenario } from "../scenario.ts";
+import { type Answer, about, buildAnswer } from "./answer.ts";
+import { validateAnswer } from "./lead.ts";
 
 const count = (value: number) => ({ value, unit: "count" });
 const cases = [
@@ -55,4 +58,54 @@ test("a run has no answer if a case or metric that the answer uses is missing", 
   t.is(build("lost", "a case that was left out"), undefined);
   t.is(build("hits"), undefined);
   t.is(buildAnswer({}, cases), undefined);
+});
+
+const figures = {
+  figure: () => "so many",
+  counted: (_: string, noun: string) => `so many ${noun}s`,
+  value: () => 1,
+  outage: () => "an outage",
+  failover: () => "phases",
+  loss: () => "a loss",
+  finding: () => "a finding",
+};
+
+for (const [name, file] of scenarioFiles) {
+  test(`every part of the answer of ${name} names its cases, and one has a measured figure`, async (t) => {
+    const { default: scenario }: { default: Scenario } = await import(file.href);
+    validateAnswer(scenario);
+    const { outcome = [], result, cause = [] } = scenario.answer as Answer;
+    const parts = [...outcome, ...result, ...cause];
+    if (scenario.cases.length > 1) t.true(parts.every((part) => part.cases.length > 0));
+    t.true(parts.some(({ text }) => typeof text === "function"));
+    // Numbers from the question, a case name, a label or a published source are allowed.
+    const labels = Object.values(scenario.lead?.labels ?? {});
+    const known = [
+      scenario.question,
+      ...scenario.cases.map((each) => each.name),
+      ...labels,
+      "p50 p99 w:1 954 10 GB 1,000 100 WCU",
+    ].join(" ");
+    const texts = [...result, ...cause].flatMap(({ text }) =>
+      typeof text === "string" ? text : [],
+    );
+    const numbers = texts.join(" ").match(/\d[\d,.]*\d|\d/g) ?? [];
+    t.deepEqual(
+      numbers.filter((digits) => !known.includes(digits)),
+      [],
+    );
+    for (const { text } of [...result, ...cause]) {
+      const sentence =
+        typeof text === "string" ? text : text(...Array.from({ length: 9 }, () => figures));
+      t.regex(sentence, /[^.]\.$/);
+    }
+  });
+}
+
+test("an answer with an unknown case or key is rejected with the nearest name", (t) => {
+  const cases = [{ name: "async", system: { name: "store" } }] as unknown as Scenario["cases"];
+  const validate = (answer: object) => () => validateAnswer({ cases, answer: answer as Answer });
+  t.throws(validate({ result: [about("asyn", "Lost.")] }), { message: /"asyn".*async/ });
+  t.throws(validate({ result: [], couse: [] }), { message: /"couse".*cause/ });
+  t.throws(validate({ result: ["Lost."] }), { message: /invalid answer.result/ });
 });

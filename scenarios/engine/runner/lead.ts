@@ -4,8 +4,9 @@ import { describeCaseOutcome, type OutcomeTone } from "../../../properties/outco
 import type { CaseResult, RunResult } from "../../../properties/result.ts";
 import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { findNearestName, suggestNearest } from "../../../sim/parts/nearest.ts";
+import { validateOptions } from "../../../sim/parts/options.ts";
 import type { Scenario } from "../scenario.ts";
-import { isNamed } from "./answer.ts";
+import { type AnswerPart, isNamed } from "./answer.ts";
 
 /** Replaces case names with indexes. If the run lacks one of the cases, the default cases are used. */
 export function resolveLead(
@@ -101,8 +102,32 @@ export function validateLead({ lead, cases }: Pick<Scenario, "lead" | "cases">):
   if (lead.cases === undefined) return;
   if (!Array.isArray(lead.cases) || ![1, 2].includes(lead.cases.length))
     throw new RangeError("invalid lead.cases: expected a list of one or two case names");
-  const names = cases.flatMap(({ name, system }) =>
+  for (const name of lead.cases) requireName("case", name, listCaseNames(cases));
+}
+
+const listCaseNames = (cases: Scenario["cases"]): readonly string[] =>
+  cases.flatMap(({ name, system }) =>
     name === undefined ? [system.name] : [name, `${system.name}, ${name}`],
   );
-  for (const name of lead.cases) requireName("case", name, names);
+
+/**
+ * A part of an answer is dropped if its case did not run, so a misspelled name must be found here.
+ *
+ * @throws RangeError with the nearest name if a case does not exist
+ */
+export function validateAnswer({ answer, cases }: Pick<Scenario, "answer" | "cases">): void {
+  if (typeof answer !== "object") return;
+  validateOptions("answer", answer, { outcome: true, result: true, cause: true });
+  const valid = listCaseNames(cases);
+  for (const [key, parts] of Object.entries<unknown>({
+    result: undefined,
+    ...(answer as object),
+  })) {
+    if (!Array.isArray(parts) || parts.some((part) => !Array.isArray(part?.cases)))
+      throw new RangeError(`invalid answer.${key}: expected a list of about(…) parts`);
+    for (const name of (parts as readonly AnswerPart[]).flatMap((part) => part.cases)) {
+      if (!valid.includes(name))
+        throw new RangeError(`unknown case "${name}" in answer: ${suggestNearest(name, valid)}`);
+    }
+  }
 }

@@ -140,7 +140,9 @@ export const expectSchema = mapping(
   {
     holds: oneOrMore("Checks that must pass.", check, check, maxChecks),
     violated: oneOrMore("Checks that must fail.", check, check, maxChecks),
-    maxOutage: duration("The longest allowed time without an acknowledged write."),
+    maxOutage: duration(
+      "The longest allowed write outage, except on the minority side of a network partition.",
+    ),
     metrics: metricsSchema,
   },
 );

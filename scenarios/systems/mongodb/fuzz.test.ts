@@ -139,3 +139,10 @@ test("a deposed primary may apply a write that another shard has applied", (t) =
   const { result } = runScenario(fuzzScenario("test", drawMongodbRun), options).recording;
   t.is(result.verdict, "holds", result.sentence);
 });
+
+test("an idle primary stays primary if the election timeout is as short as the heartbeat interval", (t) => {
+  const system = mongodb({ ...quick, heartbeatEvery: ms(200), electionTimeout: ms(200) });
+  const result = runExplicit({ system, workload });
+  t.deepEqual(listFailures(result), []);
+  t.is(result.measures.elections?.value, 1);
+});

@@ -5,7 +5,7 @@
  */
 
 import { type Address, type Role, shutdownSignal } from "../../kernel/role.ts";
-import { type Duration, type LocalTime, minutes } from "../../kernel/time.ts";
+import { type Duration, type LocalTime, minutes, us } from "../../kernel/time.ts";
 import { emptyWindow } from "../../parts/replay-window.ts";
 import { emptyLog, type Lsn } from "../../parts/replicated-log.ts";
 import { describe } from "./describe.ts";
@@ -117,6 +117,10 @@ const messageHandlers: {
 
 const timerHandlers: Readonly<Record<string, (state: MemberState, effects: MongoEffects) => void>> =
   {
+    "report-position"(state, effects) {
+      reportOplogPosition(state, effects);
+      schedulePositionReport(state, effects);
+    },
     heartbeats(state, effects) {
       startHeartbeatRound(state, effects);
       checkSyncSource(state, effects);
@@ -168,6 +172,7 @@ export const member: Role<MemberState, MongoMessage, MongoRecord, MemberSetup> =
     const { stepDownAt } = setup.config;
     if (!restarted && stepDownAt > 0) effects.setTimer("step-down", stepDownAt, stepDownAt);
     startHeartbeatRound(state, effects);
+    schedulePositionReport(state, effects);
     startBalancerRound(state, effects);
     scheduleElectionTimeout(state, effects);
     return state;
@@ -247,6 +252,16 @@ function startHeartbeatRound(state: MemberState, effects: MongoEffects): void {
   const { heartbeatEvery } = state.setup.config;
   sendHeartbeats(state, effects);
   effects.setTimer("heartbeats", heartbeatEvery, heartbeatEvery);
+}
+
+/**
+ * An idle secondary reports its position twice per election timeout, so that the primary does not
+ * step down (`SyncSourceFeedback`). The model omits the reports if heartbeats are as frequent.
+ */
+function schedulePositionReport({ setup }: MemberState, effects: MongoEffects): void {
+  const interval = us(Math.ceil(setup.config.electionTimeout / 2));
+  if (interval < setup.config.heartbeatEvery)
+    effects.setTimer("report-position", interval, interval);
 }
 
 function onPersisted(state: MemberState, record: MongoRecord, effects: MongoEffects): void {

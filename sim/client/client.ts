@@ -23,6 +23,7 @@ import type {
 import { describeOperation } from "./describe.ts";
 import { isSessionTimer, onSessionTimer } from "./interactive.ts";
 import { onWorkloadTimer, startWorkload } from "./load.ts";
+import type { Request } from "./operation.ts";
 import { sendQueued } from "./send-queue.ts";
 import { createWorkloadKeyState } from "./workload/choose-item.ts";
 import type { KeyState } from "./workload/keys.ts";
@@ -30,7 +31,8 @@ import { isRecorded } from "./workload/workload.ts";
 
 export const client: Role<ClientState, ClientMessage, never, ClientSetup> = {
   name: "client",
-  describe: describeOperation,
+  describe: (message: ClientMessage | FinalReadsCommand) =>
+    "request" in message ? describeOperation(message as Request) : message.kind,
 
   start(_self, setup, _disk, at, effects) {
     const { peer, peers, workload, settings } = setup;

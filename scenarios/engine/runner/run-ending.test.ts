@@ -109,7 +109,7 @@ test("the final reads wait for recovery from the last fault, also in reruns and 
   const lines: string[] = [];
   traceScenario(scenario, options, (line) => lines.push(line));
   t.true(lines.some((line) => line.includes(`done r${finalReads[1]!.request}`)));
-  t.true(lines.some((line) => line.includes("start-final-reads")));
+  t.true(lines.some((line) => line.includes("start-final-reads from")));
 });
 
 test("local-index-reads checks its queries and convergence [long]", (t) => {

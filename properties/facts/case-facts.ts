@@ -53,8 +53,6 @@ export interface OutageFacts {
 }
 
 export interface FailoverPhases {
-  /** The time before the fault in which every write was later rolled back. Absent if it was brief. */
-  readonly rollback?: number;
   /** Until a replica suspected the leader. */
   readonly detection: number;
   readonly election: number;
@@ -64,6 +62,8 @@ export interface FailoverPhases {
   readonly takeoverActivity: string;
   /** Until a client's write reached the new leader and was acknowledged. */
   readonly retries: number;
+  /** The retries failed because a network partition separated the clients from the new leader. */
+  readonly areClientsIsolated?: true;
 }
 
 export interface LeadershipFacts {

@@ -1,15 +1,16 @@
 /** Records the leaders of each replication group, and the phases of each failover. */
 
-import { minOutage } from "../../sim/client/outage.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
-import type { Recorder, RoleStatus, SystemChecks } from "../system-checks.ts";
+import type { RoleStatus, SystemChecks } from "../system-checks.ts";
 import type { FailoverPhases, LeadershipFacts } from "./case-facts.ts";
 
 export interface LeadershipRecorder {
   readonly observer: Observer;
   /** Returns undefined if no role served in an epoch, as in a leaderless system. */
   summarize(): LeadershipFacts | undefined;
+  /** True if another fault began between this time and the next takeover. */
+  precedesFailure(time: number): boolean;
   /**
    * Divides an outage into phases, or returns undefined if no takeover happened during it.
    *
@@ -46,7 +47,6 @@ interface Takeover {
 export function recordLeadership(
   { status: readStatus, member }: SystemChecks,
   roles: readonly AnyRole[],
-  recorders: readonly Recorder[] = [],
 ): LeadershipRecorder {
   const watches = member === undefined ? roles : [member.role];
   const replicas = new WeakMap<object, Replica>();
@@ -118,20 +118,15 @@ export function recordLeadership(
             takeovers: takeovers.map(({ machine, at }) => ({ machine, at })),
             failovers: takeovers.filter(({ isFailover }) => isFailover).length,
           },
+    precedesFailure(time) {
+      const next = takeovers.find(({ at }) => at > time)?.at ?? time;
+      return faultStarts.some((at) => at >= time && at <= next);
+    },
     explain(from, until, group) {
       const takeover = takeovers.findLast(
         (each) => each.at > from && each.at <= until && (group ?? each.group) === each.group,
       );
-      if (takeover === undefined) return undefined;
-      // A lagging replica loses writes from before the fault, which no detection could have saved.
-      const faultAt = faultStarts.findLast((at) => at <= takeover.at) ?? from;
-      const rolledBackUntil = recorders
-        .flatMap((recorder) => recorder.rolledBackWrites?.() ?? [])
-        .reduce((last, at) => (at <= faultAt ? Math.max(last, at) : last), from);
-      const rollback = rolledBackUntil - from;
-      return rollback < minOutage
-        ? divideOutage(takeover, from, until)
-        : { rollback, ...divideOutage(takeover, rolledBackUntil, until) };
+      return takeover && divideOutage(takeover, from, until);
     },
   };
 }

@@ -7,7 +7,7 @@ export const survivalCheck = "acknowledged-writes-survive";
 
 type MeasuredWrites = Pick<CaseResult, "measures" | "properties" | "evidence">;
 
-/** Final reads miss a lost write that was overwritten, but a rollback counts all that it removes. */
+/** The final data does not show a lost write that was overwritten, but a rollback counts all that it removes. */
 export const countRolledBack = ({ measures }: Pick<CaseResult, "measures">): number | undefined =>
   (measures.acknowledgedRolledBack ?? measures.acknowledgedThrownAway)?.value;
 

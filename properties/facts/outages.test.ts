@@ -102,3 +102,11 @@ test("a read-modify-write is pending while its read is", (t) => {
   t.is(measure(around([read])).outage, undefined);
   t.like(measure(around([read]), { readsStartWrites: true }).outage, { from: 1_000_000 });
 });
+
+test("writes from before the leader failed start no outage, even if they are rolled back", (t) => {
+  const attempts = around(served(1_000_000, 3_000_000, { key: "marked" }));
+  const marked = createShortHistory(attempts).filter(isMarked);
+  const rolledBack = new Set(marked.map(({ request }) => request));
+  const precedesFailure = (time: number) => time < 2_000_000;
+  t.like(measure(attempts, { rolledBack, precedesFailure }).outage, { from: 2_000_000 });
+});

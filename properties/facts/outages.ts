@@ -33,11 +33,19 @@ export function measureOutages(
   const affected = [...partitions.values()].filter(isNoticed).length;
   const isPartial = table.length < wholeTableShare * longest.length;
   const phases = longest.isUnfinished ? undefined : explain?.(longest.from, longest.until, group);
+  const takeoverAt = longest.until - (phases?.retries ?? 0);
+  const isIsolated =
+    outages.equalSides.some(
+      ({ from, until }) =>
+        from <= takeoverAt && until - takeoverAt >= (longest.until - takeoverAt) / 2,
+    ) && (phases?.retries ?? 0) >= minOutage;
   const outage = isNoticed(longest) && {
     ...toOutageFacts(longest),
     ...(isPartial && group === undefined && { isOneSide: true as const }),
     ...(isPartial && group !== undefined && { partitions: { affected, total: partitions.size } }),
-    ...(phases && { phases }),
+    ...(phases && {
+      phases: { ...phases, ...(isIsolated && { areClientsIsolated: true as const }) },
+    }),
   };
   return {
     ...(outage && { outage }),

@@ -69,13 +69,12 @@ const describePartitions = ({ affected, total }: NonNullable<OutageFacts["partit
 /** For example, "1.09 s of failure detection, 4 ms of election, …". Empty phases are left out. */
 export function describePhases({ phases }: OutageFacts): string | undefined {
   if (phases === undefined) return undefined;
-  const { rollback = 0, detection, election, takeover, takeoverActivity, retries } = phases;
+  const { detection, election, takeover, takeoverActivity, retries } = phases;
   const parts = [
-    [rollback, "writes that were later rolled back"],
     [detection, "failure detection"],
     [election, "election"],
     [takeover, takeoverActivity],
-    [retries, "client retries"],
+    [retries, phases.areClientsIsolated ? "retries by isolated clients" : "client retries"],
   ] as const;
   return joinWithAnd(
     parts.flatMap(([length, name]) => (length > 0 ? `${lengthText(length)} of ${name}` : [])),

@@ -26,7 +26,7 @@ export function qualifyReason(
     (countRolledBack(result) ?? 0) > readMetric(result, "lost")
       ? "all that were rolled back"
       : "updates that a later put overwrote";
-  return `${reason}; this counts only writes missing in the final reads, not ${hidden}`;
+  return `${reason}; this counts only writes missing at the end, not ${hidden}`;
 }
 
 /** Lists what was lost, the largest count first. */

@@ -258,7 +258,10 @@ test('"None lost" requires writes that were read back', (t) => {
   const describeLoss = (rest: Partial<CaseResult>) =>
     describeCaseOutcome(createCase({}, rest)).loss;
   t.is(describeLoss({ evidence: { ...evidence, writesReadBack: 0 } }), undefined);
-  t.is(describeLoss({ evidence: { ...evidence, writesReadBack: 7 } })?.detail, "of 7 read back");
+  t.is(
+    describeLoss({ evidence: { ...evidence, writesReadBack: 7 } })?.detail,
+    "7 of 1,000 writes, all intact",
+  );
   const undecided = check("acknowledged-writes-survive", { verdict: "unknown" });
   t.is(describeLoss({ properties: [undecided] }), undefined);
 });
@@ -287,7 +290,7 @@ test("the headline covers the other aspects, but offers no reassurance after a l
   const headline = (metrics: Record<string, number>): string =>
     formatHeadline(describeOutcome(createRun([createCase(metrics)]))).replaceAll("\u00a0", " ");
   t.is(headline({}), "Available and consistent");
-  t.regex(headline({ ...throttled, writesReadBack: 4 }), /, no writes lost of 4 read back$/);
+  t.regex(headline({ ...throttled, writesReadBack: 4 }), /, 4 of 1,000 writes checked and intact$/);
   t.is(
     headline(throttled),
     "48 % of requests throttled; linearizable, no acknowledged writes lost",

@@ -208,8 +208,10 @@ export interface OutageScopes {
   findIsolatedSide?(attempt: Operation): IsolatedSide | undefined;
   /** Returns the table partition or shard that holds the item. */
   findPartition?(attempt: Operation): string | undefined;
-  /** The acknowledged writes that a server later rolled back. They count as failed. */
+  /** The acknowledged writes that a server later rolled back. They never end an outage. */
   readonly rolledBack?: ReadonlySet<RequestId>;
+  /** True if the leader had not failed yet, so a rolled-back write of that time starts no outage. */
+  precedesFailure?(time: number): boolean;
   /** Every read is the first step of a read-modify-write, so it counts as a pending write. */
   readonly readsStartWrites?: boolean;
 }

@@ -1,8 +1,8 @@
 /**
  * The one definition of a write outage: a period in which writes are pending or failing and none is
  * served. Idle time before and after it does not count. A throttled, aborted or rejected attempt
- * shows that the database is up, so it is no part of an outage. An acknowledged write that is later
- * rolled back counts as failed.
+ * shows that the database is up, so it is no part of an outage. A write that a failed leader
+ * acknowledges and later rolls back counts as failed.
  */
 
 import type { Duration, SimTime } from "../kernel/time.ts";
@@ -75,7 +75,9 @@ export function findOutages(history: History, from: SimTime, until: SimTime): Ou
     const { request, retryOf, invoked, completed = until } = attempt;
     if (invoked >= until) break;
     if (!isAboutAvailability(attempt)) continue;
-    const isKept = isServed(attempt) && !scopes.rolledBack?.has(request);
+    const isRolledBack = isServed(attempt) && scopes.rolledBack?.has(request) === true;
+    if (isRolledBack && scopes.precedesFailure?.(invoked)) continue;
+    const isKept = isServed(attempt) && !isRolledBack;
     const servedAt = isKept && mayWrite(attempt) ? completed : undefined;
     // A request that is waiting to retry is still pending.
     const ends = Math.max(completed, lastResponses.get(retryOf ?? request) ?? 0);

@@ -66,7 +66,7 @@ function renderMetricTable(
   width: number,
 ): string {
   const cells = Object.entries(measures).map(([name, measure]) => [
-    { text: name === "lost" && isLossPartial ? "lost (in final reads)" : name },
+    { text: name === "lost" && isLossPartial ? "lost (at the end)" : name },
     { text: valueText(name, measure) },
   ]);
   // The width of one name and its value, each with two spaces of padding.

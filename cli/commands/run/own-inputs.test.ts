@@ -78,7 +78,7 @@ duration: 20s`,
   t.true(count > lost.value);
   t.regex(out, new RegExp(`outcome: ✖ ${count} writes lost; [^✖]*? \\(case: mongodb`));
   t.true(out.includes(`acknowledged, ${count} lost (the final reads revealed `));
-  t.true(out.includes("lost (in final reads)"));
+  t.true(out.includes("lost (at the end)"));
   const mongodb = page.split('<article class="case"')[2]!.split("</article>")[0]!;
   t.true(mongodb.includes(">writes missing at the end</dt>"));
   t.notRegex(mongodb, /<dt>(acknowledged writes )?lost<|none lost/);

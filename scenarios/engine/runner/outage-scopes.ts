@@ -1,5 +1,6 @@
 /** Tells the outage measurement which clients were isolated and which partition holds each item. */
 
+import type { LeadershipRecorder } from "../../../properties/facts/leadership.ts";
 import { getSystemChecks, type Recorder } from "../../../properties/system-checks.ts";
 import type { Operation, OutageScopes } from "../../../sim/client/history.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
@@ -13,6 +14,7 @@ export function createOutageScopes(
   { system, schedule, deployment, clientGroups, phases }: Assembled,
   world: World,
   recorders: readonly Recorder[],
+  { precedesFailure }: LeadershipRecorder,
 ): OutageScopes {
   const clients = clientGroups.flatMap((group) => group.clients);
   const sides = listIsolatedSides(schedule, deployment.machines, clients, phases.loadEnds);
@@ -26,7 +28,7 @@ export function createOutageScopes(
     loadEnds: Math.min(at(phases.loadEnds), world.now) as SimTime,
     ...(sides.length > 0 && { findIsolatedSide }),
     ...(locate && { findPartition: ({ key, item = { key } }) => locate(item) }),
-    ...(rolledBack.length > 0 && { rolledBack: new Set(rolledBack) }),
+    ...(rolledBack.length > 0 && { rolledBack: new Set(rolledBack), precedesFailure }),
     readsStartWrites: clientGroups.every(({ workload }) => readsOnlyToWrite(workload)),
   };
 }

@@ -89,7 +89,7 @@ export function runCase(
   const meter = options.usage ? checks.meter?.(at(phases.loadEnds)) : undefined;
   const recorder = options.record ? startRecording(assembled, recorders, options.seed) : undefined;
   const hashes = recordFingerprint();
-  const leaders = recordLeadership(checks, listSystemRoles(assembled.deployment), recorders);
+  const leaders = recordLeadership(checks, listSystemRoles(assembled.deployment));
   const faults = recordFaultBands(assembled, (): World => simulation.world);
   const lastMarked = new Map<string, number>();
   const simulation = createSimulation({
@@ -127,7 +127,7 @@ export function runCase(
   const finalState =
     stopped === undefined && checks.readFinalState?.({ world, faults: assembled.schedule });
   history.finish({
-    scopes: createOutageScopes(assembled, world, recorders),
+    scopes: createOutageScopes(assembled, world, recorders, leaders),
     ...(finalState && { finalState: { ...finalState, at: simulation.now } }),
   });
   const outcome = observe();

@@ -4,6 +4,8 @@
  */
 
 import type { CaseRecording, RunRecording, RunResult } from "../properties/result.ts";
+import { longestOutage } from "../sim/client/outage.ts";
+import type { SimTime } from "../sim/kernel/time.ts";
 import { count, createSampleCheck, emptyCase, micros } from "./sample/case.ts";
 import { createStaleCase, createSteadyCase } from "./sample/drift.ts";
 import { createOutageHistory, loadEnds, outage } from "./sample/outage-history.ts";
@@ -41,6 +43,7 @@ const createRecording = (
  */
 export function sampleOutage(perSecond: number): RunRecording {
   const operations = createOutageHistory(7, perSecond);
+  const acknowledged = operations.filter((o) => o.kind === "put" && o.outcome === "ok").length;
   const sentence =
     "Writes stopped for 2.6 s after the leader's zone failed. No acknowledged write was lost.";
   const recording: CaseRecording = {
@@ -53,11 +56,13 @@ export function sampleOutage(perSecond: number): RunRecording {
       sentence,
       events: 1_284_551,
       properties: outageProperties(operations.length),
+      facts: {
+        outage: longestOutage({ operations }, 0 as SimTime, loadEnds as SimTime),
+        writes: { acknowledged, checked: acknowledged, losses: [] },
+      },
       measures: {
         longestOutage: micros(2_602_318),
-        acknowledged: count(
-          operations.filter((o) => o.kind === "put" && o.outcome === "ok").length,
-        ),
+        acknowledged: count(acknowledged),
         lost: count(0),
         elections: count(1),
         leaderless: micros(outage.over - outage.begins),

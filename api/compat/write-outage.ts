@@ -26,7 +26,7 @@ export function measureWriteOutage(
   const writes = operations.filter(mayWrite);
   const isUnsupported = !hasWritten(writes) && writes.some(({ error }) => error === "unsupported");
   if (isUnsupported || (readsStartWrites ? operations : writes).length === 0) return {};
-  const history = { operations, scopes: { readsStartWrites } };
+  const history = { operations, scopes: { startsWrite: () => readsStartWrites } };
   const { length } = longestOutage(history, 0 as SimTime, loadEnds as SimTime);
   return { longestOutage: { value: length / 1_000, unit: "ms" } };
 }

@@ -39,8 +39,7 @@ export const explainTtl = (run: RunConditions): string | undefined =>
 
 function explainRingChange({ world }: RunConditions): string | undefined {
   const { ring, hasUsedStaleRing } = getTracker(world);
-  if (ring.unsafeChanges > 0)
-    return "the ring changed without streaming, during another change, or by a disk loss";
+  if (ring.unsafeChanges > 0) return "the ring changed without moving all of its data";
   return hasUsedStaleRing
     ? "a coordinator did not learn of a ring change within the ring delay"
     : undefined;
@@ -310,9 +309,12 @@ export function findStalenessCause(run: RunConditions): string {
   const otherCauses = [
     describeTimestampOrder(run),
     explainWeakReads(run) && "a crashed replica lost an unsynced write",
-    explainRingChange(run),
     explainTtl(run),
     explainResurrection(run),
   ];
-  return explainWeakReads(run, false) ?? otherCauses.filter(Boolean).join(", or ");
+  return (
+    explainWeakReads(run, false) ??
+    explainRingChange(run) ??
+    otherCauses.filter(Boolean).join(", or ")
+  );
 }

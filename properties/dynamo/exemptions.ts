@@ -129,7 +129,7 @@ export function explainConflicts(run: RunConditions): string | undefined {
   const causes = [
     skew > 0 && "clock skew let an earlier write win",
     (repeated?.size ?? 0) > 0 && "a write that was forwarded twice replaced a later one",
-    !byTimestamp && deleted.size > 0 && "a value outlives a concurrent delete",
+    !byTimestamp && deleted.size > 0 && "concurrent writes and deletes have no order",
   ];
   return causes.filter(Boolean).join(", or ");
 }

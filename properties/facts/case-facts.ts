@@ -48,6 +48,8 @@ export interface OutageFacts {
   readonly partitions?: { readonly affected: number; readonly total: number };
   /** Set if another side of a network partition without a majority served writes meanwhile. */
   readonly isOneSide?: true;
+  /** Set if some writes were acknowledged in that time and later rolled back. */
+  readonly hasRolledBackWrites?: true;
   /** Set if a failover ended the outage. The phases add up to its length. */
   readonly phases?: FailoverPhases;
 }

@@ -12,7 +12,7 @@ export interface LeadershipRecorder {
   /** True if another fault began between this time and the next takeover. */
   precedesFailure(time: number): boolean;
   /**
-   * Divides an outage into phases, or returns undefined if no takeover happened during it.
+   * Divides an outage into phases, or returns undefined if no failover ended it.
    *
    * @param group the replication group that was unavailable, if it was only one
    */
@@ -126,7 +126,8 @@ export function recordLeadership(
       const takeover = takeovers.findLast(
         (each) => each.at > from && each.at <= until && (group ?? each.group) === each.group,
       );
-      return takeover && divideOutage(takeover, from, until);
+      // If the old leader returned, the outage lasted as long as its fault.
+      return takeover?.isFailover ? divideOutage(takeover, from, until) : undefined;
     },
   };
 }

@@ -100,7 +100,7 @@ test("a table partition has its own outage, which the other partitions do not en
 test("a read-modify-write is pending while its read is", (t) => {
   const read = { invoked: 1_000_000, completed: 3_000_000, kind: "get", outcome: "info" } as const;
   t.is(measure(around([read])).outage, undefined);
-  t.like(measure(around([read]), { readsStartWrites: true }).outage, { from: 1_000_000 });
+  t.like(measure(around([read]), { startsWrite: () => true }).outage, { from: 1_000_000 });
 });
 
 test("writes from before the leader failed start no outage, even if they are rolled back", (t) => {

@@ -40,7 +40,7 @@ export function measureOutages(
         from <= takeoverAt && until - takeoverAt >= (longest.until - takeoverAt) / 2,
     ) && (phases?.retries ?? 0) >= minOutage;
   const outage = isNoticed(longest) && {
-    ...toOutageFacts(longest),
+    ...toOutageFacts(history, longest, false),
     ...(isPartial && group === undefined && { isOneSide: true as const }),
     ...(isPartial && group !== undefined && { partitions: { affected, total: partitions.size } }),
     ...(phases && {
@@ -49,7 +49,8 @@ export function measureOutages(
   };
   return {
     ...(outage && { outage }),
-    ...(minority && isNoticed(minority) && { minorityOutage: toOutageFacts(minority) }),
+    ...(minority &&
+      isNoticed(minority) && { minorityOutage: toOutageFacts(history, minority, true) }),
     metrics: {
       longestOutage: { value: longest.length / 1_000, unit: "ms" },
       outageBegins: { value: longest.from / 1_000_000, unit: "s" },
@@ -60,8 +61,26 @@ export function measureOutages(
   };
 }
 
-const toOutageFacts = ({ from, until, isUnfinished }: Outage): OutageFacts => ({
-  from,
-  until,
-  ...(isUnfinished && { isUnfinished }),
-});
+function toOutageFacts(
+  { operations, scopes }: History,
+  outage: Outage,
+  isMinority: boolean,
+): OutageFacts {
+  const { from, until, isUnfinished } = outage;
+  const hasRolledBackWrites =
+    scopes?.rolledBack !== undefined &&
+    operations.some(
+      (each) =>
+        scopes.rolledBack!.has(each.request) &&
+        each.outcome === "ok" &&
+        each.invoked >= from + minOutage &&
+        each.invoked < until &&
+        (scopes.findIsolatedSide?.(each)?.hasOtherClients === true) === isMinority,
+    );
+  return {
+    from,
+    until,
+    ...(isUnfinished && { isUnfinished }),
+    ...(hasRolledBackWrites && { hasRolledBackWrites }),
+  };
+}

@@ -8,7 +8,7 @@ import type { Availability } from "./outcome-types.ts";
 import type { Violation } from "./violations.ts";
 
 /** The share of failed requests from which the label mentions them next to an outage. */
-const notableShare = 0.1;
+const notableShare = 0.01;
 
 /** The waits, in µs, from which a request that succeeded is mentioned, and counts as a problem. */
 const [notableWait, harmfulWait] = [1_000_000, 5_000_000];

@@ -50,12 +50,14 @@ export const formatOutageLength = ({ from, until, isUnfinished }: OutageFacts): 
 
 /** Describes the outages of both sides, or returns undefined if there was none. */
 export function describeOutages({ outage, minorityOutage }: CaseFacts): string | undefined {
+  const isRolledBack = outage?.hasRolledBackWrites ?? minorityOutage?.hasRolledBackWrites;
+  const state = isRolledBack ? "unavailable or rolled back" : "unavailable";
   const minority = minorityOutage && `${formatOutageLength(minorityOutage)} on the minority side`;
-  if (outage === undefined) return minority && `writes unavailable for ${minority} only`;
+  if (outage === undefined) return minority && `writes ${state} for ${minority} only`;
   const { partitions } = outage;
   const scope = partitions === undefined ? "" : ` to ${describePartitions(partitions)}`;
   const bound = (partitions?.affected ?? 0) > 1 && !outage.isUnfinished ? "up to " : "";
-  const text = `writes${scope} unavailable for ${bound}${formatOutageLength(outage)}${outage.isOneSide ? " on one side of the network partition" : ""}`;
+  const text = `writes${scope} ${state} for ${bound}${formatOutageLength(outage)}${outage.isOneSide ? " on one side of the network partition" : ""}`;
   if (minority === undefined) return text;
   return `${text}${outage.isOneSide ? "" : " on the majority side"} and ${minority}`;
 }

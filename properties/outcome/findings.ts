@@ -50,7 +50,10 @@ export const hasPassed = ({ properties }: MeasuredCase, check: string): boolean 
 export function summarizeHarms(harms: readonly Harm[]): OutcomeEntry | undefined {
   const [text, ...others] = new Set(harms.map((harm) => harm.text));
   if (text === undefined) return undefined;
-  const details = [harms[0]!.cause ?? [], others.length > 0 ? others.join(", ") : []].flat();
+  const details = [
+    harms[0]!.cause ?? [],
+    others.length > 0 ? `${harms[0]!.cause === undefined ? "" : "also "}${others.join(", ")}` : [],
+  ].flat();
   return {
     tone: harms.some(({ tone }) => tone === "bad") ? "bad" : "degraded",
     text: capitalize(text),

@@ -4,6 +4,7 @@
  */
 
 import { getCaseLabel, selectLeadCases } from "../lead.ts";
+import type { Verdict } from "../property.ts";
 import type { RunCapacity, RunResult, RunSubject } from "../result.ts";
 import { type CaseFindings, examineCase } from "./case-outcome.ts";
 import { capitalize, formatHarm } from "./findings.ts";
@@ -34,6 +35,7 @@ export function describeOutcome(result: RunResult): Outcome {
       ? labelSubject(
           subject,
           main,
+          verdict,
           cases.length > 1 ? getCaseLabel(result, result.cases[index]!) : undefined,
         )
       : main.outcome;
@@ -49,8 +51,12 @@ export function describeOutcome(result: RunResult): Outcome {
 function labelSubject(
   { clauses, covers }: RunSubject,
   { outcome, harms }: CaseFindings,
+  verdict: Verdict,
   caseLabel: string | undefined,
 ): Headline {
+  const label = capitalize(clauses.join("; "));
+  if (verdict === "unknown")
+    return { label, tone: "unknown", detail: `the case "${caseLabel}" did not fail as predicted` };
   const others = harms
     .filter(({ aspect }) => !covers.includes(aspect))
     .slice(0, 2)
@@ -58,7 +64,7 @@ function labelSubject(
   const scope =
     caseLabel === undefined || others.length === 0 ? "" : `in the case "${caseLabel}", `;
   return {
-    label: capitalize(clauses.join("; ")),
+    label,
     tone: outcome.tone,
     detail: scope + others.join(", "),
   };

@@ -91,7 +91,6 @@ test("a strip bins requests by response time, so that it lines up with the outag
     { invoked: 40_000_000, completed: 40_002_000 },
   ]);
   const view = createCaseView({ ...sampleOutage(60).cases[0]!, operations }, 1);
-  t.deepEqual(view.summary.outage, { from: 10_100_000, until: 27_600_000 });
   const [writes] = timelineOf(view, "whole").served;
   const served = writes!.bins.filter(({ ok }) => ok > 0).map(({ from }) => from);
   t.deepEqual(served, [0, 25_000_000, 40_000_000]);

@@ -79,7 +79,11 @@ test("stale strong reads and the outage agree with the checks and metrics [long]
   const { properties } = recordings.get(strongReads)!.cases[1]!.result;
   const { reason } = properties.find(({ name }) => name === "no-stale-reads")!;
   t.true(impact.staleReads.length > 0 && reason.startsWith(`${impact.staleReads.length} of `));
-  t.true(text.includes(`no write succeeded for ${lengthText(metric("longestOutage") * 1_000)}`));
+  t.true(
+    text.includes(
+      `no write succeeded on the majority side for ${lengthText(metric("longestOutage") * 1_000)}`,
+    ),
+  );
 });
 
 test("the lag picture agrees with the lag metrics [long]", (t) => {

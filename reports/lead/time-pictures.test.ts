@@ -57,7 +57,10 @@ const lead = (role: string, from: number, until: number, ballot: number) =>
 const recording: CaseRecording = {
   result: {
     ...emptyCase,
-    measures: {},
+    facts: {
+      outage: { from: 1_100_000, until: 1_702_000 },
+      writes: { acknowledged: 4, checked: 4, losses: [] },
+    },
     faults: [
       {
         name: "cut",

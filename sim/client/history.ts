@@ -212,8 +212,8 @@ export interface OutageScopes {
   readonly rolledBack?: ReadonlySet<RequestId>;
   /** True if the leader had not failed yet, so a rolled-back write of that time starts no outage. */
   precedesFailure?(time: number): boolean;
-  /** Every read is the first step of a read-modify-write, so it counts as a pending write. */
-  readonly readsStartWrites?: boolean;
+  /** True if the read is the first step of a read-modify-write, so it counts as a pending write. */
+  startsWrite?(read: Operation): boolean;
 }
 
 /** Each side of each network partition is one object. */

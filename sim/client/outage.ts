@@ -33,11 +33,15 @@ export interface Outages {
   readonly equalSides: readonly Outage[];
 }
 
-/** Returns the workload's writes and write transactions. */
-export function listWriteRequests({ operations }: History): readonly Operation[] {
+/** Returns the workload's writes and write transactions, and the reads that `startsWrite` selects. */
+export function listWriteRequests(
+  { operations }: History,
+  startsWrite?: OutageScopes["startsWrite"],
+): readonly Operation[] {
   let hasWritingTransactions: boolean | undefined;
   return operations.filter((operation) => {
-    if (operation.phase !== "load" || !mayWrite(operation)) return false;
+    if (operation.phase !== "load") return false;
+    if (!mayWrite(operation)) return operation.kind === "get" && startsWrite?.(operation) === true;
     if (operation.kind !== "transaction") return true;
     hasWritingTransactions ??= operations.some(
       ({ kind, parts }) =>
@@ -60,9 +64,7 @@ const pickLonger = (one: Outage, other: Outage): Outage =>
 /** Finds the longest outage in [from, until] for each group of clients and keys. */
 export function findOutages(history: History, from: SimTime, until: SimTime): Outages {
   const scopes: OutageScopes = history.scopes ?? {};
-  const attempts = scopes.readsStartWrites
-    ? history.operations.filter(({ phase }) => phase === "load")
-    : listWriteRequests(history);
+  const attempts = listWriteRequests(history, scopes.startsWrite);
   const { lastResponses, hasDelays } = surveyAttempts(attempts);
   const table = new OutageTracker(from, until);
   const partitions = new Map<string, OutageTracker>();

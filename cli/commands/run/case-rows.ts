@@ -136,6 +136,11 @@ function listLatencies(measures: Measures): readonly Line[] {
     const tail = periods.length > 1 ? periods.join(", ") : `${format("P99")}, max ${format("Max")}`;
     // Cassandra's QUORUM is not linearizable, but its users do not call it an eventual read.
     const name = kind === "eventualRead" && !measures.strongReadLatencyP50 ? "read" : label;
-    return [[`${name} latency`, `p50 ${format("P50")}, p99 ${tail}`]];
+    return [
+      [
+        `${name} latency`,
+        `p50 ${format("P50")}${periods.length > 1 ? " overall" : ""}, p99 ${tail}`,
+      ],
+    ];
   });
 }

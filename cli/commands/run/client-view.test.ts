@@ -175,3 +175,23 @@ test("a harmless outcome that rests on few requests says so", async (t) => {
   t.is(served, total);
   for (const text of [outcome, page]) t.regex(text, new RegExp(`● .*only ${total} requests`));
 });
+
+test("a read-modify-write is part of an outage, also next to plain reads [long]", async (t) => {
+  const { facts, attempts } = await runFile(
+    t,
+    `{systems: [dynamodb], workload: {rate: 60/s, keys: 10, requests: {get: 1, read-then-put: 1}},
+      faults: [{at: 2s, crash: leader}], duration: 6s}`,
+  );
+  const gap = findLongestGap(attempts, "abc");
+  const { from, until } = facts.outage!;
+  t.true(Math.abs(until - from - (gap.until - gap.from)) < 250_000);
+});
+
+test("among systems with the same tone, the longest outage leads [long]", async (t) => {
+  const { outcome, text } = await runFile(
+    t,
+    `{systems: [dynamodb, mongodb], workload: {rate: 20/s}, faults: [{at: 2s, crash: leader}], duration: 20s}`,
+  );
+  t.regex(outcome, /\(case: mongodb\)$/);
+  t.regex(text, /^From 2 s to 20 s, the primary/m);
+});

@@ -1,6 +1,7 @@
 /** The default output of a run: its faults, one table and one line about the checks. */
 
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { getCaseLabel, selectLeadCases } from "../../../properties/lead.ts";
 import { countOf, lengthText } from "../../../properties/number-text.ts";
 import { joinWithAnd } from "../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
@@ -51,14 +52,22 @@ export function renderShortResult(result: RunResult, layout: ShortLayout): strin
 const maxListedFaults = 3;
 
 /** Describes the faults if all cases have the same ones. Otherwise the cases are named after them. */
-function describeFaults({ cases }: RunResult): readonly string[] {
+function describeFaults(result: RunResult): readonly string[] {
+  const { cases } = result;
   const [text, ...others] = new Set(cases.map(({ faults }) => describeSchedule(faults)));
   if (others.length === 0) return text ? [text] : [];
   const counts = cases.map(({ faults }) => faults.length);
   const [min, max] = [Math.min(...counts), Math.max(...counts)];
-  const [times] = new Set(cases.map(({ faults }) => describeTimes(faults[0])));
-  const isShared = max === 1 && cases.every(({ faults }) => describeTimes(faults[0]) === times);
-  if (isShared) return [`Every case has one fault, ${times}.`];
+  const schedules = new Set(
+    cases.map(({ faults }) => faults.map((each) => `${each.name} ${describeTimes(each)}`).join()),
+  );
+  // Only the names of the machines differ.
+  if (schedules.size === 1) {
+    const main = cases[selectLeadCases(result)[0] ?? 0]!;
+    return [
+      `${describeSchedule(main.faults)} (Machines are named as in the case "${getCaseLabel(result, main)}".)`,
+    ];
+  }
   return max > maxListedFaults
     ? [`${min === max ? "Each case has" : "The cases have up to"} ${countOf(max, "fault")}.`]
     : [];
@@ -80,9 +89,7 @@ function describeSchedule(faults: readonly FaultBand[]): string {
     : `The run has ${countOf(faults.length, "fault")} of ${countOf(kinds.length, "kind")}.`;
 }
 
-function describeTimes(fault: FaultBand | undefined): string {
-  if (fault === undefined) return "";
-  const { from, until } = fault;
+function describeTimes({ from, until }: FaultBand): string {
   return until > from
     ? `from ${lengthText(from)} to ${lengthText(until)}`
     : `at ${lengthText(from)}`;

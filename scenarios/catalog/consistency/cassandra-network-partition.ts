@@ -38,8 +38,7 @@ export default scenario({
     outcome: ["ONE", "QUORUM"].map((level) =>
       about(
         level,
-        ({ figure }) =>
-          `at ${level}, ${figure("requestsServed")} of requests were served and ${figure("staleReads")} of reads were stale`,
+        ({ figure, outage }) => `at ${level}: ${outage()}, ${figure("staleReads")} of reads stale`,
       ),
     ),
     result: [

@@ -107,7 +107,7 @@ export default scenario({
         holds(addedThingsStayIn),
         breaks(
           removedThingsStayOut,
-          "the version with the mug still contains the pen, and merging takes the union",
+          "a concurrent version still has the removed item, and merging takes the union",
         ),
       ],
     },
@@ -116,7 +116,10 @@ export default scenario({
       system: dynamo({ reconciliation: "last-writer-wins" }),
       expect: [
         holds(removedThingsStayOut),
-        breaks(addedThingsStayIn, "the phone's version is newer and does not contain the mug"),
+        breaks(
+          addedThingsStayIn,
+          "the newer version replaces a concurrent one that has the added item",
+        ),
       ],
     },
     {

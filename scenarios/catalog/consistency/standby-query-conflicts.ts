@@ -39,7 +39,7 @@ export default scenario({
       about(
         shortDelayCase,
         ({ figure }) =>
-          `replay delayed up to 1 s: ${figure("scansCanceled")} queries canceled, ${figure("staleShare")} of reads stale by a median of ${figure("stalenessP50")}`,
+          `replay removes row versions that queries need: with replay delayed up to 1 s, ${figure("scansCanceled")} were canceled, ${figure("staleShare")} of reads stale by a median of ${figure("stalenessP50")}`,
       ),
       about(
         "the standby waits for 30 s",

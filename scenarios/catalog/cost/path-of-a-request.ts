@@ -66,11 +66,13 @@ export default scenario({
     outcome: [
       about(
         "routers know the way",
-        ({ figure }) => `a request took ${figure("pathMessagesEach")} messages with a cached route`,
+        ({ figure }) =>
+          `a request passes a load balancer and a router, in ${figure("pathMessagesEach")} messages with a cached route`,
       ),
       about(
         "routers begin cold",
-        ({ figure }) => `an initially empty cache had a ${figure("cacheHitShare")} hit rate`,
+        ({ figure }) =>
+          `a router looks up a missing route (${figure("cacheHitShare")} hits from an empty cache)`,
       ),
       about(
         "leaders change",

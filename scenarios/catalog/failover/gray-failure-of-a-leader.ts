@@ -68,7 +68,6 @@ export default scenario({
       "asking off": "without pre-vote",
       electionsStarted: "elections, including the first",
       electionsDropped: "elections prevented",
-      longestOutage: "longest write pause",
     },
   },
   source: "DynamoDB's paper (ATC '22), §6.2 (gray network failures)",

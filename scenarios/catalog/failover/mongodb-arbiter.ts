@@ -63,7 +63,6 @@ export default scenario({
       "the primary is lost, and the other copy may follow": "arbiter, w:1, primary fails",
       "the primary is lost, and the other copy has priority 0":
         "arbiter, w:1, primary fails, none electable",
-      longestOutage: "longest write pause",
     },
   },
   source: "MongoDB's manual, replica set arbiter and primary-secondary-arbiter sets",

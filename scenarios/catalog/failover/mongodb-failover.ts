@@ -64,7 +64,6 @@ export default scenario({
       "it crashes": "crash",
       "it crashes, and is missed after 2 s": "crash, 2 s election timeout",
       "it is told to step down": "planned stepdown",
-      longestOutage: "longest write pause",
     },
   },
   source: "MongoDB's manual, replica set elections and replSetStepDown",

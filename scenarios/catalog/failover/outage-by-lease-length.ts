@@ -95,7 +95,6 @@ export default scenario({
     metrics: ["longestOutage", "requestsServed"],
     labels: {
       "planned, handed over": "planned handover before the crash",
-      longestOutage: "longest write pause",
     },
   },
   source:

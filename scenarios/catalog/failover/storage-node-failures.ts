@@ -53,7 +53,6 @@ export default scenario({
       dynamo: "Dynamo (leaderless)",
       dynamodb: "DynamoDB (one leader)",
       siblingReads: "reads with conflicting versions",
-      longestOutage: "longest write pause",
     },
   },
   source: "DeCandia et al., SOSP 2007, §2.3 (symmetry); DynamoDB's paper (ATC '22), §3 (leaders)",

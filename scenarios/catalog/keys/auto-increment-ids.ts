@@ -130,7 +130,7 @@ export default scenario({
     cause: [
       about(
         "one counter",
-        `Every insert first updates the counter, so one partition's limit applies to all inserts. This scenario lowers that limit from 1,000 to ${partitionWriteLimit} WCU.`,
+        `Every insert first updates the counter, so one partition's limit applies to all inserts. This scenario lowers that limit from 1,000 to ${partitionWriteLimit} WCU, which an initial burst exceeds.`,
       ),
     ],
   },

@@ -91,7 +91,6 @@ export default scenario({
       writeLatencyBeforeFaultsP50: "median write latency before",
       writeLatencyAfterFaultsP50: "median write latency after",
       acknowledgedThrownAway: "acknowledged writes lost",
-      longestOutage: "longest write pause",
     },
   },
   claims: [],

@@ -80,7 +80,6 @@ export default scenario({
       "longer time limit, lower rate": "longer timeout, fewer renewals",
       "back-off with jitter": "backoff and jitter",
       "constant work": "constant-work design",
-      longestOutage: "longest write pause",
     },
   },
   source:

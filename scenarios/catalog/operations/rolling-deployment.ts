@@ -54,7 +54,6 @@ export default scenario({
     labels: {
       "handing over": "leaders hand over",
       killed: "leaders are killed",
-      longestOutage: "longest write pause",
       writeLatencyMax: "slowest write",
     },
   },

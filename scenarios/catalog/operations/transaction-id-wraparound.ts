@@ -56,9 +56,7 @@ export default scenario({
     picture: "availability",
     cases: ["VACUUM takes 7 s", "VACUUM takes 1 s"],
     metrics: ["longestOutage", "refusedOutOfTransactionNumbers", "writesServed"],
-    labels: {
-      longestOutage: "longest write pause",
-    },
+    labels: {},
   },
   claims: [],
   figures: { "–": ["longestOutage", "refusedOutOfTransactionNumbers", "writesServed"] },

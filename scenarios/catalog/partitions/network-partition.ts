@@ -62,8 +62,8 @@ export default scenario({
     cases: ["leader in the minority", "leader in the majority"],
     metrics: ["longestOutage", "minorityOutage", "failovers", "servingOverlap"],
     labels: {
-      longestOutage: "write pause, majority side",
-      minorityOutage: "write pause, minority side",
+      longestOutage: "write outage, majority side",
+      minorityOutage: "write outage, minority side",
     },
   },
   source: "Gilbert and Lynch 2002 (CAP); DynamoDB's paper (ATC '22), §3 (quorum of two of three)",

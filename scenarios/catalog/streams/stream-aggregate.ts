@@ -73,7 +73,7 @@ export default scenario({
     ],
     cause: [
       about(
-        "applied and noted together",
+        ["noted first", "applied first"],
         "A consumer that crashes between applying a change and saving its checkpoint repeats or skips that change after the restart.",
       ),
     ],

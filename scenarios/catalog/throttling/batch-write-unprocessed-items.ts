@@ -48,7 +48,7 @@ export default scenario({
       about(
         "the application asks for the rest again",
         ({ figure, counted }) =>
-          `Only if the application retries UnprocessedItems: ${figure("batchesInPart")} successful responses left ${counted("unprocessedItems", "item")} to retry.`,
+          `The application must retry UnprocessedItems: ${figure("batchesInPart")} successful responses left ${counted("unprocessedItems", "item")} to retry.`,
       ),
     ],
     cause: [

@@ -120,7 +120,7 @@ export default scenario({
     cause: [
       about(
         "beside a hot tenant",
-        "Requests above the partition limit are throttled before they consume the node's resources.",
+        "Requests above the partition limit are throttled before they consume the node's resources. In this short run, the admitted rate includes an initial burst.",
       ),
     ],
   },

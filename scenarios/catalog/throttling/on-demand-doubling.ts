@@ -102,7 +102,7 @@ export default scenario({
       "growth after 30 minutes": "real scaling delay of 30 minutes",
       "twice.served": "served at 1.8 times the peak",
       "beyond.served": "served at 4 times the peak, at first",
-      "later.served": "served at 3.8 times the peak, from 33 s",
+      "later.served": "served at 3.8 times the peak, after a pause",
     },
   },
   source,

@@ -40,7 +40,7 @@ export default scenario({
       about(
         ["PostgreSQL, read committed", "PostgreSQL, repeatable read"],
         (committed, repeatable) =>
-          `PostgreSQL deleted ${committed.counted("rowsDeletedByJobs", "row")} at READ COMMITTED and ${repeatable.counted("rowsDeletedByJobs", "row")} at REPEATABLE READ`,
+          `the DELETE removes only rows whose age is 4 when it locks them: PostgreSQL deleted ${committed.counted("rowsDeletedByJobs", "row")} at READ COMMITTED and ${repeatable.counted("rowsDeletedByJobs", "row")} at REPEATABLE READ`,
       ),
       about(
         "MySQL, repeatable read",

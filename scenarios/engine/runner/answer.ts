@@ -106,7 +106,7 @@ export function renderParts(parts: readonly AnswerPart[], cases: readonly Answer
   const topics = cases.map(() => new Set<Topic>());
   const texts = parts.flatMap(({ cases: names, text }) => {
     const indexes = names.length === 0 ? [0] : names.map((name) => findCaseIndex(cases, name));
-    if (indexes.includes(-1)) return [];
+    if (indexes.some((index) => cases[index] === undefined)) return [];
     const readers = indexes.map((index) => createCaseFigures(cases[index]!));
     const rendered =
       typeof text === "string" ? text : text(...readers.map(({ figures }) => figures));

@@ -61,8 +61,15 @@ const createPlaceNamer =
           ? `${titles.get(machine)} (${machine})`
           : (roleNames.get(machine) ?? machine),
       );
+    // A list of titles would blur where one group of a fault ends.
+    const plain = places
+      .filter((place) => !allZones.has(place))
+      .map((each) => roleNames.get(each) ?? each);
+    const named = machines.length === 1 ? machines : plain;
     const names =
-      machines.length > maxNamedMachines ? [counted(machines.length, "machine")] : machines;
+      named.length > maxNamedMachines
+        ? [`${named[0]} with ${counted(named.length - 1, "other machine")}`]
+        : named;
     if (zones.length > 0)
       names.push(`${zones.length > 1 ? "zones" : "zone"} ${joinWithAnd(zones)}`);
     return joinWithAnd(names);

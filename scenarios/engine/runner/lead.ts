@@ -1,3 +1,4 @@
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { type Lead, leadPictures } from "../../../properties/lead.ts";
 import { isControlRun } from "../../../properties/outcome/expectations.ts";
 import { describeCaseOutcome, type OutcomeTone } from "../../../properties/outcome/outcome.ts";
@@ -49,11 +50,23 @@ export function chooseLead(
   const arePeers = scenario.cases.every(({ column }) => column !== undefined);
   const ranks = cases.map((each) => {
     const { tone } = describeCaseOutcome(each);
-    const canLead = arePeers || (tone === "bad" && !isControlRun({ cases }, each));
-    return canLead ? severities.indexOf(tone) : -1;
+    if (arePeers) return [severities.indexOf(tone), ...measureHarm(each)];
+    return [tone === "bad" && !isControlRun({ cases }, each) ? 1 : 0];
   });
-  const worst = ranks.indexOf(Math.max(...ranks));
+  const isWorse = (one: readonly number[], other: readonly number[]): boolean =>
+    (one.map((value, index) => value - other[index]!).find((step) => step !== 0) ?? 0) > 0;
+  const worst = ranks.reduce((max, rank, index) => (isWorse(rank, ranks[max]!) ? index : max), 0);
   return worst === 0 ? lead : { ...lead, cases: [worst, 0] };
+}
+
+/** Orders cases of the same tone: by lost writes, then by outage, then by unserved requests. */
+function measureHarm(result: CaseResult): readonly number[] {
+  const { writes, outage, requests } = getCaseFacts(result);
+  return [
+    writes.losses.reduce((sum, { count }) => sum + count, writes.appliedTwice ?? 0),
+    outage === undefined ? 0 : outage.until - outage.from,
+    requests === undefined ? 0 : 1 - requests.served / requests.total,
+  ];
 }
 
 /**

@@ -3,7 +3,11 @@
 import type { LeadershipRecorder } from "../../../properties/facts/leadership.ts";
 import { getSystemChecks, type Recorder } from "../../../properties/system-checks.ts";
 import type { Operation, OutageScopes } from "../../../sim/client/history.ts";
-import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
+import {
+  type DrawnWorkload,
+  isRecorded,
+  type Workload,
+} from "../../../sim/client/workload/workload.ts";
 import type { World } from "../../../sim/kernel/observer.ts";
 import { at, type SimTime } from "../../../sim/kernel/time.ts";
 import type { Assembled } from "./assemble.ts";
@@ -24,20 +28,24 @@ export function createOutageScopes(
     sides.find(
       ({ from, until, clients }) => invoked < until && completed >= from && clients.has(process),
     );
+  const mixes = clientGroups.flatMap(({ workload }) => findMix(workload) ?? []);
+  // Sets are stored under ordinary keys, but counters and accounts have their own.
+  const hasSets = mixes.some(({ addToSet }) => addToSet);
+  const startsWrite = ({ key, item, consistency }: Operation): boolean =>
+    consistency !== "eventual" && (hasSets || /^(counter|account)-/.test(item?.key ?? key));
   return {
     loadEnds: Math.min(at(phases.loadEnds), world.now) as SimTime,
     ...(sides.length > 0 && { findIsolatedSide }),
     ...(locate && { findPartition: ({ key, item = { key } }) => locate(item) }),
     ...(rolledBack.length > 0 && { rolledBack: new Set(rolledBack), precedesFailure }),
-    readsStartWrites: clientGroups.every(({ workload }) => readsOnlyToWrite(workload)),
+    ...(mixes.some(hasReadSteps) && { startsWrite }),
   };
 }
 
-function readsOnlyToWrite(workload: Workload): boolean {
-  if (isRecorded(workload))
-    return workload.original !== undefined && readsOnlyToWrite(workload.original);
-  const { increment, conditionalIncrement, addToSet, move, get, query, scan, transactGet } =
-    workload.mix;
-  const hasReadSteps = Boolean(increment || conditionalIncrement || addToSet || move);
-  return hasReadSteps && !(get || query || scan || transactGet);
-}
+type Mix = DrawnWorkload["mix"];
+
+const findMix = (workload: Workload): Mix | undefined =>
+  isRecorded(workload) ? workload.original && findMix(workload.original) : workload.mix;
+
+const hasReadSteps = ({ increment, conditionalIncrement, addToSet, move }: Mix): boolean =>
+  Boolean(increment || conditionalIncrement || addToSet || move);

@@ -30,17 +30,24 @@ export function answerRun(
   run: RunCases,
   { changedSettings, hasOtherWorkload }: Departure,
 ): Pick<RunResult, "sentence" | "cause" | "subject"> {
-  const isComparable = run.verdict === "holds" && !hasOtherWorkload;
-  const isStock = isComparable && changedSettings.length === 0;
+  const isStock = run.verdict === "holds" && !hasOtherWorkload && changedSettings.length === 0;
   const [sentence, cause] = (isStock && buildAnswer(scenario, run.cases)) || [
     summarizeCases(scenario, run),
     explainFailover(run),
   ];
   // A clause names its cases by what they set, which such a change makes untrue.
   const keepsCases = listOverriddenSettings(scenario, changedSettings).length === 0;
-  const subject = isComparable && keepsCases ? buildSubject(scenario, run) : undefined;
+  const hasResults = run.cases.every(
+    (each) => each.verdict === "holds" || hasOnlyIdleControls(each),
+  );
+  const subject =
+    hasResults && !hasOtherWorkload && keepsCases ? buildSubject(scenario, run) : undefined;
   return { sentence, ...(cause && { cause }), ...(subject && { subject }) };
 }
+
+/** An expected failure needs some luck, and its absence leaves the other cases' results valid. */
+const hasOnlyIdleControls = ({ properties }: CaseResult): boolean =>
+  properties.every(({ verdict, expected }) => verdict === expected || verdict === "holds");
 
 /** Lists the changed settings to which the scenario gives a value of its own. */
 export const listOverriddenSettings = (
@@ -59,9 +66,10 @@ export const listOverriddenSettings = (
 
 function buildSubject({ answer }: Scenario, run: RunCases): RunResult["subject"] {
   if (typeof answer !== "object") return undefined;
-  const { texts, topics } = renderParts(answer.outcome ?? [], run.cases);
-  const [main = 0] = selectLeadCases(run);
-  return texts.length === 0 ? undefined : { clauses: texts, covers: [...topics[main]!] };
+  const passed = run.cases.filter(({ verdict }) => verdict === "holds");
+  const { texts, topics } = renderParts(answer.outcome ?? [], passed);
+  const main = passed.indexOf(run.cases[selectLeadCases(run)[0] ?? 0]!);
+  return texts.length === 0 ? undefined : { clauses: texts, covers: [...(topics[main] ?? [])] };
 }
 
 function explainFailover(run: RunCases): string | undefined {
@@ -106,7 +114,7 @@ function describeSystem(heading: string, result: CaseResult): string {
   const [failure] = share < 0.5 ? groupFailures(requests?.failures ?? [], "reason") : [];
   const hasWrites = writes.acknowledged > 0;
   const findings = [
-    failure && `most often ${failure.members[0]!.cause} (${failure.name})`,
+    failure && `the others mostly ${failure.members[0]!.cause} (${failure.name})`,
     ...writes.losses.map(describeLoss),
     hasWrites && writes.losses.length === 0 && describeSurvivors(writes),
     !hasWrites && (result.evidence?.writesAttempted ?? 0) > 0 && "no write acknowledged",

@@ -59,7 +59,7 @@ const recording: CaseRecording = {
     ...emptyCase,
     facts: {
       outage: { from: 1_100_000, until: 1_702_000 },
-      writes: { acknowledged: 4, checked: 4, losses: [] },
+      writes: { acknowledged: 4, checked: 4, losses: [{ kind: "missing", count: 1 }] },
     },
     faults: [
       {

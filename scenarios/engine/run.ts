@@ -45,6 +45,8 @@ export interface RunOptions {
   readonly usage?: true;
   /** Also hashes the private state of the roles, to detect nondeterminism. Defaults to `record`. */
   readonly hashStates?: boolean;
+  /** Does not wait until the system is quiet, which replays a run of a version before 0.3.0. */
+  readonly endsAsPlanned?: boolean;
 }
 
 const optionKeys: OptionKeys<RunOptions> = {
@@ -59,6 +61,7 @@ const optionKeys: OptionKeys<RunOptions> = {
   coverage: true,
   usage: true,
   hashStates: true,
+  endsAsPlanned: false,
   changes: "settings",
 };
 
@@ -97,6 +100,7 @@ export function runScenario(scenario: Scenario, options: RunOptions): RunOutput 
       usage: options.usage === true,
       hashStates: options.hashStates ?? options.record,
       maxEvents: options.maxEvents,
+      endsAsPlanned: options.endsAsPlanned,
       scratch: options.scratch,
       onlyOnce: true,
       others: earlierMetrics,

@@ -10,6 +10,7 @@
 
 import type { Role } from "../kernel/role.ts";
 import type { Duration, LocalTime } from "../kernel/time.ts";
+import { ms } from "../kernel/time.ts";
 import { emptyBucketMap } from "../parts/bucket-map.ts";
 import { onAttemptTimeout, onResponse, sendAttempt, sendNextFinalRead } from "./attempts.ts";
 import { isBatchTimer, onBatchTimer } from "./batches.ts";
@@ -21,6 +22,7 @@ import type {
   FinalReadsCommand,
 } from "./client-state.ts";
 import { describeOperation } from "./describe.ts";
+import { isBusy } from "./final-reads.ts";
 import { isSessionTimer, onSessionTimer } from "./interactive.ts";
 import { onWorkloadTimer, startWorkload } from "./load.ts";
 import type { Request } from "./operation.ts";
@@ -66,6 +68,15 @@ export const client: Role<ClientState, ClientMessage, never, ClientSetup> = {
   },
 };
 
+const drainPoll = ms(100);
+
+/** A busy client waits by itself if the runner has not postponed its final reads. */
+function startFinalReads(state: ClientState, at: LocalTime, effects: ClientEffects): void {
+  if (at < (state.setup.drainEnds ?? 0) && isBusy(state))
+    effects.setTimer("audit", drainPoll, drainPoll);
+  else sendNextFinalRead(state, at, effects);
+}
+
 function onMessage(
   state: ClientState,
   message: ClientMessage | FinalReadsCommand,
@@ -83,7 +94,7 @@ function onMessage(
 function onTimer(state: ClientState, timer: string, at: LocalTime, effects: ClientEffects): void {
   if (timer === "time-out") return onAttemptTimeout(state, at, effects);
   if (timer === "sending-rate") return sendQueued(state, at, effects);
-  if (timer === "audit") return sendNextFinalRead(state, at, effects);
+  if (timer === "audit") return startFinalReads(state, at, effects);
   if (isSessionTimer(timer)) return onSessionTimer(state, timer, effects);
   if (isBatchTimer(timer)) return onBatchTimer(state, timer, at, effects);
   const logicalRequest = state.waiting.get(timer);

@@ -19,6 +19,7 @@ import type { TraceDivergence } from "./difference.ts";
 import { compareRun, type ReplayEvidence } from "./run-comparison.ts";
 import {
   describeVersionChange,
+  endedAsPlanned,
   formatStoredVersion,
   hasStateFingerprint,
 } from "./stored-version.ts";
@@ -83,6 +84,7 @@ export function runAgain(
   try {
     const output = runScenario(scenario, {
       ...options,
+      endsAsPlanned: endedAsPlanned(run),
       scratch: scratchFile(),
       onProgress: ({ caseName, virtualTime, until }) =>
         progress.show(() => `${caseName}: ${((100 * virtualTime) / until).toFixed(0)} %`),

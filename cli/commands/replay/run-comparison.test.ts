@@ -183,3 +183,8 @@ test("merge rejects shards of different versions and names both", async (t) => {
   t.is(code, 254);
   t.regex(err, /new\.jsonl was written by quorate 0\.2\.0 .*one\.jsonl by quorate 0\.1\.0/);
 });
+
+test("a run of 0.2.0 whose clients were still retrying ends as it did then [long]", async (t) => {
+  const cli = createTestCli(t).with({ scenarios });
+  t.like(await replay(cli, released("throttled-table-0.2.0.json")), { code: 0, identical: true });
+});

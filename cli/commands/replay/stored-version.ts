@@ -21,3 +21,7 @@ export const describeVersionChange = (stored: StoredVersion): string =>
   stored.version === readVersion().number
     ? ""
     : ` It was recorded by ${formatStoredVersion(stored)} and replayed by ${formatVersion(readVersion())}.`;
+
+/** These versions ended a run at its planned time, so its replay must not wait any longer. */
+export const endedAsPlanned = ({ version }: StoredVersion): boolean =>
+  version === "0.1.0" || version === "0.2.0";

@@ -12,7 +12,11 @@ import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { checkChanges } from "../../options/settings.ts";
 import { UsageError } from "../../usage-error.ts";
 import { compareShrunkRun, type ShrunkComparison } from "../replay/shrunk-comparison.ts";
-import { describeVersionChange, hasStateFingerprint } from "../replay/stored-version.ts";
+import {
+  describeVersionChange,
+  endedAsPlanned,
+  hasStateFingerprint,
+} from "../replay/stored-version.ts";
 import { type ScenarioFile, toScript } from "./scenario-file.ts";
 
 /** The result of rerunning a shrunk scenario, as printed by `replay --json`. */
@@ -112,6 +116,7 @@ function rerunScript(scenario: Scenario, chosen: Case, file: ScenarioFile) {
   try {
     const scripted = scriptedScenario(scenario, chosen, toScript(file), file.breaks.property);
     return runScenario(scripted, {
+      endsAsPlanned: endedAsPlanned(file),
       ...scriptOptions(file, false),
       ...(hasStateFingerprint(file) && { hashStates: true }),
     });

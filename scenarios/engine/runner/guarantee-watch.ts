@@ -31,7 +31,11 @@ export class GuaranteeWatch {
   private progressedAt: number;
   private minBacklog: number | undefined;
 
-  constructor(scenarioCase: Case, assembled: Assembled, observe: () => Observations) {
+  readonly waits: boolean;
+
+  /** @param waits false abandons every guarantee that would need more time */
+  constructor(scenarioCase: Case, assembled: Assembled, observe: () => Observations, waits = true) {
+    this.waits = waits;
     this.assembled = assembled;
     this.observe = observe;
     this.readsAt = assembled.phases.auditAt;
@@ -52,7 +56,7 @@ export class GuaranteeWatch {
       if (!isOfHistory && each.precedesFinalReads !== true) return true;
       const dueAt = this.getDueTime(each, run);
       if (readsAt >= dueAt || !applies(each, run)) return true;
-      if (!isDueTooLate(dueAt, run)) return !isOfHistory && this.holds(each, run);
+      if (this.waits && !isDueTooLate(dueAt, run)) return !isOfHistory && this.holds(each, run);
       if (isOfHistory) this.abandoned.add(each);
       return true;
     });
@@ -67,7 +71,7 @@ export class GuaranteeWatch {
       this.abandoned.delete(each);
       const dueAt = this.getDueTime(each, run);
       if (run.world.now >= dueAt || !applies(each, run) || this.holds(each, run)) return true;
-      if (isDueTooLate(dueAt, run)) this.abandoned.add(each);
+      if (!this.waits || isDueTooLate(dueAt, run)) this.abandoned.add(each);
       return this.abandoned.has(each);
     });
   }

@@ -45,6 +45,7 @@ export interface CaseOptions {
   /** Records billable usage. */
   readonly usage: boolean;
   readonly hashStates?: boolean;
+  readonly endsAsPlanned?: boolean | undefined;
   readonly maxEvents: number | undefined;
   readonly scratch: Scratch | undefined;
   /** The assembled case will not be run again, so its initial state can be released. */
@@ -121,7 +122,12 @@ export function runCase(
     world,
     marks: simulation.marks,
   });
-  const watch = new GuaranteeWatch(scenarioCase, assembled, observe);
+  const watch = new GuaranteeWatch(
+    scenarioCase,
+    assembled,
+    observe,
+    options.endsAsPlanned !== true,
+  );
   const { stopped, ending } = runPhases(simulation, assembled, options, watch);
   const invariants = monitor.findings(world);
   const finalState =

@@ -1,7 +1,11 @@
 /** Ends a run: lets the system settle, makes the final reads, and waits until the system is quiet. */
 
 import { client } from "../../../sim/client/client.ts";
-import type { FinalReadsCommand, LogicalRequest } from "../../../sim/client/client-state.ts";
+import type {
+  ClientState,
+  FinalReadsCommand,
+  LogicalRequest,
+} from "../../../sim/client/client-state.ts";
 import { isBusy } from "../../../sim/client/final-reads.ts";
 import type { Simulation } from "../../../sim/kernel/simulation.ts";
 import { after, at, type Duration, ms } from "../../../sim/kernel/time.ts";
@@ -32,6 +36,7 @@ export function finishRun(
   const { auditAt, end, drainEnds = 0 } = phases;
   // A trial of the shrinker can stop before the final reads.
   if (end < auditAt) return runUntil(simulation, end);
+  if (!watch.waits) return finishAsPlanned(simulation, phases, watch);
   const isReady = (): boolean => {
     const readsAt = Math.max(auditAt, simulation.now);
     const isDraining = readsAt < drainEnds && listClientStates(simulation).some(isBusy);
@@ -48,6 +53,21 @@ export function finishRun(
   runUntil(simulation, (ending.postponedUntil ?? auditAt) + end - auditAt);
   quiesce(simulation);
   if (!watch.isQuiet()) pollUntil(simulation, () => watch.isQuiet());
+}
+
+/** Ends a run as versions before 0.3.0 did, which waited only for the clients' last requests. */
+function finishAsPlanned(simulation: Simulation, phases: Phases, watch: GuaranteeWatch): void {
+  const { auditAt, end, drainEnds = 0 } = phases;
+  const isDraining = (state: Readonly<ClientState>): boolean =>
+    state.audited === 0 && isBusy(state);
+  runUntil(simulation, auditAt);
+  while (simulation.now < drainEnds && listClientStates(simulation).some(isDraining))
+    runUntil(simulation, simulation.now + ms(100));
+  // The watch abandons the guarantees that are not yet due.
+  watch.isReadyForReads(simulation.now);
+  runUntil(simulation, simulation.now + end - auditAt);
+  quiesce(simulation);
+  watch.isQuiet();
 }
 
 /** Repeats what `finishRun` did, up to the time `until`. */

@@ -32,7 +32,7 @@ export interface RunOutcome {
   readonly failed: number;
   /** The time from the first request to the first throttled attempt, in µs. */
   readonly firstThrottledAfter?: number | undefined;
-  /** The most common reason for throttling, and for another failure. */
+  /** The most common reason for throttling, and the reasons for other failures. */
   readonly throttlingReason?: string | undefined;
   readonly failureReason?: string | undefined;
   /** Both reads and writes were throttled, so one limit does not explain the run. */
@@ -87,7 +87,7 @@ export function formatRunAnswer(
       sentences.push(`In addition, ${describeShortfall(other)}.`);
   }
   if (failed > 0)
-    sentences.push(`${countText(failed)} ${ofAll} were not served because of ${failureReason}.`);
+    sentences.push(`${countText(failed)} ${ofAll} were not served (${failureReason}).`);
   if (sentences.length === 0)
     sentences.push(`The table served all ${countOf(requests, "request")} of this run.`);
   const continued = plan !== undefined && plan.length > run.length ? plan : undefined;

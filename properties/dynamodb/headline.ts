@@ -20,13 +20,13 @@ function describeBatches({ batches, unprocessedItems }: Measures): readonly stri
 }
 
 /**
- * Returns one clause per kind of transaction, such as "290 write transactions, 3.6 times the
+ * Returns one clause per kind of transaction, such as "290 write transaction attempts, 3.6 times the
  * latency of single writes, none canceled by a conflict".
  */
 function describeTransactions(measures: Measures): readonly string[] {
   const kinds = [
-    ["transactWrites", "write transactions", "transactWriteToWrite", "writes"],
-    ["transactGets", "read transactions", "transactGetToGet", "strong reads"],
+    ["transactWrites", "write transaction attempts", "transactWriteToWrite", "writes"],
+    ["transactGets", "read transaction attempts", "transactGetToGet", "strong reads"],
   ] as const;
   return kinds.flatMap(([name, label, ratio, singles]) => {
     const count = measures[name];

@@ -1,9 +1,10 @@
 /** MongoDB-specific metrics: elections, rollbacks and sharded queries. */
 
 import type { History } from "../../sim/client/history.ts";
-import type { PageItem, RequestId } from "../../sim/client/operation.ts";
+import type { PageItem } from "../../sim/client/operation.ts";
 import { member } from "../../sim/systems/mongodb/member.ts";
 import type { Measure, Measures } from "../property.ts";
+import { createRollbackLedger } from "../rollback-ledger.ts";
 import type { Recorder } from "../system-checks.ts";
 import { readAcknowledged } from "./acknowledged.ts";
 import { type EntryName, getEntryName, toOpTime } from "./entry-times.ts";
@@ -17,33 +18,31 @@ import { type EntryName, getEntryName, toOpTime } from "./entry-times.ts";
  */
 export function recordMongodb(): Recorder {
   const acknowledged = readAcknowledged();
-  const acknowledgments = new Map<EntryName, { request: RequestId; at: number }>();
-  const rolledBack = new Set<EntryName>();
-  const listRolledBack = () => [...rolledBack].flatMap((entry) => acknowledgments.get(entry) ?? []);
+  const ledger = createRollbackLedger<EntryName>();
   return {
-    rolledBackWrites: () => listRolledBack().map(({ at }) => at),
-    rolledBackRequests: () => listRolledBack().map(({ request }) => request),
+    ...ledger.reports,
     observer: {
       onStep(step, { now }) {
         const move = step.by(member);
         if (move === undefined) return;
         const { state } = move.who;
         for (const { request, at, isWrite } of acknowledged(step))
-          if (isWrite) acknowledgments.set(getEntryName(state, at), { request, at: now });
+          if (isWrite) ledger.acknowledge(getEntryName(state, at), request, now);
         const { event } = move;
         // An "undone" record lists the oplog entries that the member has rolled back.
         if (event?.kind !== "persisted" || event.record.kind !== "undone") return;
         for (const entry of event.record.entries) {
-          if (entry.changes.length > 0) rolledBack.add(getEntryName(state, toOpTime(entry)));
+          if (entry.changes.length > 0) ledger.rollBack(getEntryName(state, toOpTime(entry)));
         }
       },
     },
     measures({ history, marks }) {
       const toCount = (value: number): Measure => ({ value, unit: "count" });
+      const rollbacks = ledger.count(history);
       return {
         elections: toCount(marks.get("election-won") ?? 0),
-        rolledBack: toCount(rolledBack.size),
-        acknowledgedRolledBack: toCount(listRolledBack().length),
+        rolledBack: toCount(rollbacks.entries),
+        acknowledgedRolledBack: toCount(rollbacks.acknowledged),
         ...measureShardQueries(history, marks.get("shard-queried") ?? 0),
       };
     },

@@ -7,7 +7,7 @@ import { degraded, type Harm, type MeasuredCase, readMetric } from "./findings.t
 import type { Availability } from "./outcome-types.ts";
 import type { Violation } from "./violations.ts";
 
-/** The share of failed requests from which the label mentions them next to an outage. */
+/** The share of failed requests from which the label mentions them next to another problem. */
 const notableShare = 0.01;
 
 /** The waits, in µs, from which a request that succeeded is mentioned, and counts as a problem. */
@@ -49,8 +49,7 @@ export function describeAvailability(
   const details = problems.length === 0 && longestWait >= notableWait ? [waitText] : problems;
 
   const shownFailures = failures
-    .slice(0, 1)
-    .filter(({ count }) => outages.length === 0 || count / total >= notableShare)
+    .filter(({ count }, index) => outages.length + index === 0 || count / total >= notableShare)
     .map(({ name, count }) =>
       degraded(`${shareText(count / total)} of requests ${name}`, "availability"),
     );

@@ -32,15 +32,19 @@ export function groupFailures<Field extends "cause" | "reason">(
 export const countFailures = (requests: RequestFacts | undefined, cause: FailureCause): number =>
   sumFailures(requests?.failures.filter((each) => each.cause === cause) ?? []);
 
+/** For example, "no-leader" or "9 no-answer, 7 no-leader". */
+export function describeReasons(failures: readonly FailureCount[]): string {
+  const reasons = groupFailures(failures, "reason");
+  return reasons
+    .map(({ name, count }) => (reasons.length === 1 ? name : `${countText(count)} ${name}`))
+    .join(", ");
+}
+
 /** For example, "9,054 of 9,070 requests served, 16 failed (9 no-answer, 7 no-leader)". */
 export function describeRequests({ total, served, failures }: RequestFacts, noun = ""): string {
-  const causes = groupFailures(failures, "cause").map(({ name, count, members }) => {
-    const reasons = groupFailures(members, "reason");
-    const texts = reasons.map((each) =>
-      reasons.length === 1 ? each.name : `${countText(each.count)} ${each.name}`,
-    );
-    return `${countText(count)} ${name} (${texts.join(", ")})`;
-  });
+  const causes = groupFailures(failures, "cause").map(
+    ({ name, count, members }) => `${countText(count)} ${name} (${describeReasons(members)})`,
+  );
   return [`${countText(served)} of ${countText(total)}${noun} served`, ...causes].join(", ");
 }
 

@@ -55,33 +55,37 @@ function labelSubject(
   caseLabel: string | undefined,
 ): Headline {
   const label = capitalize(clauses.join("; "));
+  const subject = caseLabel === undefined ? "the run" : `the case "${caseLabel}"`;
   if (verdict === "unknown")
-    return { label, tone: "unknown", detail: `the case "${caseLabel}" did not fail as predicted` };
+    return { label, tone: "unknown", detail: `${subject} did not fail as predicted` };
   const others = harms
     .filter(({ aspect }) => !covers.includes(aspect))
     .slice(0, 2)
     .map((harm) => (harm.aspect === "loss" ? formatHarm(harm) : harm.text));
+  if (verdict === "broken") others.push("a metric is outside the range that the scenario predicts");
   const scope =
     caseLabel === undefined || others.length === 0 ? "" : `in the case "${caseLabel}", `;
   return {
     label,
-    tone: outcome.tone,
+    tone: verdict === "broken" && outcome.tone === "good" ? "degraded" : outcome.tone,
     detail: scope + others.join(", "),
   };
 }
 
 /** Stale eventual reads are no limit of a table, so they do not qualify its answer. */
-export const findTableHarm = ({ harms }: CaseFindings) =>
-  harms.find(({ tone, aspect }) => tone === "bad" || aspect !== "staleness");
+export const listTableHarms = ({ harms }: CaseFindings) =>
+  harms.filter(({ tone, aspect }) => tone === "bad" || aspect !== "staleness");
 
 /** The answer can be "No" although this run served everything: the load may not last. */
 function labelCapacity({ isYes }: RunCapacity, findings: CaseFindings): Headline {
-  const harm = findTableHarm(findings);
-  const cause = harm?.cause === undefined ? {} : { cause: harm.cause };
-  if (!isYes) return { label: harm ? `No: ${harm.text}` : "No", tone: "bad", ...cause };
-  return harm
-    ? { label: `Yes, but ${harm.text}`, tone: harm.tone, ...cause }
-    : { label: "Yes", tone: "good" };
+  const harms = listTableHarms(findings);
+  const [first] = harms;
+  if (first === undefined)
+    return isYes ? { label: "Yes", tone: "good" } : { label: "No", tone: "bad" };
+  const text = harms.map(formatHarm).join(", ");
+  return isYes
+    ? { label: `Yes, but ${text}`, tone: first.tone }
+    : { label: `No: ${text}`, tone: "bad" };
 }
 
 /** Formats the label with the case that it describes: "892 writes lost (case: w:1)". */

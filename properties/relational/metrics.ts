@@ -1,9 +1,9 @@
 /** Metrics specific to the relational database: promotions, lost commits and lock waits. */
 
-import type { RequestId } from "../../sim/client/operation.ts";
 import { server } from "../../sim/systems/relational/server.ts";
 import { computeQuantileMetrics } from "../metrics/latencies.ts";
 import type { Measure } from "../property.ts";
+import { createRollbackLedger } from "../rollback-ledger.ts";
 import type { Recorder } from "../system-checks.ts";
 import { readAcknowledged } from "./acknowledged.ts";
 import { trackLockWaits } from "./lock-waits.ts";
@@ -22,33 +22,31 @@ import { toWalPosition } from "./log-positions.ts";
 export function recordRelational(): Recorder {
   const acknowledged = readAcknowledged();
   const lockWaits = trackLockWaits();
-  const acknowledgments = new Map<number, { request: RequestId; at: number }>();
-  const lost = new Set<number>();
-  const listRolledBack = () => [...lost].flatMap((commit) => acknowledgments.get(commit) ?? []);
+  const ledger = createRollbackLedger<number>();
   return {
-    rolledBackWrites: () => listRolledBack().map(({ at }) => at),
-    rolledBackRequests: () => listRolledBack().map(({ request }) => request),
+    ...ledger.reports,
     observer: {
       onStep(step, { now }) {
         const move = step.by(server);
         if (move === undefined) return;
         for (const { request, position } of acknowledged(step))
-          acknowledgments.set(position, { request, at: now });
+          ledger.acknowledge(position, request, now);
         lockWaits.after(move);
         const { event } = move;
         if (event?.kind !== "persisted" || event.record.kind !== "rewound") return;
         for (const record of event.record.lost) {
-          if (record.changes.length > 0) lost.add(toWalPosition(record));
+          if (record.changes.length > 0) ledger.rollBack(toWalPosition(record));
         }
       },
     },
-    measures({ marks }) {
+    measures({ history, marks }) {
+      const rollbacks = ledger.count(history);
       const toCount = (value: number): Measure => ({ value, unit: "count" });
       const countMark = (mark: string): Measure => toCount(marks.get(mark) ?? 0);
       return {
         promotions: countMark("promoted"),
-        commitsThrownAway: toCount(lost.size),
-        acknowledgedThrownAway: toCount(listRolledBack().length),
+        commitsThrownAway: toCount(rollbacks.entries),
+        acknowledgedThrownAway: toCount(rollbacks.acknowledged),
         lockWaits: countMark("lock-waited-for"),
         deadlocks: countMark("deadlock"),
         lockTimeouts: countMark("lock-time-out"),

@@ -78,7 +78,7 @@ test("the command for the worst moment shows the same limit [long]", async (t) =
   const { run } = createCli(t);
   const plan = JSON.parse((await run(`${overloaded} --json`)).out);
   const { out } = await run(`${plan.worstMomentCommand.replace("npx quorate ", "")} --no-report`);
-  t.regex(out, new RegExp(`^rejected .*${plan.limits[0].reason}`, "m"));
+  t.regex(out, new RegExp(`^  requests .* throttled\\s+\\(${plan.limits[0].reason}`, "m"));
 });
 
 const shortRun = "run my-table --seed 1 --writes 1 --keys 100 --length 1s";

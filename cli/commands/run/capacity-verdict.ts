@@ -7,7 +7,11 @@ import {
 } from "../../../properties/capacity-answer.ts";
 import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import { groupFailures, sumFailures } from "../../../properties/outcome/fact-text.ts";
+import {
+  describeReasons,
+  groupFailures,
+  sumFailures,
+} from "../../../properties/outcome/fact-text.ts";
 import type { CaseResult, RunCapacity, RunResult } from "../../../properties/result.ts";
 import { planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import { finishesWithinEventLimit } from "../../../scenarios/engine/runner/case-verdict.ts";
@@ -68,7 +72,7 @@ function summarizeOutcome(result: CaseResult, length: number): RunOutcome {
     firstThrottledAfter: firstThrottledAfter && firstThrottledAfter.value * 1e6,
     throttlingReason: groupFailures(throttled, "reason")[0]?.name,
     isThrottledBothWays: new Set(throttled.map(({ access }) => access)).size > 1,
-    failureReason: groupFailures(failed, "reason")[0]?.name,
+    failureReason: describeReasons(failed),
   };
 }
 

@@ -71,7 +71,8 @@ export function renderFailedChecks(result: RunResult, paint: Paint, width: numbe
       const name = label === check.name ? label : `${label} (${check.name})`;
       const heading = `${verdictSymbols[verdict]} ${describeStatus(check)}: ${name}${scope}`;
       const reason = formatReason({ ...check, reason: qualifyReason(check, each) });
-      const texts = verdict === "broken" ? [check.statement, reason] : [reason];
+      const texts =
+        verdict === "broken" ? [`Expected: ${check.statement}`, `Found: ${reason}`] : [reason];
       const body = texts.map((text) => indented(renderParagraph(text, width - 2)));
       return renderParagraph(heading, width, paint.verdict[verdict]) + body.join("");
     });

@@ -71,7 +71,7 @@ expect: { maxOutage: 2s }`,
   t.true(from >= 5e6 && from < 5.2e6, `from ${from}`);
   t.is(until, findLongestGap(attempts, "bc").until);
   t.is(Math.round(until / 1e5), 165);
-  t.regex(text, /unavailable for 11\.[3-5] s/);
+  t.regex(text, /unavailable or rolled back for 11\.[3-5] s/);
   t.is(code, 1);
   const rolledBack = listAcknowledgments(attempts, "a", 5e6, 55e6).length;
   t.like(facts.writes.losses, [{ kind: "rolled-back", count: rolledBack }]);
@@ -193,5 +193,30 @@ test("among systems with the same tone, the longest outage leads [long]", async 
     `{systems: [dynamodb, mongodb], workload: {rate: 20/s}, faults: [{at: 2s, crash: leader}], duration: 20s}`,
   );
   t.regex(outcome, /\(case: mongodb\)$/);
-  t.regex(text, /^From 2 s to 20 s, the primary/m);
+  t.regex(text, /From 2 s to 20 s, the primary/);
+});
+
+test("a write that a resumed primary acknowledges too late is not lost [long]", async (t) => {
+  const { facts, attempts } = await runFile(
+    t,
+    `{systems: ["mongodb:w:1+local"], workload: {rate: 40/s, keys: 20, requests: add-one},
+      faults: [{at: 2s, pause: leader, for: 40s}], duration: 45s}`,
+  );
+  t.true(listItems(attempts).every((item) => measureSurplus(item) === 0));
+  t.deepEqual(facts.writes.losses, []);
+});
+
+test("a setting applies to the databases of a scenario that have it [long]", async (t) => {
+  const file = "{systems: [dynamodb, cassandra], workload: {rate: 5/s}, duration: 1s}";
+  const { result, text } = await runCommand(t, "mine.yaml --set gc_grace_seconds=60", {
+    "mine.yaml": file,
+  });
+  const values = result.cases.map(({ settings }) =>
+    settings.find(({ name }) => name === "gcGrace"),
+  );
+  t.deepEqual(
+    values.map((each) => each?.isDefault),
+    [undefined, false],
+  );
+  t.regex(text, /gc_grace_seconds=60 \(in 1 of 2 cases\)/);
 });

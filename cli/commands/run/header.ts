@@ -17,7 +17,8 @@ type Line = readonly [name: string, value: string];
 export function renderShortHeader(request: RunRequest, paint: Paint, width: number): string {
   const { scenario, asked, seedFrom } = request;
   const resolved = resolveScenario(scenario, asked);
-  const changed = listEffectiveSettings(resolved, asked.changes)
+  const effective = listEffectiveSettings(resolved, asked.changes);
+  const changed = effective
     .flatMap(({ settings }) => settings)
     .filter(({ name }) => Object.hasOwn(asked.changes, name));
   const shown = changed.filter(
@@ -25,14 +26,21 @@ export function renderShortHeader(request: RunRequest, paint: Paint, width: numb
   );
   const settings = Object.entries(asked.changes).map(([name, value]) => {
     const setting = shown.find((each) => each.name === name);
-    return setting === undefined ? `${name}=${value}` : formatSetting(setting);
+    const cases = effective.filter((each) =>
+      each.settings.some((one) => one.name === name || one.native?.includes(name)),
+    );
+    const scope =
+      cases.length > 0 && cases.length < effective.length
+        ? ` (in ${cases.length} of ${countOf(effective.length, "case")})`
+        : "";
+    return (setting === undefined ? `${name}=${value}` : formatSetting(setting)) + scope;
   });
   const overridden = listOverriddenSettings(resolved, Object.keys(asked.changes)).filter(
     (name) => name !== "bug",
   );
   const note =
     overridden.length > 0 && resolved.cases.length > 1
-      ? ` in every case, whatever its label says`
+      ? `, whatever the labels of the cases say`
       : "";
   const { table: _, load: __, workload: ___, ...flags } = asked;
   const lines: readonly Line[] = [

@@ -31,7 +31,7 @@ for (const [command, label] of [
   ["dynamo-resurrected-key", /20 deletes undone/],
   ["dynamo-shopping-cart", /\d+ (removed items came back|added items lost)/],
   ["global-table --main-only", /\d+ updates overwritten/],
-  ["index-back-pressure --main-only", /[\d.]+ % of .*throttled/],
+  ["index-back-pressure --main-only", /throttled [\d.]+ % of writes/],
   ["my-table --wcu 5 --rate 100/s:3s --writes 1", /^No: [\d.]+ % of requests throttled$/],
 ] as const) {
   test(`no check mark stands next to the harm in ${command} [long]`, async (t) => {

@@ -60,8 +60,8 @@ workload: { rate: 200/s, keys: 1, requests: read-then-put }
 duration: 1s`,
   );
   const lost = successes.filter(({ f }) => f === "put").length - successes.at(-1)!.value;
-  t.true(out.includes(`outcome: ✖ ${lost} updates lost; `), out);
-  t.true(out.includes(`lost ${lost} acknowledged updates`));
+  t.true(out.includes(`outcome: ✖ ${lost} updates lost`), out);
+  t.true(out.includes(`requests: ${lost} updates lost`));
   t.notRegex(out, /✔|None lost|As the scenario predicts/);
 });
 
@@ -76,9 +76,9 @@ duration: 20s`,
   const { lost, acknowledgedRolledBack } = result.cases[1].measures;
   const count = acknowledgedRolledBack.value;
   t.true(count > lost.value);
-  t.regex(out, new RegExp(`outcome: ✖ ${count} writes lost; [^✖]*? \\(case: mongodb`));
-  t.true(out.includes(`acknowledged, ${count} lost (the final reads revealed `));
-  t.true(out.includes("lost (at the end)"));
+  t.regex(out, new RegExp(`outcome: ✖ ${count} writes lost \\(rolled back[^✖]*? \\(case: mongodb`));
+  t.true(out.includes(`requests: ${count} writes lost`));
+  t.regex(out, /missing at/);
   const mongodb = page.split('<article class="case"')[2]!.split("</article>")[0]!;
   t.true(mongodb.includes(">writes missing at the end</dt>"));
   t.notRegex(mongodb, /<dt>(acknowledged writes )?lost<|none lost/);
@@ -128,5 +128,5 @@ test("a lost update is reported even if random faults disable its check [long]",
   const { result } = await run(t, ["repeatable-reads-and-lost-updates", "--faults", "random"]);
   const [postgres, mysql] = result.outcome.cases;
   t.is(postgres.loss.text, "None lost");
-  t.regex(mysql.label, /^\d+ updates? lost$/);
+  t.regex(mysql.label, /^(At least )?\d+ updates? lost$/);
 });

@@ -50,6 +50,6 @@ export function describeRunChanges(
     const note = hadFaults ? "" : ", and no fault occurs before then";
     add("shortened", `the workload ends after ${length}${note}`);
   }
-  if (mainOnly) add("skipped", "control runs, which are expected to fail");
+  if (mainOnly) add("skipped", "any cases that are only control runs");
   return changes;
 }

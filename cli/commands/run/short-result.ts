@@ -42,7 +42,10 @@ export function renderShortResult(result: RunResult, layout: ShortLayout): strin
   const notes = cases.length === 1 ? [] : listCaseNotes(result);
   for (let count = notes.length; ; count -= 1) {
     const hidden = notes.length - count;
-    const texts = [...notes.slice(0, count), ...(hidden > 0 ? [`… and ${hidden} more`] : [])];
+    const texts = [
+      ...notes.slice(0, count),
+      ...(hidden > 0 ? [`… and ${countOf(hidden, "more finding")}`] : []),
+    ];
     const text = join(texts.map((each) => renderParagraph(each, width - 2)).join(""));
     if (count === 0 || countLines(text) <= height) return text;
   }

@@ -21,7 +21,12 @@ export default scenario({
   question:
     "How long does failover take when the leader crashes, and are any committed writes lost?",
   answer: {
-    result: [about(({ loss }) => `A follower took over, with ${loss()}.`)],
+    result: [
+      about(
+        ({ figure, loss }) =>
+          `A follower took over after ${figure("longestOutage")}, with ${loss()}.`,
+      ),
+    ],
     cause: [
       about(({ failover }) => `The outage consisted of ${failover()}.`),
       about("A write is acknowledged only after a second replica has it."),

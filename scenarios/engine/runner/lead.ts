@@ -30,6 +30,9 @@ function addSystemLabels(
   const labels = scenario.cases
     .flatMap(({ system }) => Object.entries(getSystemChecks(system).headline?.names ?? {}))
     .filter(([name]) => cases.some(({ measures }) => Object.hasOwn(measures, name)));
+  // A scenario file's system is labeled as the file spells it, such as "postgres:local".
+  for (const [index, { column }] of cases.length > 1 ? scenario.cases.entries() : [])
+    if (column !== undefined) labels.push([cases[index]!.name, column.name]);
   if (labels.length === 0) return lead;
   return { ...lead, labels: { ...Object.fromEntries(labels), ...lead?.labels } };
 }

@@ -43,7 +43,7 @@ export function prepare(
   return scenario.cases.map((chosen) => {
     const system = applySettings(chosen.system, {
       ...derivePeakSettings(chosen.system, workload),
-      ...systemChanges,
+      ...selectChanges(chosen.system, scenario, systemChanges),
     });
     const clientSettings = resolveClientSettings(
       system,
@@ -54,6 +54,22 @@ export function prepare(
     const assembled = assemble(scenario, chosen, { seed, system, clientSettings, workload });
     return { chosen, name, assembled };
   });
+}
+
+/** In a scenario with several databases, a setting applies to those that have it. */
+function selectChanges(
+  system: System,
+  { cases }: Scenario,
+  changes: Readonly<Record<string, string>>,
+): Readonly<Record<string, string>> {
+  const has = ({ settings }: System, name: string): boolean =>
+    settings.some((each) => each.name === name || each.native?.includes(name));
+  return Object.fromEntries(
+    Object.entries(changes).filter(
+      ([name]) =>
+        name === "bug" || has(system, name) || !cases.some((each) => has(each.system, name)),
+    ),
+  );
 }
 
 /**

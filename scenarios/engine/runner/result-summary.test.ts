@@ -37,8 +37,8 @@ test("the summary reports how many transactions were canceled and their latency"
   };
   t.is(
     summarize({}, metrics),
-    "1,234 writes acknowledged, none lost; no write outage; 290 write transactions, 3.6 times the " +
-      "latency of single writes, 5.93 % canceled by a conflict; 2 read transactions, none canceled by a conflict.",
+    "1,234 writes acknowledged, none lost; no write outage; 290 write transaction attempts, 3.6 times the " +
+      "latency of single writes, 5.93 % canceled by a conflict; 2 read transaction attempts, none canceled by a conflict.",
   );
 });
 

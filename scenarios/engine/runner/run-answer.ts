@@ -37,17 +37,21 @@ export function answerRun(
   ];
   // A clause names its cases by what they set, which such a change makes untrue.
   const keepsCases = listOverriddenSettings(scenario, changedSettings).length === 0;
-  const hasResults = run.cases.every(
-    (each) => each.verdict === "holds" || hasOnlyIdleControls(each),
-  );
+  const hasResults = run.cases.every(missesOnlyPredictions);
   const subject =
     hasResults && !hasOtherWorkload && keepsCases ? buildSubject(scenario, run) : undefined;
   return { sentence, ...(cause && { cause }), ...(subject && { subject }) };
 }
 
-/** An expected failure needs some luck, and its absence leaves the other cases' results valid. */
-const hasOnlyIdleControls = ({ properties }: CaseResult): boolean =>
-  properties.every(({ verdict, expected }) => verdict === expected || verdict === "holds");
+const hasIdleControl = ({ properties }: CaseResult): boolean =>
+  properties.some(({ verdict, expected }) => expected === "broken" && verdict === "holds");
+
+/** A metric outside its predicted range, or a failure that did not occur, leaves the figures valid. */
+const missesOnlyPredictions = ({ properties }: CaseResult): boolean =>
+  properties.every(
+    ({ kind, verdict, expected }) =>
+      verdict === expected || verdict === "holds" || (kind === "figure" && verdict === "broken"),
+  );
 
 /** Lists the changed settings to which the scenario gives a value of its own. */
 export const listOverriddenSettings = (
@@ -59,14 +63,16 @@ export const listOverriddenSettings = (
       name === "bug" ||
       cases.some(
         (each) =>
-          each.system.settings.some((setting) => setting.name === name && !setting.isDefault) ||
-          Object.keys({ ...client, ...each.client }).some((key) => name === `client.${key}`),
+          each.system.settings.some(
+            (setting) =>
+              !setting.isDefault && (setting.name === name || setting.native?.includes(name)),
+          ) || Object.keys({ ...client, ...each.client }).some((key) => name === `client.${key}`),
       ),
   );
 
 function buildSubject({ answer }: Scenario, run: RunCases): RunResult["subject"] {
   if (typeof answer !== "object") return undefined;
-  const passed = run.cases.filter(({ verdict }) => verdict === "holds");
+  const passed = run.cases.filter((each) => !hasIdleControl(each));
   const { texts, topics } = renderParts(answer.outcome ?? [], passed);
   const main = passed.indexOf(run.cases[selectLeadCases(run)[0] ?? 0]!);
   return texts.length === 0 ? undefined : { clauses: texts, covers: [...(topics[main] ?? [])] };

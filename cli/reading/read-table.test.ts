@@ -226,7 +226,7 @@ test("a run stores its table and replays without the table file [long]", async (
   const first = await type("run", "my-table", "--seed", "1", ...words, "--out", "here");
   t.regex(
     first.out,
-    /\ntable +orders-prod: key pk; provisioned, 25 read and 10 write units per second/,
+    /\n {2}table +orders-prod: key pk; provisioned, 25 read and 10 write units per second/,
   );
   writeFileSync(join(directory, "orders.yaml"), "");
   t.regex((await type("replay", "here")).out, /\nidentical — /);

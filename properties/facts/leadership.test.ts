@@ -40,7 +40,7 @@ function record(...changes: readonly Change[]) {
   const replicas = new Map<string, object>();
   for (const change of changes) {
     if (change === "fault") {
-      (onFault as () => void)();
+      onFault({} as never, "begin", 0 as never);
       continue;
     }
     const [now, machine, state] = change;

@@ -69,6 +69,7 @@ test("a write that is later rolled back does not end an outage", (t) => {
   const requests = createShortHistory(attempts).map(({ request }) => request as RequestId);
   t.is(measure(attempts).outage, undefined);
   t.deepEqual(measure(attempts, { rolledBack: new Set(requests.slice(1)) }).outage, {
+    hasRolledBackWrites: true,
     from: 1_000_000,
     until: 3_000_000,
   });

@@ -14,8 +14,8 @@ audit     get k -> 4      90..91  ok`);
 test("an outage of exactly the allowed length passes", (t) => {
   const { verdict, checked, reason } = outageAtMost(ms(40)).judge(history);
   t.is(verdict, "holds");
-  t.is(checked, 4);
-  t.is(reason, "the longest period without an acknowledged write was 40 ms, starting at 0.008 s");
+  t.is(checked, 5);
+  t.is(reason, "the longest write outage was 40 ms, starting at 0.008 s");
 });
 
 test("a longer outage is reported with its start time", (t) => {

@@ -84,10 +84,7 @@ test("the check fails if writes resume too late, and reports the wait and its st
   const finding = property.judge(historyOf(...afterFault));
   t.is(finding.verdict, "broken");
   t.is(finding.at, at(ms(20)));
-  t.is(
-    finding.reason,
-    "the longest period without an acknowledged write was 110 ms, starting at 0.02 s",
-  );
+  t.is(finding.reason, "the longest write outage was 110 ms, starting at 0.02 s");
 });
 
 test("the verdict is unknown if no client tries to write", (t) => {

@@ -1,4 +1,5 @@
 import test from "ava";
+import { getCaseFacts } from "../facts/stored-facts.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../result.ts";
 import { describeCheckStatus, describeVerdict, isControlRun } from "./expectations.ts";
 import {
@@ -70,15 +71,25 @@ const withCheck = (name: string, reason = "", metrics = {}): CaseResult =>
 
 const throttled = { requestsServed: 0.52, refusedTableWriteProvisionedThroughputExceeded: 480 };
 const outage = { longestOutage: 1_490, writeWaitServedOrNotMax: 1_560 };
+const healthyFacts = getCaseFacts(createCase());
 const stop = check("runs to its end", { kind: "sometimes", verdict: "unknown" });
 
 const examples: readonly (readonly [situation: string, result: CaseResult, label: string])[] = [
   ["a healthy run", createCase(), "good: Available and consistent"],
   ["a failover", createCase(outage), "degraded: Writes unavailable for 1.49 s"],
   [
-    "a partition in which one side's writes wait much longer than the outage",
-    createCase({ ...outage, writeLatencyMax: 10_100 }),
-    "degraded: Writes unavailable for 1.49 s (some waited 10.1 s)",
+    "a network partition",
+    createCase(
+      {},
+      {
+        facts: {
+          ...healthyFacts,
+          outage: { from: 0, until: 1_490_000 },
+          minorityOutage: { from: 0, until: 10_100_000 },
+        },
+      },
+    ),
+    "degraded: Writes unavailable for 1.49 s on the majority side and 10.1 s on the minority side",
   ],
   [
     "transactions that time out on locks, without a fault",
@@ -167,7 +178,7 @@ const examples: readonly (readonly [situation: string, result: CaseResult, label
   [
     "lost updates",
     withCheck("no-lost-updates", "lost 35 of", { lostIncrements: 35 }),
-    "bad: 35 updates lost",
+    "bad: At least 35 updates lost",
   ],
   [
     "counters that are also overwritten",
@@ -298,7 +309,7 @@ test("the headline covers the other aspects, but offers no reassurance after a l
   t.is(headline({ ...throttled, lost: 2 }), "2 writes lost; 48 % of requests throttled");
   t.regex(
     headline({ ...throttled, staleShare: 0.1 }),
-    /throttled; 10 % of .* stale, no acknowledged writes lost$/,
+    /throttled; 10 % of .* stale \(served by .*\), no acknowledged writes lost$/,
   );
 });
 

@@ -165,7 +165,8 @@ class OutageTracker {
   add({ invoked, ends, servedAt, isFirst, isPrompt }: PendingWrite): void {
     if (ends < this.from) return;
     this.closeUpTo(invoked);
-    if (isPrompt && invoked > this.waitEnd) this.close(invoked);
+    // After a long idle time, a prompt response does not show when the outage ended.
+    if (isPrompt && invoked - this.waitEnd >= minOutage) this.close(invoked);
     this.waitStart ??= Math.max(invoked, this.from);
     this.waitEnd = Math.max(this.waitEnd, ends);
     if (isFirst) this.waitingRequests += 1;

@@ -36,7 +36,7 @@ export const formatAffectedMessages = (
 ): string =>
   between === undefined
     ? "messages"
-    : `messages between ${name(...between[0])}${between.flat().length > 2 ? " on one side" : ""} and ${name(...between[1])}${between.flat().length > 2 ? " on the other" : ""}`;
+    : `messages between ${name(...between[0])} and ${name(...between[1])}`;
 
 /** Example: "zone c was partitioned from zones a and b". */
 export function summarizePartition(

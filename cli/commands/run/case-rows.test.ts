@@ -104,7 +104,7 @@ test("a failover shows its outage, its phases and the latency around it", (t) =>
     "cause: 1.09 s of failure detection, 4 ms of election and 416 ms of waiting for the old lease",
     "failovers: 1",
   ]);
-  t.is(rows.at(-1), "write latency: p50 2 ms overall, p99 3 ms before faults, 1.42 s during");
+  t.is(rows.at(-1), "write latency: p99 3 ms before faults, 1.42 s during");
 });
 
 test("the rows claim that no write was lost only if all were checked", (t) => {

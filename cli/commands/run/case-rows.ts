@@ -133,14 +133,9 @@ function listLatencies(measures: Measures): readonly Line[] {
       .map((period) => [format(`${capitalize(period)}FaultsP99`), period])
       .filter(([p99]) => p99 !== undefined)
       .map(([p99, period], index) => `${p99} ${period}${index === 0 ? " faults" : ""}`);
-    const tail = periods.length > 1 ? periods.join(", ") : `${format("P99")}, max ${format("Max")}`;
+    const overall = `p50 ${format("P50")}, p99 ${format("P99")}, max ${format("Max")}`;
     // Cassandra's QUORUM is not linearizable, but its users do not call it an eventual read.
     const name = kind === "eventualRead" && !measures.strongReadLatencyP50 ? "read" : label;
-    return [
-      [
-        `${name} latency`,
-        `p50 ${format("P50")}${periods.length > 1 ? " overall" : ""}, p99 ${tail}`,
-      ],
-    ];
+    return [[`${name} latency`, periods.length > 1 ? `p99 ${periods.join(", ")}` : overall]];
   });
 }

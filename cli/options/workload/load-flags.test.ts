@@ -141,7 +141,7 @@ test("flags configure a table without a file, and its indexes take its capacity 
   const { changes } = JSON.parse((await type(...words, "--no-report", "--json")).out);
   t.regex(changes[0].text, /^orders: key pk; provisioned, 30 read and 30 write units per second;/);
   const { out } = await type(...words, "--no-report");
-  t.regex(out, /\ntable +orders: key pk; provisioned, 30 read and 30 write units per second\n/);
+  t.regex(out, /\n {2}table +orders: key pk; provisioned, 30 read and 30 write units per second\n/);
   t.regex(
     out,
     /index by-state: key state; projection all; provisioned, 30 read and 30\s+write\s+units/,

@@ -70,7 +70,7 @@ test("a network partition names its smaller side first, and abbreviates a long l
   t.deepEqual(summarize(readSchedule(partitions.map((partition) => ({ at: "1s", partition })))), [
     "zone c was partitioned from zones a and b",
     "zone a, zone b and (m1 and zone c) were partitioned from one another",
-    "m1 and m2 were partitioned from 4 machines",
+    "m1 and m2 were partitioned from m3 with 3 other machines",
     "the leader's zone was partitioned from the other zones",
   ]);
 });

@@ -120,7 +120,7 @@ function describeSystem(heading: string, result: CaseResult): string {
   const [failure] = share < 0.5 ? groupFailures(requests?.failures ?? [], "reason") : [];
   const hasWrites = writes.acknowledged > 0;
   const findings = [
-    failure && `the others mostly ${failure.members[0]!.cause} (${failure.name})`,
+    failure && `most ${failure.members[0]!.cause} (${failure.name})`,
     ...writes.losses.map(describeLoss),
     hasWrites && writes.losses.length === 0 && describeSurvivors(writes),
     !hasWrites && (result.evidence?.writesAttempted ?? 0) > 0 && "no write acknowledged",

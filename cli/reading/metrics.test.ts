@@ -74,13 +74,22 @@ test("a run replays the requests derived from metrics, over the configured keys 
     "--item-bytes",
     "2KB",
   ];
-  const first = await type("run", "my-table", "--seed", "1", ...words, "--out", "here");
+  const first = await type(
+    "run",
+    "my-table",
+    "--seed",
+    "1",
+    ...words,
+    "--out",
+    "here",
+    "--verbose",
+  );
   t.is(first.code, 0, first.err);
   t.regex(
     first.out,
     /converted\s+to\s+0\s+eventual\s+reads\s+and\s+150\s+writes\s+with\s+an\s+item\s+size\s+of\s+2\s+KB,\s+spread\s+over\s+the/,
   );
-  t.regex(first.out, /none lost \(of 150 writes\)/);
+  t.regex(first.out, /150 acknowledged writes to 3 keys/);
   t.regex((await type("replay", "here")).out, /\nidentical — /);
 
   writeFileSync(join(directory, "log.csv"), "time,operation,key\n1,GetItem,a\n");

@@ -78,15 +78,31 @@ test("a write that is later rolled back does not end an outage", (t) => {
 const isMarked = ({ key }: Operation): boolean => key === "marked";
 const oneKeyFails = merge(
   served(0, 5_000_000),
-  served(1_000_000, 3_000_000, { key: "marked", ...failed }),
+  served(1_000_000, 3_000_000, { key: "marked", process: "isolated", ...failed }),
 );
 
+const isolatedSides = [
+  { from: 1_000_000, until: 3_000_000, hasOtherClients: true, clients: new Set(["isolated"]) },
+];
+
 test("an isolated side has its own outage, which the other side does not end", (t) => {
-  const side = { until: 3_000_000, hasOtherClients: true, clients: new Set<string>() };
-  const findIsolatedSide = (attempt: Operation) => (isMarked(attempt) ? side : undefined);
-  const { outage, minorityOutage } = measure(oneKeyFails, { findIsolatedSide });
+  const { outage, minorityOutage } = measure(oneKeyFails, { isolatedSides });
   t.is(outage, undefined);
-  t.deepEqual(minorityOutage, { from: 1_000_000, until: 2_991_000 });
+  t.deepEqual(minorityOutage, { from: 1_000_000, until: 2_991_000, isUnfinished: true });
+});
+
+test("a side's outage lasts from its last served write to its next, not just the partition", (t) => {
+  const isolated = { process: "isolated" };
+  const attempts = merge(
+    served(0, 1_000_000, isolated),
+    [{ invoked: 100_000, completed: 1_500_000, outcome: "info", ...isolated }],
+    served(1_000_000, 4_000_000, { ...isolated, ...failed }),
+    served(4_000_000, 5_000_000, isolated),
+  );
+  t.deepEqual(measure(attempts, { isolatedSides }).minorityOutage, {
+    from: 991_000,
+    until: 4_001_000,
+  });
 });
 
 test("a table partition has its own outage, which the other partitions do not end", (t) => {

@@ -1,7 +1,13 @@
 /** Measures the write outages of a case, and decides which of them clients would notice. */
 
 import type { History } from "../../sim/client/history.ts";
-import { findOutages, minOutage, type Outage, selectLongest } from "../../sim/client/outage.ts";
+import {
+  findOutages,
+  isOnMinoritySide,
+  minOutage,
+  type Outage,
+  selectLongest,
+} from "../../sim/client/outage.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import type { Measures } from "../property.ts";
 import type { CaseFacts, OutageFacts } from "./case-facts.ts";
@@ -75,7 +81,7 @@ function toOutageFacts(
         each.outcome === "ok" &&
         each.invoked >= from + minOutage &&
         each.invoked < until &&
-        (scopes.findIsolatedSide?.(each)?.hasOtherClients === true) === isMinority,
+        isOnMinoritySide(scopes, each) === isMinority,
     );
   return {
     from,

@@ -2,6 +2,7 @@
 
 import type { CaseFacts } from "../facts/case-facts.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
+import { getCheckLabel } from "../lead.ts";
 import { countOf } from "../number-text.ts";
 import { type AvailabilityFindings, describeAvailability, hasThrottling } from "./availability.ts";
 import {
@@ -170,7 +171,13 @@ function labelHarmlessCase(
   { facts, availability, consistency }: Aspects,
 ): Label {
   if (result.verdict === "unknown") return { tone: "unknown", text: "result unknown" };
-  if (result.verdict === "broken") return { tone: "degraded", text: "a metric missed its target" };
+  if (result.verdict === "broken") {
+    const missed = result.properties.find(
+      ({ verdict, expected }) => verdict === "broken" && expected === "holds",
+    );
+    const cause = missed && `${getCheckLabel(missed)}: ${missed.reason}`;
+    return { tone: "degraded", text: "a metric missed its target", ...(cause && { cause }) };
+  }
   if (availability === undefined) return { tone: "unknown", text: "availability not measured" };
   const lag = describeLag(result);
   if (lag !== undefined) return { tone: "good", text: `available, ${lag}` };

@@ -321,7 +321,10 @@ test("a user's table keeps its Yes or No", (t) => {
   t.is(answer(true), "good: Yes");
   t.is(answer(false), "bad: No");
   t.is(answer(false, throttled), "bad: No: 48 % of requests throttled");
-  t.is(answer(true, { overwrittenUpdates: 18 }), "bad: Yes, but 18 updates overwritten");
+  t.is(
+    answer(true, { overwrittenUpdates: 18 }),
+    "bad: Yes, but 18 updates overwritten (the last writer wins when Regions update an item concurrently)",
+  );
 });
 
 test("only a guarantee that held, in a case without loss or throttling, gets a check mark", (t) => {

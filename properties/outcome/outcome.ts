@@ -42,9 +42,27 @@ export function describeOutcome(result: RunResult): Outcome {
   const headline = { label, tone, ...(cause && { cause }), ...(detail && { detail }) };
   if (cases.length === 1) return { ...headline, cases };
   const mainCase = result.cases[index]!;
+  // A missed prediction says little, so it must not hide what happened to another case's clients.
+  const harmed =
+    verdict === "broken" && !isAboutSubject && main.harms.length === 0
+      ? findHarmedCase(findings)
+      : -1;
+  if (harmed >= 0) {
+    const other = `in the case "${getCaseLabel(result, result.cases[harmed]!)}", ${findings[harmed]!.harms[0]!.text}`;
+    const own = `${formatHarm({ text: label, ...(cause && { cause }) })} in the case "${getCaseLabel(result, mainCase)}"`;
+    return { label: own, tone, detail: other, caseName: mainCase.name, cases };
+  }
   // A subject names its own cases.
   const caseLabel = isAboutSubject ? undefined : getCaseLabel(result, mainCase);
   return { ...headline, caseName: mainCase.name, ...(caseLabel && { caseLabel }), cases };
+}
+
+/** Prefers an outage or failed requests, because the scenario expects its losses and anomalies. */
+function findHarmedCase(findings: readonly CaseFindings[]): number {
+  const unavailable = findings.findIndex(
+    ({ harms: [first] }) => first?.aspect === "outage" || first?.aspect === "availability",
+  );
+  return unavailable >= 0 ? unavailable : findings.findIndex(({ harms }) => harms.length > 0);
 }
 
 /** The subject leads, and whatever else went wrong in the main case follows it. */

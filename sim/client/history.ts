@@ -204,8 +204,8 @@ export interface FinalState {
 export interface OutageScopes {
   /** The time at which the workload ends. */
   readonly loadEnds?: SimTime;
-  /** Returns the client's side if a network partition separated it from most storage nodes. */
-  findIsolatedSide?(attempt: Operation): IsolatedSide | undefined;
+  /** The groups of clients that a network partition separated from most storage nodes. */
+  readonly isolatedSides?: readonly IsolatedSide[];
   /** Returns the table partition or shard that holds the item. */
   findPartition?(attempt: Operation): string | undefined;
   /** The acknowledged writes that a server later rolled back. They never end an outage. */
@@ -216,9 +216,9 @@ export interface OutageScopes {
   startsWrite?(read: Operation): boolean;
 }
 
-/** Each side of each network partition is one object. */
 export interface IsolatedSide {
-  /** When the network partition ended. */
+  /** The period of the network partition. */
+  readonly from: number;
   readonly until: number;
   /** False if no client can reach a majority, so that the isolated clients are all there are. */
   readonly hasOtherClients: boolean;

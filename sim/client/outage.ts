@@ -68,11 +68,11 @@ export function findOutages(history: History, from: SimTime, until: SimTime): Ou
   const { lastResponses, hasDelays } = surveyAttempts(attempts);
   const table = new OutageTracker(from, until);
   const partitions = new Map<string, OutageTracker>();
-  const sides = new Map<IsolatedSide, OutageTracker>();
-  const getTracker = <Name>(trackers: Map<Name, OutageTracker>, name: Name): OutageTracker => {
-    if (!trackers.has(name)) trackers.set(name, new OutageTracker(from, until));
-    return trackers.get(name)!;
-  };
+  // A side's outage begins after its last served write and ends with the next, whenever those are.
+  const sides = (scopes.isolatedSides ?? []).map((side) => ({
+    side,
+    tracker: new OutageTracker(from, until, side),
+  }));
   for (const attempt of attempts) {
     const { request, retryOf, invoked, completed = until } = attempt;
     if (invoked >= until) break;
@@ -86,28 +86,22 @@ export function findOutages(history: History, from: SimTime, until: SimTime): Ou
     const isFirst = retryOf === undefined;
     const isPrompt = isFirst && isKept && completed - invoked < minOutage;
     const wait = { invoked, ends, servedAt, isFirst, isPrompt };
-    const side = scopes.findIsolatedSide?.(attempt);
-    if (side !== undefined) getTracker(sides, side).add(wait);
-    for (const [{ until: healedAt, clients }, tracker] of sides) {
-      if (invoked >= healedAt && clients.has(attempt.process)) tracker.stopAt(servedAt ?? until);
-    }
-    if (side?.hasOtherClients) continue;
+    for (const { side, tracker } of sides) if (side.clients.has(attempt.process)) tracker.add(wait);
+    if (isOnMinoritySide(scopes, attempt)) continue;
     table.add(wait);
     const partition =
       (hasDelays || scopes.rolledBack) &&
       attempt.parts === undefined &&
       scopes.findPartition?.(attempt);
-    if (typeof partition === "string") getTracker(partitions, partition).add(wait);
+    if (typeof partition !== "string") continue;
+    if (!partitions.has(partition)) partitions.set(partition, new OutageTracker(from, until));
+    partitions.get(partition)!.add(wait);
   }
   const finishSides = (hasOtherClients: boolean) =>
-    [...sides]
-      .filter(([side]) => side.hasOtherClients === hasOtherClients)
-      .map(([side, tracker]) => {
-        const outage = tracker.finish();
-        const { isUnfinished: _, ...finished } = outage;
-        // Once the network heals, the writes of these clients no longer belong to their side.
-        return side.until < until ? finished : outage;
-      });
+    sides
+      .filter(({ side }) => side.hasOtherClients === hasOtherClients)
+      .map(({ tracker }) => tracker.finish())
+      .filter(({ length }) => length > 0);
   const isolated = finishSides(true);
   return {
     table: table.finish(),
@@ -117,6 +111,16 @@ export function findOutages(history: History, from: SimTime, until: SimTime): Ou
     ...(isolated.length > 0 && { minority: isolated.reduce(pickLonger) }),
   };
 }
+
+/** True if the attempt overlaps a network partition that kept its client from the majority. */
+export const isOnMinoritySide = (
+  { isolatedSides }: OutageScopes,
+  { process, invoked, completed }: Operation,
+): boolean =>
+  isolatedSides?.some(
+    ({ from, until, clients, hasOtherClients }) =>
+      hasOtherClients && invoked < until && (completed ?? until) >= from && clients.has(process),
+  ) === true;
 
 const isAboutAvailability = (attempt: Operation): boolean =>
   (classifyFailure(attempt)?.cause ?? "failed") === "failed";
@@ -147,7 +151,8 @@ interface PendingWrite {
 /** Follows the writes of one scope, which must be added in order of invocation. */
 class OutageTracker {
   private readonly from: number;
-  private until: number;
+  private readonly until: number;
+  private readonly period: Pick<IsolatedSide, "from" | "until"> | undefined;
   private readonly servedTimes = new EarliestFirst<number>();
   /** The start of the current wait, or undefined while nothing has been pending since the last write. */
   private waitStart: number | undefined;
@@ -156,8 +161,9 @@ class OutageTracker {
   /** The longest outage with at least one waiting request, and with at least two. */
   private readonly longest: [Outage, Outage];
 
-  constructor(from: SimTime, until: SimTime) {
-    [this.from, this.until] = [from, until];
+  /** @param period only an outage that overlaps it counts */
+  constructor(from: SimTime, until: SimTime, period?: Pick<IsolatedSide, "from" | "until">) {
+    [this.from, this.until, this.period] = [from, until, period];
     const none = { from, until: from, length: 0 as Duration };
     this.longest = [none, none];
   }
@@ -171,11 +177,6 @@ class OutageTracker {
     this.waitEnd = Math.max(this.waitEnd, ends);
     if (isFirst) this.waitingRequests += 1;
     if (servedAt !== undefined && servedAt >= this.from) this.servedTimes.put(servedAt, servedAt);
-  }
-
-  /** Ends the measured period early, even if older requests are still waiting for their timeouts. */
-  stopAt(time: number): void {
-    this.until = Math.min(this.until, time);
   }
 
   finish(minRequests: 1 | 2 = 1): Outage {
@@ -197,6 +198,8 @@ class OutageTracker {
     this.waitingRequests = isStillWaiting ? 1 : 0;
     if (from === undefined) return;
     const until = Math.min(time, waitEnd);
+    if (this.period !== undefined && (from >= this.period.until || until <= this.period.from))
+      return;
     for (let index = 0; index < candidates; index += 1) {
       if (until - from <= longest[index]!.length) continue;
       const outage = { from, until, length: until - from } as Outage;

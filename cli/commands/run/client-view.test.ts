@@ -220,3 +220,9 @@ test("a setting applies to the databases of a scenario that have it [long]", asy
   );
   t.regex(text, /gc_grace_seconds=60 \(in 1 of 2 cases\)/);
 });
+
+test("--for says so if the workload is already shorter", async (t) => {
+  const file = { "mine.yaml": "{systems: [dynamodb], workload: {rate: 5/s}, duration: 1s}" };
+  const { text } = await runCommand(t, "mine.yaml --for 3min", file);
+  t.regex(text, /not shortened the workload already ends after 1s/);
+});

@@ -10,6 +10,7 @@ import { workloadLines } from "../../terminal/workload-lines.ts";
 import { formatVersion, readVersion } from "../../version.ts";
 import { describeRunChanges } from "./run-changes.ts";
 import type { RunRequest } from "./run-request.ts";
+import { findLoadEnd } from "./run-request.ts";
 
 type Line = readonly [name: string, value: string];
 
@@ -39,15 +40,15 @@ export function renderShortHeader(request: RunRequest, paint: Paint, width: numb
     (name) => name !== "bug",
   );
   const note =
-    overridden.length > 0 && resolved.cases.length > 1
-      ? `, whatever the labels of the cases say`
-      : "";
+    overridden.length > 0 && resolved.cases.length > 1 ? `, instead of the cases' own values` : "";
   const { table: _, load: __, workload: ___, ...flags } = asked;
   const lines: readonly Line[] = [
     ...(settings.length > 0 ? [["settings", settings.join(", ") + note] as const] : []),
     ...(asked.mode === "check" ? [["mode", "check"] as const] : []),
     ...listInputLines(request),
-    ...describeRunChanges(flags).map(({ name, text }): Line => [name, text]),
+    ...describeRunChanges(flags, true, findLoadEnd(request)).map(
+      ({ name, text }): Line => [name, text],
+    ),
   ];
   const title = `${scenario.name}, seed ${asked.seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`;
   return [

@@ -1,4 +1,7 @@
 import type { RunChange } from "../../../properties/result.ts";
+import type { Duration } from "../../../sim/kernel/time.ts";
+import { formatDuration } from "../../../sim/parts/duration-text.ts";
+import { parseLength } from "../../options/scenario-options.ts";
 import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
 import { describeUserTable } from "../../options/workload/user-table.ts";
 import type { RunParameters } from "../../run-store/replay-command.ts";
@@ -22,6 +25,7 @@ export function describeRunChanges(
     "weather" | "schedule" | "pct" | "table" | "load" | "workload" | "for" | "mainOnly"
   >,
   hadFaults = true,
+  loadEnds = Number.POSITIVE_INFINITY,
 ): readonly RunChange[] {
   const changes: RunChange[] = [];
   const add = (name: string, text: string): number => changes.push({ name, text });
@@ -48,7 +52,13 @@ export function describeRunChanges(
   }
   if (length !== undefined) {
     const note = hadFaults ? "" : ", and no fault occurs before then";
-    add("shortened", `the workload ends after ${length}${note}`);
+    if (loadEnds >= parseLength(length))
+      add("shortened", `the workload ends after ${length}${note}`);
+    else
+      add(
+        "not shortened",
+        `the workload already ends after ${formatDuration(loadEnds as Duration)}; --length extends it`,
+      );
   }
   if (mainOnly) add("skipped", "any cases that are only control runs");
   return changes;

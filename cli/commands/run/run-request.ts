@@ -136,6 +136,10 @@ export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunReq
   };
 }
 
+/** Returns the length of the longest case's workload in µs, if `--for` limits it. */
+export const findLoadEnd = ({ scenario, asked, input }: RunRequest): number | undefined =>
+  asked.for === undefined ? undefined : checkChanges(scenario, asked.changes, input?.workload);
+
 /** Returns the options for the runner and the command that reproduces the run. */
 export function createRunOptions(
   { asked, input, prices }: Pick<RunRequest, "asked" | "input" | "prices">,

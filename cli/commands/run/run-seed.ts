@@ -6,7 +6,7 @@ import { OwnCrash } from "../../own-crash.ts";
 import { UsageError } from "../../usage-error.ts";
 import { findDifference } from "./determinism.ts";
 import { describeRunChanges } from "./run-changes.ts";
-import { createRunOptions, type RunRequest } from "./run-request.ts";
+import { createRunOptions, findLoadEnd, type RunRequest } from "./run-request.ts";
 
 export interface SeedRunOptions {
   readonly seed: number;
@@ -52,7 +52,7 @@ export function runSeed(
     const hadFaults = output.recording.result.cases.some(({ evidence }) => evidence?.faults !== 0);
     const changes = [
       ...(output.recording.result.changes ?? []),
-      ...describeRunChanges(request.asked, hadFaults),
+      ...describeRunChanges(request.asked, hadFaults, findLoadEnd(request)),
     ];
     const { sentence } = output.recording.result;
     const annotations = {

@@ -39,7 +39,10 @@ test("every failed check is shown in full, even past 40 lines", (t) => {
   t.true(listLines(text).length > 40);
   t.true(listLines(text).every(({ length }) => length <= 100));
   for (const { name, statement, reason } of properties)
-    t.true(collapseSpaces(text).includes(`Failed: ${name} ${statement} ${reason}`), name);
+    t.true(
+      collapseSpaces(text).includes(`Failed: ${name} Expected: ${statement} Found: ${reason}`),
+      name,
+    );
 });
 
 test("notes are cut to fit, and the rest are counted", (t) => {

@@ -14,7 +14,7 @@ import { renderFailedChecks, summarizeChecks } from "./check-summary.ts";
 export interface ShortLayout {
   readonly paint: Paint;
   readonly width: number;
-  /** The lines available. A failed check is shown in full even if it does not fit. */
+  /** The lines available. Failed checks are shown in full, in addition. */
   readonly height: number;
   /** Whether the on-demand price applies to the run's table. */
   readonly showsPrice: boolean;
@@ -35,8 +35,9 @@ export function renderShortResult(result: RunResult, layout: ShortLayout): strin
       ? renderFields(listCaseRows(result, getCaseFacts(cases[0]!), showsPrice), width - 2)
       : renderCasesTable(result, paint, width - 2);
   const checks = renderParagraph(summarizeChecks(result), width);
+  const failedChecks = renderFailedChecks(result, paint, width);
   const join = (notes: string): string =>
-    [opening, indented(table), indented(notes), renderFailedChecks(result, paint, width), checks]
+    [opening, indented(table), indented(notes), failedChecks, checks]
       .filter((block) => block !== "")
       .join("\n");
   const notes = cases.length === 1 ? [] : listCaseNotes(result);
@@ -47,7 +48,7 @@ export function renderShortResult(result: RunResult, layout: ShortLayout): strin
       ...(hidden > 0 ? [`… and ${countOf(hidden, "more finding")}`] : []),
     ];
     const text = join(texts.map((each) => renderParagraph(each, width - 2)).join(""));
-    if (count === 0 || countLines(text) <= height) return text;
+    if (count === 0 || countLines(text) - countLines(failedChecks) <= height) return text;
   }
 }
 

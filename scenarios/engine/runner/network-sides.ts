@@ -49,17 +49,12 @@ export function findNetworkSides(
   });
 }
 
-/** The clients that one network partition separated from most storage nodes. */
-interface IsolatedClients extends IsolatedSide {
-  readonly from: number;
-}
-
 export function listIsolatedSides(
   schedule: readonly FaultSpec[],
   machines: readonly MachineSpec[],
   clients: readonly Required<Member>[],
   loadEnds: number,
-): readonly IsolatedClients[] {
+): readonly IsolatedSide[] {
   const partitions = schedule.filter(isNetworkPartition).filter(({ from }) => from < loadEnds);
   const nodes = partitions.length === 0 ? [] : listStorageNodes(machines, clients);
   return partitions.flatMap((partition) => {

@@ -24,10 +24,6 @@ export function createOutageScopes(
   const sides = listIsolatedSides(schedule, deployment.machines, clients, phases.loadEnds);
   const locate = getSystemChecks(system).locateItems?.(world);
   const rolledBack = recorders.flatMap((recorder) => recorder.rolledBackRequests?.() ?? []);
-  const findIsolatedSide = ({ process, invoked, completed = at(phases.loadEnds) }: Operation) =>
-    sides.find(
-      ({ from, until, clients }) => invoked < until && completed >= from && clients.has(process),
-    );
   const mixes = clientGroups.flatMap(({ workload }) => findMix(workload) ?? []);
   // Sets are stored under ordinary keys, but counters and accounts have their own.
   const hasSets = mixes.some(({ addToSet }) => addToSet);
@@ -35,7 +31,7 @@ export function createOutageScopes(
     consistency !== "eventual" && (hasSets || /^(counter|account)-/.test(item?.key ?? key));
   return {
     loadEnds: Math.min(at(phases.loadEnds), world.now) as SimTime,
-    ...(sides.length > 0 && { findIsolatedSide }),
+    ...(sides.length > 0 && { isolatedSides: sides }),
     ...(locate && { findPartition: ({ key, item = { key } }) => locate(item) }),
     ...(rolledBack.length > 0 && { rolledBack: new Set(rolledBack), precedesFailure }),
     ...(mixes.some(hasReadSteps) && { startsWrite }),

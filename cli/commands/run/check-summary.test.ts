@@ -57,7 +57,7 @@ test("only checks with an unexpected result are shown", (t) => {
   t.is(render({ properties: [passed, predicted] }), "");
   t.is(
     render({ properties: [passed, undecided, failed] }),
-    "✖ Failed: failed\n  The statement of failed.\n  the reason for failed\n",
+    "✖ Failed: failed\n  Expected: The statement of failed.\n  Found: the reason for failed\n",
   );
   t.regex(render({ properties: [survived] }), /Expected to fail, but passed: survived/);
 });

@@ -88,7 +88,8 @@ faults: [{ at: 5s, isolate: c, for: 50s }]`,
   );
   t.is(facts.outage, undefined);
   // The isolated clients send a write about every 3 s, so they notice the 50 s partition late.
-  t.regex(outcome, /unavailable for (4[5-9]|50)\.\d s on the minority side only/);
+  // None of their writes is served in the last 5 s, so the figure is a lower bound.
+  t.regex(outcome, /unavailable for at least (4[5-9]|50)\.\d s on the minority side only/);
 });
 
 test("only the minority side has an outage, at either read level [long]", async (t) => {

@@ -146,7 +146,7 @@ test("flags configure a table without a file, and its indexes take its capacity 
     out,
     /index by-state: key state; projection all; provisioned, 30 read and 30\s+write\s+units/,
   );
-  t.regex(out, /requests served, \d+ rejected/);
+  t.regex(out, /requests served, \d+ throttled/);
   const wrong = await type("run", "my-table", "--table", "table.json", "--attributes", "stat=1");
   t.is(wrong.err, 'quorate: attribute "stat" is not the key of any index: expected one of state\n');
 });

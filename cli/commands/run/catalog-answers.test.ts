@@ -1,7 +1,9 @@
 /** The answer of a named scenario must follow the cases, settings and faults that ran. */
 
 import test, { type ExecutionContext } from "ava";
+import { getCaseLabel } from "../../../properties/lead.ts";
 import type { CaseResult } from "../../../properties/result.ts";
+import admissionKeepsLatency from "../../../scenarios/catalog/throttling/admission-keeps-latency.ts";
 import { readAttempts } from "./history-counts.test-helper.ts";
 import { createCatalogCli, runAndStore, type StoredRun } from "./stored-run.test-helper.ts";
 
@@ -120,4 +122,32 @@ test("a lower bound on lost updates says so [long]", async (t) => {
     t.regex(each, /at least 789 updates lost/i);
     t.notRegex(each, /(?<!at least )789 updates/i);
   }
+});
+
+test("the outcome gives the finding that the question is about [long]", async (t) => {
+  const { outcome } = await runScenario(t, "choosing-a-consistency-level");
+  t.regex(outcome, /0\.48 % of reads were stale at ONE/);
+});
+
+test("the changes of a stream are not summed over its consumers [long]", async (t) => {
+  const { text, result } = await runScenario(t, "stream-through-failover-and-split");
+  t.regex(text, /all 1,873 changes/);
+  t.true(result.cases[0]!.facts!.writes.acknowledged >= 1_873);
+});
+
+test("an offered load is not presented as a limit, and a cost has its baseline [long]", async (t) => {
+  t.regex((await runScenario(t, "auto-increment-ids")).text, /the offered 308 per second/);
+  t.regex((await runScenario(t, "standby-query-conflicts")).text, /from 305 ms to 952 ms/);
+});
+
+test("the terminal and the page use the same labels, and no raw units [long]", async (t) => {
+  const { text, page, result } = await runScenario(t, "poison-record");
+  for (const label of result.cases.map((each) => getCaseLabel(result, each)))
+    t.true(text.includes(label) && page.includes(label), label);
+  t.notRegex(text, /\d 1\/s/);
+  t.regex(text, / case the consumer caught/);
+});
+
+test("the table of a question about p99 latency has that latency", (t) => {
+  t.true(admissionKeepsLatency.lead?.metrics?.includes("steady.writeLatencyP99"));
 });

@@ -3,6 +3,7 @@
  * `metric-labels.ts` reads the records.
  */
 
+import { minOutage } from "../../sim/client/outage.ts";
 import { cost } from "./cost-records.ts";
 import { createStatistics, latencies } from "./latency-records.ts";
 import {
@@ -16,7 +17,7 @@ import {
 const loss = { harmfulAbove: 0, shown: "if-nonzero", topic: "outcome" } as const;
 
 /** The longest pause between writes of a healthy system, in ms. */
-const maxNormalPause = 250;
+const maxNormalPause = minOutage / 1_000;
 
 const availability: MetricRecords = {
   ...createRecords(compared, {

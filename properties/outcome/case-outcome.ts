@@ -45,7 +45,7 @@ interface Aspects {
   readonly others: readonly Violation[];
 }
 
-/** With fewer requests, a harmless outcome says how few there were. */
+/** A result that rests on fewer requests is shown with their number. */
 export const minSample = 30;
 
 /** Returns the availability, consistency and loss of one case, and a short label for them. */

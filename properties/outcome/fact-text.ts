@@ -1,6 +1,7 @@
 /** The wording of a case's facts, which the outcome, the verdict and the terminal share. */
 
 import type { FailureCause } from "../../sim/client/request-classes.ts";
+import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import type {
   CaseFacts,
   FailureCount,
@@ -86,9 +87,6 @@ export function describePhases({ phases }: OutageFacts): string | undefined {
     parts.flatMap(([length, name]) => (length > 0 ? `${lengthText(length)} of ${name}` : [])),
   );
 }
-
-export const joinWithAnd = (texts: readonly string[]): string =>
-  texts.length < 2 ? texts.join("") : `${texts.slice(0, -1).join(", ")} and ${texts.at(-1)}`;
 
 const lossWordings: Readonly<Record<LossKind, readonly [noun: string, fate: string]>> = {
   "rolled-back": ["write", "lost"],

@@ -5,6 +5,7 @@ import type { CaseFacts } from "../../properties/facts/case-facts.ts";
 import { countRolledBack } from "../../properties/facts/losses.ts";
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { computeLatencyMetrics } from "../../properties/metrics/latencies.ts";
+import { minSample } from "../../properties/outcome/case-outcome.ts";
 import type { Measure, Measures } from "../../properties/property.ts";
 import type { CaseResult } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
@@ -18,9 +19,6 @@ import { countDivergentKeys, findStaleReads, isAnsweredRead } from "./consistenc
 import { groupIntoRequests, hasWritten, isUnsupported, type LogicalRequest } from "./requests.ts";
 import type { RunObservations } from "./run-monitor.ts";
 import type { SharedWorld } from "./shared-world.ts";
-
-/** A share of fewer requests than this is shown as a count. */
-const minSample = 30;
 
 /**
  * Builds the summary: the metrics (`figures`), the failed checks (`broken`) and the availability

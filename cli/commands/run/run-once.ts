@@ -60,7 +60,7 @@ export function runOnce(io: Io, request: RunRequest): ExitCode {
   const { cases } = output.recording;
   // A built-in scenario's names are tested, and only flags such as --system make them absent.
   if (isFile(request.asked.scenario)) {
-    for (const text of listUnknownLeadNames(output.recording.result))
+    for (const text of listUnknownLeadNames(output.recording.result, scenario.answer))
       io.err.write(`quorate: warning: ${printable(text)}\n`);
   }
   const isBilled = flags.bill === true || flags.prices !== undefined;

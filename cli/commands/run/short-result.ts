@@ -3,9 +3,9 @@
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { getCaseLabel, selectLeadCases } from "../../../properties/lead.ts";
 import { countOf, lengthText } from "../../../properties/number-text.ts";
-import { joinWithAnd } from "../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import type { FaultBand, RunResult } from "../../../properties/result.ts";
+import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { indented, type Paint, renderFields, renderParagraph } from "../../terminal/terminal.ts";
 import { listCaseRows } from "./case-rows.ts";
 import { listCaseNotes, renderCasesTable } from "./cases-table.ts";

@@ -9,6 +9,7 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
+import { survivalAnswer } from "./random-faults.ts";
 
 /**
  * Runs the `random-faults` scenario on a fleet, which is a full Region of storage nodes. Two
@@ -21,18 +22,7 @@ export default scenario({
   question:
     "Do acknowledged writes survive random faults across a whole Region, and do strong reads stay linearizable?",
   answer: {
-    outcome: [
-      about(
-        ({ loss, finding }) =>
-          `${loss()}, and strong reads were ${finding("linearizable", "linearizable")}`,
-      ),
-    ],
-    result: [
-      about(
-        ({ counted }) =>
-          `No check failed in a run with ${counted("acknowledged", "acknowledged write")}, ${counted("strongReadOk", "strong read")} and ${counted("failovers", "failover")}.`,
-      ),
-    ],
+    ...survivalAnswer,
     cause: [
       about(
         "Every acknowledged write is on two of its partition's three replicas, and only the partition's lease holder serves strong reads.",

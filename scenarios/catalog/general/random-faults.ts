@@ -6,9 +6,25 @@ import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
-import { about } from "../../engine/runner/answer.ts";
+import { type Answer, about } from "../../engine/runner/answer.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
+
+/** The answer is the same for a whole Region, apart from its cause. */
+export const survivalAnswer: Answer = {
+  outcome: [
+    about(
+      ({ loss, finding }) =>
+        `${loss()}, and strong reads were ${finding("linearizable", "linearizable")}`,
+    ),
+  ],
+  result: [
+    about(
+      ({ counted }) =>
+        `No check failed in a run with ${counted("acknowledged", "acknowledged write")}, ${counted("strongReadOk", "strong read")} and ${counted("failovers", "failover")}.`,
+    ),
+  ],
+};
 
 /**
  * Each seed selects a different mix of random faults (`swarm`). Whatever the faults, no
@@ -20,18 +36,7 @@ export default scenario({
   question:
     "Do acknowledged writes survive a random mix of faults, and do strong reads stay linearizable?",
   answer: {
-    outcome: [
-      about(
-        ({ loss, finding }) =>
-          `${loss()}, and strong reads were ${finding("linearizable", "linearizable")}`,
-      ),
-    ],
-    result: [
-      about(
-        ({ counted }) =>
-          `No check failed in a run with ${counted("acknowledged", "acknowledged write")}, ${counted("strongReadOk", "strong read")} and ${counted("failovers", "failover")}.`,
-      ),
-    ],
+    ...survivalAnswer,
     cause: [
       about(
         "Every acknowledged write is on two of three replicas, and only the lease holder serves strong reads.",

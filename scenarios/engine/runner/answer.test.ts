@@ -1,8 +1,9 @@
 import test from "ava";
+import type { RunResult } from "../../../properties/result.ts";
 import { scenarioFiles } from "../../baselines/scenario-names.test-helper.ts";
 import type { Scenario } from "../scenario.ts";
 import { type Answer, about, buildAnswer } from "./answer.ts";
-import { validateAnswer } from "./lead.ts";
+import { listUnknownLeadNames, validateAnswer } from "./lead.ts";
 
 const count = (value: number) => ({ value, unit: "count" });
 const cases = [
@@ -70,6 +71,20 @@ const figures = {
   finding: () => "a finding",
 };
 
+const listNumbers = (text: string): readonly string[] => text.match(/\d[\d,.]*\d|\d/g) ?? [];
+
+/** Figures from a source or from the scenario's own setup, which a run does not measure. */
+const publishedNumbers: Readonly<Record<string, string>> = {
+  "github-outage-of-2018": "954",
+  "local-index-reads": "10",
+  "skew-uses-the-whole-table": "800",
+  // The bound of one of its expectations.
+  "latency-flat-in-size-and-rate": "5",
+  // The difference of two metrics, which have the same value in this test.
+  "stream-through-failover-and-split": "0",
+  "auto-increment-ids": "1,000 100",
+};
+
 for (const [name, file] of scenarioFiles) {
   test(`every part of the answer of ${name} names its cases, and one has a measured figure`, async (t) => {
     const { default: scenario }: { default: Scenario } = await import(file.href);
@@ -84,21 +99,18 @@ for (const [name, file] of scenarioFiles) {
       scenario.question,
       ...scenario.cases.map((each) => each.name),
       ...labels,
-      "p50 p99 w:1 954 10 GB 1,000 100 WCU",
-    ].join(" ");
-    const texts = [...result, ...cause].flatMap(({ text }) =>
-      typeof text === "string" ? text : [],
+      "p50 p99 w:1",
+      publishedNumbers[name],
+    ];
+    const sentences = [...result, ...cause].map(({ text }) =>
+      typeof text === "string" ? text : text(...Array.from({ length: 9 }, () => figures)),
     );
-    const numbers = texts.join(" ").match(/\d[\d,.]*\d|\d/g) ?? [];
+    const allowed = listNumbers(known.join(" "));
     t.deepEqual(
-      numbers.filter((digits) => !known.includes(digits)),
+      listNumbers(sentences.join(" ")).filter((each) => !allowed.includes(each)),
       [],
     );
-    for (const { text } of [...result, ...cause]) {
-      const sentence =
-        typeof text === "string" ? text : text(...Array.from({ length: 9 }, () => figures));
-      t.regex(sentence, /[^.]\.$/);
-    }
+    for (const sentence of sentences) t.regex(sentence, /[^.]\.$/);
   });
 }
 
@@ -108,4 +120,10 @@ test("an answer with an unknown case or key is rejected with the nearest name", 
   t.throws(validate({ result: [about("asyn", "Lost.")] }), { message: /"asyn".*async/ });
   t.throws(validate({ result: [], couse: [] }), { message: /"couse".*cause/ });
   t.throws(validate({ result: ["Lost."] }), { message: /invalid answer.result/ });
+});
+
+test("a misspelled metric in an answer is reported with the nearest name", (t) => {
+  const answer = { result: [about("with", ({ figure }) => `${figure("rats")}.`)] };
+  const run = { cases: cases.map((each) => ({ ...each, properties: [] })) } as unknown as RunResult;
+  t.regex(listUnknownLeadNames(run, answer).join(), /"rats" in answer .* did you mean rate/);
 });

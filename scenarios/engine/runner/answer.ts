@@ -16,12 +16,12 @@ import {
   describePhases,
   describeRepeats,
   describeSurvivors,
-  joinWithAnd,
 } from "../../../properties/outcome/fact-text.ts";
 import type { Topic } from "../../../properties/outcome/outcome-types.ts";
 import { listViolations } from "../../../properties/outcome/violations.ts";
 import type { Measure } from "../../../properties/property.ts";
 import type { CaseResult } from "../../../properties/result.ts";
+import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 
 /** The parts of an answer. Each is dropped if its case did not run or lacks one of its figures. */
 export interface Answer {
@@ -101,21 +101,23 @@ export function buildAnswer(
   return result ? [result, cause!] : undefined;
 }
 
-/** Returns the texts that apply, and for each case the topics that they state. */
+/** Returns the texts that apply, the topics that they state, and the names that a case lacks. */
 export function renderParts(parts: readonly AnswerPart[], cases: readonly AnsweredCase[]) {
   const topics = cases.map(() => new Set<Topic>());
+  const unknownNames = new Set<string>();
   const texts = parts.flatMap(({ cases: names, text }) => {
     const indexes = names.length === 0 ? [0] : names.map((name) => findCaseIndex(cases, name));
     if (indexes.some((index) => cases[index] === undefined)) return [];
     const readers = indexes.map((index) => createCaseFigures(cases[index]!));
     const rendered =
       typeof text === "string" ? text : text(...readers.map(({ figures }) => figures));
+    for (const reader of readers) for (const name of reader.unknownNames) unknownNames.add(name);
     if (readers.some(({ isMissing }) => isMissing())) return [];
     for (const [position, { stated }] of readers.entries())
       for (const topic of stated) topics[indexes[position]!]!.add(topic);
     return withPlainSpaces(rendered);
   });
-  return { texts, topics };
+  return { texts, topics, unknownNames };
 }
 
 /** Ordinary spaces keep the text searchable in files and terminals. */
@@ -124,38 +126,51 @@ export const withPlainSpaces = (text: string): string => text.replaceAll("\u00a0
 function createCaseFigures(partial: AnsweredCase) {
   const result = { properties: [], verdict: "holds" as const, ...partial };
   const stated = new Set<Topic>();
+  const unknownNames = new Set<string>();
   let isMissing = false;
-  const require = <Value>(value: Value | undefined, placeholder: Value, topic?: Topic): Value => {
+  const requireValue = <Value>(
+    value: Value | undefined,
+    placeholder: Value,
+    topic?: Topic,
+  ): Value => {
     isMissing ||= value === undefined;
     if (topic !== undefined) stated.add(topic);
     return value ?? placeholder;
   };
-  const read = (name: string): Measure =>
-    require(result.measures[name], { value: 0, unit: "count" }, findMetricRecord(name)?.states);
+  const read = (name: string): Measure => {
+    if (!Object.hasOwn(result.measures, name)) unknownNames.add(name);
+    return requireValue(
+      result.measures[name],
+      { value: 0, unit: "count" },
+      findMetricRecord(name)?.states,
+    );
+  };
   const figures: CaseFigures = {
     figure: (name) => formatAnswerMetric(read(name)),
     counted: (name, noun) =>
       read(name).value === 0 ? `no ${noun}s` : countOf(read(name).value, noun),
     value: (name) => read(name).value,
-    outage: () => require(describeOutages(getCaseFacts(result)) ?? "no write outage", "", "outage"),
+    outage: () =>
+      requireValue(describeOutages(getCaseFacts(result)) ?? "no write outage", "", "outage"),
     failover() {
       const { outage } = getCaseFacts(result);
-      return require(outage && describePhases(outage), "");
+      return requireValue(outage && describePhases(outage), "");
     },
     loss() {
       const { writes } = getCaseFacts(result);
       const harms = [...writes.losses.map(describeLoss), describeRepeats(writes) ?? []].flat();
-      return require(joinWithAnd(harms) || describeSurvivors(writes), "", "loss");
+      return requireValue(joinWithAnd(harms) || describeSurvivors(writes), "", "loss");
     },
     finding(name, ifHeld) {
       const violation = listViolations(result).find(({ check }) => check.name === name);
+      if (!result.properties.some((each) => each.name === name)) unknownNames.add(name);
       const hasHeld = result.properties.some(
         (each) => each.name === name && each.verdict === "holds",
       );
-      return require(violation?.text ?? (hasHeld ? ifHeld : undefined), "", violation?.aspect);
+      return requireValue(violation?.text ?? (hasHeld ? ifHeld : undefined), "", violation?.aspect);
     },
   };
-  return { figures, stated, isMissing: () => isMissing };
+  return { figures, stated, unknownNames, isMissing: () => isMissing };
 }
 
 function callAnswerFunction(

@@ -7,7 +7,7 @@ import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { findNearestName, suggestNearest } from "../../../sim/parts/nearest.ts";
 import { validateOptions } from "../../../sim/parts/options.ts";
 import type { Scenario } from "../scenario.ts";
-import { type AnswerPart, isNamed } from "./answer.ts";
+import { type AnswerPart, isNamed, renderParts } from "./answer.ts";
 
 /** Replaces case names with indexes. If the run lacks one of the cases, the default cases are used. */
 export function resolveLead(
@@ -73,10 +73,13 @@ function measureHarm(result: CaseResult): readonly number[] {
 }
 
 /**
- * Returns a sentence for each metric or label in the lead that names nothing in the run. They
+ * Returns a sentence for each metric or label in the lead or the answer that names nothing in the run. They
  * cannot be checked earlier, because a run's metrics depend on what happens in it.
  */
-export function listUnknownLeadNames({ lead, cases }: RunResult): readonly string[] {
+export function listUnknownLeadNames(
+  { lead, cases }: RunResult,
+  answer?: Scenario["answer"],
+): readonly string[] {
   const metrics = cases.flatMap(({ measures, properties }) => [
     ...Object.keys(measures),
     ...properties.map(({ name }) => name),
@@ -85,13 +88,16 @@ export function listUnknownLeadNames({ lead, cases }: RunResult): readonly strin
     (name) => !cases.some((each) => isNamed(each, name)),
   );
   const names = [...(lead?.metrics ?? []), ...labels].flatMap((name) => String(name).split("|"));
-  return [...new Set(names)]
+  const parts =
+    typeof answer === "object" ? [answer.outcome ?? [], answer.result, answer.cause ?? []] : [];
+  const quoted = renderParts(parts.flat(), cases).unknownNames;
+  return [...new Set([...names, ...quoted])]
     .filter((name) => !metrics.includes(name))
     .map((name) => {
       const nearest = findNearestName(name, metrics);
       const hint =
         nearest === undefined ? "--verbose lists the metrics" : `did you mean ${nearest}?`;
-      return `"${name}" in lead is not a metric, check or case of this run: ${hint}`;
+      return `"${name}" in ${names.includes(name) ? "lead" : "answer"} is not a metric, check or case of this run: ${hint}`;
     });
 }
 

@@ -37,17 +37,17 @@ export function answerRun(
   ];
   // A clause names its cases by what they set, which such a change makes untrue.
   const keepsCases = listOverriddenSettings(scenario, changedSettings).length === 0;
-  const hasResults = run.cases.every(missesOnlyPredictions);
+  const hasResults = run.cases.every(hasValidFigures);
   const subject =
     hasResults && !hasOtherWorkload && keepsCases ? buildSubject(scenario, run) : undefined;
   return { sentence, ...(cause && { cause }), ...(subject && { subject }) };
 }
 
-const hasIdleControl = ({ properties }: CaseResult): boolean =>
+const lacksExpectedFailure = ({ properties }: CaseResult): boolean =>
   properties.some(({ verdict, expected }) => expected === "broken" && verdict === "holds");
 
 /** A metric outside its predicted range, or a failure that did not occur, leaves the figures valid. */
-const missesOnlyPredictions = ({ properties }: CaseResult): boolean =>
+const hasValidFigures = ({ properties }: CaseResult): boolean =>
   properties.every(
     ({ kind, verdict, expected }) =>
       verdict === expected || verdict === "holds" || (kind === "figure" && verdict === "broken"),
@@ -72,7 +72,7 @@ export const listOverriddenSettings = (
 
 function buildSubject({ answer }: Scenario, run: RunCases): RunResult["subject"] {
   if (typeof answer !== "object") return undefined;
-  const passed = run.cases.filter((each) => !hasIdleControl(each));
+  const passed = run.cases.filter((each) => !lacksExpectedFailure(each));
   const { texts, topics } = renderParts(answer.outcome ?? [], passed);
   const main = passed.indexOf(run.cases[selectLeadCases(run)[0] ?? 0]!);
   return texts.length === 0 ? undefined : { clauses: texts, covers: [...(topics[main] ?? [])] };

@@ -3,7 +3,6 @@ import { formatStub, readManifest } from "./scripts/write-stubs.js";
 export default {
   entry: [
     "api/*.{ts,yaml}",
-    "api/compat/released-entry-points.ts",
     "cli/catalog/write-index.ts",
     "cli/commands/site/playground/worker.ts",
     "cli/commands/sweep/worker.ts",

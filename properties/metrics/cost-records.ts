@@ -1,49 +1,99 @@
 /** The records of the metrics of capacity units, traffic and price. */
 
-import { compared, createRecords, type MetricRecords } from "./metric-record.ts";
+import {
+  catalogOnly,
+  compared,
+  count,
+  dollars,
+  dynamodb,
+  type MetricRecords,
+  needs,
+  only,
+  quantity,
+  share,
+  time,
+  zeroIfAbsent,
+} from "./metric-record.ts";
 
 export const cost: MetricRecords = {
-  messagesPerOperation: { label: "messages per operation", ...compared },
-  bytesPerOperation: { label: "bytes per operation", ...compared },
-  onDemandCost: { label: "on-demand cost", topic: "on-demand-cost" },
-  onDemandCostPerMillion: {
-    label: "on-demand cost per million requests",
+  messagesPerOperation: quantity("messages per operation", compared, {
+    description:
+      "Messages between all machines during the workload, including background traffic, per operation.",
+  }),
+  bytesPerOperation: quantity("bytes per operation", catalogOnly, compared, {
+    description:
+      "Bytes of those messages per operation, including the items copied to a new replica. Protocol headers do not count, nor does data that is simulated only by its size (`--stored` and `unarchivedLog`).",
+  }),
+  onDemandCost: dollars("on-demand cost", dynamodb, {
+    topic: "on-demand-cost",
+    description: "Price of the billed units in on-demand mode.",
+  }),
+  onDemandCostPerMillion: dollars("on-demand cost per million requests", dynamodb, compared, {
     shown: "always",
     topic: "on-demand-cost",
-    isCompared: true,
-  },
-  ...createRecords(
-    {},
-    {
-      provisionedCost: "provisioned cost",
-      provisionedToOnDemand: "provisioned vs. on-demand cost",
-      capacityUsed: "provisioned capacity used",
-      units: "capacity units consumed",
-      readUnits: "RCU consumed",
-      writeUnits: "WCU consumed",
-      predictedUnits: "capacity units predicted",
-      unitsUncertain: "requests of uncertain cost",
-      unitsPerPut: "WCU per put",
-      indexUnitsPerPut: "GSI WCU per put",
-      strongReadUnitsEach: "RCU per strong read",
-      eventualReadUnitsEach: "RCU per eventual read",
-      queryUnitsEach: "RCU per query",
-      scanUnitsEach: "RCU per scan",
-      queryPages: "query pages",
-      queryPagesEach: "pages per query",
-      queryItemsEach: "items per query",
-      nodesAskedEach: "nodes per query",
-      shardsAskedEach: "shards per query",
-      lookUpsPerQuery: "row lookups per query",
-      lookUpsEach: "metadata lookups per request",
-      lookUpsPerSecond: "metadata lookups per second",
-      hopsEach: "hops per request",
-      secondHopShare: "requests with a second hop",
-      pathMessagesEach: "messages per request",
-      replicationMessagesEach: "replication messages per write",
-      cacheHitShare: "route cache hits",
-      busiestPartition: "writes to the busiest partition",
-      writePartitions: "partitions written",
-    },
-  ),
+    description:
+      "On-demand cost per million successful requests, including the cost of failed ones.",
+  }),
+  provisionedCost: dollars("provisioned cost", dynamodb, {
+    description: "Price of the billed units in provisioned mode.",
+  }),
+  provisionedToOnDemand: quantity("provisioned vs. on-demand cost", dynamodb),
+  capacityUsed: share("provisioned capacity used", dynamodb),
+  units: quantity("capacity units consumed", dynamodb, {
+    description:
+      "Capacity units consumed, excluding indexes and the responses of `unitsUncertain`.",
+  }),
+  readUnits: quantity("RCU consumed", dynamodb),
+  writeUnits: quantity("WCU consumed", dynamodb),
+  predictedUnits: quantity("capacity units predicted", dynamodb, {
+    description: "Capacity units that item sizes predict for the responses of `units`.",
+  }),
+  unitsUncertain: count("requests of uncertain cost", dynamodb, {
+    description: "Responses whose capacity units cannot be derived from item sizes alone.",
+  }),
+  unitsPerPut: quantity("WCU per put", needs("gsi")),
+  indexUnitsPerPut: quantity("GSI WCU per put", needs("gsi")),
+  strongReadUnitsEach: quantity("RCU per strong read", dynamodb),
+  eventualReadUnitsEach: quantity("RCU per eventual read", dynamodb),
+  queryUnitsEach: quantity("RCU per query", dynamodb),
+  scanUnitsEach: quantity("RCU per scan", dynamodb),
+  queryPages: count("query pages"),
+  queryPagesEach: quantity("pages per query"),
+  queryItemsEach: quantity("items per query"),
+  nodesAskedEach: quantity("nodes per query", only("cassandra")),
+  shardsAskedEach: quantity("shards per query", only("mongodb")),
+  lookUpsPerQuery: quantity("row lookups per query", only("relational")),
+  lookUpsEach: quantity("metadata lookups per request", needs("table")),
+  lookUpsPerSecond: quantity("metadata lookups per second", needs("table")),
+  hopsEach: quantity("hops per request", needs("table")),
+  secondHopShare: share("requests with a second hop", needs("table")),
+  pathMessagesEach: quantity("messages per request", needs("table")),
+  replicationMessagesEach: quantity("replication messages per write", needs("table")),
+  cacheHitShare: share("route cache hits", needs("table")),
+  busiestPartition: share("writes to the busiest partition", needs("table")),
+  writePartitions: count("partitions written", needs("table")),
+  messagesDropped: count("messages dropped"),
+  scanPages: count("scan pages"),
+  scanPagesEach: quantity("pages per scan"),
+  scanItemsEach: quantity("items per scan"),
+  predictedReadUnits: quantity("predicted read units", dynamodb),
+  predictedWriteUnits: quantity("predicted write units", dynamodb),
+  billedReadUnits: quantity("billed read units", dynamodb, {
+    description: "Read units that the workload is billed for.",
+  }),
+  billedWriteUnits: quantity("billed write units", dynamodb, {
+    description: "Write units that the workload is billed for.",
+  }),
+  lastTableChange: time("last table change", needs("table"), {
+    description: "Time of the last capacity change.",
+  }),
+  tableChanges: count("table changes", needs("table"), zeroIfAbsent, {
+    description: "Capacity changes that took effect on tables and indexes.",
+  }),
+  writeUnitsBought: count("provisioned WCU", needs("table"), {
+    description: "Final provisioned WCU of the tables whose capacity changed.",
+  }),
+  readUnitsBought: count("provisioned RCU", needs("table"), {
+    description: "Final provisioned RCU of the tables whose capacity changed.",
+  }),
 };

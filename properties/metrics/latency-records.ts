@@ -1,45 +1,87 @@
 /** The records of the latency metrics, which repeat for each type of request and statistic. */
 
-import type { MetricRecord, MetricRecords } from "./metric-record.ts";
+import {
+  compared,
+  createStatistics,
+  dynamodb,
+  type MetricFields,
+  type MetricRecords,
+  time,
+} from "./metric-record.ts";
 
-const statistics = Object.entries({ P50: "p50", P95: "p95", P99: "p99", Max: "max" });
+const always = { shown: "always" } as const;
 
-/** Creates a record for each statistic of a distribution, such as "write p99". */
-export const createStatistics = (
-  name: string,
-  label: string,
-  getFields: (suffix: string) => Omit<MetricRecord, "label"> = () => ({}),
-): MetricRecords =>
-  Object.fromEntries(
-    statistics.map(([suffix, statistic]) => [
-      `${name}${suffix}`,
-      { label: `${label} ${statistic}`, ...getFields(suffix) },
-    ]),
-  );
+interface RequestType {
+  readonly label: string;
+  readonly scope?: MetricFields;
+  /** These fields apply to the p50 and p99 of its latency. */
+  readonly display?: MetricFields;
+  /** Its latency is also measured before, during and after faults. */
+  readonly hasPeriods?: true;
+}
 
-/** The fields of a request type apply to its p50 and p99. */
-const requestTypes: MetricRecords = {
-  write: { label: "write", shown: "always", isCompared: true },
-  read: { label: "read", isCompared: true },
-  strongRead: { label: "strong read", shown: "always" },
-  eventualRead: { label: "eventual read", shown: "always" },
-  query: { label: "query", isCompared: true },
+const requestTypes: Readonly<Record<string, RequestType>> = {
+  write: { label: "write", display: { ...always, ...compared }, hasPeriods: true },
+  read: { label: "read", display: compared },
+  strongRead: { label: "strong read", display: always, hasPeriods: true },
+  eventualRead: { label: "eventual read", display: always, hasPeriods: true },
+  query: { label: "query", display: compared },
   scan: { label: "scan" },
-  transactWrite: { label: "write transaction" },
-  transactGet: { label: "read transaction" },
+  transactWrite: { label: "write transaction", scope: dynamodb },
+  transactGet: { label: "read transaction", scope: dynamodb },
 };
 
-export const latencies: MetricRecords = Object.assign(
-  {},
-  ...Object.entries(requestTypes).flatMap(([kind, { label, ...fields }]) => [
-    createStatistics(`${kind}Latency`, label, (suffix) => ({
-      topic: "latency",
-      ...((suffix === "P50" || suffix === "P99") && fields),
-    })),
-    createStatistics(`${kind}AttemptLatency`, `${label} attempt`),
-    createStatistics(`${kind}WaitServedOrNot`, `${label} (including failures)`),
-    ...["Before", "During", "After"].map((period) =>
-      createStatistics(`${kind}Latency${period}Faults`, `${label} ${period.toLowerCase()} faults`),
+const periods = Object.entries({
+  Before: "that completed before the first fault",
+  During: "that was pending during a fault",
+  After: "in a later period without a fault",
+});
+
+function createLatencies(
+  kind: string,
+  { label, scope = {}, display = {}, hasPeriods }: RequestType,
+): MetricRecords[] {
+  const createRecord = (suffix: string, description: string) =>
+    time(label + suffix, scope, { description });
+  const latency = createRecord(
+    "",
+    `Time from the first attempt of a successful ${label} to its response, including retries and backoff.`,
+  );
+  return [
+    createStatistics(
+      `${kind}Latency`,
+      ["P50", "P95", "P99", "Max"],
+      { topic: "latency", ...latency },
+      { P50: display, P99: display },
     ),
-  ]),
+    createStatistics(
+      `${kind}AttemptLatency`,
+      ["P50", "P99", "Max"],
+      createRecord(" attempt", `Latency of one successful ${label} attempt.`),
+    ),
+    createStatistics(
+      `${kind}WaitServedOrNot`,
+      ["P50", "P99", "Max"],
+      createRecord(" (including failures)", `Latency of each ${label}, even if it was not served.`),
+    ),
+    ...(hasPeriods ? periods : []).map(([period, clause]) =>
+      createStatistics(
+        `${kind}Latency${period}Faults`,
+        ["P50", "P99"],
+        createRecord(` ${period.toLowerCase()} faults`, `Latency of each ${label} ${clause}.`),
+      ),
+    ),
+  ];
+}
+
+export const latencies: MetricRecords = Object.fromEntries(
+  Object.entries(requestTypes)
+    .flatMap(([kind, type]) => createLatencies(kind, type))
+    .flatMap((records) => Object.entries(records))
+    .map(([name, record]) => {
+      if (!name.startsWith("read")) return [name, record];
+      const sources = ["strongRead", "eventualRead"].map((kind) => name.replace("read", kind));
+      const description = `${record.description} This is the slower of strong and eventual reads.`;
+      return [name, { ...record, sources, description }];
+    }),
 );

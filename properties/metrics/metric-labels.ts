@@ -28,7 +28,7 @@ export function findMetricRecord(name: string): MetricRecord | undefined {
   const [prefix, label] = errorCounts.find(([each]) => metric.startsWith(each)) ?? [];
   const error = metric.slice(prefix?.length);
   return prefix !== undefined && /^[A-Z]/.test(error)
-    ? { label: `${label} (${nameText(error)})`, harmfulAbove: 0 }
+    ? { label: `${label} (${nameText(error)})`, unit: "count", harmfulAbove: 0 }
     : undefined;
 }
 

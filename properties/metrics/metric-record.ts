@@ -2,9 +2,28 @@
 
 import type { SystemFacts } from "../facts/case-facts.ts";
 import type { Topic } from "../outcome/outcome-types.ts";
+
+/** "count" is a whole number. A "number" is in the unit that the metric's label gives. */
+type MetricUnit = "time" | "share" | "count" | "number" | "dollars";
+
+export type TableFeature = "table" | "gsi" | "added-gsi" | "stream" | "ttl" | "regions";
+
 export interface MetricRecord {
   /** The name for readers. It includes the unit, unless that is a time, a share or a price. */
   readonly label: string;
+  readonly unit: MetricUnit;
+  /** For the manual and the schema of scenario files, if the label does not say enough. */
+  readonly description?: string;
+  /** The databases that report the metric. Defaults to all. */
+  readonly systems?: readonly string[];
+  /** What the DynamoDB table must have. */
+  readonly needs?: TableFeature;
+  /** A run reports the metric only for each Region, as in `eu-west-1.writesMissing`. */
+  readonly isPerRegion?: true;
+  /** A run omits the metric while it is 0. */
+  readonly isZeroIfAbsent?: true;
+  /** The run's metrics that supply the value, if they have other names. The largest is used. */
+  readonly sources?: readonly string[];
   /** Any value above this one is bad for the application. */
   readonly harmfulAbove?: number;
   /** The rest of this share are requests that failed. */
@@ -21,12 +40,43 @@ export interface MetricRecord {
 
 export type MetricRecords = Readonly<Record<string, MetricRecord>>;
 
-/** Creates records that differ only in their labels. */
-export const createRecords = (
-  fields: Omit<MetricRecord, "label">,
-  labels: Readonly<Record<string, string>>,
-): MetricRecords =>
-  Object.fromEntries(Object.entries(labels).map(([name, label]) => [name, { label, ...fields }]));
+export type MetricFields = Omit<MetricRecord, "label" | "unit">;
 
+const defineUnit =
+  (unit: MetricUnit) =>
+  (label: string, ...fields: readonly MetricFields[]): MetricRecord =>
+    Object.assign({ label, unit }, ...fields);
+
+export const time = defineUnit("time");
+export const share = defineUnit("share");
+export const count = defineUnit("count");
+export const quantity = defineUnit("number");
+export const dollars = defineUnit("dollars");
+
+export const only = (...systems: readonly string[]): MetricFields => ({ systems });
+export const dynamodb = only("dynamodb");
+/** No database reports the metric, so a scenario file cannot bound it. */
+export const catalogOnly = only();
+export const needs = (feature: TableFeature): MetricFields => ({ needs: feature, ...dynamodb });
+export const perRegion = { isPerRegion: true } as const;
+export const zeroIfAbsent = { isZeroIfAbsent: true } as const;
 export const harmful = { harmfulAbove: 0 } as const;
 export const compared = { isCompared: true } as const;
+
+type Statistic = "P50" | "P95" | "P99" | "Max";
+
+export const statisticSuffix = /(P50|P95|P99|Max)$/;
+
+/** Creates a record for each statistic of a distribution, such as "write p99". */
+export const createStatistics = (
+  name: string,
+  statistics: readonly Statistic[],
+  record: MetricRecord,
+  fields: Partial<Record<Statistic, MetricFields>> = {},
+): MetricRecords =>
+  Object.fromEntries(
+    statistics.map((statistic) => [
+      name + statistic,
+      { ...record, label: `${record.label} ${statistic.toLowerCase()}`, ...fields[statistic] },
+    ]),
+  );

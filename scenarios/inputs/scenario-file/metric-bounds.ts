@@ -1,6 +1,7 @@
 /** Reads one entry of `expect.metrics`, and builds the check of its bounds. */
 
 import { findMetricRecord, getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
+import type { MetricRecord, TableFeature } from "../../../properties/metrics/metric-record.ts";
 import { measureText } from "../../../properties/number-text.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
 import type { Figure, Finding, Measure, Measures } from "../../../properties/property.ts";
@@ -10,13 +11,7 @@ import { type Case, type Expectation, holds } from "../../engine/scenario.ts";
 import { parseShare } from "../workload/quantities.ts";
 import { type Entry, suggest } from "./entry.ts";
 import { boundsSchema } from "./metric-schema.ts";
-import {
-  type BoundedMetric,
-  boundedMetrics,
-  findBoundedMetric,
-  regionOnlyMetrics,
-  type TableFeature,
-} from "./metrics.ts";
+import { boundedMetrics, describeMetric, findBoundedMetric } from "./metrics.ts";
 
 /** One expectation of the file, which some systems may lack. */
 export interface FileExpectation {
@@ -40,7 +35,7 @@ export function readMetricBounds(entry: Entry): FileExpectation {
   const metric =
     findBoundedMetric(name) ??
     entry.fail(`unknown key "${name}"${suggest(name, Object.keys(boundedMetrics))}`, "key");
-  if (region === undefined && regionOnlyMetrics.includes(name))
+  if (region === undefined && metric.isPerRegion)
     entry.fail(
       `${name} is measured for each Region: expected a name such as us-east-1.${name}`,
       "key",
@@ -58,7 +53,7 @@ export function readMetricBounds(entry: Entry): FileExpectation {
     kind: "figure",
     name: `${key} ${range}`,
     label: `${region === undefined ? "" : `${region}: `}${getMetricLabel(name)} ${range}`,
-    statement: `${capitalize(range)} for this metric: ${lowerFirst(metric.meaning)}`,
+    statement: `${capitalize(range)} for this metric: ${lowerFirst(describeMetric(name, metric))}`,
     source: "the scenario file",
     judge(measures): Finding {
       const measure = findMeasure(measures, name, metric, region);
@@ -101,7 +96,7 @@ function isFailureMetric(name: string): boolean {
 /** Factors that convert a metric's unit to the unit of its bounds, which is µs or dollars. */
 const unitSizes: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, µ$: 1e-6 };
 
-function readBound(entry: Entry, { unit }: BoundedMetric): number {
+function readBound(entry: Entry, { unit }: MetricRecord): number {
   if (unit === "time") return entry.duration();
   if (unit === "share") {
     const what = "a share such as 99% or 0.99";
@@ -114,7 +109,7 @@ function readBound(entry: Entry, { unit }: BoundedMetric): number {
 function findMeasure(
   measures: Measures,
   name: string,
-  { measures: sources = [name], isZeroIfAbsent, unit }: BoundedMetric,
+  { sources = [name], isZeroIfAbsent, unit }: MetricRecord,
   region: string | undefined,
 ): Measure | undefined {
   // The model writes "us-east-1" as "us_east_1".

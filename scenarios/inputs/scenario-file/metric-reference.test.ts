@@ -2,14 +2,9 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
-import {
-  metricDescriptions,
-  statisticSuffix,
-} from "../../../properties/metrics/metric-descriptions.ts";
-import { getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
+import { statisticSuffix, type TableFeature } from "../../../properties/metrics/metric-record.ts";
 import { metricGroups, metricRecords } from "../../../properties/metrics/metric-records.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
-import { boundedMetrics, type TableFeature } from "./metrics.ts";
 
 const file = new URL("../../../docs/metrics.md", import.meta.url);
 
@@ -24,47 +19,27 @@ const features: Readonly<Record<TableFeature, string>> = {
 
 const toFamily = (name: string): string => name.replace(statisticSuffix, "");
 
-/** The records have every statistic of a distribution, including those that no run reports. */
-const isReported = (name: string): boolean => name in boundedMetrics || name === toFamily(name);
-
-const names = [...new Set([...metricRecords.keys(), ...Object.keys(boundedMetrics)])].filter(
-  isReported,
-);
-
-/** A metric without a record is placed by its name. */
-function findHeading(name: string): string {
-  const [heading] = Object.entries(metricGroups).find(([, records]) => name in records) ?? [];
-  if (heading !== undefined) return heading;
-  if (/Units|^scan|[tT]ableChange|^messages/.test(name)) return "Capacity, cost and traffic";
-  if (/ransact/.test(name)) return "Transactions";
-  return name.startsWith("stream") ? "Streams" : "Availability and throttling";
-}
-
 /** Formats one metric, or all statistics of one distribution. */
 function formatRow(members: readonly string[]): string {
   const [first = "", ...others] = members;
-  const { unit = "", systems = ["all"], needs } = boundedMetrics[first] ?? {};
-  const isLatency = findHeading(first) === "Latency";
-  const label = (isLatency ? "latency: " : "") + getMetricLabel(first).replace(/ p50$/, "");
+  const { label, description, unit, systems = ["all"], needs } = metricRecords.get(first)!;
   const sources = [
-    ...(first in boundedMetrics
-      ? [systems.join(", ") + (needs ? ` (${features[needs]})` : "")]
-      : []),
+    (systems.join(", ") || "some scenarios") + (needs ? ` (${features[needs]})` : ""),
     ...(members.some((name) => metricRecords.get(name)?.isCompared) ? ["`compare`"] : []),
   ];
   const cells = [
     [first, ...others.map((name) => name.slice(toFamily(name).length))]
       .map((name) => `\`${name}\``)
       .join(", "),
-    metricDescriptions[toFamily(first)] ?? `${capitalize(label)}.`,
+    description ?? `${capitalize(label.replace(/ p50$/, ""))}.`,
     unit,
-    sources.join("; ") || "some scenarios",
+    sources.join("; "),
   ];
   return `| ${cells.join(" | ")} |`;
 }
 
 function formatSection(heading: string): string {
-  const members = names.filter((name) => findHeading(name) === heading);
+  const members = Object.keys(metricGroups[heading]!);
   const rows = [...new Set(members.map(toFamily))].map((family) =>
     formatRow(members.filter((name) => toFamily(name) === family)),
   );
@@ -81,16 +56,8 @@ test("docs/metrics.md lists every metric", (t) => {
   );
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, expected);
   t.is(readFileSync(file, "utf8"), expected, "run `npm run golden`");
-  t.deepEqual(
-    names.filter((name) => !(findHeading(name) in metricGroups)),
-    [],
-  );
 });
 
-test("every description belongs to a metric", (t) => {
-  const families = new Set(names.map(toFamily));
-  t.deepEqual(
-    Object.keys(metricDescriptions).filter((name) => !families.has(name)),
-    [],
-  );
+test("no metric is declared twice", (t) => {
+  t.deepEqual(Object.values(metricGroups).flatMap(Object.keys), [...metricRecords.keys()]);
 });

@@ -1,11 +1,7 @@
 /** The JSON Schema of `expect.metrics`. */
 
-import {
-  type BoundedMetric,
-  boundedMetrics,
-  errorCountPattern,
-  regionOnlyMetrics,
-} from "./metrics.ts";
+import type { MetricRecord } from "../../../properties/metrics/metric-record.ts";
+import { boundedMetrics, describeMetric, errorCountPattern } from "./metrics.ts";
 import { duration, mapping, reference } from "./schema-parts.ts";
 
 const bound = {
@@ -21,7 +17,7 @@ const createBounds = (each: object) => ({
   minProperties: 1,
 });
 
-export const boundsSchema = ({ unit }: BoundedMetric) => createBounds(bound[unit]);
+export const boundsSchema = ({ unit }: MetricRecord) => createBounds(bound[unit]);
 
 /** Hundreds of metrics share these few definitions. */
 export const boundsDefinitions = Object.fromEntries(
@@ -33,10 +29,12 @@ export const metricsSchema = {
     "Inclusive bounds on metrics.",
     Object.fromEntries(
       Object.entries(boundedMetrics)
-        .filter(([name]) => !regionOnlyMetrics.includes(name))
-        .map(([name, { unit, meaning }]) => [
+        .filter(
+          ([name, { isPerRegion }]) => !isPerRegion && !new RegExp(errorCountPattern).test(name),
+        )
+        .map(([name, record]) => [
           name,
-          { description: meaning, ...reference(`${unit}Bounds`) },
+          { description: describeMetric(name, record), ...reference(`${record.unit}Bounds`) },
         ]),
     ),
   ),

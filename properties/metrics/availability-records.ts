@@ -1,0 +1,174 @@
+/** The records of the metrics of served requests, outages and throttling. */
+
+import { minOutage } from "../../sim/client/outage.ts";
+import {
+  catalogOnly,
+  compared,
+  count,
+  dynamodb,
+  harmful,
+  type MetricRecords,
+  needs,
+  only,
+  perRegion,
+  quantity,
+  share,
+  time,
+  zeroIfAbsent,
+} from "./metric-record.ts";
+
+/** A shorter pause between writes is normal in a healthy system. */
+const outage = { states: "outage", harmfulAbove: minOutage / 1_000 } as const;
+
+const side = { topic: "sides", isSuccessShare: true } as const;
+
+export const availability: MetricRecords = {
+  availabilityMinority: share("served in partition, minority side", catalogOnly, compared, {
+    description:
+      "Share of requests on the minority side of a network partition that were served within the deadline, including retries.",
+  }),
+  writeAvailabilityMinority: share("writes served, minority side", catalogOnly, compared),
+  readAvailabilityMinority: share("reads served, minority side", catalogOnly, compared),
+  availabilityMajority: share("served in partition, majority side", catalogOnly, compared, {
+    description: "Share of requests on the majority side that were served within the deadline.",
+  }),
+  writeAvailabilityMajority: share("writes served, majority side", catalogOnly, compared),
+  readAvailabilityMajority: share("reads served, majority side", catalogOnly, compared),
+  availabilityMajorityAfterFailover: share(
+    "served after failover, majority side",
+    catalogOnly,
+    compared,
+    {
+      description:
+        "Share of requests served on the majority side, from the failover to the end of the partition.",
+    },
+  ),
+  availabilityMinorityAfter: share("served after partition, minority side", catalogOnly, compared),
+  availabilityMajorityAfter: share("served after partition, majority side", catalogOnly, compared),
+  availabilityDuringFaults: share("served during faults", catalogOnly, compared, {
+    description:
+      "Share of requests served during faults that do not split the network in two. A request that is sent less than one deadline before a fault ends counts neither during nor after it.",
+  }),
+  availabilityAfterFaults: share("served after faults", catalogOnly, compared),
+  availability: share("served overall", catalogOnly, compared, {
+    description: "Share of all requests that were served.",
+  }),
+  throttledOverall: share("throttled overall", catalogOnly, compared, {
+    description:
+      "Share of all requests that throttling rejected or delayed beyond the deadline. The shares for one side or period leave these requests out.",
+  }),
+  longestOutage: time("longest write outage", outage, compared, {
+    shown: "with-writes",
+    description: "Longest time in which writes were pending and none was served.",
+  }),
+  minorityOutage: time("write outage, minority side", outage, compared, {
+    shown: "if-nonzero",
+    description: "Longest write outage on the minority side of a network partition.",
+  }),
+  majorityWritesServed: share("writes served while partitioned, majority side", side, {
+    description:
+      "Share of the majority side's writes that were sent during a network partition and served before it healed.",
+  }),
+  majorityReadsServed: share("reads served while partitioned, majority side", side),
+  minorityWritesServed: share("writes served while partitioned, minority side", side),
+  minorityReadsServed: share("reads served while partitioned, minority side", side),
+  failovers: count("failovers", only("dynamodb", "mongodb", "relational"), compared, {
+    topic: "outcome",
+    shown: "if-nonzero",
+    description:
+      "Times that another node became the leader or primary. The election at startup does not count.",
+  }),
+  requestsServed: share("requests served", {
+    states: "availability",
+    isSuccessShare: true,
+    shown: "always",
+    topic: "outcome",
+    description:
+      "Share of requests that succeeded, after retries. A failed condition counts as served.",
+  }),
+  writesServed: share("writes served", {
+    states: "availability",
+    isSuccessShare: true,
+    description: "Share of writes that succeeded, after retries.",
+  }),
+  served: share("attempts served", perRegion, { isSuccessShare: true }),
+  throttledShare: share("attempts throttled", needs("table"), harmful, zeroIfAbsent, {
+    states: "availability",
+    description: "Share of attempts that were throttled, including retries.",
+  }),
+  collectionsFull: count("writes to a full item collection", dynamodb, harmful, zeroIfAbsent, {
+    shown: "if-nonzero",
+    states: "availability",
+  }),
+  requestsThrottled: count("requests throttled", needs("table"), harmful, zeroIfAbsent, {
+    topic: "throttling",
+    states: "availability",
+    shown: "if-nonzero",
+    description: "Requests that were still throttled after their retries.",
+  }),
+  itemsTooLarge: count("items too large", dynamodb, harmful, zeroIfAbsent, { shown: "if-nonzero" }),
+  keysTooLong: count("keys too long", dynamodb, harmful, zeroIfAbsent, { shown: "if-nonzero" }),
+  transactionsTooLarge: count("transactions too large", dynamodb, harmful, zeroIfAbsent, {
+    shown: "if-nonzero",
+  }),
+  requestsRefused: count("requests rejected", harmful, zeroIfAbsent, {
+    description: "Unserved requests whose last attempt definitely had no effect.",
+  }),
+  requestsUnanswered: count("requests without a response", harmful, zeroIfAbsent, {
+    description: "Unserved requests whose last attempt has an unknown outcome.",
+  }),
+  writeRefused: count("write attempts rejected", harmful),
+  writeUnknown: count("writes with an unknown outcome", harmful),
+  throttled: count("attempts throttled", needs("table"), harmful, zeroIfAbsent),
+  throttledPerSecond: quantity("attempts throttled per second", needs("table"), harmful, perRegion),
+  writesThrottled: quantity("writes throttled per second", harmful),
+  readsThrottled: quantity("reads throttled per second", harmful),
+  refusedByIndex: count("writes throttled by a GSI", needs("gsi"), harmful, zeroIfAbsent),
+  refusedOutOfTransactionNumbers: count("writes rejected near ID wraparound", harmful),
+  unprocessedItems: count("unprocessed items", dynamodb, harmful),
+  scansCanceled: count("queries canceled", only("relational"), harmful),
+  lookUpsFailed: count("DNS lookups failed", catalogOnly, harmful),
+  requests: count("requests"),
+  attempts: count("attempts", perRegion),
+  strongReadOk: count("strong reads served"),
+  ninesPerMonth: quantity("availability at one outage per month", {
+    description:
+      "Availability, in nines, of a 30-day month in which the longest write outage happens once. An outage of 1.5 s gives 6.24 nines, or 99.99994%.",
+  }),
+  outageBegins: time("start of the longest outage"),
+  putsPerSecond: quantity("puts per second"),
+  writesOffered: quantity("writes requested per second"),
+  readsOffered: quantity("reads requested per second"),
+  writesAdmitted: quantity("writes admitted per second"),
+  readsAdmitted: quantity("reads admitted per second"),
+  admittedPerSecond: quantity("requests admitted per second", perRegion),
+  writeUnitsPerSecond: quantity("WCU consumed per second", needs("table"), perRegion),
+  refusalP99: time("throttled request p99", needs("table")),
+  firstThrottledAfter: time("time until throttling", needs("table")),
+  batches: count("batches", dynamodb),
+  batchesInPart: count("partial batches", dynamodb),
+  callsThatExist: count("request types"),
+  unfinishedOutages: count("unfinished outages", zeroIfAbsent, {
+    description: "1 if the longest write outage lasted until the workload ended.",
+  }),
+  writeAttempts: count("write attempts"),
+  writeOk: count("write attempts served"),
+  strongReadAttempts: count("strong read attempts"),
+  strongReadRefused: count("strong read attempts rejected"),
+  strongReadUnknown: count("strong reads without a response", {
+    description: "Strong read attempts with an unknown outcome.",
+  }),
+  eventualReadAttempts: count("eventual read attempts"),
+  eventualReadOk: count("eventual reads served"),
+  eventualReadRefused: count("eventual read attempts rejected"),
+  eventualReadUnknown: count("eventual reads without a response", {
+    description: "Eventual read attempts with an unknown outcome.",
+  }),
+  speculativeRetries: count("speculative retries", only("cassandra")),
+  heldBack: count("requests delayed by the client", dynamodb, zeroIfAbsent, {
+    description: "Times that a client in adaptive retry mode delayed a request.",
+  }),
+  waitedForSocket: count("waits for a connection", dynamodb, zeroIfAbsent, {
+    description: "Times that a request waited for a free connection in the client's pool.",
+  }),
+};

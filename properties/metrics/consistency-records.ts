@@ -1,0 +1,161 @@
+/** The records of the metrics of stale reads, data loss and transactions. */
+
+import {
+  catalogOnly,
+  compared,
+  count,
+  createStatistics,
+  dynamodb,
+  harmful,
+  type MetricRecords,
+  needs,
+  only,
+  perRegion,
+  quantity,
+  share,
+  time,
+  zeroIfAbsent,
+} from "./metric-record.ts";
+
+const loss = { harmfulAbove: 0, shown: "if-nonzero", topic: "outcome" } as const;
+
+const sessionGuarantees = Object.entries({
+  ReadYourWrites: "read-your-writes",
+  MonotonicReads: "monotonic-reads",
+  WritesFollowReads: "writes-follow-reads",
+  Causal: "causality",
+});
+
+const sessionViolations: MetricRecords = Object.fromEntries(
+  ["strong", "eventual", "index"].flatMap((reads) =>
+    sessionGuarantees.map(([name, label]) => [
+      `${reads}${name}Broken`,
+      count(`${label} violations, ${reads} reads`, harmful, { states: "staleness" }),
+    ]),
+  ),
+);
+
+export const consistency: MetricRecords = {
+  acknowledged: count("writes acknowledged", {
+    shown: "with-writes",
+    topic: "outcome",
+    description: "Acknowledged writes, including each item that a transaction wrote.",
+  }),
+  divergentKeys: count("keys that diverged", only("cassandra", "dynamo"), harmful, compared, {
+    description: "Items for which writes were acknowledged on both sides of a network partition.",
+  }),
+  divergentKeysAtEnd: count("keys that still differ at the end", catalogOnly, harmful, compared, {
+    description: "Items on which replicas still disagree after all faults have ended.",
+  }),
+  staleReads: share("stale reads", only("cassandra", "dynamo"), harmful, compared, {
+    states: "staleness",
+    description:
+      "Share of reads that missed a write that was acknowledged before the read started.",
+  }),
+  staleShare: share("stale eventual reads", harmful, { states: "staleness" }),
+  // This count omits lost writes that were overwritten later, so the label says "at the end".
+  lost: count("writes missing at the end", harmful, compared, {
+    shown: "with-writes",
+    topic: "outcome",
+    description:
+      "Acknowledged writes that are missing at the end of the run. A later write to the same item hides a loss.",
+  }),
+  // This also counts an entry whose write a driver later repeated on the new primary.
+  rolledBack: count("oplog entries rolled back", only("mongodb", "relational"), harmful, {
+    shown: "if-nonzero",
+    sources: ["acknowledgedRolledBack", "acknowledgedThrownAway"],
+    description:
+      "Acknowledged writes that a failover rolled back, even if they were overwritten later.",
+  }),
+  acknowledgedRolledBack: count(
+    "acknowledged writes rolled back",
+    only("mongodb"),
+    loss,
+    compared,
+    {
+      description:
+        "Acknowledged writes that were rolled back, even if they were overwritten later.",
+    },
+  ),
+  acknowledgedThrownAway: count("acknowledged writes rolled back", only("relational"), loss),
+  lostUpdates: count("updates lost", loss, zeroIfAbsent, {
+    description: "Increments that a read-modify-write overwrote.",
+  }),
+  writeConflicts: count("writes overwritten by another Region", needs("regions"), loss, compared, {
+    description: "Writes that were replaced from a Region that had not received them.",
+  }),
+  lostAdditions: share("set additions lost", only("dynamo"), harmful, { states: "loss" }),
+  siblingReads: count("reads with siblings", only("dynamo"), { states: "staleness" }),
+  lostIncrements: count("increments lost", harmful, compared, {
+    description: "Acknowledged increments that are missing at the end of the run.",
+  }),
+  appliedTwice: count("increments applied twice", harmful, compared, {
+    shown: "if-nonzero",
+    description:
+      "A lower bound on the increments that were applied more than once. A lost increment hides a repeated one, and a repeated put leaves no trace.",
+  }),
+  commitsThrownAway: count("commits rolled back", only("relational"), harmful),
+  lostDeletes: count("deletes lost", harmful, zeroIfAbsent),
+  overwrittenUpdates: count("updates overwritten", needs("regions"), harmful),
+  writesMissing: count("writes not replicated", needs("regions"), harmful, perRegion),
+  writesOutOfOrder: count("writes applied out of order", dynamodb, harmful),
+  keysMostlyMissing: share("keys missing on most replicas", only("cassandra"), harmful),
+  servingOverlap: time("time with two serving leaders", dynamodb, harmful),
+  strongUnlikeOwnWrites: share("strong reads missing own write", harmful),
+  eventualUnlikeOwnWrites: share("eventual reads missing own write", harmful),
+  strongBackInTime: share("non-monotonic strong reads", harmful),
+  eventualBackInTime: share("non-monotonic eventual reads", harmful),
+  indexBackInTime: share("non-monotonic index reads", harmful),
+  monotonicWritesBroken: count("monotonic-writes violations", harmful),
+  countedTwice: count("documents counted twice", only("mongodb"), harmful),
+  additions: count("set additions", only("dynamo")),
+  writesOrdered: count("writes checked for order", dynamodb),
+  mostSiblings: count("max siblings per key", only("dynamo")),
+  writesReadBack: count("writes read back", {
+    description: "Acknowledged writes that the final reads checked.",
+  }),
+  ...sessionViolations,
+};
+
+export const transactions: MetricRecords = {
+  cancelledShare: share("requests canceled", dynamodb, harmful, { states: "availability" }),
+  ...createStatistics("lockWait", ["P50", "Max"], time("lock wait", only("relational"))),
+  deadlocks: count("deadlocks", only("relational"), harmful),
+  lockTimeouts: count("lock wait timeouts", only("relational"), harmful),
+  serializationFailures: count("serialization failures", only("relational"), harmful),
+  refusedWriteConflict: count("write conflicts", harmful),
+  transactWritesCancelledShare: share("write transactions canceled", dynamodb, harmful),
+  transactGetsCancelledShare: share("read transactions canceled", dynamodb, harmful),
+  singleWritesCancelledShare: share("single writes in conflict", dynamodb, harmful),
+  singleReadsCancelledShare: share("single reads in conflict", dynamodb, harmful),
+  lockWaits: count("lock waits", only("relational")),
+  conditionsFailed: count("failed conditions", zeroIfAbsent),
+  rowsDeletedByJobs: count("rows deleted", only("relational")),
+  transactionsPerSecond: quantity("transactions per second"),
+  transactWrites: count("write transactions", dynamodb),
+  transactWritesDone: count("write transactions committed", dynamodb),
+  transactGets: count("read transactions", dynamodb),
+  transactGetsDone: count("read transactions completed", dynamodb),
+  transactWriteToWrite: quantity("write transaction latency vs. put", dynamodb),
+  transactGetToGet: quantity("read transaction latency vs. get", dynamodb),
+  transactionDurationMax: time("transaction duration max", {
+    description: "Time that a transaction took.",
+  }),
+  transactionAttemptsFailed: count("transaction attempts failed", {
+    description: "Transaction attempts that did not commit.",
+  }),
+  singleToTransactWritesCancelled: quantity(
+    "conflicts of single writes vs. transactions",
+    dynamodb,
+    {
+      description: "Conflict rate of single writes, divided by that of write transactions.",
+    },
+  ),
+  transactGetsToWritesCancelled: quantity(
+    "cancellations of read vs. write transactions",
+    dynamodb,
+    {
+      description: "Cancellation rate of read transactions, divided by that of write transactions.",
+    },
+  ),
+};

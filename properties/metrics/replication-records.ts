@@ -1,0 +1,121 @@
+/** The records of the metrics of replicas, indexes and streams. */
+
+import {
+  catalogOnly,
+  compared,
+  count,
+  createStatistics,
+  dynamodb,
+  harmful,
+  type MetricRecords,
+  needs,
+  only,
+  share,
+  time,
+  zeroIfAbsent,
+} from "./metric-record.ts";
+
+const lag = { topic: "lags", states: "lag" } as const;
+
+export const replication: MetricRecords = {
+  retries: count("retries", {
+    shown: "if-nonzero",
+    description: "Attempts after the first, except inside MongoDB's driver.",
+  }),
+  ...createStatistics(
+    "commitLatency",
+    ["P50", "P99"],
+    time("commit", dynamodb, {
+      description: "Time for a leader to commit a log record that it appended.",
+    }),
+  ),
+  ...createStatistics("replicaLag", ["P50", "P99", "Max"], time("replica lag", dynamodb)),
+  ...createStatistics(
+    "replicationLag",
+    ["P50", "P99", "Max"],
+    time("cross-Region lag", needs("regions"), lag, {
+      description: "Lag of the other Regions of a global table.",
+    }),
+  ),
+  ...createStatistics(
+    "staleness",
+    ["P50", "P99"],
+    time("staleness", {
+      description:
+        "How long before a stale eventual read the write that it missed was acknowledged.",
+    }),
+  ),
+  ...createStatistics(
+    "indexLag",
+    ["P50", "P99", "Max"],
+    time("index lag", needs("gsi"), lag, {
+      description: "Time from a write's commit until a GSI had it, including pending updates.",
+    }),
+    { P50: compared, Max: compared },
+  ),
+  indexBackfillTime: time("GSI backfill time", needs("added-gsi"), {
+    topic: "lags",
+    description: "Longest backfill of a new GSI.",
+  }),
+  slackRestoredAfter: time("time to regain fault tolerance", needs("table"), {
+    topic: "repairs",
+    description:
+      "Longest time from a failure until a replication group could tolerate another one.",
+  }),
+  fullyReplicatedAfter: time("time to full replication", needs("table"), {
+    topic: "repairs",
+    description:
+      "Longest time from a failure until a replication group's new replica was complete.",
+  }),
+  splits: count("partition splits", needs("table"), zeroIfAbsent, { topic: "splits" }),
+  indexUnlikeOwnWrites: share("index reads missing own write", harmful, compared, {
+    description:
+      "Share of the items read from an index that do not reflect the reader's own last write.",
+  }),
+  hintsDropped: count("hints dropped", only("cassandra"), harmful),
+  elections: count("elections", only("dynamodb", "mongodb")),
+  electionsStarted: count("elections started", dynamodb),
+  electionsDropped: count("elections abandoned", dynamodb),
+  leaderships: count("leader terms", dynamodb),
+  promotions: count("primary terms", only("relational")),
+  hintsKept: count("hints stored", only("cassandra", "dynamo")),
+  handOffs: count("hinted handoffs", only("dynamo")),
+  readRepairs: count("read repairs", only("cassandra", "dynamo")),
+  replicationMerged: count("changes merged in replication", needs("regions")),
+  groupsHealing: count("replication groups to repair", needs("table"), zeroIfAbsent),
+  groupsHealed: count("replication groups repaired", needs("table"), zeroIfAbsent),
+  indexEntries: count("index entries", needs("gsi"), zeroIfAbsent),
+  indexBacklogMax: count("max entries in GSI backlog", needs("gsi"), zeroIfAbsent),
+  indexBacklogEnd: count("entries in GSI backlog at the end", needs("gsi"), zeroIfAbsent),
+  checkToAct: time("delay of the stale update", catalogOnly),
+  emptyRecord: time("time without a DNS address", catalogOnly),
+  causeToRepair: time("time to repair", catalogOnly),
+};
+
+export const streams: MetricRecords = {
+  ...createStatistics(
+    "streamLag",
+    ["P50", "P99", "Max"],
+    time("stream lag", needs("stream"), lag, {
+      description: "Lag of the stream consumer of a single-Region table.",
+    }),
+  ),
+  streamApplied: count("changes applied", needs("stream")),
+  streamDiscarded: count("changes discarded", needs("stream"), harmful, zeroIfAbsent, {
+    states: "stream",
+  }),
+  expiredItems: count("expired items deleted", needs("ttl"), zeroIfAbsent),
+  streamReplayed: count("changes applied twice", needs("stream"), harmful),
+  streamMisordered: count("changes out of order", needs("stream"), harmful),
+  streamBacklog: count("changes unprocessed at the end", needs("stream"), harmful, zeroIfAbsent),
+  streamBacklogAge: time(
+    "age of oldest unprocessed change",
+    needs("stream"),
+    harmful,
+    zeroIfAbsent,
+  ),
+  streamReadsRefused: count("stream reads throttled", needs("stream"), harmful),
+  streamFunctionCalls: count("stream function calls", needs("stream"), {
+    description: "Invocations of the function that consumes the stream.",
+  }),
+};

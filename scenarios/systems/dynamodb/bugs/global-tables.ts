@@ -121,6 +121,16 @@ const strongReadReproductions = {
     system: { ...crossRegionTimeouts, leaderLease: seconds(4) },
     faults: [cut({ groups: [["us-a"], ["eu-a", "ap-a"]], from: seconds(2), until: seconds(7) })],
   },
+  "witness-reports-stale-position": {
+    ...threeRegions,
+    table: { strong: { witness: "ap" } },
+    tenants: threeRegions
+      .tenants!.slice(0, 2)
+      .map((tenant) => ({ ...tenant, workload: { ...tenant.workload, finds: true } })),
+    // The follower can learn of the leader's writes only from the witness.
+    faults: [cut({ groups: [["us-a"], ["eu-a"]], from: seconds(1), until: seconds(2) })],
+    lasts: 3,
+  },
 } satisfies Partial<Record<keyof typeof globalTableBugs, Reproduction>>;
 
 /** Gives each item a TTL attribute, with a number of seconds drawn from [`from`, `below`). */

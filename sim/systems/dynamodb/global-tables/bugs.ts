@@ -36,4 +36,9 @@ export const globalTableBugs = {
       "A replica returns writes committed by a new leader while the old leader's lease is still valid.",
     caughtBy: "linearizable",
   },
+  "witness-reports-stale-position": {
+    mistake:
+      "A witness reports the log position of an item in its checkpoint, although it applies no later writes to the item.",
+    caughtBy: "linearizable",
+  },
 } as const;

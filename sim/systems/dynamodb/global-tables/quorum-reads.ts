@@ -91,6 +91,9 @@ function findLastWriteLsn(state: ReplicaState, key: string): Lsn {
   for (let lsn = log.last; lsn > committed; lsn = (lsn - 1) as Lsn) {
     if (affectsKey(recordAt(log, lsn), key)) return lsn;
   }
+  // A log replica applies no writes, so any item in its checkpoint may be out of date.
+  if (state.setup.kind === "log" && !buggy(state, "witness-reports-stale-position"))
+    return committed;
   const item = contains(range, key) ? lookUp(items, key) : undefined;
   return item?.lsn ?? committed;
 }

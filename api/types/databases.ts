@@ -1,8 +1,10 @@
 // Types for database options
 
 export type { TableKeyNames } from "../../sim/parts/primary-key.ts";
+export type { SecondaryIndex } from "../../sim/parts/secondary-index.ts";
 export type { Bug as CassandraBug } from "../../sim/systems/cassandra/bugs.ts";
 export type { Config as CassandraConfig } from "../../sim/systems/cassandra/settings.ts";
+export type { CassandraOptions } from "../../sim/systems/cassandra/system.ts";
 export type { Bug as DynamoBug } from "../../sim/systems/dynamo/bugs.ts";
 export type { Config as DynamoConfig } from "../../sim/systems/dynamo/settings.ts";
 export type { Direction, Rates } from "../../sim/systems/dynamodb/admission/demand.ts";

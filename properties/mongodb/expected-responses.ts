@@ -21,7 +21,7 @@ import {
 } from "../../sim/systems/mongodb/sharding/cluster-map.ts";
 import type { MemberState } from "../../sim/systems/mongodb/state.ts";
 import { isConditionMet } from "../rules/condition.ts";
-import { comparePage, type VisibleItem } from "../rules/expected-page.ts";
+import { comparePage, findIndexKey, type VisibleItem } from "../rules/expected-page.ts";
 import {
   applyWrite,
   compareChanges,
@@ -223,7 +223,7 @@ function checkRead(request: Get | PageRequest, exchange: Exchange): string | und
   const chunks = map && (JSON.parse(String(map.change.value)) as ClusterMap).chunks;
   return comparePage(response.page!, request, listVisibleItems(exchange, at, chunks), {
     maxItems: firstBatchSize,
-    indexKey: request.index,
+    indexKey: findIndexKey(request, state.setup.indexes),
     tokenFor: ({ key, sort }) => itemKey(key, sort),
   });
 }

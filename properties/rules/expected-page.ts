@@ -1,6 +1,7 @@
 import { type ItemKey, itemName } from "../../sim/client/item-key.ts";
 import type { Attributes, Page, PageRequest } from "../../sim/client/operation.ts";
 import type { Value } from "../../sim/parts/condition.ts";
+import type { SecondaryIndex } from "../../sim/parts/secondary-index.ts";
 import { matchesSortCondition } from "../histories/sort-order.ts";
 
 export interface VisibleItem {
@@ -58,3 +59,10 @@ function matches(
     return item.key === request.key && matchesSortCondition(request.wanted, item.sort);
   return attributes?.[indexKey] !== undefined && String(attributes[indexKey]) === request.key;
 }
+
+/** The attribute that a query compares. An index that is not declared is named after its attribute. */
+export const findIndexKey = (
+  { index, table }: PageRequest,
+  indexes: readonly SecondaryIndex[] = [],
+): string | undefined =>
+  indexes.find((each) => each.name === index && each.table === table)?.key ?? index;

@@ -16,8 +16,10 @@ export function applyWrite(
   if (write.kind === "put") return write;
   if (write.kind === "delete") return { value: undefined };
   if (write.kind === "condition-check") return before ?? { value: undefined };
-  if (before?.value === undefined) return { value: write.add };
-  return { value: Number(before.value) + write.add, attributes: before.attributes };
+  const { add, sets } = write;
+  if (before?.value === undefined) return { value: add, ...(sets && { attributes: sets }) };
+  const attributes = sets ? { ...before.attributes, ...sets } : before.attributes;
+  return { value: Number(before.value) + add, attributes };
 }
 
 export function formatContent(content: ItemContent | undefined): string {

@@ -16,15 +16,22 @@ import {
 } from "../../sim/systems/cassandra/levels.ts";
 import type { Config } from "../../sim/systems/cassandra/settings.ts";
 import { settings } from "../../sim/systems/cassandra/settings.ts";
-import { cassandra as createSystem } from "../../sim/systems/cassandra/system.ts";
+import {
+  type CassandraOptions,
+  cassandra as createSystem,
+} from "../../sim/systems/cassandra/system.ts";
 
-const optionKeys: OptionKeys<Config> = { ...acceptKeys(settings), bugs: true };
+const optionKeys: OptionKeys<CassandraOptions> = {
+  ...acceptKeys(settings),
+  bugs: true,
+  indexes: { name: true, key: true, table: true },
+};
 
 /**
  * A Cassandra ring.
  * The options are the settings in docs/settings.md.
  */
-export function cassandra(changes: Partial<Config> = {}): SystemUnderTest {
+export function cassandra(changes: CassandraOptions = {}): SystemUnderTest {
   validateOptions("cassandra", changes, optionKeys);
   return withChecksAndDriver(createSystem(changes));
 }

@@ -74,7 +74,7 @@ const databases = [
     allLevels: ["ONE", "QUORUM", "ALL"],
     unsupported: ["sort keys", "queries and scans", attributeFeatures],
     classified: "PA/EL (Abadi 2012)",
-    load: () => import("./cassandra.ts").then(({ cassandra }) => cassandra()),
+    load: (indexes) => import("./cassandra.ts").then(({ cassandra }) => cassandra({ indexes })),
   },
   {
     name: "mongodb",
@@ -82,7 +82,7 @@ const databases = [
     allLevels: ["w:1+local", "majority", "majority+linearizable"],
     unsupported: [attributeFeatures],
     classified: "PA/EC (Abadi 2012, for the defaults at that time)",
-    load: () => import("./mongodb.ts").then(({ mongodb }) => mongodb()),
+    load: (indexes) => import("./mongodb.ts").then(({ mongodb }) => mongodb({ indexes })),
   },
   {
     name: "relational",

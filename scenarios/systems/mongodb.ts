@@ -8,7 +8,12 @@ import { mongodbDriver } from "../../sim/systems/mongodb/driver.ts";
 import { settings } from "../../sim/systems/mongodb/settings.ts";
 import { mongodb as createSystem, type Options } from "../../sim/systems/mongodb/system.ts";
 
-const optionKeys: OptionKeys<Options> = { ...acceptKeys(settings), bugs: true, firstPrimary: true };
+const optionKeys: OptionKeys<Options> = {
+  ...acceptKeys(settings),
+  bugs: true,
+  firstPrimary: true,
+  indexes: { name: true, key: true, table: true },
+};
 
 /**
  * A MongoDB replica set or sharded cluster, such as `mongodb({ writes: "majority" })`.

@@ -4,6 +4,7 @@ import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant, RoleView } from "../../property.ts";
+import { findIndexKey } from "../../rules/expected-page.ts";
 import {
   type ClusterTracker,
   getTracker,
@@ -37,9 +38,10 @@ export const cassandraQueriesSeeAcknowledged: Invariant = {
         }
       }
       for (const { tracked, response } of tracker.completed) {
-        const { request: query } = tracked;
+        const { request } = tracked;
         const { page } = response;
-        if (query.kind !== "query" || page === undefined) continue;
+        if (request.kind !== "query" || page === undefined) continue;
+        const query = { ...request, index: findIndexKey(request, tracker.setup.indexes)! };
         count();
         const term = `${query.index}=${query.key}`;
         const result = {

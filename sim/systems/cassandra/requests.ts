@@ -3,6 +3,7 @@
 import type { Get, Request, Write } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import { resolveIndexName } from "../../parts/secondary-index.ts";
 import { coordinateBatch, isBatch } from "./batches.ts";
 import { coordinateCount } from "./counters.ts";
 import type { CassandraRejectionReason } from "./errors.ts";
@@ -28,7 +29,9 @@ export function onClientRequest(
   if (isIndexQuery(request)) {
     const level = getReadLevel(request, config);
     if (isSerial(level)) return reject("unsupported");
-    if (!coordinateSearch(state, { client, request, level }, at, effects)) reject("unavailable");
+    const query = resolveIndexName(request, state.setup.indexes);
+    if (!coordinateSearch(state, { client, request: query, level }, at, effects))
+      reject("unavailable");
     return;
   }
   if (request.kind === "transact-write" && isBatch(request)) {

@@ -8,6 +8,7 @@ import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import type { DuplicateFilter } from "../../parts/duplicate-filter.ts";
 import type { NodeHash } from "../../parts/merkle-tree.ts";
+import type { SecondaryIndex } from "../../parts/secondary-index.ts";
 import type { Bug } from "./bugs.ts";
 import type { ReadLevel, RequiredResponses, SerialLevel, WriteLevel } from "./levels.ts";
 import type { CassandraRecord, RingStatus } from "./messages.ts";
@@ -33,6 +34,7 @@ export interface Cluster {
 }
 
 export interface NodeSetup {
+  readonly indexes?: readonly SecondaryIndex[];
   readonly cluster: Cluster;
   readonly config: Config;
 }

@@ -5,6 +5,7 @@ import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";
 import { place } from "../../kernel/topology.ts";
+import type { SecondaryIndex } from "../../parts/secondary-index.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import { clientDriver } from "./client-driver.ts";
@@ -21,17 +22,23 @@ const flush = lognormal({ median: ms(0.1), p99: ms(0.8) });
 /** Assumption: the latency of an append to the page cache, which is all that periodic mode awaits. */
 const bufferedAppend = lognormal({ median: ms(0.02), p99: ms(0.1) });
 
-export function cassandra(changes: Partial<Config> = {}): System {
+export interface CassandraOptions extends Partial<Config> {
+  /** Named indexes. A query can also give an attribute as the name of its index. */
+  readonly indexes?: readonly SecondaryIndex[];
+}
+
+export function cassandra({ indexes = [], ...changes }: CassandraOptions = {}): System {
   const config = configure(changes);
   return {
     name: "cassandra",
     settings: listSettings(config),
-    deploy: (plan) => deploy(plan, config),
-    with: (texts) => cassandra({ ...config, ...withImpliedLayout(parseSettings(config, texts)) }),
+    deploy: (plan) => deploy(plan, config, indexes),
+    with: (texts) =>
+      cassandra({ indexes, ...config, ...withImpliedLayout(parseSettings(config, texts)) }),
   };
 }
 
-function deploy({ zones }: Plan, config: Config): Deployment {
+function deploy({ zones }: Plan, config: Config, indexes: readonly SecondaryIndex[]): Deployment {
   const storage = zones.flatMap(({ name: zone, machines }) =>
     Array.from({ length: machines }, (_, index) => ({
       zone,
@@ -66,7 +73,7 @@ function deploy({ zones }: Plan, config: Config): Deployment {
     machines: [...storage, ...drivers],
     placements: [
       ...storage.map(({ name: address }) =>
-        place({ address, machine: address, role: node, setup: { cluster, config } }),
+        place({ address, machine: address, role: node, setup: { cluster, config, indexes } }),
       ),
       ...drivers.map(({ name: address, zone }) => {
         const nodes = listNodes(getZoneLocation(zone, config).dataCentre);

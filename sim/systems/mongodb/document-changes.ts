@@ -50,5 +50,7 @@ function computeNewValue(action: WriteAction, before: Value | undefined): Value 
 
 function computeNewAttributes(action: WriteAction, before: PriorContent): Content["attributes"] {
   if (action.kind === "put") return action.attributes;
-  return action.kind === "update" && before?.value !== undefined ? before.attributes : undefined;
+  if (action.kind === "delete") return undefined;
+  const existing = before?.value === undefined ? undefined : before.attributes;
+  return action.sets === undefined ? existing : { ...existing, ...action.sets };
 }

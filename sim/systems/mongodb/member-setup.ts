@@ -1,6 +1,7 @@
 /** The configuration of a replica set member. It survives crashes. */
 
 import type { Address } from "../../kernel/role.ts";
+import type { SecondaryIndex } from "../../parts/secondary-index.ts";
 import type { Config } from "./settings.ts";
 
 /** One member's entry in the replica set configuration. */
@@ -23,6 +24,7 @@ export interface MemberSetup {
   /** The nodes to notify when this member becomes primary or steps down. */
   readonly drivers: readonly Address[];
   readonly config: Config;
+  readonly indexes?: readonly SecondaryIndex[];
   /** Absent if the replica set is not part of a sharded cluster. */
   readonly cluster?: Cluster;
 }

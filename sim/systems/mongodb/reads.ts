@@ -7,6 +7,7 @@
 import type { Get, PageRequest, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { formatItemName } from "../../parts/item-name.ts";
+import { resolveIndexName } from "../../parts/secondary-index.ts";
 import type { ReadConcern } from "./concerns.ts";
 import { getNewestVersion, getVersionAt } from "./documents.ts";
 import type { MongoEffects, RoutedMongoRequest } from "./messages.ts";
@@ -87,7 +88,12 @@ function readPage(state: MemberState, pageRequest: PageRequest, upTo: OpTime): R
   const isVisible = (place: string): boolean =>
     concern === "available" || isOwnedByShard(state, place);
   const page = buildPage(
-    findMatchingDocuments(state.documents, pageRequest, snapshot, isVisible),
+    findMatchingDocuments(
+      state.documents,
+      resolveIndexName(pageRequest, state.setup.indexes),
+      snapshot,
+      isVisible,
+    ),
     pageRequest,
   );
   const bytes = page.items.reduce((sum, item) => sum + item.bytes, 0);

@@ -8,6 +8,7 @@ import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";
 import { type Placement, place } from "../../kernel/topology.ts";
+import type { SecondaryIndex } from "../../parts/secondary-index.ts";
 import type { DisplayedSetting } from "../../parts/setting.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
 import { bugs } from "./bugs.ts";
@@ -28,7 +29,11 @@ export interface Members {
   readonly arbiters?: readonly string[] | string;
 }
 
-export type Options = Partial<Omit<Config, keyof Members>> & Members;
+export type Options = Partial<Omit<Config, keyof Members>> &
+  Members & {
+    /** Named indexes. A query can also give an attribute as the name of its index. */
+    readonly indexes?: readonly SecondaryIndex[];
+  };
 
 const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(settings, bugs);
 
@@ -37,7 +42,7 @@ const flushLatency = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
 /** Throws a RangeError if the members cannot form a replica set. */
 export function mongodb(options: Options = {}): System {
-  const { firstPrimary, priorities = {}, arbiters = [], ...changes } = options;
+  const { firstPrimary, priorities = {}, arbiters = [], indexes = [], ...changes } = options;
   const config = configure({
     ...(firstPrimary !== undefined && { firstLeader: firstPrimary }),
     priorities:
@@ -50,7 +55,7 @@ export function mongodb(options: Options = {}): System {
   return {
     name: "mongodb",
     settings: listSettings(config).map(markUnused),
-    deploy: (plan) => deploy(plan, config),
+    deploy: (plan) => deploy(plan, config, indexes),
     with: (texts) => mongodb({ ...options, ...parseSettings(config, texts) }),
   };
 }
@@ -62,7 +67,7 @@ const markUnused = (setting: DisplayedSetting): DisplayedSetting =>
 
 const formatList = (items: readonly string[]): string => items.join(",") || "none";
 
-function deploy({ zones }: Plan, config: Config): Deployment {
+function deploy({ zones }: Plan, config: Config, indexes: readonly SecondaryIndex[]): Deployment {
   const storage = zones.map(({ name: zone, machines }) =>
     Array.from({ length: machines }, (_, index) =>
       createMachine(zone, `storage-${zone}-${index + 1}`),
@@ -81,7 +86,10 @@ function deploy({ zones }: Plan, config: Config): Deployment {
       : layOutShardedCluster(storage, drivers, config);
   return {
     machines: [...layout.machines, ...entries],
-    placements: layout.placements,
+    placements: [
+      ...layout.sets.flatMap((set) => placeMembers({ indexes, ...set })),
+      ...layout.entries,
+    ],
     connections: {},
     entry: Object.fromEntries(entries.map(({ zone, name }) => [zone, name])),
   };
@@ -101,7 +109,9 @@ const createMachine = (zone: string, name: string): StorageMachine => ({
 
 interface ClusterLayout {
   readonly machines: readonly StorageMachine[];
-  readonly placements: readonly Placement[];
+  readonly sets: readonly MemberSetup[];
+  /** The drivers or routers. */
+  readonly entries: readonly Placement[];
 }
 
 function layOutReplicaSet(
@@ -113,10 +123,10 @@ function layOutReplicaSet(
   const setup = { members: listDataBearingMembers(set), config };
   return {
     machines,
-    placements: [
-      ...placeMembers(set),
-      ...drivers.map((address) => place({ address, machine: address, role: clientDriver, setup })),
-    ],
+    sets: [set],
+    entries: drivers.map((address) =>
+      place({ address, machine: address, role: clientDriver, setup }),
+    ),
   };
 }
 
@@ -196,12 +206,10 @@ function layOutShardedCluster(
   const setup = { ...cluster, config };
   return {
     machines: [...interleaved, ...servers],
-    placements: [
-      ...sets.flatMap(({ name, set }) =>
-        placeMembers({ ...set, cluster: { ...cluster, shard: name } }),
-      ),
-      ...placeMembers({ ...configSet, cluster: { ...cluster, shard: undefined } }),
-      ...routers.map((address) => place({ address, machine: address, role: router, setup })),
+    sets: [
+      ...sets.map(({ name, set }) => ({ ...set, cluster: { ...cluster, shard: name } })),
+      { ...configSet, cluster: { ...cluster, shard: undefined } },
     ],
+    entries: routers.map((address) => place({ address, machine: address, role: router, setup })),
   };
 }

@@ -6,16 +6,11 @@
 
 import type { PageItem, Query, Response } from "../../client/operation.ts";
 import { inKeyOrder } from "../../parts/key-range.ts";
+import type { SecondaryIndex } from "../../parts/secondary-index.ts";
 import type { ServerEffects } from "./messages.ts";
 import type { Change, Row, Rows } from "./rows.ts";
 
-export interface IndexSpec {
-  readonly name: string;
-  /** The indexed attribute. Rows without it are not in the index. */
-  readonly key: string;
-  /** If absent, the index covers the rows that have no table name. */
-  readonly table?: string;
-}
+export type IndexSpec = SecondaryIndex;
 
 export interface Index {
   readonly spec: IndexSpec;

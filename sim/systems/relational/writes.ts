@@ -46,7 +46,12 @@ interface NewRow {
 
 type WriteRequest = RowKey & { readonly condition: Condition | undefined } & (
     | NewRow
-    | { readonly kind: "update"; readonly add: number; readonly bytes: number }
+    | {
+        readonly kind: "update";
+        readonly add: number;
+        readonly bytes: number;
+        readonly sets?: Attributes;
+      }
     | { readonly kind: "delete" | "condition-check" }
   );
 
@@ -166,7 +171,7 @@ export function write(
   const value = computeNewValue(statement, before);
   const bytes = "bytes" in statement ? statement.bytes : 0;
   const existingAttributes = before === undefined ? undefined : current?.attributes;
-  const attributes = statement.kind === "put" ? statement.attributes : existingAttributes;
+  const attributes = computeNewAttributes(statement, existingAttributes);
   recordChange(database, transaction, { key, value, bytes, of: getFullKey(statement), attributes });
   return { kind: "done", value, position: 0 };
 }
@@ -174,4 +179,11 @@ export function write(
 function computeNewValue(statement: WriteRequest, before: Value | undefined): Value | undefined {
   if (statement.kind === "put") return statement.value;
   return statement.kind === "update" ? Number(before ?? 0) + statement.add : undefined;
+}
+
+function computeNewAttributes(statement: WriteRequest, existing: Attributes | undefined) {
+  if (statement.kind === "put") return statement.attributes;
+  return statement.kind === "update" && statement.sets
+    ? { ...existing, ...statement.sets }
+    : existing;
 }

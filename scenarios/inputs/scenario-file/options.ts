@@ -36,13 +36,13 @@ const requestWeights = {
 };
 
 function toSchema(name: string, option: OptionRecord): object {
-  const { value, choices, parts } = option;
+  const { value, choices, parts, examples } = option;
   const description = describeOption(option);
   if (value === undefined) return { description, type: "boolean" };
   if (choices !== undefined) return { description, enum: choices };
-  if (parts === undefined) return { description, ...scalar };
+  if (parts === undefined) return { description, ...scalar, examples };
   const forms = name === "requests" ? [requestWeights, partsSchemas.list] : [partsSchemas[parts]];
-  return { description, anyOf: [scalar, ...forms] };
+  return { description, anyOf: [scalar, ...forms], examples };
 }
 
 export const toOptionSchemas = <Name extends string>(

@@ -9,6 +9,8 @@ export interface OptionRecord {
   parse(text: string): unknown;
   /** Completes "expected ..." in the error for an invalid value. */
   readonly expected: string;
+  /** Values that editors suggest and that generated test files use. They suit a small run. */
+  readonly examples: readonly (string | number | boolean)[];
   readonly choices?: readonly string[];
   /** How a scenario file may write the comma-separated parts of the value. */
   readonly parts?: "list" | "mapping";
@@ -24,10 +26,12 @@ export interface OptionRecord {
 export const switchOption = {
   parse: (text: string) => text === "" || undefined,
   expected: "no value",
+  examples: [true],
 };
 
 export const choiceOption = (...choices: readonly string[]) => ({
   choices,
+  examples: choices,
   parse: (text: string) => choices.find((each) => each === text),
   expected: choices.join(" or "),
 });

@@ -8,6 +8,7 @@ import { readFunction } from "./stream-function.ts";
 export const tableOptions = {
   wcu: {
     value: "n",
+    examples: [5, 100, 2500, "10..200"],
     parse: readProvisioned,
     expected: "a number of WCU (at least 1), or an auto scaling range such as 1..25 or 1..25:50%",
     summary: "provisioned mode with this many WCU; a range such as 1..25 enables auto scaling",
@@ -18,6 +19,7 @@ export const tableOptions = {
   },
   rcu: {
     value: "n",
+    examples: [5, 20, 500, "10..200:50%"],
     parse: readProvisioned,
     expected: "a number of RCU (at least 1), or an auto scaling range such as 1..25 or 1..25:50%",
     summary: "provisioned mode with this many RCU; a range such as 1..25 enables auto scaling",
@@ -32,6 +34,7 @@ export const tableOptions = {
   },
   updateTable: {
     value: "changes",
+    examples: ["2s:on-demand", "2s:150/50"],
     parse: readUpdates,
     expected:
       "a time and a new capacity, such as 5min:on-demand, 5min:100 or 5min:100/50 (WCU/RCU)",
@@ -49,6 +52,7 @@ export const tableOptions = {
   },
   indexWcu: {
     value: "n",
+    examples: [3, 200],
     parse: readIndexCapacity,
     expected:
       "the WCU of each GSI, such as 100 or 1..25, or of named GSIs, such as by-day=100,by-state=1..25",
@@ -59,6 +63,7 @@ export const tableOptions = {
   },
   indexRcu: {
     value: "n",
+    examples: [3, 200],
     parse: readIndexCapacity,
     expected:
       "the RCU of each GSI, such as 100 or 1..25, or of named GSIs, such as by-day=100,by-state=1..25",
@@ -69,6 +74,7 @@ export const tableOptions = {
   },
   indexWarmWcu: {
     value: "n",
+    examples: [6000],
     parse: readUnits,
     expected: "write units per second, at least 1",
     summary: "warm throughput of each GSI, in write units per second",
@@ -77,6 +83,7 @@ export const tableOptions = {
   },
   indexWarmRcu: {
     value: "n",
+    examples: [18_000],
     parse: readUnits,
     expected: "read units per second, at least 1",
     summary: "warm throughput of each GSI, in read units per second",
@@ -85,6 +92,7 @@ export const tableOptions = {
   },
   indexCoverage: {
     value: "share",
+    examples: [0.3, "60%"],
     parse: parseShare,
     expected: "the fraction of items that have the index's key, such as 0.1 or 10%",
     summary: "the fraction of items that are in each index, such as 0.1",
@@ -101,6 +109,7 @@ export const tableOptions = {
   },
   maxWcu: {
     value: "n",
+    examples: [5, 200],
     parse: readUnits,
     expected: "write units per second, at least 1",
     summary: "on-demand mode; throttle above n write units per second",
@@ -109,6 +118,7 @@ export const tableOptions = {
   },
   maxRcu: {
     value: "n",
+    examples: [5, 200],
     parse: readUnits,
     expected: "read units per second, at least 1",
     summary: "on-demand mode; throttle above n read units per second",
@@ -117,6 +127,7 @@ export const tableOptions = {
   },
   warmWcu: {
     value: "n",
+    examples: [6000],
     parse: readUnits,
     expected: "write units per second, at least 1",
     summary: "warm throughput, in write units per second",
@@ -126,6 +137,7 @@ export const tableOptions = {
   },
   warmRcu: {
     value: "n",
+    examples: [18_000],
     parse: readUnits,
     expected: "read units per second, at least 1",
     summary: "warm throughput, in read units per second",
@@ -134,6 +146,7 @@ export const tableOptions = {
   },
   stored: {
     value: "size",
+    examples: ["100MB", "25GB"],
     parse: parseBytes,
     expected: "a table size such as 25GB",
     summary: "the initial size of the table, such as 25GB",
@@ -166,6 +179,7 @@ export const tableOptions = {
   },
   function: {
     value: "mapping",
+    examples: ["batch=5", "window=1s,parallel=4", "retries=2,bisect,fails-on=key-1"],
     parse: readFunction,
     expected:
       "event source mapping options, such as batch=100, window=5s, parallel=10, only=expired, retries=3, bisect, partial, fails-on=key-1",

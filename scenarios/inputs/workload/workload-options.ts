@@ -17,6 +17,7 @@ import { readRequests, requestKinds } from "./request-kinds.ts";
 export const workloadOptions = {
   rate: {
     value: "rate",
+    examples: ["3/s", "10/s", "20/s", "30/s", "5..30/s", "40/s:2s,10/s"],
     parse: readRate,
     expected:
       "a request rate such as 5000/s, a ramp such as 0..4000/s, or phases such as 0/s:5min,80/s:1min, which repeat if they end with ,repeat",
@@ -28,6 +29,7 @@ export const workloadOptions = {
   },
   requests: {
     value: "kinds",
+    examples: ["get=7,put=3", "add-one"],
     parse: readRequests,
     expected: `one or more of ${requestKinds.join(", ")}, each with an optional weight, as in get=7,put=3`,
     summary: "the request mix, such as get=7,put=3, query, put-if-absent or transact-put",
@@ -38,6 +40,7 @@ export const workloadOptions = {
   },
   writes: {
     value: "share",
+    examples: [0.1, "70%", "100%"],
     parse: parseShare,
     expected: "the fraction of requests that are writes, such as 0.3 or 30%",
     summary: "the fraction of requests that are writes, such as 0.3",
@@ -45,6 +48,7 @@ export const workloadOptions = {
   },
   itemBytes: {
     value: "size",
+    examples: ["200B", "3KB", "20KB"],
     parse: (text: string) => within(parseBytes(text), 1, 409_600),
     expected: "an item size of up to 400KB, such as 900B, 2kB or 2KB (1KB is 1,024 bytes)",
     summary: "the item size, such as 900B or 2KB",
@@ -54,6 +58,7 @@ export const workloadOptions = {
   },
   keys: {
     value: "keys",
+    examples: [3, 20, 200, "zipf:0.99:50", "hot:0.9:30", "sequential:40", "latest:0.99:30"],
     parse: readKeys,
     expected:
       "a key count such as 100k and at most 1G, or a distribution such as zipf:0.99:1e6, hot:0.9:1000 or sequential:1000",
@@ -65,6 +70,7 @@ export const workloadOptions = {
   },
   items: {
     value: "n",
+    examples: [0, 2, 100],
     parse: (text: string) => within(parseCount(text), 0, maxPreloadedItems),
     expected: "an initial item count of up to 1M, such as 100k",
     summary: "the number of the workload's items that exist at the start",
@@ -74,6 +80,7 @@ export const workloadOptions = {
   },
   shards: {
     value: "n",
+    examples: [4],
     parse: (text: string) => within(parseCount(text), 1, 1_000),
     expected: "a number of shards per partition key, from 1 to 1,000",
     summary: "split each partition key into n shards",
@@ -82,6 +89,7 @@ export const workloadOptions = {
   },
   sortKeys: {
     value: "n",
+    examples: [3, "time", "random"],
     parse: readSortKeys,
     expected:
       "a number of sort keys per partition key, such as 100, or time or random to generate new ones",
@@ -91,6 +99,7 @@ export const workloadOptions = {
   },
   attributes: {
     value: "list",
+    examples: ["state=3", "state=zipf:0.99:10"],
     parse: readAttributes,
     expected:
       "each attribute's number of values, such as state=3,shop=zipf:0.99:1000, or an expiration time, such as until=1h",
@@ -102,6 +111,7 @@ export const workloadOptions = {
   },
   condition: {
     value: "attributes",
+    examples: ["state"],
     parse: readNames,
     expected: "one or more attributes, such as state,owner",
     summary: "make writes conditional on these attributes each having one particular value",
@@ -111,6 +121,7 @@ export const workloadOptions = {
   },
   sets: {
     value: "attributes",
+    examples: ["state"],
     parse: readNames,
     expected: "one or more attributes, such as state,owner",
     summary: "other attributes that add-one requests set",
@@ -126,6 +137,7 @@ export const workloadOptions = {
   },
   batch: {
     value: "n",
+    examples: [2, 10],
     parse: (text: string) => within(parseCount(text), 1, 100),
     expected: "a batch size of up to 100 items; DynamoDB allows up to 25 for writes",
     summary: "send n items per request, like BatchWriteItem and BatchGetItem",
@@ -134,6 +146,7 @@ export const workloadOptions = {
   },
   index: {
     value: "name",
+    examples: ["by-state"],
     parse: (text: string) => text.trim() || undefined,
     expected: "the name of an index",
     summary: "send queries and scans to this index",
@@ -141,6 +154,7 @@ export const workloadOptions = {
   },
   filter: {
     value: "attribute",
+    examples: ["state"],
     parse: (text: string) => text.trim() || undefined,
     expected: "the name of an index key attribute",
     summary: "filter queries and scans on one value of this attribute",
@@ -149,6 +163,7 @@ export const workloadOptions = {
   },
   limit: {
     value: "n",
+    examples: [1, 5],
     parse: (text: string) => within(parseCount(text), 1, 1e6),
     expected: "the maximum number of items that a query reads, from 1 to 1M",
     summary: "read at most n items per query, like Query's Limit",
@@ -158,6 +173,7 @@ export const workloadOptions = {
   },
   segments: {
     value: "n",
+    examples: [3],
     parse: (text: string) => within(parseCount(text), 1, 1_000),
     expected: "a number of parallel scan segments, up to 1,000",
     summary: "the number of parallel scan segments",
@@ -171,6 +187,7 @@ export const workloadOptions = {
   },
   clients: {
     value: "n",
+    examples: [1, 3, 12],
     parse: (text: string) => within(parseCount(text), 1, 100_000),
     expected: "an integer from 1 to 100,000",
     summary: "the number of clients that share the workload",
@@ -179,6 +196,7 @@ export const workloadOptions = {
   },
   length: {
     value: "time",
+    examples: ["30s", "10min"],
     parse: readLength,
     expected: "a simulated duration of up to 31 days, such as 30s or 10min",
     summary: "the duration of the workload in simulated time, such as 10min",

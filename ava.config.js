@@ -9,6 +9,8 @@ const batches = process.env.TEST_BATCHES;
 
 export default {
   files: [batches ? `dist-test/${batches}/*.js` : `{${sourceFolders}}/**/*.test.ts`],
+  sortTestFiles: (/** @type {string} */ a, /** @type {string} */ b) =>
+    a.localeCompare(b, "en", { numeric: true }),
   concurrency: availableParallelism(),
   extensions: { js: true, ts: "commonjs" },
   require: ["./scripts/ava-setup.js"],

@@ -1,9 +1,9 @@
 /**
- * Checks that the README's commands run, and that its pictures and the tables in the docs match the
- * code. `npm run golden` regenerates them.
+ * Checks that the README's pictures and the tables in the docs match the code. `npm run golden`
+ * regenerates them. `.ci/package` runs the README's other commands.
  */
 
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
@@ -20,24 +20,6 @@ import { settingsPage } from "./settings-page.test-helper.ts";
 
 const root = new URL("../", import.meta.url);
 const scenarios = new URL("scenarios/catalog/", root);
-
-test.serial("every command in the README works as documented [long]", async (t) => {
-  const directory = mkdtempSync(join(tmpdir(), "quorate-readme-"));
-  t.teardown(() => rmSync(directory, { recursive: true, force: true }));
-  // Mimic a checkout without writing to the real one.
-  cpSync(new URL("docs/example", root), join(directory, "docs/example"), { recursive: true });
-  const readme = readFileSync(new URL("README.md", root), "utf8");
-  // The tests of the pictures run the commands above them.
-  const lines = readme.match(/^npx quorate .*$(?!\n```\n\n!\[)/gm) ?? [];
-  t.true(lines.length >= 5);
-  for (const line of lines) {
-    // With a frozen clock, `fuzz --time` would never run out of time.
-    const io = memoryIo({ directory, scenarios, now: () => new Date() });
-    const code = await main(line.split(" ").slice(2), io);
-    t.is(code, 0, `${line}\n${io.written.err}`);
-    t.true(io.written.out.length > 0, line);
-  }
-});
 
 function checkPicture(t: ExecutionContext, path: string, drawn: string): void {
   const file = new URL(path, root);

@@ -3,17 +3,29 @@
  * missing, and it lets many test files share one worker.
  */
 
+import { writeFileSync } from "node:fs";
 import ava from "ava";
 import { root, toCompiledUrl } from "./paths.js";
 import { isAvailable } from "./requirements.js";
 import { listRequirements, selectTier } from "./tags.js";
 
-/** @typedef {import("ava").Implementation<unknown[]>} Implementation */
+/** @typedef {import("ava").ImplementationFn<unknown[]>} Implementation */
 /** @typedef {(title: string, body: Implementation, ...args: unknown[]) => void} Declare */
-/** @typedef {{ path: string, tier: string, isEmpty: boolean, tests: (() => void)[], hooks: (() => void)[] }} BatchFile */
+/** @typedef {{ path: string, tier: string, isEmpty: boolean, seconds: number, tests: (() => void)[], hooks: (() => void)[] }} BatchFile */
 
 /** @type {BatchFile | undefined} the file that a batch is currently importing */
 let loading;
+
+// Some tests replace the global clocks.
+const readMilliseconds = performance.now.bind(performance);
+
+/** Returns a function that adds the time since this call to the file's total. */
+function startTimer(/** @type {BatchFile} */ file) {
+  const started = readMilliseconds();
+  return () => {
+    file.seconds += (readMilliseconds() - started) / 1_000;
+  };
+}
 
 /**
  * @param {Declare} alone declares the test when its file has a worker to itself
@@ -22,14 +34,19 @@ let loading;
  */
 const wrapTest =
   (alone, inBatch) =>
-  (title, ...rest) => {
+  (title, body, ...rest) => {
     if (loading !== undefined) loading.isEmpty = false;
     if (loading !== undefined && loading.tier !== "all" && loading.tier !== selectTier(title))
       return;
     const skip = listRequirements(title).every(isAvailable) ? undefined : ava.skip;
-    if (loading === undefined) return (skip ?? alone)(title, ...rest);
-    const { path, tests } = loading;
-    tests.push(() => (skip ?? inBatch)(`${path} › ${title}`, ...rest));
+    if (loading === undefined) return (skip ?? alone)(title, body, ...rest);
+    const file = loading;
+    /** @type {Implementation} */
+    const timed = (t, ...args) => {
+      t.teardown(startTimer(file));
+      return body(t, ...args);
+    };
+    file.tests.push(() => (skip ?? inBatch)(`${file.path} › ${title}`, timed, ...rest));
   };
 
 /**
@@ -59,17 +76,27 @@ export default Object.assign(wrapTest(ava, ava.serial), {
  *
  * @param {readonly string[]} paths relative to the repository root
  * @param {string} tier "quick", "long" or "all"
+ * @param {string} timesFile receives the seconds that each file took to load and run
  */
-export async function declareBatch(paths, tier) {
+export async function declareBatch(paths, tier, timesFile) {
   /** @type {BatchFile[]} */
-  const files = paths.map((path) => ({ path, tier, isEmpty: true, tests: [], hooks: [] }));
+  const files = paths.map((path) => ({
+    path,
+    tier,
+    isEmpty: true,
+    seconds: 0,
+    tests: [],
+    hooks: [],
+  }));
   for (const file of files) {
     loading = file;
+    const stopTimer = startTimer(file);
     try {
       await import(toCompiledUrl(new URL(file.path, root).href));
     } catch (error) {
       file.tests.push(() => ava.serial(`${file.path} › loads`, () => Promise.reject(error)));
     }
+    stopTimer();
   }
   loading = undefined;
   const empty = files.filter(({ isEmpty }) => isEmpty).map(({ path }) => path);
@@ -77,4 +104,7 @@ export async function declareBatch(paths, tier) {
     t.deepEqual(empty, []);
   });
   for (const { hooks, tests } of files) for (const declare of [...hooks, ...tests]) declare();
+  ava.after.always(() =>
+    writeFileSync(timesFile, JSON.stringify(files.map(({ path, seconds }) => [path, seconds]))),
+  );
 }

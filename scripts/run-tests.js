@@ -6,7 +6,7 @@
  */
 
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -24,17 +24,29 @@ const quickBatches = {
   other: /./,
 };
 
-/** Slow batches start first and short ones last, so that the cores finish together. */
+/** These tests depend on real time and mostly wait, so they run after all others have finished. */
+const realTimeBatches = {
+  "replica-set": /^scenarios\/validation\/mongodb\/real-replica-set\.test/,
+  "test-command": /^cli\/commands\/test\/(test|verdicts)\.test/,
+};
+
+/** A free worker takes the next batch. Slow batches are first, so that the cores finish together. */
 const longBatches = {
-  validation: /^scenarios\/validation\//,
-  scenarios: /^scenarios\/([^/]+$|catalog\/)/,
+  ...realTimeBatches,
+  golden: /^scenarios\/golden\.test/,
+  docs: /^cli\/[^/]+$/,
   run: /^cli\/commands\/(run|compare)\//,
-  commands: /^cli\/commands\//,
-  ...awsBatches,
-  cli: /^cli\//,
   systems: /^(scenarios\/systems|sim)\//,
-  runner: /^scenarios\//,
   bench: /^bench\//,
+  validation: /^scenarios\/validation\//,
+  ...awsBatches,
+  engine: /^scenarios\/engine\//,
+  site: /^cli\/commands\/site\//,
+  commands: /^cli\/commands\//,
+  capacity: /^scenarios\/capacity\//,
+  scenarios: /^scenarios\//,
+  reports: /^reports\//,
+  cli: /^cli\//,
   other: /./,
 };
 
@@ -42,7 +54,7 @@ const [tier = "", ...args] = process.argv.slice(2);
 if (!["quick", "long", "all"].includes(tier))
   reject(`unknown tier "${tier}": expected quick, long or all`);
 /** A file joins the first batch that matches. */
-const batches = Object.entries(tier === "quick" ? quickBatches : longBatches);
+const patterns = Object.entries(tier === "quick" ? quickBatches : longBatches);
 const flags = args.filter((arg) => arg.startsWith("-"));
 // Many long tests only wait for a server, a browser or a disk, which would leave a core idle.
 if (tier !== "quick" && !flags.some((flag) => /^(-c|--concurrency)\b/.test(flag)))
@@ -51,26 +63,67 @@ const prefixes = args.filter((arg) => !arg.startsWith("-")).map(posix.normalize)
 const testFiles = listSources().filter((path) => path.endsWith(".test.ts"));
 const selected = prefixes.length === 0 ? testFiles : [...new Set(prefixes.flatMap(findTestFiles))];
 
-mkdirSync(output, { recursive: true });
-const folder = mkdtempSync(fileURLToPath(new URL("batches-", output)));
-for (const [index, [name]] of batches.entries()) {
-  const paths = selected.filter(
-    (path) => batches.findIndex(([, pattern]) => pattern.test(path)) === index,
-  );
-  if (paths.length === 0) continue;
-  writeFileSync(
-    join(folder, `${index + 1}-${name}.js`),
-    `import { declareBatch } from "../../scripts/declare-tests.js";\n` +
-      `await declareBatch(${JSON.stringify(paths)}, "${tier}");\n`,
-  );
+const batches = patterns
+  .map(([name]) => ({
+    name,
+    paths: selected.filter((path) => patterns.find(([, each]) => each.test(path))?.[0] === name),
+  }))
+  .filter(({ paths }) => paths.length > 0);
+
+/** @typedef {[name: string, seconds: number]} Time */
+/** @type {Time[]} */
+const batchTimes = [];
+/** @type {Time[]} */
+const fileTimes = [];
+
+// ava fails if no title matches, and a TAP stream has only one plan.
+const needsOneRun = flags.some((flag) => /^(-m|--match|-t|--tap)\b/.test(flag));
+const deferred = batches.filter(({ name }) => name in realTimeBatches && !needsOneRun);
+runBatches(batches.filter((batch) => !deferred.includes(batch)));
+runBatches(deferred);
+if (prefixes.length === 0 || tier !== "quick") {
+  printSlowest(`Elapsed time per batch, on Node ${process.versions.node}`, batchTimes);
+  printSlowest("Slowest test files", fileTimes);
 }
-const { status } = spawnSync(process.execPath, ["node_modules/ava/entrypoints/cli.mjs", ...flags], {
-  cwd: root,
-  stdio: "inherit",
-  env: { ...process.env, TEST_BATCHES: folder.slice(fileURLToPath(output).length) },
-});
-rmSync(folder, { recursive: true });
-process.exitCode = status ?? 1;
+
+/** @param {typeof batches} group */
+function runBatches(group) {
+  if (group.length === 0) return;
+  mkdirSync(output, { recursive: true });
+  const folder = mkdtempSync(fileURLToPath(new URL("batches-", output)));
+  const getTimesFile = (/** @type {string} */ name) => join(folder, `${name}.json`);
+  for (const [index, { name, paths }] of group.entries()) {
+    writeFileSync(
+      join(folder, `${index + 1}-${name}.js`),
+      `import { declareBatch } from "../../scripts/declare-tests.js";\n` +
+        `await declareBatch(...${JSON.stringify([paths, tier, getTimesFile(name)])});\n`,
+    );
+  }
+  const ava = "node_modules/ava/entrypoints/cli.mjs";
+  const { status } = spawnSync(process.execPath, [ava, ...flags], {
+    cwd: root,
+    stdio: "inherit",
+    env: { ...process.env, TEST_BATCHES: folder.slice(fileURLToPath(output).length) },
+  });
+  if (status !== 0) process.exitCode = status ?? 1;
+  for (const { name } of group.filter((batch) => existsSync(getTimesFile(batch.name)))) {
+    /** @type {Time[]} */
+    const times = JSON.parse(readFileSync(getTimesFile(name), "utf8"));
+    batchTimes.push([name, times.reduce((sum, [, seconds]) => sum + seconds, 0)]);
+    fileTimes.push(...times);
+  }
+  rmSync(folder, { recursive: true });
+}
+
+/**
+ * @param {string} heading
+ * @param {readonly Time[]} times
+ */
+function printSlowest(heading, times) {
+  console.error(`\n${heading}:`);
+  for (const [name, seconds] of times.toSorted((a, b) => b[1] - a[1]).slice(0, 30))
+    console.error(`${seconds.toFixed(1).padStart(8)} s  ${name}`);
+}
 
 /** @param {string} prefix */
 function findTestFiles(prefix) {

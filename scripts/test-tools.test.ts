@@ -1,6 +1,5 @@
 import { spawnSync } from "node:child_process";
 import test from "ava";
-import { listCoveredModules } from "./module-coverage.js";
 import { root } from "./paths.js";
 import { isAvailable } from "./requirements.js";
 import { selectTier } from "./tags.js";
@@ -39,7 +38,7 @@ test("CI's check of installed programs fails and names the missing ones", (t) =>
 
 for (const [script, setup, message] of [
   ["conformance", "unset CONFORMANCE_SUITE", /set CONFORMANCE_SUITE/],
-  ["engines", "micromamba() { return 1; }; export -f micromamba", /could not install Node 22/],
+  ["engines", "unset CI_PROGRAMS", /set CI_PROGRAMS/],
 ] as const) {
   test(`.ci/${script} fails without its input [needs bash]`, (t) => {
     const { status, stderr } = spawnSync("bash", ["-c", `${setup}; bash .ci/${script}`], {
@@ -51,11 +50,21 @@ for (const [script, setup, message] of [
   });
 }
 
-test("importing a module covers it only if it has no functions", (t) => {
-  const scripts = Object.entries({ data: [1], imported: [1, 0], called: [1, 0, 3] }).map(
-    ([url, counts]) => ({ url, functions: counts.map((count) => ({ ranges: [{ count }] })) }),
-  );
-  t.deepEqual(listCoveredModules(scripts), ["data", "called"]);
+/** Runs .ci/run with its programs replaced by functions that fail if their arguments match. */
+function runCi(failing: string, flag = "") {
+  const stubs = ["npm", "node", "bash"].map((name) => `${name}() { ! [[ $* =~ ${failing} ]]; }`);
+  const script = `${stubs.join("; ")}; export -f npm node bash; command bash .ci/run ${flag}`;
+  const { status, stdout } = spawnSync("bash", ["-c", script], { cwd: root, encoding: "utf8" });
+  return { status, failed: [...(stdout.match(/(?<=^FAILED .*)\S+(?= \()/gm) ?? [])].sort() };
+}
+
+test("CI and npm run check report every failed step [needs bash]", (t) => {
+  const failing = "types|dead|package|long";
+  const failed = ["check:dead", "check:types"];
+  t.deepEqual(runCi(failing, "--quick"), { status: 1, failed });
+  t.deepEqual(runCi(failing), { status: 1, failed: [".ci/package", ...failed, "test:long"] });
+  t.deepEqual(runCi("install"), { status: 1, failed: [".ci/install-programs"] });
+  t.deepEqual(runCi("nothing"), { status: 0, failed: [] });
 });
 
 test("the compiler rewrites imports but not strings that look like them", async (t) => {

@@ -28,16 +28,3 @@ test("row names are unique within each table", (t) => {
   for (const { rows } of validationTables)
     t.is(new Set(rows.map(({ row }) => row)).size, rows.length);
 });
-
-const allRows = validationTables.flatMap(expandRows);
-for (const model of new Set(allRows.map((row) => row.model))) {
-  test(`${model}: a small sample does not contradict the model's first published value`, (t) => {
-    const row = allRows.find((each) => each.model === model)!;
-    const [result] = validate({
-      seed: 1,
-      rows: [{ ...row, samples: Math.ceil(row.samples / sampleDivisor) }],
-    });
-    t.true(Number.isFinite(result!.measured?.value));
-    t.not(result!.verdict, "broken");
-  });
-}

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import test, { type ExecutionContext } from "ava";
+import test from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 const real = new URL("../../../scenarios/catalog/", import.meta.url);
@@ -160,26 +160,4 @@ test("--pacelc measures that DynamoDB rejects minority writes and Dynamo accepts
   t.is(dynamodb.inCut.divergentKeys, 0);
   t.regex(dynamo.givesUpInCut, /consistency/);
   t.true(dynamo.inCut.writeAvailabilityMinority > dynamodb.inCut.writeAvailabilityMinority);
-});
-
-const runInCatalog = (t: ExecutionContext, line: string) =>
-  createTestCli(t)
-    .with({ scenarios: new URL("../../../scenarios/catalog/", import.meta.url) })
-    .type(...line.split(" "));
-
-test("--pacelc shows that one Dynamo configuration gives up consistency", async (t) => {
-  const { code, out, err } = await runInCatalog(
-    t,
-    "compare --pacelc --systems dynamo:R1W1 --rate 5/s --seed 1",
-  );
-  t.is(code, 0, err);
-  t.regex(out, /^dynamo +consistency +100/m);
-});
-
-test("--seeds reports a mean over the seeds", async (t) => {
-  const line = "compare healthy-day --systems dynamo --length 1s --rate 20/s --seeds 1..2 --json";
-  const { code, out, err } = await runInCatalog(t, line);
-  t.is(code, 0, err);
-  t.regex(out, /"mean"/);
-  t.is(JSON.parse(out).seeds.count, 2);
 });

@@ -34,7 +34,9 @@ export function consumer(t: ExecutionContext): Consumer {
   return {
     directory,
     run(file) {
-      const { status, stdout, stderr } = spawnSync(process.execPath, [...loaderArguments, file], {
+      // The default reporter depends on the Node version.
+      const args = [...loaderArguments, "--test-reporter=tap", file];
+      const { status, stdout, stderr } = spawnSync(process.execPath, args, {
         cwd: directory,
         encoding: "utf8",
         // Otherwise the nested test runner would report to its parent.

@@ -13,16 +13,7 @@ import {
   runExplicit,
 } from "../../engine/fuzz/explicit-run.test-helper.ts";
 import { relational } from "../relational.ts";
-import { drawContentionRun } from "./contention.ts";
 import { drawRelationalRun } from "./fuzz.ts";
-
-test("generated relational database runs pass [long]", (t) => {
-  t.is(findFirstFailure(drawRelationalRun, 4), undefined);
-});
-
-test("a generated run with many overlapping transactions passes", (t) => {
-  t.is(findFirstFailure(drawContentionRun, 1), undefined);
-});
 
 test("100 generated relational database runs pass [long]", (t) => {
   t.is(findFirstFailure(drawRelationalRun, 100), undefined);

@@ -3,7 +3,8 @@ import { basename, extname } from "node:path";
 import { resolveScenarioAlias, scenarioAliases } from "../../scenarios/catalog/aliases.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
-import { databaseNames, singlePartitionName } from "../../scenarios/systems/databases.ts";
+import type { ReleaseAdapter } from "../../scenarios/releases/adapters.ts";
+import { databaseNames } from "../../scenarios/systems/databases.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { findNearestName } from "../../sim/parts/nearest.ts";
 import type { Io } from "../io.ts";
@@ -26,36 +27,35 @@ export async function loadAllScenarios(io: Pick<Io, "scenarios">): Promise<reado
   return found;
 }
 
+interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" | "renameSystem">> {
+  /** The systems that will run, if the user chose them. */
+  readonly systems?: readonly string[] | undefined;
+}
+
 /**
  * Finds a scenario by name. If `io.directory` is set, the name may also be the path of a user's
  * file.
  *
  * @throws UsageError with the nearest name if the scenario does not exist
- * @param isEarlierRelease if true, `dynamodb` means one replication group, and `fuzz` uses its
- * earlier generators
- * @param systems the systems that will run, if the user chose them
  */
 export async function findScenario(
   io: Pick<Io, "scenarios"> & { readonly directory?: string | undefined; readonly err?: Io["err"] },
   name: string,
-  isEarlierRelease = false,
-  systems?: readonly string[],
+  options: LoadOptions = {},
 ): Promise<Scenario> {
   const { base, system } = splitSystemSuffix(name);
   if (system !== undefined) {
-    const target = isEarlierRelease
-      ? system.replace(/^dynamodb(?=:|$)/i, singlePartitionName)
-      : system;
-    const source = await findScenario(io, base, isEarlierRelease, [target]);
+    const target = options.renameSystem?.(system) ?? system;
+    const source = await findScenario(io, base, { ...options, systems: [target] });
     return { ...(await portToSystem(source, target)), name };
   }
   if (name.startsWith(fuzzPrefix)) {
     const { findFuzzScenario } = await import("../commands/fuzz/fuzz-target.ts");
-    return findFuzzScenario(io.directory, name.slice(fuzzPrefix.length), isEarlierRelease);
+    return findFuzzScenario(io.directory, name.slice(fuzzPrefix.length));
   }
   if (isDataFile(name) && io.directory !== undefined) {
     const { loadDataFile } = await import("./user-scenario/load-data-file.ts");
-    return loadDataFile(io.directory, name, io.err, isEarlierRelease, systems);
+    return loadDataFile(io.directory, name, io.err, options.fileOptions, options.systems);
   }
   if (isFile(name) && io.directory !== undefined) return loadUserScenario(io.directory, name);
   const currentName = resolveScenarioAlias(name);

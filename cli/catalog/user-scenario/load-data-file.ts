@@ -7,6 +7,7 @@ import { InputError } from "../../../scenarios/inputs/parsing.ts";
 import { type FileNote, formatNotes } from "../../../scenarios/inputs/scenario-file/notes.ts";
 import {
   attachNotes,
+  type ParseScenarioOptions,
   parseScenarioFile,
 } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
 import type { Io } from "../../io.ts";
@@ -36,13 +37,13 @@ export async function loadDataFile(
   directory: string,
   path: string,
   err?: Io["err"],
-  singlePartition = false,
+  options: ParseScenarioOptions = {},
   systems?: readonly string[],
 ): Promise<Scenario> {
   const textNotes: string[] = [];
   const location = resolve(directory, path);
   const text = readScenarioText(location, path, textNotes);
-  const key = `${singlePartition} ${path}`;
+  const key = `${JSON.stringify(options)} ${path}`;
   let file = loaded.get(key);
   if (file === undefined || !isCurrent(file, location, text)) {
     const texts = new Map([[location, text]]);
@@ -51,7 +52,7 @@ export async function loadDataFile(
       const parsed = await parseScenarioFile(text, {
         name: path,
         ...(readTable && { readTable }),
-        singlePartition,
+        ...options,
       });
       file = { texts, ...parsed };
     } catch (error) {

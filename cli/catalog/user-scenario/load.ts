@@ -25,20 +25,15 @@ import { describeLoadError, describeUserCodeError } from "./user-code-error.ts";
  * scenario is named after the given path, so that printed commands can find it again.
  *
  * @param isFuzzed also turns a scenario into a generated one, named `fuzz:PATH`
- * @param isEarlierRelease generates runs as version 0.2.0 did
  * @throws UsageError that describes the problem in the file and gives its line
  */
 export async function loadUserScenario(
   directory: string,
   path: string,
   isFuzzed = false,
-  isEarlierRelease = false,
 ): Promise<Scenario> {
   const module = await importUserModule(directory, path);
   const name = isFuzzed ? `${fuzzPrefix}${path}` : path;
-  if (isEarlierRelease) {
-    return toGeneratedScenario(directory, path, name, findTarget(directory, path, module), true);
-  }
   const known = loaded.get(module) ?? new Map<string, Scenario>();
   if (!known.has(name)) {
     const target = findTarget(directory, path, module);
@@ -48,6 +43,9 @@ export async function loadUserScenario(
   }
   return known.get(name)!;
 }
+
+export const loadCustomTarget = async (directory: string, path: string): Promise<CustomTarget> =>
+  findTarget(directory, path, await importUserModule(directory, path));
 
 /** The scenarios of each module, by name. A sweep looks up its scenario for every run. */
 const loaded = new WeakMap<object, Map<string, Scenario>>();
@@ -71,12 +69,11 @@ async function toGeneratedScenario(
   path: string,
   name: string,
   target: CustomTarget,
-  isEarlierRelease = false,
 ): Promise<Scenario> {
   const { customGenerator } = await import("../../../scenarios/engine/fuzz/custom-target.ts");
   const { fuzzScenario } = await import("../../../scenarios/engine/fuzz/fuzz-scenario.ts");
   return validateUserScenario(directory, path, () =>
-    mapScenario(fuzzScenario(path, customGenerator(target), isEarlierRelease), (each) => ({
+    mapScenario(fuzzScenario(path, customGenerator(target)), (each) => ({
       ...each,
       name,
     })),

@@ -100,7 +100,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
   const { name, flags, load, faults, seeds, chosen } = input;
   const parallelism = parseParallelism(flags.jobs);
   const changes = parseChanges(flags.set);
-  const source = await findScenario(io, name, false, splitSystems(flags));
+  const source = await findScenario(io, name, { systems: splitSystems(flags) });
   const scenario = applyOptions(source, { ...load, ...faults, changes });
   const reason = explainNotComparable(scenario);
   if (reason !== undefined) {

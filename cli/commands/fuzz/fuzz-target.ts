@@ -24,15 +24,13 @@ const databaseScenarios = new Map<string, Scenario>();
 /**
  * The generated scenario for a database or a protocol file.
  *
- * @param isEarlierRelease draws systems and networks as version 0.2.0 did
  * @throws UsageError for an unknown name, or a file that exports nothing to fuzz
  */
 export async function findFuzzScenario(
   directory: string | undefined,
   target: string,
-  isEarlierRelease = false,
 ): Promise<Scenario> {
-  const cached = isEarlierRelease ? undefined : databaseScenarios.get(target);
+  const cached = databaseScenarios.get(target);
   if (cached !== undefined) return cached;
   if (isDataFile(target)) {
     throw new UsageError(
@@ -40,12 +38,12 @@ export async function findFuzzScenario(
     );
   }
   if (isFile(target) && directory !== undefined) {
-    return loadUserScenario(directory, target, true, isEarlierRelease);
+    return loadUserScenario(directory, target, true);
   }
   const database = databaseNames.find((name) => name === target);
   if (database !== undefined) {
-    const scenario = fuzzScenario(database, await generatorLoaders[database](), isEarlierRelease);
-    if (!isEarlierRelease) databaseScenarios.set(database, scenario);
+    const scenario = fuzzScenario(database, await generatorLoaders[database]());
+    databaseScenarios.set(database, scenario);
     return scenario;
   }
   const near = findNearestName(target, databaseNames);

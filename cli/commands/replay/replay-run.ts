@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import type { Io } from "../../io.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { checkChanges } from "../../options/settings.ts";
@@ -23,7 +24,6 @@ import {
   formatStoredVersion,
   hasEarlierGenerator,
   hasStateFingerprint,
-  isEarlierRelease,
 } from "./stored-version.ts";
 
 /** The result of repeating a recorded run. */
@@ -83,7 +83,7 @@ export function runAgain(
   try {
     const output = runScenario(scenario, {
       ...options,
-      endsAsPlanned: isEarlierRelease(run),
+      ...getReleaseAdapter(run).runOptions,
       scratch: scratchFile(),
       onProgress: ({ caseName, virtualTime, until }) =>
         progress.show(() => `${caseName}: ${((100 * virtualTime) / until).toFixed(0)} %`),

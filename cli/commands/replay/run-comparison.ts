@@ -6,6 +6,7 @@
  */
 
 import { join } from "node:path";
+import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import { combineFingerprints } from "../../../sim/kernel/trace/fingerprint.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
 import { readVersion } from "../../version.ts";
@@ -83,7 +84,7 @@ const hasDifferentEventCount = ({ stored, recording }: CasePair): boolean =>
   stored.events !== recording.result.events;
 
 function matchesFingerprint(run: RunFile, pairs: readonly CasePair[]): boolean {
-  const kind = hasStateFingerprint(run) ? "states" : "combined";
+  const kind = getReleaseAdapter(run).fingerprint;
   return (
     combineFingerprints(run.cases.map(({ fingerprint }) => fingerprint)) === run.fingerprint &&
     pairs.every(

@@ -1,6 +1,9 @@
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import { findScenario } from "../../catalog/catalog.ts";
+import { loadCustomTarget, validateUserScenario } from "../../catalog/user-scenario/load.ts";
+import { isFile } from "../../catalog/user-scenario/path.ts";
 import { UsageError } from "../../usage-error.ts";
 import { formatVersion, readVersion } from "../../version.ts";
 
@@ -10,12 +13,8 @@ interface StoredVersion {
   readonly commit?: string;
 }
 
-/**
- * True if the file was written by version 0.1.0, whose fingerprint hashed the roles' private state.
- * A match with such a fingerprint proves that the events are the same, but a mismatch proves
- * nothing.
- */
-export const hasStateFingerprint = ({ version }: StoredVersion): boolean => version === "0.1.0";
+export const hasStateFingerprint = (stored: StoredVersion): boolean =>
+  getReleaseAdapter(stored).fingerprint === "states";
 
 export const formatStoredVersion = ({ version, commit }: StoredVersion): string =>
   formatVersion({ number: version, commit });
@@ -26,13 +25,6 @@ export const describeVersionChange = (stored: StoredVersion): string =>
     ? ""
     : ` It was recorded by ${formatStoredVersion(stored)} and replayed by ${formatVersion(readVersion())}.`;
 
-/**
- * These versions ended a run at its planned time, read `dynamodb` as one replication group, had no
- * connections, and sent heartbeats between all storage nodes. A replay must do the same.
- */
-export const isEarlierRelease = ({ version }: StoredVersion): boolean =>
-  version === "0.1.0" || version === "0.2.0";
-
 interface StoredRun extends StoredVersion {
   readonly scenario: string;
   readonly seed: number;
@@ -41,7 +33,7 @@ interface StoredRun extends StoredVersion {
 
 /** True if an earlier generator drew the run. Only its system, clients and network can be rebuilt. */
 export const hasEarlierGenerator = (stored: StoredRun): boolean =>
-  isEarlierRelease(stored) && stored.scenario.startsWith(fuzzPrefix);
+  getReleaseAdapter(stored).hasPartialFuzzer === true && stored.scenario.startsWith(fuzzPrefix);
 
 export const describeGeneratorChange = (stored: StoredRun): string =>
   `generator of ${stored.scenario} has changed since ${formatStoredVersion(stored)} wrote this file`;
@@ -55,9 +47,33 @@ export async function findStoredScenario(
   io: Parameters<typeof findScenario>[0],
   stored: StoredRun,
 ): Promise<Scenario> {
-  const scenario = await findScenario(io, stored.scenario, isEarlierRelease(stored));
+  const adapter = getReleaseAdapter(stored);
+  const scenario =
+    (await findReleasedFuzzScenario(io.directory, stored)) ??
+    (await findScenario(io, stored.scenario, adapter));
   if (hasEarlierGenerator(stored)) checkFirstDraw(scenario, stored);
-  return isEarlierRelease(stored) ? withEarlierNetwork(scenario) : scenario;
+  const adapt = ({ generate, about, ...rest }: Scenario): Scenario => ({
+    ...adapter.adaptScenario(rest),
+    ...(about && { about: (...table) => adapt(about(...table)) }),
+    ...(generate && { generate: (seed, changes) => adapt(generate(seed, changes)) }),
+  });
+  return adapt(scenario);
+}
+
+async function findReleasedFuzzScenario(
+  directory: string | undefined,
+  stored: StoredRun,
+): Promise<Scenario | undefined> {
+  const { loadFuzzer } = getReleaseAdapter(stored);
+  if (loadFuzzer === undefined || !stored.scenario.startsWith(fuzzPrefix)) return undefined;
+  const { databases, createCustomGenerator, createScenario } = await loadFuzzer();
+  const name = stored.scenario.slice(fuzzPrefix.length);
+  if (databases.has(name)) return createScenario(name, databases.get(name)!);
+  if (directory === undefined || !isFile(name)) return undefined;
+  const target = await loadCustomTarget(directory, name);
+  return validateUserScenario(directory, name, () =>
+    createScenario(name, createCustomGenerator(target)),
+  );
 }
 
 /** A seed draws again if its run rejects a setting, and only the first draw can be repeated. */
@@ -71,10 +87,3 @@ function checkFirstDraw({ generate }: Scenario, stored: StoredRun): void {
     );
   }
 }
-
-const withEarlierNetwork = ({ generate, about, ...scenario }: Scenario): Scenario => ({
-  ...scenario,
-  topology: { ...scenario.topology, transport: "datagrams", fullMesh: true },
-  ...(about && { about: (...table) => withEarlierNetwork(about(...table)) }),
-  ...(generate && { generate: (seed, changes) => withEarlierNetwork(generate(seed, changes)) }),
-});

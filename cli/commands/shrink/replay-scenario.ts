@@ -12,6 +12,7 @@ import {
   type ShrinkTarget,
   scriptOptions,
 } from "../../../scenarios/engine/shrinking/trial.ts";
+import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { checkChanges } from "../../options/settings.ts";
@@ -21,8 +22,6 @@ import {
   describeGeneratorChange,
   describeVersionChange,
   hasEarlierGenerator,
-  hasStateFingerprint,
-  isEarlierRelease,
 } from "../replay/stored-version.ts";
 import { type ScenarioFile, toScript } from "./scenario-file.ts";
 
@@ -133,9 +132,8 @@ function rerunScript(scenario: Scenario, chosen: Case, file: ScenarioFile) {
   return withRangeErrorsAsUsage(() => {
     const scripted = scriptedScenario(scenario, chosen, toScript(file), file.breaks.property);
     return runScenario(scripted, {
-      endsAsPlanned: isEarlierRelease(file),
       ...scriptOptions(file, false),
-      ...(hasStateFingerprint(file) && { hashStates: true }),
+      ...getReleaseAdapter(file).runOptions,
     });
   });
 }

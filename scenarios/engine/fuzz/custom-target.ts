@@ -35,10 +35,9 @@ import {
   type Scenario,
   scenario,
 } from "../scenario.ts";
-import { drawEarlierCaseRun } from "./draw-earlier-case-run.ts";
 import { drawNetwork } from "./draw-network.ts";
 import { estimateFailoverTimes } from "./estimate-failover.ts";
-import type { FuzzGenerator, VersionedGenerator } from "./fuzz-scenario.ts";
+import type { FuzzGenerator } from "./fuzz-scenario.ts";
 
 export type CustomTarget = System | Scenario | FuzzGenerator;
 
@@ -53,7 +52,10 @@ type Template = Pick<Scenario, "cases" | "workload" | "tenants" | "client" | "sw
  *
  * @throws RangeError if every case of a scenario expects a failure
  */
-export function customGenerator(target: CustomTarget): VersionedGenerator {
+export function customGenerator(
+  target: CustomTarget,
+  createGenerator = createCaseGenerator,
+): FuzzGenerator {
   if (typeof target === "function") {
     return (random, transport) => {
       const run = target(random, transport);
@@ -71,13 +73,8 @@ export function customGenerator(target: CustomTarget): VersionedGenerator {
       `every case of ${target.name} expects a check to fail: fuzzing needs a case that should pass`,
     );
   }
-  const generators = cases.map((chosen) => createCaseGenerator(template, chosen));
-  return (random, _transport, isEarlierRelease) => {
-    if (!isEarlierRelease) return pick(random, generators)(random);
-    const chosen = pick(random, cases);
-    const run = drawEarlierCaseRun(random, template, chosen);
-    return { ...run, system: withFlushTime(chosen.system), expect: withDefaultChecks(chosen) };
-  };
+  const generators = cases.map((chosen) => createGenerator(template, chosen));
+  return (random) => pick(random, generators)(random);
 }
 
 function createCaseGenerator(template: Template, chosen: Case): FuzzGenerator {
@@ -177,7 +174,7 @@ const defaultFlushTime = lognormal({ median: ms(0.5), p99: ms(3) });
  * Gives a default flush time to every machine that has none. A disk without one writes instantly,
  * which would hide a response that is sent before the flush.
  */
-const withFlushTime = (system: System): System => ({
+export const withFlushTime = (system: System): System => ({
   ...system,
   deploy(plan) {
     const deployment = system.deploy(plan);
@@ -206,7 +203,7 @@ const defaultTemplate = (system: System): Template => ({
  * Adds default checks if the system declares no guarantees. It must then recover after faults end.
  * If nothing else is expected, it must also be linearizable and keep its acknowledged writes.
  */
-function withDefaultChecks(
+export function withDefaultChecks(
   { system, expect }: Pick<Case, "system" | "expect">,
   writeDeadline?: number,
 ): readonly Expectation[] {

@@ -29,53 +29,52 @@ export interface FuzzRun
  */
 export type FuzzGenerator = (random: RandomStream, transport?: Transport) => FuzzRun;
 
-/**
- * A shrunk scenario stores only the seed of its system, client settings and network. With
- * `isEarlierRelease`, a generator draws these three as version 0.2.0 did. The rest of the run may differ.
- */
-export type VersionedGenerator = (
-  random: RandomStream,
-  transport?: Transport,
-  isEarlierRelease?: boolean,
-) => FuzzRun;
-
 /** How many runs a seed may draw to find one that accepts the user's settings. */
 const maxDraws = 50;
 
-/** @param isEarlierRelease draws only once, because a second draw depends on the whole first run */
-export function fuzzScenario(
-  target: string,
-  generator: VersionedGenerator,
-  isEarlierRelease = false,
-): Scenario {
-  const generate: NonNullable<Scenario["generate"]> = (seed, { bug: _, ...changes }) => {
+export function fuzzScenario(target: string, generator: FuzzGenerator): Scenario {
+  const generate: NonNullable<Scenario["generate"]> = (seed, changes) => {
     const random = createStreams(seed)("fuzz");
-    const transport = seed % 2 === 0 && !isEarlierRelease ? "connections" : "datagrams";
+    const transport = seed % 2 === 0 ? "connections" : "datagrams";
     for (let draws = 1; ; draws += 1) {
-      const run = generator(random, transport, isEarlierRelease);
-      const drawnScenario = toScenario(target, run, random, isEarlierRelease);
+      const run = generator(random, transport);
+      const triggered = pick(random, ["never", "never", "also", "only"] as const);
+      const drawnScenario = createDrawnScenario(target, run, random, triggered);
       try {
-        if (Object.keys(changes).length === 0) return drawnScenario;
-        // Only the settings matter here, and triggered faults would cost a run of their own.
-        const { swarm: _swarm, ...withoutFaults } = drawnScenario;
-        const { system } = prepare(withoutFaults, { seed, changes })[0]!.assembled;
-        return {
-          ...drawnScenario,
-          settle: Math.max(drawnScenario.settle!, getSystemTiming(system).recovery) as Duration,
-        };
+        return fitToSettings(drawnScenario, seed, changes);
       } catch (error) {
-        if (!(error instanceof RangeError) || draws === maxDraws || isEarlierRelease) throw error;
+        if (!(error instanceof RangeError) || draws === maxDraws) throw error;
       }
     }
   };
   return { ...generate(1, {}), generate };
 }
 
-function toScenario(
+/**
+ * Leaves enough time to recover with the user's settings.
+ *
+ * @throws RangeError if the drawn system rejects one of them
+ */
+export function fitToSettings(
+  drawn: Scenario,
+  seed: number,
+  { bug: _, ...changes }: Readonly<Record<string, string>>,
+): Scenario {
+  if (Object.keys(changes).length === 0) return drawn;
+  // Only the settings matter here, and triggered faults would cost a run of their own.
+  const { swarm: _swarm, ...withoutFaults } = drawn;
+  const { system } = prepare(withoutFaults, { seed, changes })[0]!.assembled;
+  return {
+    ...drawn,
+    settle: Math.max(drawn.settle!, getSystemTiming(system).recovery) as Duration,
+  };
+}
+
+export function createDrawnScenario(
   target: string,
   { system, expect = [], swarm, randomFaults, ...run }: FuzzRun,
   random: RandomStream,
-  isEarlierRelease: boolean,
+  triggered: "never" | "also" | "only",
 ): Scenario {
   validateOptions("fuzz", { randomFaults, swarm }, { randomFaults: true, swarm: "randomFaults" });
   const { recovery } = getSystemTiming(system);
@@ -91,9 +90,7 @@ function toScenario(
     swarm: {
       intensity: 1,
       dense: true,
-      triggered: isEarlierRelease
-        ? "never"
-        : pick(random, ["never", "never", "also", "only"] as const),
+      triggered,
       ...(randomFaults ?? swarm),
     },
     ...(oneIn(random, 5) && { priorities: drawInteger(random, 2, 4) }),

@@ -9,19 +9,23 @@ import {
 } from "../../../properties/generators/fault-parameters.ts";
 import { type SystemChecks, underTest } from "../../../properties/system-checks.ts";
 import { dynamodbDriver } from "../../../sim/systems/dynamodb/driver.ts";
-import type { VersionedGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
+import type { FuzzGenerator, FuzzRun } from "../../engine/fuzz/fuzz-scenario.ts";
+import type { Transport } from "../../engine/scenario.ts";
 import { drawCapacityRun } from "./fuzz/capacity-run.ts";
-import { drawEarlierCapacityRun } from "./fuzz/earlier-capacity-run.ts";
 import { drawFailoverRun } from "./fuzz/failover-run.ts";
 import { drawGroupRun } from "./fuzz/group-run.ts";
 import { drawGlobalTableRun, drawStrongTableRun } from "./fuzz/multi-region-runs.ts";
 import { drawTableRun } from "./fuzz/table-run.ts";
-import { drawAnyTransactionRun, drawTransactionRun } from "./fuzz/transaction-run.ts";
+import { drawAnyTransactionRun } from "./fuzz/transaction-run.ts";
 
-const repeatByWeight = (weights: readonly (readonly [VersionedGenerator, number])[]) =>
-  weights.flatMap(([generator, weight]) => Array<VersionedGenerator>(weight).fill(generator));
+/** Fuzz runs spend their time on more invariants instead of DynamoDB's metrics. */
+const checks: SystemChecks = {
+  ...dynamodbChecks,
+  invariants: [...dynamodbChecks.invariants, ...detailedInvariants],
+  recorders: () => [],
+};
 
-const generators = repeatByWeight([
+export const drawDynamodbRun = combineGenerators([
   [drawTableRun, 12],
   [drawGroupRun, 6],
   [drawCapacityRun, 8],
@@ -31,29 +35,15 @@ const generators = repeatByWeight([
   [drawFailoverRun, 4],
 ]);
 
-const earlierGenerators = repeatByWeight([
-  [drawTableRun, 10],
-  [drawGroupRun, 5],
-  [drawEarlierCapacityRun, 4],
-  [drawGlobalTableRun, 2],
-  [drawStrongTableRun, 2],
-  [drawTransactionRun, 2],
-]);
+export function combineGenerators(
+  weights: readonly (readonly [FuzzGenerator, number])[],
+): FuzzGenerator {
+  const generators = weights.flatMap(([each, weight]) => Array<FuzzGenerator>(weight).fill(each));
+  return (random, transport = "datagrams") =>
+    completeRun(pick(random, generators)(random, transport), transport);
+}
 
-/** Fuzz runs spend their time on more invariants instead of DynamoDB's metrics. */
-const checks: SystemChecks = {
-  ...dynamodbChecks,
-  invariants: [...dynamodbChecks.invariants, ...detailedInvariants],
-  recorders: () => [],
-};
-
-export const drawDynamodbRun: VersionedGenerator = (
-  random,
-  transport = "datagrams",
-  isEarlierRelease,
-) => {
-  const generator = pick(random, isEarlierRelease ? earlierGenerators : generators);
-  const run = generator(random, transport, isEarlierRelease);
+function completeRun(run: FuzzRun, transport: Transport): FuzzRun {
   // Add no random slow-disk faults to a run that already has one. Slowdowns multiply, so one flush
   // could outlast the whole recovery time.
   const hasSlowDisks = run.faults?.some(({ kind }) => kind === "slow-disk");
@@ -65,4 +55,4 @@ export const drawDynamodbRun: VersionedGenerator = (
     swarm: { ...run.swarm, kinds },
     system: underTest(run.system, checks, dynamodbDriver),
   };
-};
+}

@@ -8,23 +8,19 @@ import { commitLevels, waitPoints } from "../../../sim/systems/relational/settin
 import type { Options } from "../../../sim/systems/relational/system.ts";
 import { drawClientsAndFaults } from "../../engine/fuzz/draw-degradation.ts";
 import { drawNetwork } from "../../engine/fuzz/draw-network.ts";
-import type { FuzzGenerator, VersionedGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
+import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
 import { drawSharedItemTenants, indexedAttribute } from "../../engine/fuzz/shared-item-tenants.ts";
 import { relational } from "../relational.ts";
 import { drawContentionRun } from "./contention.ts";
 
-export const drawRelationalRun: VersionedGenerator = (
-  random,
-  transport = "datagrams",
-  isEarlierRelease,
-) => {
+export const drawRelationalRun: FuzzGenerator = (random, transport = "datagrams") => {
   const run = oneIn(random, 8)
     ? drawContentionRun(random)
-    : drawFailoverRun(random, transport, isEarlierRelease);
+    : addPatroni(random, drawFailoverSetup(random));
   return { ...run, topology: { ...run.topology, transport } };
 };
 
-const drawFailoverRun: VersionedGenerator = (random, _transport, isEarlierRelease) => {
+export function drawFailoverSetup(random: RandomStream) {
   const zones = ["a", "b", "c", "d", "e"].slice(0, pick(random, [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]));
   const leaderLockMs = pick(random, [150, 200, 300]);
   const lengthMs = pick(random, [1_500, 2_500, 4_000]);
@@ -71,16 +67,13 @@ const drawFailoverRun: VersionedGenerator = (random, _transport, isEarlierReleas
     }),
     ...drawClientsAndFaults(random, zones, ms(lengthMs), [200, 400]),
   };
-  if (isEarlierRelease) return { ...run, system: relational(options) };
-  return addPatroni(random, run, options, standbys);
-};
+  return { run, options, standbys };
+}
 
 /** Adds the replication mode, the handling of crashes, and the layout of servers and lock service. */
 function addPatroni(
   random: RandomStream,
-  { topology, ...run }: Omit<ReturnType<FuzzGenerator>, "system">,
-  options: Options,
-  standbys: number,
+  { run: { topology, ...run }, options, standbys }: ReturnType<typeof drawFailoverSetup>,
 ): ReturnType<FuzzGenerator> {
   const lock = options.lockLasts!;
   const machines = topology.zones.length < 4 && oneIn(random, 5) ? drawInteger(random, 2, 3) : 1;

@@ -6,9 +6,10 @@ import { wipe } from "../../../../sim/faults/wipe.ts";
 import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import { type Duration, seconds } from "../../../../sim/kernel/time.ts";
 import { nodeName } from "../../../../sim/systems/dynamodb/layout.ts";
+import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 import { drawDegradation } from "../../../engine/fuzz/draw-degradation.ts";
 import { drawNetwork } from "../../../engine/fuzz/draw-network.ts";
-import type { VersionedGenerator } from "../../../engine/fuzz/fuzz-scenario.ts";
+import type { FuzzGenerator, FuzzRun } from "../../../engine/fuzz/fuzz-scenario.ts";
 import { holds } from "../../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../dynamodb.ts";
 import {
@@ -45,7 +46,9 @@ const keySpaces = [
  * Generates a random fuzz scenario for one table on three to five storage nodes, with a random
  * subset of features.
  */
-export const drawTableRun: VersionedGenerator = (random, _transport, isEarlierRelease) => {
+export const drawTableRun: FuzzGenerator = (random) => drawRunWithFeatures(random, drawFeatures);
+
+export function drawRunWithFeatures(random: RandomStream, draw: typeof drawFeatures): FuzzRun {
   const duration = seconds(pick(random, [1.2, 2]));
   const spareNodeCount = pick(random, [0, 0, 1, 2]);
   const zones = ["a", "b", "c"].map((name, index) => ({
@@ -58,19 +61,14 @@ export const drawTableRun: VersionedGenerator = (random, _transport, isEarlierRe
   );
   const [partitionKeys, sortKeys] = pick(random, keySpaces);
   const partitions = drawInteger(random, 1, 3);
-  // Without a spare node, the absent node is not replaced and has to catch up on the splits.
-  const splitsDuringAbsence = !isEarlierRelease && spareNodeCount === 0 && random.below(5) < 2;
-  const { table, options } = combineFeatures(
-    { name: "orders", capacity: { mode: "on-demand" }, partitions, sorted: sortKeys > 1 },
-    [
-      ...drawFeatures(random, duration, partitionKeys * sortKeys, isEarlierRelease),
-      ...(splitsDuringAbsence ? [createEarlySplits(partitions)] : []),
-    ],
-  );
+  const { table, options, splitsDuringAbsence } = draw(random, {
+    table: { name: "orders", capacity: { mode: "on-demand" }, partitions, sorted: sortKeys > 1 },
+    duration,
+    items: partitionKeys * sortKeys,
+    spareNodeCount,
+  });
   const transactions = options.transactions !== undefined;
   const coordinators = transactions ? zones.map(({ name }) => `coordinator-${name}-1`) : [];
-  // Version 0.2.0 drew one value per consumer here. Discarding them keeps its seeds replayable.
-  if (isEarlierRelease) for (const _ of options.consumers ?? []) pick(random, zones);
   const updatedNodes = splitsDuringAbsence ? [] : storageNodes;
   const { updates, restarts } = drawDeployment(random, updatedNodes, duration);
   return {
@@ -109,28 +107,35 @@ export const drawTableRun: VersionedGenerator = (random, _transport, isEarlierRe
       ...(hasPublishedPrices(options) ? [holds(unitsAgree)] : []),
     ],
   };
-};
+}
+
+export interface FeatureContext {
+  readonly table: TableSpec & { readonly partitions: number };
+  readonly duration: Duration;
+  readonly items: number;
+  readonly spareNodeCount: number;
+}
 
 /** Draws each rare feature in a third of the runs, and each common one in half of them. */
 function drawFeatures(
   random: RandomStream,
-  duration: Duration,
-  items: number,
-  isEarlierRelease = false,
+  { table, duration, items, spareNodeCount }: FeatureContext,
 ) {
+  // Without a spare node, the absent node is not replaced and has to catch up on the splits.
+  const splitsDuringAbsence = spareNodeCount === 0 && random.below(5) < 2;
   const rare = [
-    ...(isEarlierRelease ? [drawGlobalIndex(random, duration)] : []),
     drawLocalIndex(random),
     drawConsumedStream(random),
     drawTimeToLive(random),
     drawRebalancing(random),
   ].filter(() => oneIn(random, 3));
   const common = [
-    ...(isEarlierRelease ? [] : [drawGlobalIndex(random, duration)]),
+    drawGlobalIndex(random, duration),
     drawTransactions(random),
     drawSplits(random, items),
   ].filter(() => oneIn(random, 2));
-  return [...rare, ...common];
+  const splits = splitsDuringAbsence ? [createEarlySplits(table.partitions)] : [];
+  return { splitsDuringAbsence, ...combineFeatures(table, [...rare, ...common, ...splits]) };
 }
 
 /**

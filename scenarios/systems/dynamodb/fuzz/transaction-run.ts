@@ -10,7 +10,7 @@ import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 import { drawNetwork } from "../../../engine/fuzz/draw-network.ts";
-import type { FuzzGenerator, VersionedGenerator } from "../../../engine/fuzz/fuzz-scenario.ts";
+import type { FuzzGenerator, FuzzRun } from "../../../engine/fuzz/fuzz-scenario.ts";
 import { fleet } from "../../dynamodb.ts";
 import { combineFeatures, createEarlySplits, drawTransactions } from "./features.ts";
 import { drawCoordinatorSkew, mildFaults } from "./planned-faults.ts";
@@ -29,7 +29,7 @@ const table: TableSpec = { name: "orders", capacity: { mode: "on-demand" }, part
  * Generates a random fuzz scenario for transactions. A few messages are delayed for so long that a
  * whole transaction fits between two steps of another one.
  */
-export const drawTransactionRun: VersionedGenerator = (random, _transport, isEarlierRelease) => ({
+export const drawTransactionRun = (random: RandomStream, hasDeletes = true): FuzzRun => ({
   system: fleet({
     ...drawFleetSettings(random),
     ...drawTransactions(random).options,
@@ -48,7 +48,7 @@ export const drawTransactionRun: VersionedGenerator = (random, _transport, isEar
         sortKeys: 1,
         transactions: true,
       })
-    : drawRaces(random, !isEarlierRelease),
+    : drawRaces(random, hasDeletes),
   client: drawClientSettings(random),
   faults: [reordering({ share: 0.05, delay: ms(100), from: ms(1), until: duration })],
   swarm: { intensity: 0.3 },

@@ -1,18 +1,18 @@
-import { oneIn, pick } from "../../../../properties/generators/draw.ts";
-import { poisson } from "../../../../sim/client/workload/arrivals.ts";
-import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
-import { openLoop } from "../../../../sim/client/workload/workload.ts";
-import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
-import { ms, seconds } from "../../../../sim/kernel/time.ts";
-import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
-import { drawNetwork } from "../../../engine/fuzz/draw-network.ts";
-import type { FuzzGenerator } from "../../../engine/fuzz/fuzz-scenario.ts";
-import { fleet } from "../../dynamodb.ts";
+import { oneIn, pick } from "../../properties/generators/draw.ts";
+import { poisson } from "../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../sim/client/workload/keys.ts";
+import { openLoop } from "../../sim/client/workload/workload.ts";
+import type { RandomStream } from "../../sim/kernel/random/random.ts";
+import { ms, seconds } from "../../sim/kernel/time.ts";
+import type { Config } from "../../sim/systems/dynamodb/config.ts";
+import { drawNetwork } from "../engine/fuzz/draw-network.ts";
+import type { FuzzGenerator } from "../engine/fuzz/fuzz-scenario.ts";
+import { fleet } from "../systems/dynamodb.ts";
 
 const provisioned = 200;
 
 /** Draws the system and network of a capacity run as version 0.2.0 did, for its shrunk scenarios. */
-export const drawEarlierCapacityRun: FuzzGenerator = (random) => {
+export const drawCapacityRun: FuzzGenerator = (random) => {
   const settings = drawAdmissionSettings(random);
   const isSkewed = settings.admission === "adaptive" || oneIn(random, 4);
   const rate = provisioned * pick(random, [0.25, 2.5]);

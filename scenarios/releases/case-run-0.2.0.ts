@@ -1,18 +1,18 @@
-import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
-import { getSystemTiming } from "../../../properties/system-checks.ts";
-import { uniformKeys } from "../../../sim/client/workload/keys.ts";
-import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
-import type { RandomStream } from "../../../sim/kernel/random/random.ts";
-import type { Duration } from "../../../sim/kernel/time.ts";
-import type { Case, Scenario } from "../scenario.ts";
-import { drawNetwork } from "./draw-network.ts";
-import type { FuzzRun } from "./fuzz-scenario.ts";
+import { drawInteger, oneIn, pick } from "../../properties/generators/draw.ts";
+import { getSystemTiming } from "../../properties/system-checks.ts";
+import { uniformKeys } from "../../sim/client/workload/keys.ts";
+import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
+import type { RandomStream } from "../../sim/kernel/random/random.ts";
+import type { Duration } from "../../sim/kernel/time.ts";
+import { drawNetwork } from "../engine/fuzz/draw-network.ts";
+import type { FuzzRun } from "../engine/fuzz/fuzz-scenario.ts";
+import type { Case, Scenario } from "../engine/scenario.ts";
 
 /**
  * Draws the network and the keys of a user's case as version 0.2.0 did. A shrunk scenario has its own
  * requests and faults, so their draws are made and discarded.
  */
-export function drawEarlierCaseRun(
+export function drawCaseRun(
   random: RandomStream,
   template: Pick<Scenario, "workload" | "tenants" | "client" | "swarm"> & {
     readonly topology: Pick<Scenario["topology"], "zones">;

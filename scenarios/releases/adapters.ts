@@ -1,0 +1,67 @@
+/** What `replay` changes to run a stored file as the release that wrote it did. */
+
+import type { RunOptions } from "../engine/run.ts";
+import type { Scenario } from "../engine/scenario.ts";
+import type { ParseScenarioOptions } from "../inputs/scenario-file/scenario-file.ts";
+import { singlePartitionName } from "../systems/databases.ts";
+import type { Fuzzer } from "./fuzzer.ts";
+
+export interface ReleaseAdapter {
+  /**
+   * The kind of fingerprint that the release stored. `states` hashes the roles' private state, so a
+   * match proves that the events are the same, but a mismatch proves nothing.
+   */
+  readonly fingerprint: "combined" | "states";
+  readonly fileOptions: ParseScenarioOptions;
+  readonly runOptions: Partial<RunOptions>;
+  /** Translates the value of `--system`. */
+  readonly renameSystem?: (system: string) => string;
+  /** Also receives each scenario that is generated for a seed or built for a table. */
+  readonly adaptScenario: (scenario: Scenario) => Scenario;
+  readonly loadFuzzer?: () => Promise<Fuzzer>;
+  /** The fuzzer rebuilds a seed's system, clients and network, but not its requests and faults. */
+  readonly hasPartialFuzzer?: true;
+}
+
+const current: ReleaseAdapter = {
+  fingerprint: "combined",
+  fileOptions: {},
+  runOptions: {},
+  adaptScenario: (scenario) => scenario,
+};
+
+// Each adapter extends that of the next release, so a new difference is added only to the newest.
+
+const release030: ReleaseAdapter = {
+  ...current,
+  loadFuzzer: async () => (await import("./fuzzer-0.3.0.ts")).fuzzer,
+};
+
+const release020: ReleaseAdapter = {
+  ...release030,
+  fileOptions: { ...release030.fileOptions, singlePartition: true },
+  runOptions: { ...release030.runOptions, endsAsPlanned: true },
+  renameSystem: (system) => system.replace(/^dynamodb(?=:|$)/i, singlePartitionName),
+  adaptScenario: (scenario) =>
+    release030.adaptScenario({
+      ...scenario,
+      topology: { ...scenario.topology, transport: "datagrams", fullMesh: true },
+    }),
+  loadFuzzer: async () => (await import("./fuzzer-0.2.0.ts")).fuzzer,
+  hasPartialFuzzer: true,
+};
+
+const release010: ReleaseAdapter = {
+  ...release020,
+  fingerprint: "states",
+  runOptions: { ...release020.runOptions, hashStates: true },
+};
+
+const adapters = new Map([
+  ["0.1.0", release010],
+  ["0.2.0", release020],
+  ["0.3.0", release030],
+]);
+
+export const getReleaseAdapter = (stored: { readonly version: string }): ReleaseAdapter =>
+  adapters.get(stored.version) ?? current;

@@ -16,8 +16,6 @@ export interface LeadershipRecorder {
   summarize(): LeadershipFacts | undefined;
   /** True if another fault began between this time and the next takeover. */
   precedesFailure(time: number): boolean;
-  /** True if a new leader of this group, or of any group, began to serve in the interval. */
-  hasTakeover(from: number, until: number, group?: string): boolean;
   /**
    * Divides an outage into phases, or returns undefined if no failover ended it.
    *
@@ -110,11 +108,6 @@ export function recordLeadership(
     else replica.elected ??= { at: now, activity: status.afterElection };
   };
 
-  const listTakeovers = (from: number, until: number, group: string | undefined) =>
-    takeovers.filter(
-      (each) => each.at > from && each.at <= until && (group ?? each.group) === each.group,
-    );
-
   return {
     observer: {
       watches,
@@ -140,7 +133,6 @@ export function recordLeadership(
       const next = takeovers.find(({ at }) => at > time)?.at ?? time;
       return faultStarts.some((at) => at >= time && at <= next);
     },
-    hasTakeover: (from, until, group) => listTakeovers(from, until, group).length > 0,
     explain: (from, until, group) => explainOutage(takeovers, from, until, group),
   };
 }

@@ -42,15 +42,36 @@ test("idle time is no outage, not even after a failed write", (t) => {
   t.is(measure(around(served(1_000_000, 1_010_000, failed))).outage, undefined);
 });
 
-test("idle time after a takeover ends an outage, even if the next write fails too", (t) => {
-  const attempts = around([
-    { invoked: 1_010_000, completed: 1_600_000, ...failed },
-    { invoked: 2_500_000, completed: 2_800_000, ...failed },
-  ]);
-  const withTakeoverAt = (time: number) =>
-    measure(attempts, { hasTakeover: (from, until) => from < time && time <= until }).outage;
-  t.deepEqual(withTakeoverAt(1_700_000), { from: 1_010_000, until: 1_600_000 });
-  t.deepEqual(withTakeoverAt(2_900_000), { from: 1_010_000, until: 3_001_000 });
+const twoFailures = [
+  { invoked: 1_010_000, completed: 1_600_000, ...failed },
+  { invoked: 2_500_000, completed: 2_800_000, ...failed },
+];
+const [separate, joined] = [1_600_000, 3_001_000].map((until) => ({ from: 1_010_000, until }));
+const withFirstFaultUntil = (until: number, next = 2_400_000): OutageScopes => ({
+  faults: [
+    { from: 1_000_000, until },
+    { from: next, until: 2_900_000 },
+  ],
+});
+
+test("a gap between failing writes counts, unless they failed in separate faults", (t) => {
+  const attempts = around(twoFailures);
+  t.deepEqual(measure(attempts).outage, joined);
+  t.deepEqual(measure(attempts, withFirstFaultUntil(2_900_000)).outage, joined);
+  t.deepEqual(measure(attempts, withFirstFaultUntil(1_100_000, 1_700_000)).outage, joined);
+  t.deepEqual(measure(attempts, withFirstFaultUntil(1_500_000)).outage, separate);
+});
+
+test("a gap does not count if the next write is served in less time than it lasted", (t) => {
+  const attempts = around([twoFailures[0]!, { invoked: 2_500_000, completed: 2_900_000 }]);
+  t.deepEqual(measure(attempts).outage, separate);
+});
+
+test("throttling neither hides the outage of one fault nor joins those of two", (t) => {
+  const throttled = served(1_000_000, 3_000_000, { outcome: "fail", error: "throttled" });
+  const attempts = around([...twoFailures, ...throttled]);
+  t.deepEqual(measure(attempts).outage, joined);
+  t.deepEqual(measure(attempts, withFirstFaultUntil(2_900_000)).outage, separate);
 });
 
 test("throttled, aborted and rejected writes and failed conditions are no outage", (t) => {

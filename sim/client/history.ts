@@ -212,7 +212,9 @@ export interface OutageScopes {
   readonly rolledBack?: ReadonlySet<RequestId>;
   /** True if the leader had not failed yet, so a rolled-back write of that time starts no outage. */
   precedesFailure?(time: number): boolean;
-  /** True if a new leader of this table partition, or of any, began to serve in the interval. */
+  /** The periods in which faults were active. */
+  readonly faults?: readonly { readonly from: number; readonly until: number }[];
+  /** @deprecated A takeover no longer ends an outage, so this is not called. */
   hasTakeover?(from: number, until: number, partition?: string): boolean;
   /** True if the read is the first step of a read-modify-write, so it counts as a pending write. */
   startsWrite?(read: Operation): boolean;

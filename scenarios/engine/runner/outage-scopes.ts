@@ -16,10 +16,10 @@ import { findNetworkSides, listIsolatedSides, type RegionLayout } from "./networ
 
 /** Must be called while `world` still has the states of its roles. */
 export function createOutageScopes(
-  { system, schedule, deployment, clientGroups, phases }: Assembled,
+  { system, schedule, faults, deployment, clientGroups, phases }: Assembled,
   world: World,
   recorders: readonly Recorder[],
-  { precedesFailure, hasTakeover }: LeadershipRecorder,
+  { precedesFailure }: LeadershipRecorder,
 ): OutageScopes {
   const clients = clientGroups.flatMap((group) => group.clients);
   const layout = createRegionLayout({}, recorders);
@@ -33,7 +33,7 @@ export function createOutageScopes(
     consistency !== "eventual" && (hasSets || /^(counter|account)-/.test(item?.key ?? key));
   return {
     loadEnds: Math.min(at(phases.loadEnds), world.now) as SimTime,
-    hasTakeover,
+    faults: faults.map(({ from, until }) => ({ from, until })),
     ...(sides.length > 0 && { isolatedSides: sides }),
     ...(locate && { findPartition: ({ key, item = { key } }) => locate(item) }),
     ...(rolledBack.length > 0 && { rolledBack: new Set(rolledBack), precedesFailure }),

@@ -96,3 +96,29 @@ test("a node that returns in time is not reported as replaced", async (t) => {
   );
   t.true(repairs![0]!.completeAfter! < 8e6);
 });
+
+test("a takeover does not end an outage while writes still fail", async (t) => {
+  const { text } = await run(
+    "systems: [mongodb]",
+    "topology: { zones: { a: {}, b: {}, c: { arbiter: true } } }",
+    "settings: { writes: majority }",
+    "client: { timeout: 300ms }",
+    "workload: { rate: 3/s, writes: 100% }",
+    "faults: [{ at: 5s, kill: leader, for: 25s }]",
+    "duration: 40s",
+  );
+  // At this rate, the first and last failing writes can be a second from the ends of the fault.
+  t.regex(text, /^writes unavailable for 2[345]\.\d s$/);
+});
+
+test("throttling does not join the outages of two network partitions [long]", async (t) => {
+  const { text } = await run(
+    "systems: [dynamodb]",
+    "table: { wcu: 5 }",
+    "workload: { rate: 15/s, keys: 50, requests: transact-put, itemBytes: 3KB }",
+    "faults: [{ at: 4s, isolate: c, for: 2s }, { at: 20s, isolate: c, for: 2s }]",
+    "duration: 30s",
+  );
+  t.regex(text, / [12]\.\d+ s on the minority side/);
+  t.notRegex(text, /at least/);
+});

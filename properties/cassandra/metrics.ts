@@ -5,7 +5,6 @@ import { seconds, toSeconds } from "../../sim/kernel/time.ts";
 import { node } from "../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../sim/systems/cassandra/placement.ts";
 import type { Measure, Measures, World } from "../property.ts";
-import { measureStaleReads } from "../staleness/freshness-by-value.ts";
 import type { Recorder } from "../system-checks.ts";
 import { countDivergent } from "./copies.ts";
 
@@ -41,7 +40,6 @@ export function recordCassandra(): Recorder {
         hintsDropped: countMark("hint-dropped"),
         readRepairs: countMark("read-repair"),
         speculativeRetries: countMark("speculative-retry"),
-        ...measureStaleReads(history),
         ...(mostlyMissing === undefined
           ? {}
           : { keysMostlyMissing: { value: mostlyMissing, unit: "share" } }),

@@ -4,7 +4,6 @@ import type { History } from "../../sim/client/history.ts";
 import { seconds, toSeconds } from "../../sim/kernel/time.ts";
 import { node } from "../../sim/systems/dynamo/node.ts";
 import type { Measure, Measures, World } from "../property.ts";
-import { measureStaleReads } from "../staleness/freshness-by-value.ts";
 import type { Recorder } from "../system-checks.ts";
 import { describeDynamoCopies } from "./copies.ts";
 import { findCartAdditions } from "./histories/added-things-stay-in.ts";
@@ -38,7 +37,6 @@ export function recordDynamo(): Recorder {
         hintsKept: countMark("hint-kept"),
         handOffs: countMark("hand-off"),
         readRepairs: countMark("read-repair"),
-        ...measureStaleReads(history),
         ...measureAdditions(history),
       };
     },

@@ -141,6 +141,8 @@ export interface StalenessFacts {
   readonly share: number;
   /** The reads that the share is of. */
   readonly reads: "all" | "eventual";
+  /** Set if a strongly consistent read was stale, as is possible across Regions. */
+  readonly includesStrong?: true;
   /** The level or setting that permits stale reads. Absent if none was stale. */
   readonly cause?: string;
 }

@@ -1,21 +1,41 @@
 /** Selects the one share of stale reads that describes a case. */
 
 import type { Measures } from "../property.ts";
+import type { CheckedReads } from "../staleness/stale-reads.ts";
 import type { StalenessFacts } from "./case-facts.ts";
 
-/**
- * A system without a log has `staleReads`, which compares values. The others have `staleShare`,
- * which compares the log positions of eventual reads.
- */
+export const staleCauses = {
+  replica: "served by a replica that did not have the write yet",
+  region: "Regions replicate asynchronously",
+  index: "the index is updated asynchronously",
+} as const;
+
+/** The share is of the eventual reads, unless it would then omit a stale read. */
 export function summarizeStaleness(
-  { staleReads, staleShare }: Measures,
-  systemCause?: string,
+  { total, eventual, hasPositions, stale }: CheckedReads,
+  systemCause: string | undefined,
 ): StalenessFacts | undefined {
-  const share = (staleReads ?? staleShare)?.value;
-  if (share === undefined) return undefined;
-  const reads = staleReads === undefined ? "eventual" : "all";
+  const includesStrong = stale.some(({ isEventual }) => !isEventual);
+  if (eventual === 0 && !includesStrong) return undefined;
+  const reads = hasPositions && !includesStrong ? "eventual" : "all";
   const cause =
-    systemCause ??
-    (reads === "eventual" ? "served by a replica that did not have the write yet" : undefined);
-  return { share, reads, ...(share > 0 && cause !== undefined && { cause }) };
+    2 * stale.filter(({ isRemote }) => isRemote).length >= stale.length
+      ? staleCauses.region
+      : (systemCause ?? (reads === "eventual" ? staleCauses.replica : undefined));
+  return {
+    share: stale.length / (reads === "all" ? total : eventual),
+    reads,
+    ...(includesStrong && { includesStrong }),
+    ...(stale.length > 0 && cause !== undefined && { cause }),
+  };
+}
+
+/** For a stored result that has only metrics. */
+export function estimateStaleness({
+  staleReads,
+  staleShare,
+}: Measures): StalenessFacts | undefined {
+  if (staleShare === undefined) return staleReads && { share: staleReads.value, reads: "all" };
+  const share = staleShare.value;
+  return { share, reads: "eventual", ...(share > 0 && { cause: staleCauses.replica }) };
 }

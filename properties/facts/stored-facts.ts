@@ -10,7 +10,7 @@ import type { CaseResult } from "../result.ts";
 import type { CaseFacts, FailureCount, OutageFacts, RequestFacts } from "./case-facts.ts";
 import { summarizeWrites } from "./losses.ts";
 import { minSlowdown } from "./outages.ts";
-import { summarizeStaleness } from "./staleness.ts";
+import { estimateStaleness } from "./staleness.ts";
 
 type StoredCase = Pick<CaseResult, "facts" | "measures" | "properties" | "evidence">;
 
@@ -19,7 +19,7 @@ export function getCaseFacts(result: StoredCase): CaseFacts {
   const { measures } = result;
   const requests = estimateRequests(measures);
   const outage = estimateOutage(result, requests?.failures ?? []);
-  const staleness = summarizeStaleness(measures);
+  const staleness = estimateStaleness(measures);
   return {
     ...(requests && { requests }),
     ...(outage && { outage }),

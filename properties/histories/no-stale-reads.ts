@@ -1,4 +1,4 @@
-import type { History, Operation } from "../../sim/client/history.ts";
+import type { Operation } from "../../sim/client/history.ts";
 import { toMs } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
@@ -8,7 +8,6 @@ import {
   indexAcknowledgedWrites,
 } from "../staleness/acknowledged-writes.ts";
 import { classifyFreshness } from "../staleness/freshness-by-value.ts";
-import { splitHistoryByItem } from "./by-item.ts";
 import { findItemsWithoutPositions } from "./positions.ts";
 import { groupWritesByItem } from "./possible-writes.ts";
 import { splitTransactions } from "./single-item-operations.ts";
@@ -53,21 +52,6 @@ export const noStaleReads: HistoryProperty = {
 
 const isCheckedRead = ({ kind, outcome, phase }: Operation): boolean =>
   kind === "get" && outcome === "ok" && phase === "load";
-
-/** Lists the request numbers of the selected reads that violate `noStaleReads`. */
-export function listStaleReads(
-  history: History,
-  isSelected: (read: Operation) => boolean,
-): number[] {
-  const stale: number[] = [];
-  for (const { operations } of splitHistoryByItem(history)) {
-    const reads = operations.filter((each) => isCheckedRead(each) && isSelected(each));
-    if (reads.length === 0) continue;
-    const classify = createFreshnessClassifier(operations);
-    for (const read of reads) if (classify(read) === "stale") stale.push(read.request);
-  }
-  return stale;
-}
 
 /** Finds the reads whose freshness depends on an order of writes that the responses do not give. */
 export function findUndecidedReads(operations: readonly Operation[]): ReadonlySet<Operation> {

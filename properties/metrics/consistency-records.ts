@@ -47,10 +47,10 @@ export const consistency: MetricRecords = {
   divergentKeysAtEnd: count("keys that still differ at the end", catalogOnly, harmful, compared, {
     description: "Items on which replicas still disagree after all faults have ended.",
   }),
-  staleReads: share("stale reads", only("cassandra", "dynamo"), harmful, compared, {
+  staleReads: share("stale reads", harmful, compared, {
     states: "staleness",
     description:
-      "Share of reads that missed a write that was acknowledged before the read started.",
+      "Share of gets that missed a write that was acknowledged, in any Region, before the read started.",
   }),
   staleShare: share("stale eventual reads", harmful, { states: "staleness" }),
   // This count omits lost writes that were overwritten later, so the label says "at the end".

@@ -1,6 +1,7 @@
 /** What the application's reads and transactions observed. */
 
 import type { CaseFacts } from "../facts/case-facts.ts";
+import { staleCauses } from "../facts/staleness.ts";
 import { countOf, lengthText } from "../number-text.ts";
 import type { StalenessCurve } from "../result.ts";
 import { describeRepeats, describeStaleness } from "./fact-text.ts";
@@ -60,7 +61,8 @@ export function describeConsistency(
   const findings = { anomalies, weakReads, hasFailedCheck, isComplete: false };
   const harms = summarizeHarms([...anomalies, ...weakReads]);
   if (harms !== undefined) {
-    const isStrongIntact = anomalies.length === 0 && hasLinearizableReads(result);
+    const isStrongIntact =
+      anomalies.length === 0 && !facts.staleness?.includesStrong && hasLinearizableReads(result);
     const details = [harms.detail ?? [], isStrongIntact ? "strong reads linearizable" : []].flat();
     return {
       ...findings,
@@ -125,6 +127,7 @@ function listWeakReads(
   // `behind[0]` is the number of returned items that were current.
   const fromCurves = (result.staleness ?? [])
     .filter(({ items, behind: [current = items] }) => current < items)
+    .filter(({ reads }) => reads === "index" || result.measures.staleReads === undefined)
     .filter(({ reads }) => measured.length === 0 || reads === "index" || reads === "region")
     .map(({ reads }) =>
       createHarm(`stale ${curveSubjects[reads]}`, "staleness", curveCauses[reads]),
@@ -146,10 +149,7 @@ function listWeakReads(
 /** The measured share of stale reads already states what these checks find. */
 const freshnessChecks = ["no-stale-reads", "dynamo-quorum-reads-are-fresh"];
 
-const curveCauses: Partial<Record<StalenessCurve["reads"], string>> = {
-  index: "the index is updated asynchronously",
-  region: "Regions replicate asynchronously",
-};
+const curveCauses: Partial<Record<StalenessCurve["reads"], string>> = staleCauses;
 
 function findGuarantee(result: MeasuredCase, facts: CaseFacts): ConsistencyFindings["guarantee"] {
   if (hasPassed(result, "transactions-serializable")) return "serializable";

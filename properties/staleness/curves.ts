@@ -1,4 +1,4 @@
-import type { Operation } from "../../sim/client/history.ts";
+import type { History, Operation } from "../../sim/client/history.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
 import {
   getReadType,
@@ -13,7 +13,8 @@ import {
   findMissedWrites,
   type WriteIndex,
 } from "./acknowledged-writes.ts";
-import { measureStaleness } from "./staleness-metrics.ts";
+import { type CheckedReads, checkReads } from "./stale-reads.ts";
+import { measureEventualReads } from "./staleness-metrics.ts";
 import { createStalenessTally, type StalenessTally } from "./tally.ts";
 
 /**
@@ -28,16 +29,18 @@ import { createStalenessTally, type StalenessTally } from "./tally.ts";
 export function computeStalenessCurves(
   operations: readonly Operation[],
 ): readonly StalenessCurve[] {
-  return computeStaleness(operations).curves;
+  return computeStaleness({ operations }).curves;
 }
 
 /** Computes the staleness metrics and curves together, so that the writes are indexed only once. */
-export function computeStaleness(operations: readonly Operation[]): {
+export function computeStaleness(history: History): {
+  readonly reads: CheckedReads;
   readonly metrics: Record<string, Measure>;
   readonly curves: readonly StalenessCurve[];
   /** How long before each stale eventual read the write that it missed was acknowledged. */
   readonly ages: CountedValues;
 } {
+  const operations = history.operations.filter(({ phase }) => phase !== "audit");
   const isWeak = (type: ReadType | undefined): boolean => type === "eventual" || type === "index";
   const hasWeakReads = operations.some((operation) => isWeak(getReadType(operation)));
   const tallies = {
@@ -49,8 +52,11 @@ export function computeStaleness(operations: readonly Operation[]): {
   const onPart = (part: readonly Operation[], index: WriteIndex): void => {
     if (hasWeakReads) recordReads(tallies, part, index);
   };
-  const metrics = measureStaleness(operations, onPart, ages);
-  return { metrics, ages, curves: readTypes.flatMap((type) => tallies[type].curve() ?? []) };
+  const reads = checkReads({ ...history, operations }, onPart);
+  const metrics = measureEventualReads(reads, ages);
+  if (reads.total > 0)
+    metrics.staleReads = { value: reads.stale.length / reads.total, unit: "share" };
+  return { reads, metrics, ages, curves: readTypes.flatMap((type) => tallies[type].curve() ?? []) };
 }
 
 function recordReads(

@@ -4,9 +4,8 @@
  * have produced it.
  */
 
-import type { History, Operation } from "../../sim/client/history.ts";
-import { findPossibleWrites, groupWritesByItem, mayProduce } from "../histories/possible-writes.ts";
-import type { Measures } from "../property.ts";
+import type { Operation } from "../../sim/client/history.ts";
+import { findPossibleWrites, mayProduce } from "../histories/possible-writes.ts";
 
 type Freshness = "fresh" | "stale" | "unknown";
 
@@ -51,16 +50,3 @@ function classifySingleValue(
 
 const isAcknowledgedBefore = ({ outcome, completed }: Operation, instant: number): boolean =>
   outcome === "ok" && completed !== undefined && completed < instant;
-
-/** Reports `staleReads`, the share of reads that definitely missed an acknowledged write. */
-export function measureStaleReads({ operations }: History): Measures {
-  const writes = groupWritesByItem(operations);
-  const reads = operations.filter(
-    ({ kind, outcome, phase }) => kind === "get" && outcome === "ok" && phase === "load",
-  );
-  if (reads.length === 0) return {};
-  const stale = reads.filter(
-    (read) => classifyFreshness(read, writes.get(read.key) ?? []) === "stale",
-  );
-  return { staleReads: { value: stale.length / reads.length, unit: "share" } };
-}

@@ -100,8 +100,8 @@ test("the lag picture agrees with the lag metrics [long]", (t) => {
   }
   const { text, metric } = draw(eventualReads, "availability");
   t.true(text.includes(`(${shareText(metric("staleShare"))} of reads)`), text);
-  // A strong read that finds an item deleted by another Region is not stale.
-  t.deepEqual(draw(globalTable, "availability").impact.staleReads, []);
+  // Even a strong read can miss another Region's write.
+  t.true(draw(globalTable, "availability").impact.staleReads.length > 0);
 });
 
 test("every label is readable and the pictures fit the first screen [long] [needs chromium]", async (t) => {

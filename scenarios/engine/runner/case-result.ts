@@ -75,7 +75,7 @@ export function measureHistory(
   { assembled, simulation, observers }: SimulatedCase,
   { checkInputs: { history }, getSystemMetrics }: Inspection,
 ) {
-  const staleness = computeStaleness(history.operations.filter(({ phase }) => phase !== "audit"));
+  const staleness = computeStaleness(history);
   const sides = listNetworkSides(assembled, observers.recorders);
   const sideFacts = summarizeSides(
     history,
@@ -108,7 +108,7 @@ export function buildCaseResult(
   ];
   const allSkipped = [...skipped, ...(caseVerdict.skipped ?? [])];
   const evidence = collectEvidence(assembled, history, simulation.now, allSkipped);
-  const staleReads = summarizeStaleness(measures, staleCause);
+  const staleReads = summarizeStaleness(staleness.reads, staleCause);
   const missedFaults = countMissedFaults(scenarioCase, assembled);
   const facts: CaseFacts = {
     ...clientFacts,

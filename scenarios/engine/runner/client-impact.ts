@@ -2,9 +2,9 @@
 
 import type { ClientImpact } from "../../../properties/client-impact.ts";
 import { summarizeLostWrites } from "../../../properties/histories/durability.ts";
-import { listStaleReads } from "../../../properties/histories/no-stale-reads.ts";
 import type { CaseResult } from "../../../properties/result.ts";
-import { type History, isWeak } from "../../../sim/client/history.ts";
+import { listStaleReads } from "../../../properties/staleness/stale-reads.ts";
+import type { History } from "../../../sim/client/history.ts";
 
 /** @param rolledBack the acknowledgment times of the writes that the system rolled back */
 export function collectClientImpact(
@@ -14,27 +14,10 @@ export function collectClientImpact(
   rolledBack: readonly number[],
 ): ClientImpact {
   return {
-    staleReads: findStaleReads(history, result),
+    staleReads: result.measures.staleReads?.value ? listStaleReads(history) : [],
     ...findLosses(history, result, rolledBack),
     sides,
   };
-}
-
-/**
- * Lists only reads that the run's metrics or checks have found stale. The others may reflect writes
- * that the item's history lacks, such as those from another Region.
- */
-function findStaleReads(history: History, { measures, properties }: CaseResult): number[] {
-  const hasFailed = (check: string): boolean =>
-    properties.some(({ name, verdict }) => name === check && verdict === "broken");
-  if ((measures.staleReads?.value ?? 0) > 0 || hasFailed("no-stale-reads"))
-    return listStaleReads(history, () => true);
-  const hasStaleWeakReads = (measures.staleShare?.value ?? 0) > 0;
-  const hasStaleStrongReads = hasFailed("linearizable");
-  if (!hasStaleWeakReads && !hasStaleStrongReads) return [];
-  return listStaleReads(history, (read) =>
-    isWeak(read) ? hasStaleWeakReads : hasStaleStrongReads,
-  );
 }
 
 /**

@@ -33,10 +33,16 @@ export function groupFailures<Field extends "cause" | "reason">(
 export const countFailures = (requests: RequestFacts | undefined, cause: FailureCause): number =>
   sumFailures(requests?.failures.filter((each) => each.cause === cause) ?? []);
 
+/** Errors whose name alone does not explain them. */
+const reasonLabels: ReadonlyMap<string, string> = new Map([
+  ["index-not-active", "ValidationException: the GSI was not active yet"],
+]);
+
 /** For example, "no-leader" or "9 no-answer, 7 no-leader". */
 export function describeReasons(failures: readonly FailureCount[]): string {
   const reasons = groupFailures(failures, "reason");
   return reasons
+    .map(({ name, count }) => ({ name: reasonLabels.get(name) ?? name, count }))
     .map(({ name, count }) => (reasons.length === 1 ? name : `${countText(count)} ${name}`))
     .join(", ");
 }

@@ -99,6 +99,7 @@ export const causesByError = {
   "key-too-long": "rejected",
   "too-many-in-batch": "rejected",
   "item-twice-in-batch": "rejected",
+  "index-not-active": "rejected",
   "answer-full": "rejected",
   "transaction-too-large": "rejected",
   "item-collection-size-limit": "rejected",

@@ -21,7 +21,7 @@ import {
   getRequestDemand,
 } from "../rules/request-price.ts";
 
-export type RouterMove = Move<RouterState, DynamoMessage, never>;
+export type RouterMove = Move<RouterState, DynamoMessage, unknown>;
 
 export interface PricedRequest {
   readonly id: RequestId;

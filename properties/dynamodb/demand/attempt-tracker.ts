@@ -7,7 +7,10 @@ import type { AnyMessage } from "../../../sim/kernel/role.ts";
 import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
 import type { AnyRequest } from "../../../sim/systems/dynamodb/messages/internal-requests.ts";
 import type { DynamoMessage } from "../../../sim/systems/dynamodb/messages.ts";
-import { resolveIndexRequest } from "../../../sim/systems/dynamodb/request-path/index-requests.ts";
+import {
+  readsInactiveIndex,
+  resolveIndexRequest,
+} from "../../../sim/systems/dynamodb/request-path/index-requests.ts";
 import {
   getStoredKey,
   isBatch,
@@ -46,7 +49,7 @@ interface OpenAttempt extends TrackedAttempt {
   partUnits: number;
 }
 
-type RouterMove = Move<RouterState, DynamoMessage, never>;
+type RouterMove = Move<RouterState, DynamoMessage, unknown>;
 
 /** GSI updates and replicated writes are retried until they succeed, but under a new ID. */
 const isRetriedInternally = ({ kind }: AnyRequest): boolean =>
@@ -107,7 +110,7 @@ export class AttemptTracker {
   private begin(received: AnyRequest, { who: actor }: RouterMove, now: number): void {
     if (now >= this.loadEnds || this.open.has(received.request)) return;
     const request = resolveIndexRequest(withTables(actor.state), received, actor.clock);
-    if (request?.table === undefined) return;
+    if (request?.table === undefined || readsInactiveIndex(actor.state, received)) return;
     const demand = getRequestDemand(request);
     this.open.set(request.request, {
       request,

@@ -68,6 +68,8 @@ export function describe(
       return `table-steps ${message.after + 1} to ${message.after + message.steps.length}`;
     case "ask-table-steps":
       return `request for table changes after step ${message.have}`;
+    case "range-backfilled":
+      return `a partition has backfilled ${message.index}`;
     case "table-record":
       return `tables as of ${message.number}`;
     case "transact-write":

@@ -24,6 +24,8 @@ export type DynamoDbRejectionReason =
   | "too-many-in-batch"
   /** ValidationException: a batch cannot contain the same item twice. */
   | "item-twice-in-batch"
+  /** ValidationException: the GSI does not exist yet, or is still being backfilled. */
+  | "index-not-active"
   /** A batch read reached the response size limit, so the key is returned as unprocessed. */
   | "answer-full"
   /** ValidationException: the items of a transaction can total at most 4 MB. */

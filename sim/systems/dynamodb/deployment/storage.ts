@@ -100,7 +100,10 @@ function placeReplicas(
   const spec = options.tables.find(({ name }) => name === table);
   const hasStream = spec?.stream !== undefined;
   const startsAtOnce =
-    spec?.stream?.label !== undefined || (stored !== undefined && usesPreloadedItems(table, spec));
+    spec?.stream?.label !== undefined ||
+    // A new GSI becomes active only after every partition has backfilled it.
+    spec?.indexes?.some(({ from }) => from !== undefined) ||
+    (stored !== undefined && usesPreloadedItems(table, spec));
   const disk =
     stored === undefined
       ? initialDiskRecords

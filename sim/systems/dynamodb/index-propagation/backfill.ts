@@ -18,6 +18,7 @@ import type { ReplicaEffects } from "../messages.ts";
 import { logGroupCommand } from "../replication-group/group-commands.ts";
 import { buggy, nextLsn, type ReplicaState } from "../replication-group/state.ts";
 import { getValueLsn } from "../replication-group/transactions/write-timestamps.ts";
+import { reportBackfill } from "./activation.ts";
 import { buildIndexEntryKey, projectIndexEntry } from "./entries.ts";
 import { queueIndexWrite } from "./entry-sender.ts";
 import { formatBegunMarker, formatScannedMarker } from "./index-lifecycle.ts";
@@ -33,7 +34,8 @@ export function advanceIndexCreation(
 ): void {
   const { index, name } = queue;
   const { from: createdAt } = index;
-  if (createdAt === undefined || state.followed?.has(formatScannedMarker(name))) return;
+  if (createdAt === undefined) return;
+  if (state.followed?.has(formatScannedMarker(name))) return reportBackfill(state, queue, effects);
   if (state.followed?.has(formatBegunMarker(name))) {
     if (queue.scan !== undefined) return;
     keepOrder(state.items);

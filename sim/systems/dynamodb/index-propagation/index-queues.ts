@@ -50,6 +50,8 @@ export interface IndexQueue {
    * entries in flight (`underWay`), and whether the scan has reached the end.
    */
   scan: { next: string; underWay: number; ended: boolean } | undefined;
+  /** True once this leader has reported the end of the backfill to the routers. */
+  isReported?: true;
 }
 
 export interface PropagatorState {

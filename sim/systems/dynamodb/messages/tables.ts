@@ -1,5 +1,6 @@
 /** Messages for creating, updating and deleting tables during a run. */
 
+import type { KeyRange } from "../../../parts/key-range.ts";
 import type { TableSpec } from "../tables.ts";
 import type { Route } from "./routing.ts";
 
@@ -67,4 +68,12 @@ export interface TableSet {
   readonly number: number;
 }
 
-export type TablesMessage = SetTable | TableSteps | TableStepsRequest;
+/** Leader to routers: a new GSI has all the items of this range of its table. */
+export interface RangeBackfilled {
+  readonly kind: "range-backfilled";
+  /** The name of the GSI's internal table. */
+  readonly index: string;
+  readonly range: KeyRange;
+}
+
+export type TablesMessage = SetTable | TableSteps | TableStepsRequest | RangeBackfilled;

@@ -41,10 +41,15 @@ export function runHousekeeping(state: ReplicaState, at: LocalTime, effects: Rep
   scheduleTtlScan(state, effects);
 }
 
-/** Preloaded items expire, and a labeled stream gets its shards, even if no request arrives. */
+/**
+ * Preloaded items expire, a labeled stream gets its shards and a new GSI is backfilled, even if no
+ * request arrives.
+ */
 export function hasWorkAtStart({ role, committed }: ReplicaState, setup: ReplicaSetup): boolean {
-  const { expiry, stream } = setup.derived?.table ?? {};
+  const { expiry, stream, indexes = [] } = setup.derived?.table ?? {};
+  const hasNewIndex = indexes.some(({ from }) => from !== undefined);
   return (
-    role === "leader" && ((committed > 0 && expiry !== undefined) || stream?.label !== undefined)
+    role === "leader" &&
+    ((committed > 0 && expiry !== undefined) || stream?.label !== undefined || hasNewIndex)
   );
 }

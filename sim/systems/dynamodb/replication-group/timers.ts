@@ -3,6 +3,7 @@
 import { type Event, shutdownSignal, stepDownSignal } from "../../../kernel/role.ts";
 import { onGroupTimer } from "../../../parts/consensus/member.ts";
 import { onQuorumReadTimer } from "../global-tables/quorum-reads.ts";
+import { sendBackfillReports } from "../index-propagation/activation.ts";
 import { onIndexWriteTimer, parseIndexWriteTimer } from "../index-propagation/entry-sender.ts";
 import { onPurgeTimer } from "../index-propagation/tombstone-purge.ts";
 import type { DiskRecord } from "../messages/records.ts";
@@ -50,6 +51,8 @@ export function onTimer(
       return onDrain(state, at, effects);
     case stepDownSignal:
       return onStepDown(state, at, effects);
+    case "backfill-report":
+      return sendBackfillReports(state, effects);
     case "index-creation":
     case "index-deletion":
       return runLogConsumers(state, at, effects);

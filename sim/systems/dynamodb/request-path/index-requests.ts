@@ -2,11 +2,18 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
+import { isBackfilled, needsActivation } from "../index-propagation/activation.ts";
 import type { AnyRequest } from "../messages/internal-requests.ts";
-import { indexTable, isGlobal, projectsAllAttributes } from "../tables.ts";
+import { indexTable, isGlobal, projectsAllAttributes, type TableSpec } from "../tables.ts";
 import { respondToClient } from "./request-completion.ts";
 import { isPageRequest } from "./requests.ts";
-import { type RouterEffects, type RouterSetup, type RouterState, withTables } from "./state.ts";
+import {
+  getRouterTables,
+  type RouterEffects,
+  type RouterSetup,
+  type RouterState,
+  withTables,
+} from "./state.ts";
 
 /** Returns the request to route, or undefined after it has rejected an invalid use of an index. */
 export function resolveIndexOrReject(
@@ -17,11 +24,24 @@ export function resolveIndexOrReject(
   effects: RouterEffects,
 ): AnyRequest | undefined {
   const resolved = resolveIndexRequest(withTables(state), request, at);
-  if (resolved !== undefined) return resolved;
-  const response = { kind: "rejected", request: request.request, reason: "unsupported" } as const;
+  if (resolved !== undefined && !readsInactiveIndex(state, request)) return resolved;
+  const reason = resolved === undefined ? "unsupported" : "index-not-active";
+  const response = { kind: "rejected", request: request.request, reason } as const;
   respondToClient(state, client, request, response, effects);
   return undefined;
 }
+
+/** True for a query or scan of a GSI that has not been added yet or is still being backfilled. */
+export function readsInactiveIndex(state: RouterState, request: AnyRequest): boolean {
+  if (!isPageRequest(request) || request.index === undefined) return false;
+  const table = getRouterTables(state)?.get(request.table ?? "");
+  const index = findIndex(table, request.index);
+  if (table === undefined || index === undefined || !needsActivation(table, index)) return false;
+  return !isBackfilled(state.backfilled, indexTable(table.name, index.name));
+}
+
+const findIndex = (table: TableSpec | undefined, index: string) =>
+  table?.indexes?.findLast(({ name, called: publicName = name }) => publicName === index);
 
 /**
  * Rewrites a GSI request to target the index's table. Returns undefined if the index does not
@@ -35,8 +55,7 @@ export function resolveIndexRequest(
 ): AnyRequest | undefined {
   if (!isPageRequest(request) || request.index === undefined) return request;
   const { index, ...page } = request;
-  const indexes = tables?.get(page.table ?? "")?.indexes ?? [];
-  const spec = indexes.findLast(({ name, called: publicName = name }) => publicName === index);
+  const spec = findIndex(tables?.get(page.table ?? ""), index);
   if (spec === undefined) return undefined;
   if (!isGlobal(spec)) return request;
   const isIndexDeleted = spec.until !== undefined && at >= spec.until;

@@ -12,7 +12,9 @@ import type { Address, Role } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import { onTokens, reportConsumed, routerAdmission } from "../admission/router-admission.ts";
 import { describe } from "../describe.ts";
+import { addBackfilledRange, isBackfilled } from "../index-propagation/activation.ts";
 import type { AnyRequest } from "../messages/internal-requests.ts";
+import type { RangeBackfilled } from "../messages/tables.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { requestTablesAfterRestart } from "../table-life/table-tracker.ts";
 import type { TableSpec } from "../tables.ts";
@@ -47,7 +49,7 @@ import {
 } from "./transaction-routing.ts";
 import { findValidationFailure, rejectInvalidRequest } from "./validation.ts";
 
-export const requestRouter: Role<RouterState, DynamoMessage, never, RouterSetup> = {
+export const requestRouter: Role<RouterState, DynamoMessage, RangeBackfilled, RouterSetup> = {
   name: "request-router",
   describe,
   serviceTime(message, { config }) {
@@ -61,7 +63,7 @@ export const requestRouter: Role<RouterState, DynamoMessage, never, RouterSetup>
     return isTransactionPart(message) ? config.coordinatorService : config.routerService;
   },
 
-  start(_self, setup, { restarted }, at, effects) {
+  start(_self, setup, { restarted, records }, at, effects) {
     requestTablesAfterRestart(setup.control, restarted, effects);
     // A cold router starts with an empty route cache.
     const isCold = setup.metadata.length > 0 && (setup.cold === true || restarted);
@@ -91,6 +93,7 @@ export const requestRouter: Role<RouterState, DynamoMessage, never, RouterSetup>
       transactions: undefined,
       resting: undefined,
       recentWrites: undefined,
+      backfilled: records.reduce<RouterState["backfilled"]>(addBackfilledRange, undefined),
     };
   },
 
@@ -98,6 +101,8 @@ export const requestRouter: Role<RouterState, DynamoMessage, never, RouterSetup>
     if (event.kind === "timer") onTimer(state, event.timer, event.at, effects);
     else if (event.kind === "message") {
       onMessage(state, event.from, event.message, event.at, effects);
+    } else if (event.kind === "persisted") {
+      state.backfilled = addBackfilledRange(state.backfilled, event.record);
     }
   },
 
@@ -148,6 +153,11 @@ function onMessage(
     return effects.send(from, reportConsumed(state.admission, message));
   }
   if (message.kind === "table-steps") return onTableSteps(state, from, message, effects);
+  if (message.kind === "range-backfilled") {
+    // The report is stored, so that a restart does not make an active GSI unreadable.
+    if (!isBackfilled(state.backfilled, message.index)) effects.persist(message);
+    return;
+  }
   if (message.kind === "routes-found") return onRoutesFound(state, message, at, effects);
   noteLastHeard(state, from, at);
   if (message.kind === "not-leader") onNotLeader(state, from, message, at, effects);

@@ -1,4 +1,4 @@
-/** The state of a request router. It is only in memory and is lost in a crash. */
+/** The state of a request router. All of it except `backfilled` is lost in a crash. */
 
 import type { PageItem, RequestId, Response } from "../../../client/operation.ts";
 import type { Address, Effects } from "../../../kernel/role.ts";
@@ -7,8 +7,10 @@ import type { KeyRange } from "../../../parts/key-range.ts";
 import type { RouterAdmission } from "../admission/router-admission.ts";
 import type { Bug } from "../bugs.ts";
 import type { Config } from "../config.ts";
+import type { BackfilledRanges } from "../index-propagation/activation.ts";
 import type { AnyRequest, AnyTransaction } from "../messages/internal-requests.ts";
 import type { Route } from "../messages/routing.ts";
+import type { RangeBackfilled } from "../messages/tables.ts";
 import type { DynamoMessage } from "../messages.ts";
 import type { TrackedTables } from "../table-life/table-tracker.ts";
 import type { TableSpec } from "../tables.ts";
@@ -166,6 +168,8 @@ export interface RouterState {
   resting?: Map<Address, LocalTime> | undefined;
   /** The IDs of recent writes, for detecting duplicates. Absent until first used. */
   recentWrites?: RecentWrites | undefined;
+  /** Absent until a partition reports the backfill of a new GSI. */
+  backfilled?: BackfilledRanges | undefined;
 }
 
 /** A batch whose responses are being collected into one response for the client. */
@@ -185,7 +189,7 @@ export interface ForwardedTransaction {
   readonly sent: LocalTime;
 }
 
-export type RouterEffects = Effects<DynamoMessage, never>;
+export type RouterEffects = Effects<DynamoMessage, RangeBackfilled>;
 
 /** Returns the table definitions that the router knows, or undefined if it has none. */
 export const getRouterTables = ({ tables, setup }: RouterState): RouterSetup["tables"] =>

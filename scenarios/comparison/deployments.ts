@@ -30,6 +30,8 @@ export type FileColumn = NonNullable<Case["column"]> & {
     readonly table: DeployedTable;
     /** Deploys that table on DynamoDB. It requires three zones, or Regions. */
     deployTable(): Promise<TableDeployment>;
+    /** Returns the file's shared expectations. One that the system lacks is always unknown. */
+    bindExpectations(deployed: Pick<Case, "system" | "table">, heading: string): Case["expect"];
   };
 };
 

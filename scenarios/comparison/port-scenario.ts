@@ -1,5 +1,6 @@
 /** Moves a scenario to another database, for `quorate run --system`. */
 
+import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import {
   computeSettleTime,
@@ -10,11 +11,12 @@ import {
 import { setUpColumn, translateColumnFaults } from "./column.ts";
 import { explainNotComparable } from "./comparable.ts";
 import { type Contender, loadContenders } from "./contenders.ts";
+import type { FileColumn } from "./deployments.ts";
 
 /**
  * Returns the scenario with a single case on the system `NAME[:LEVEL]`. The faults keep their times
- * and hit the corresponding machines. The run checks what that system guarantees, and reports the
- * base case's other expectations as skipped.
+ * and hit the corresponding machines. The run checks what that system guarantees and the required
+ * expectations, and reports the base case's other expectations as skipped.
  *
  * @throws RangeError with a user-facing message if the system is unknown or cannot run the workload
  */
@@ -24,7 +26,14 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
       ? explainNotComparable(scenario)
       : "generates its own system for each seed";
   if (reason !== undefined) throw new RangeError(`${scenario.name} ${reason}`);
-  const contender = (await loadContenders(scenario, [spec], () => undefined))[0]!;
+  const listed = scenario.cases.find(
+    ({ column }) => column?.name.toLowerCase() === spec.toLowerCase(),
+  );
+  // A file can list one system at several levels, each with its own settings and expectations.
+  const selected = listed ? { ...scenario, cases: [listed] } : scenario;
+  // `loadContenders` would replace an entry that has an injected bug with the default system.
+  if (listed && !isSound(listed)) return selected;
+  const contender = (await loadContenders(selected, [spec], () => undefined))[0]!;
   const { ownCase, name } = contender;
   // A user's own case for this system keeps its workload, faults and expectations.
   const isUsersCase = ownCase !== undefined && scenario.topic === undefined;
@@ -40,6 +49,11 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
     ? { faults, lacks: [] }
     : translateColumnFaults(scenario, faults, column);
   const [, level] = name.split(/:(.*)/s);
+  const { forOthers: file } = (scenario.cases[0]!.column ?? {}) as Partial<FileColumn>;
+  const required =
+    file === undefined || isUsersCase
+      ? base.expect.filter(({ isRequired }) => isRequired)
+      : file.bindExpectations({ system: column.system, ...column.setup }, name);
   const portedCase: Case = {
     system: column.system,
     ...column.setup,
@@ -49,7 +63,7 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
     ...(column.client && { client: column.client }),
     ...(isUsersCase && level === undefined
       ? { expect: base.expect }
-      : dropExpectations(base, translated.lacks, contender)),
+      : dropExpectations(base, required, translated.lacks, contender)),
   };
   return {
     ...rest,
@@ -77,15 +91,19 @@ const unappliedSettings = {
 /** A run always checks the system's guarantees, so no expectation has to name them. */
 function dropExpectations(
   { expect, system }: Case,
+  required: Case["expect"],
   missingMachines: readonly string[],
   { unlisted }: Contender,
 ): Pick<Case, "expect" | "modified"> {
+  const kept = new Set(required.map(({ property }) => property.name));
   const dropped = [
-    ...expect.map(({ property: { name } }) => ({
-      name,
-      cause: "modified-scenario" as const,
-      reason: `the scenario expects this of its own configuration of ${system.name}`,
-    })),
+    ...expect
+      .filter(({ property }) => !kept.has(property.name))
+      .map(({ property: { name } }) => ({
+        name,
+        cause: "modified-scenario" as const,
+        reason: `the scenario expects this of its own configuration of ${system.name}`,
+      })),
     ...missingMachines.map((machine) => ({
       name: `faults on ${machine}`,
       cause: "nothing-to-check" as const,
@@ -93,5 +111,5 @@ function dropExpectations(
     })),
     ...(unlisted?.lacksSettings ? [unappliedSettings] : []),
   ];
-  return { expect: [], modified: { dropped } };
+  return { expect: required, modified: { dropped } };
 }

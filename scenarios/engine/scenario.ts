@@ -52,6 +52,8 @@ export interface Expectation {
   readonly expected: "holds" | "broken";
   /** For an expected failure, the reason that the check fails. */
   readonly because: string | undefined;
+  /** Applies with any workload and faults, as every expectation of a scenario file does. */
+  readonly isRequired?: true;
 }
 
 /** The fields that a case may replace if its database is deployed differently from the others. */
@@ -105,6 +107,8 @@ export interface Case extends CaseSetup {
     readonly expectedFailure?: true;
     /** The number of faults that were removed because the workload ends before them. */
     readonly missedFaults?: number;
+    /** Set if the workload ends during a fault that has a later end. */
+    readonly hasShortenedFault?: true;
     // The expectations that were removed because they apply only to the unmodified case.
     readonly dropped: readonly SkippedCheck[];
   };
@@ -159,9 +163,7 @@ export interface Scenario {
   readonly topology: Topology;
   /** The workload of the topology's clients. */
   readonly workload?: Workload;
-  /**
-   * Additional clients with their own workloads. They can be combined with the topology's clients.
-   */
+  /** Additional clients with their own workloads, which can run beside the topology's clients. */
   readonly tenants?: readonly Tenant[];
   readonly client?: Partial<ClientSettings>;
   readonly faults: readonly FaultSpec[];
@@ -180,9 +182,7 @@ export interface Scenario {
   readonly priorities?: number;
   /** Set by a guided search: how many of `faults` it chose. They count as random faults. */
   readonly guidedFaults?: number;
-  /**
-   * Length of the workload phase. Afterward, faults end, machines restart and the system settles.
-   */
+  /** Length of the workload. Afterward, faults end, machines restart and the system settles. */
   readonly duration: Duration;
   /** The minimum time to settle before the final reads. Default 10 s. */
   readonly settle?: Duration;

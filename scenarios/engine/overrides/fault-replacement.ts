@@ -10,5 +10,8 @@ export function replaceFaults(scenario: Scenario, faults: readonly FaultSpec[]):
   return { ...rest, faults, cases: rest.cases.map(withoutOwnFaults) };
 }
 
-const withoutOwnFaults = ({ faults: _, ...scenarioCase }: Case): Case =>
-  modifyCase(scenarioCase, "faults");
+function withoutOwnFaults({ faults: _, ...scenarioCase }: Case): Case {
+  const changed = modifyCase(scenarioCase, "faults");
+  const { missedFaults: __, hasShortenedFault: ___, ...modified } = changed.modified!;
+  return { ...changed, modified };
+}

@@ -1,5 +1,6 @@
 import type { AnswerPart } from "../runner/answer.ts";
 import type { Case, Expectation, Scenario } from "../scenario.ts";
+import { isRequiredCase } from "./modified-case.ts";
 import { isSound } from "./under-random-faults.ts";
 
 /**
@@ -7,7 +8,9 @@ import { isSound } from "./under-random-faults.ts";
  * failures. The remaining cases keep all of their checks.
  */
 export function withoutControlRuns(scenario: Scenario): Scenario {
-  const cases = scenario.cases.filter((each) => isSound(each) && hasPassingCheck(each));
+  const cases = scenario.cases.filter(
+    (each) => isRequiredCase(each) || (isSound(each) && hasPassingCheck(each)),
+  );
   if (cases.length === scenario.cases.length) return scenario;
   const { answer, ...rest } = scenario;
   // Only a text that names its cases is known not to be about a removed one.
@@ -32,8 +35,6 @@ const isExpectedToHold = ({ expected }: Expectation): boolean => expected === "h
  * True if the case expects no failure or expects some check to pass. A coverage mark check (kind
  * "sometimes") does not count, because it only guards against a run in which nothing happened.
  */
-const hasPassingCheck = ({ expect, column }: Case): boolean =>
-  // A system that a scenario file lists is no control run, even if only a violation is expected.
-  column !== undefined ||
+const hasPassingCheck = ({ expect }: Case): boolean =>
   expect.every(isExpectedToHold) ||
   expect.some((each) => isExpectedToHold(each) && each.property.kind !== "sometimes");

@@ -2,7 +2,8 @@ import type { Case, Expectation } from "../scenario.ts";
 
 /**
  * Prepares a case for faults, a workload or a length other than its own. Numeric expectations and
- * expected failures describe the original run, so they are dropped and reported. All other checks stay on.
+ * expected failures describe the original run, so they are dropped and reported, unless they are
+ * required. All other checks stay on.
  */
 export function modifyCase(scenarioCase: Case, change: "faults" | "workload"): Case {
   const dropped = scenarioCase.expect
@@ -26,11 +27,16 @@ export function modifyCase(scenarioCase: Case, change: "faults" | "workload"): C
   };
 }
 
+/** True for the systems of a scenario file, and for other cases that no flag may remove. */
+export const isRequiredCase = ({ column, expect }: Case): boolean =>
+  column !== undefined || expect.some(({ isRequired }) => isRequired);
+
 /**
  * False for expected failures and numeric checks, which include checks of metrics ("figure") and of
  * coverage marks ("sometimes").
  */
-function survivesModification({ property, expected }: Expectation): boolean {
+function survivesModification({ property, expected, isRequired }: Expectation): boolean {
+  if (isRequired) return true;
   if (expected === "broken" || property.kind === "figure" || property.kind === "sometimes")
     return false;
   return property.kind === "invariant" || property.isNumeric !== true;

@@ -8,7 +8,8 @@ import { queriesAgree } from "../../../properties/histories/queries-agree.ts";
 import { scansAreWhole } from "../../../properties/histories/scans-are-whole.ts";
 import { unitsAgree } from "../../../properties/histories/units-agree.ts";
 import type { Property } from "../../../properties/property.ts";
-import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { endOfWorkload } from "../../../sim/faults/fault-interval.ts";
+import { type FaultSpec, getFaultEnd } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import type { Case, Scenario, Tenant } from "../scenario.ts";
 import { modifyCase } from "./modified-case.ts";
@@ -44,14 +45,37 @@ function shortenCase(
   sharedFaults: readonly FaultSpec[],
   length: Duration,
 ): Case {
-  const { faults, tenants, duration, ...rest } = modifyCase(scenarioCase, "workload");
-  const missedFaults = (faults ?? sharedFaults).filter(({ from }) => from >= length).length;
+  const { tenants, duration, ...rest } = modifyCase(scenarioCase, "workload");
   return {
-    ...rest,
-    ...(missedFaults > 0 && { modified: { ...rest.modified!, missedFaults } }),
-    ...(faults === undefined ? {} : { faults: truncateFaults(faults, length) }),
+    ...truncateCaseFaults(rest, sharedFaults, length),
     ...(tenants === undefined ? {} : { tenants: keepTenantsStartingBefore(tenants, length) }),
     ...(duration === undefined ? {} : { duration: minDuration(duration, length) }),
+  };
+}
+
+/** Ends the case's own faults by `length`, and records what the case loses of its timeline. */
+export function truncateCaseFaults(
+  scenarioCase: Case,
+  sharedFaults: readonly FaultSpec[],
+  length: Duration,
+): Case {
+  const { faults, modified } = scenarioCase;
+  const planned = faults ?? sharedFaults;
+  const missedFaults =
+    (modified?.missedFaults ?? 0) + planned.filter(({ from }) => from >= length).length;
+  const hasShortenedFault = planned
+    .map(getFaultEnd)
+    .some((end) => end > length && end !== endOfWorkload);
+  return {
+    ...scenarioCase,
+    ...(faults && { faults: truncateFaults(faults, length) }),
+    ...(modified && {
+      modified: {
+        ...modified,
+        ...(missedFaults > 0 && { missedFaults }),
+        ...(hasShortenedFault && { hasShortenedFault }),
+      },
+    }),
   };
 }
 

@@ -1,7 +1,7 @@
 /** Adds faults drawn from the seed to any scenario. See `modifyCase` for the checks that stay on. */
 
 import type { Case, Scenario } from "../scenario.ts";
-import { modifyCase } from "./modified-case.ts";
+import { isRequiredCase, modifyCase } from "./modified-case.ts";
 
 /**
  * Turns on random faults. `intensity` scales the faults, and 1 is the normal level. Control runs,
@@ -24,7 +24,7 @@ export const withRandomPriorities = (scenario: Scenario, depth: number): Scenari
 const withSoundCases = (scenario: Scenario): Scenario => ({
   ...scenario,
   cases: scenario.cases
-    .filter((scenarioCase) => !isBrokenOnPurpose(scenarioCase))
+    .filter((scenarioCase) => isRequiredCase(scenarioCase) || !isBrokenOnPurpose(scenarioCase))
     .map((scenarioCase) => modifyCase(scenarioCase, "faults")),
 });
 

@@ -28,7 +28,7 @@ import {
 import type { Case, Scenario, Tenant } from "../scenario.ts";
 import { overrideQueriesAndScans, type PageOverrides } from "./page-overrides.ts";
 import { buildArrivals, type RateSegment, resolveLength } from "./rate-schedule.ts";
-import { truncateFaults } from "./shorten-scenario.ts";
+import { truncateCaseFaults, truncateFaults } from "./shorten-scenario.ts";
 import { prepareForOtherWorkload } from "./workload-replacement.ts";
 
 /** Workload parameters to override. Omitted fields keep the scenario's values. */
@@ -101,7 +101,7 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
     const duration = length ?? scenarioCase.duration ?? scenario.duration;
     const caseWorkload = scenarioCase.workload ?? (regions ? undefined : workload);
     return {
-      ...scenarioCase,
+      ...truncateCaseFaults(scenarioCase, faults, duration),
       ...(caseWorkload === undefined
         ? {}
         : { workload: override(caseWorkload, duration, effective) }),
@@ -109,9 +109,6 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
       ...(ownTopology && {
         topology: { ...ownTopology, zones: withClients(ownTopology.zones, overrides.clients) },
       }),
-      ...(scenarioCase.faults === undefined
-        ? {}
-        : { faults: truncateFaults(scenarioCase.faults, duration) }),
       duration,
     };
   };

@@ -108,7 +108,9 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
   const hasRun = evidence.stopped === undefined && servedWorkload(evidence);
   const fileInvariants = hasRun && scenarioCase.column ? invariants : [];
   const skippable = hasRun && isModified ? rows : [...guarantees, ...fileInvariants];
-  const skipped = skippable.filter(hadNothingToCheck);
+  const isRequired = ({ name }: PropertyResult): boolean =>
+    scenarioCase.expect.some((each) => each.isRequired && each.property.name === name);
+  const skipped = skippable.filter((row) => hadNothingToCheck(row) && !isRequired(row));
   const retained = rows.filter((row) => !skipped.includes(row));
   const properties = orderByCause([...retained, ...listMissingEvidence(retained, evidence)]);
   return {

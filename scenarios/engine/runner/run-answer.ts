@@ -114,7 +114,17 @@ function summarizeCases(scenario: Scenario, run: RunCases): string {
     );
     return withPlainSpaces(opening + sentences.join(" "));
   }
-  return opening + (cases.length === 1 ? cases[0]!.sentence : formatCaseCounts(cases));
+  const summary = cases.length === 1 ? cases[0]!.sentence : formatCaseCounts(cases);
+  return opening + summary + describeDroppedExpectations(scenario);
+}
+
+/** The author of a scenario module must not mistake a dropped expectation for one that was met. */
+function describeDroppedExpectations({ topic, generate, cases }: Scenario): string {
+  const names = cases
+    .flatMap(({ modified }) => modified?.dropped ?? [])
+    .flatMap(({ name, cause }) => (cause === "modified-scenario" ? [name] : []));
+  if (topic !== undefined || generate !== undefined || names.length === 0) return "";
+  return ` Left out of this modified run: ${[...new Set(names)].join("; ")}.`;
 }
 
 /** Describes a passing scenario file: the guarantees and the expectations that it met. */

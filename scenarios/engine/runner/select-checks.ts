@@ -9,6 +9,7 @@ import { isBrokenOnPurpose } from "../overrides/under-random-faults.ts";
 import { type Case, type Expectation, holds } from "../scenario.ts";
 import type { Assembled } from "./assemble.ts";
 import type { GuaranteeWatch } from "./guarantee-watch.ts";
+import { guardTimeline } from "./required-expectations.ts";
 
 export interface SelectedChecks {
   /** The scenario's own expectations, without those that the system does not guarantee in a modified run. */
@@ -43,7 +44,8 @@ export function selectChecks(
   // workload. In a modified run, an expectation is therefore dropped if a matching guarantee does
   // not apply. A guarantee matches by its own name or by a name in its `covers` list.
   const expect = scenarioCase.expect.filter(
-    ({ property: { name } }) =>
+    ({ property: { name }, isRequired }) =>
+      isRequired ||
       scenarioCase.modified === undefined ||
       declared
         .filter(({ property, covers }) => property.name === name || covers?.includes(name))
@@ -64,7 +66,7 @@ export function selectChecks(
     );
   const checked = new Set(guarantees.map(({ property }) => property.name));
   return {
-    expect,
+    expect: [...expect, ...guardTimeline(scenarioCase, assembled)],
     guarantees: guarantees.map((each) => holds(each.withHints?.(run) ?? each.property)),
     skipped: skipped.filter(({ name }) => !checked.has(name)),
   };

@@ -17,7 +17,9 @@ import { getSystemChecks } from "../../../properties/system-checks.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { asStrong } from "../../comparison/consistency.ts";
-import { breaks, type Expectation, holds } from "../../engine/scenario.ts";
+import { createUndecided } from "../../engine/runner/required-expectations.ts";
+import { breaks, type Case, type Expectation, holds } from "../../engine/scenario.ts";
+import { InputError } from "../parsing.ts";
 import { type Entry, suggest } from "./entry.ts";
 import { type FileExpectation, readMetricBounds } from "./metric-bounds.ts";
 import { expectSchema, maxChecks } from "./schema.ts";
@@ -106,6 +108,36 @@ export function readExpectations(
 function readMaxOutage(entry: Entry): FileExpectation {
   const expectation = holds(outageAtMost(entry.duration()));
   return { entry, name: entry.key, forSystem: () => expectation };
+}
+
+/**
+ * Returns the file's expectations of one system, and the guard against a run that serves nothing.
+ *
+ * @throws InputError if one does not apply to a system that the file lists
+ */
+export function bindExpectations(
+  expectations: readonly FileExpectation[],
+  { system, table }: Pick<Case, "system" | "table">,
+  heading: string,
+  isListed: boolean,
+): readonly Expectation[] {
+  const bind = ({ forSystem, entry, name }: FileExpectation): Expectation => {
+    const reason = `${name} does not apply to ${heading}`;
+    try {
+      return (
+        forSystem(system, table) ??
+        entry.fail(`${reason}: expected it only in the expect of a system that has it`)
+      );
+    } catch (error) {
+      if (isListed || !(error instanceof InputError)) throw error;
+      return createUndecided(
+        { name, statement: `The run meets the file's expectation of ${name}.` },
+        reason,
+      );
+    }
+  };
+  const guards = expectations.some((each) => each.expectsFailures) ? [] : [holds(servesRequests)];
+  return [...expectations.map(bind), ...guards].map((each) => ({ ...each, isRequired: true }));
 }
 
 export const servesRequests: Figure = {

@@ -10,14 +10,14 @@ import { adaptWorkload } from "../../comparison/consistency-level.ts";
 import type { FileColumn } from "../../comparison/deployments.ts";
 import { getComparisonProfile } from "../../comparison/system-profiles.ts";
 import { prepare } from "../../engine/runner/prepare.ts";
-import { type Case, holds, type Scenario, scenario } from "../../engine/scenario.ts";
+import { type Case, type Scenario, scenario } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
 import { assignClients } from "../tables/table-topology.ts";
 import { assignSettings } from "./assignments.ts";
 import { type ConfiguredSystem, configureSystem } from "./configure-system.ts";
 import { parseScenarioDocument } from "./document.ts";
 import { Entry } from "./entry.ts";
-import { readExpectations, servesRequests } from "./expectations.ts";
+import { bindExpectations, readExpectations } from "./expectations.ts";
 import { type AssembledSystem, checkFaultEffects, rejectMissingIndexes } from "./fault-effects.ts";
 import { type FileFault, rewordFaultError } from "./faults.ts";
 import { type FileSetup, readFileSetup } from "./file-setup.ts";
@@ -103,10 +103,12 @@ export async function parseScenarioFile(
     fields.expect,
     systems.map(({ system }) => system),
   );
-  const forOthers = {
+  const forOthers: FileColumn["forOthers"] = {
     layout: layoutSettings.map(({ entry: _, ...setting }) => setting),
     hasSettings: fields.settings !== undefined,
     table: setup.table,
+    bindExpectations: (deployed, heading) =>
+      bindExpectations(expectations, deployed, heading, false),
     deployTable: async () =>
       (await import("./dynamodb.ts")).deployFileTable(setup, systemList, undefined).deployment!,
   };
@@ -204,16 +206,7 @@ function createCase(
     system,
     ...(client && { client }),
     ...(lacks.length > 0 && { lacks }),
-    expect: [
-      ...expectations.map(
-        ({ forSystem, entry, name }) =>
-          forSystem(system, deployment?.table) ??
-          entry.fail(
-            `${name} does not apply to ${file.heading}: expected it only in the expect of a system that has it`,
-          ),
-      ),
-      ...(expectations.some((each) => each.expectsFailures) ? [] : [holds(servesRequests)]),
-    ],
+    expect: bindExpectations(expectations, { ...deployment, system }, file.heading, true),
   };
 }
 

@@ -1,0 +1,69 @@
+/** Applies the oracles to one scenario file, and shrinks a file that fails. */
+
+import type { TestCli } from "../commands.test-helper.ts";
+import { type FileData, listPaths, removePath } from "./file-data.test-helper.ts";
+import { runFile } from "./file-run.test-helper.ts";
+import { historyOracles } from "./history-oracles.test-helper.ts";
+import { rerunOracles } from "./rerun-oracles.test-helper.ts";
+
+export interface OracleFailure {
+  readonly oracle: string;
+  /** It starts with the kind of failure and a colon. */
+  readonly message: string;
+}
+
+export interface FileCheck {
+  /** The error, if the file was rejected as invalid. */
+  readonly rejection?: string;
+  readonly failures: readonly OracleFailure[];
+}
+
+export const oracleNames = [...Object.keys(historyOracles), ...Object.keys(rerunOracles)];
+
+export async function checkFile(
+  cli: TestCli,
+  file: FileData,
+  seed: number,
+  oracles: readonly string[] = oracleNames,
+): Promise<FileCheck> {
+  const run = await runFile(cli, file, seed);
+  if (run.code === 254) return { rejection: run.err.trim(), failures: [] };
+  if (!("cases" in run)) return { failures: [{ oracle: "output", message: `crash: ${run.err}` }] };
+  const failures: OracleFailure[] = [];
+  const [garbled] = /.*(NaN|undefined|Infinity|\[object).*/.exec(run.out + run.err) ?? [];
+  if (garbled !== undefined) failures.push({ oracle: "output", message: `garbled: ${garbled}` });
+  for (const oracle of oracles) {
+    for (const each of run.cases) {
+      for (const message of historyOracles[oracle]?.(each) ?? [])
+        failures.push({ oracle, message: `${message} (${each.name})` });
+    }
+    for await (const message of rerunOracles[oracle]?.(run) ?? [])
+      failures.push({ oracle, message });
+  }
+  return { failures };
+}
+
+export const classifyFailure = ({ oracle, message }: OracleFailure): string =>
+  `${oracle}, ${message.split(":")[0]}`;
+
+/** Without these keys, the defaults would make the run larger. */
+const keptPaths = /^(duration|workload(\.(rate|keys|length))?|faults\.\d+\.(at|for|until))$/;
+
+/**
+ * Removes keys and list items while the file still fails. fast-check's own shrinking would change
+ * early draws, on which all later keys depend, and so give unrelated files.
+ */
+export async function shrinkFile(
+  file: FileData,
+  fails: (candidate: FileData) => Promise<boolean>,
+): Promise<FileData> {
+  let smallest = file;
+  for (let index = 0; index < listPaths(smallest).length; index += 1) {
+    const path = listPaths(smallest)[index]!;
+    const candidate = removePath(smallest, path);
+    if (keptPaths.test(path.join(".")) || !(await fails(candidate))) continue;
+    smallest = candidate;
+    index -= 1;
+  }
+  return smallest === file ? file : shrinkFile(smallest, fails);
+}

@@ -1,0 +1,62 @@
+/** Runs a generated file through the command line, as a user would. */
+
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { CaseFacts } from "../../properties/facts/case-facts.ts";
+import type { CaseOutcome, Outcome } from "../../properties/outcome/outcome-types.ts";
+import type { CaseResult, RunResult } from "../../properties/result.ts";
+import type { CommandOutput, TestCli } from "../commands.test-helper.ts";
+import { type FileData, formatFile } from "./file-data.test-helper.ts";
+import { type Attempt, readAttempts } from "./recount.test-helper.ts";
+
+export interface FileRun extends CommandOutput {
+  readonly file: FileData;
+  readonly seed: number;
+  readonly result: RunResult;
+  readonly cases: readonly CaseRun[];
+  /** Runs a command on this or a changed file, with the same seed and without a report. */
+  rerun(command: string, file: FileData, ...flags: readonly string[]): Promise<CommandOutput>;
+}
+
+export interface CaseRun extends CaseResult {
+  readonly file: FileData;
+  readonly facts: CaseFacts;
+  readonly outcome: CaseOutcome;
+  readonly attempts: readonly Attempt[];
+  /** The end of the workload, in µs. */
+  readonly loadEnds: number;
+}
+
+/** Returns only the command's output if it rejected the file or crashed. */
+export async function runFile(
+  cli: TestCli,
+  file: FileData,
+  seed: number,
+): Promise<FileRun | CommandOutput> {
+  const execute: FileRun["rerun"] = (command, data, ...flags) => {
+    writeFileSync(join(cli.directory, "file.yaml"), formatFile(data));
+    return cli.type(command, "./file.yaml", "--seed", `${seed}`, "--jobs", "1", ...flags);
+  };
+  const folder = join(cli.directory, "run");
+  rmSync(folder, { recursive: true, force: true });
+  const output = await execute("run", file, "--out", folder, "--no-shrink");
+  if (output.code > 2) return output;
+  const read = (name: string) => readFileSync(join(folder, name), "utf8");
+  const result: RunResult & { outcome: Outcome } = JSON.parse(read("results.json"));
+  const histories = readAttempts(read("history.jsonl"));
+  return {
+    ...output,
+    file,
+    seed,
+    result,
+    cases: result.cases.map((each, index) => ({
+      ...each,
+      file,
+      facts: each.facts!,
+      outcome: result.outcome.cases[index]!,
+      attempts: histories.get(each.name) ?? [],
+      loadEnds: Number.parseFloat(file.duration ?? file.workload.length) * 1e6,
+    })),
+    rerun: (command, data, ...flags) => execute(command, data, "--no-report", ...flags),
+  };
+}

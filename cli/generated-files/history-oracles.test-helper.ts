@@ -1,0 +1,137 @@
+/** Oracles that compare one case's result with its history and its file. Each yields complaints. */
+
+import { hasRequest, listRegions } from "./file-data.test-helper.ts";
+import type { CaseRun } from "./file-run.test-helper.ts";
+import {
+  type Attempt,
+  countQueriesMissingItems,
+  countStaleReads,
+  findLongestStall,
+  isServed,
+  isWrite,
+  listRequests,
+  selectWorkload,
+  showsAvailability,
+} from "./recount.test-helper.ts";
+
+const formatTime = (time: number) => `${(time / 1e6).toFixed(3)} s`;
+
+const findFirstFault = ({ faults }: CaseRun) => Math.min(...faults.map(({ from }) => from));
+
+function* checkVerdict(run: CaseRun) {
+  // A run that served nothing has checked nothing.
+  if (run.verdict === "unknown" && !selectWorkload(run.attempts).some(isServed)) return;
+  if (run.verdict === "holds") return;
+  const failed = run.properties.find(({ verdict }) => verdict === run.verdict);
+  yield `${run.verdict} ${failed?.name ?? ""}: ${failed?.reason ?? run.sentence}`;
+}
+
+function* checkServedCount({ attempts, facts, faults, loadEnds }: CaseRun) {
+  const requests = listRequests(attempts);
+  const { total = 0, served = 0 } = facts.requests ?? {};
+  if (total !== requests.length)
+    yield `total: ${total} reported, ${requests.length} in the history`;
+  const successes = requests.flatMap((each) => each.find(isServed) ?? []);
+  const isPermanent = faults.some(({ until }) => until >= loadEnds);
+  const late = successes.filter(({ completed }) => isPermanent && completed > loadEnds);
+  const rescued = late.filter(({ invoked }) => invoked < loadEnds - 5e6);
+  const [min, max] = [successes.length - late.length, successes.length - rescued.length];
+  if (served < min || served > max) yield `served: ${served} reported, ${min} to ${max} recounted`;
+}
+
+const listServedReads = (attempts: readonly Attempt[]) =>
+  selectWorkload(attempts).filter(({ kind, outcome }) => kind === "get" && outcome === "ok");
+
+function* checkStaleReads({ attempts, facts: { staleness }, measures }: CaseRun) {
+  const reads = listServedReads(attempts);
+  const { min, max } = countStaleReads(attempts, reads);
+  const share = measures.staleReads?.value ?? staleness?.share ?? 0;
+  const reported = Math.round(share * reads.length);
+  if (reported < min) yield `too few stale reads: ${reported} reported, at least ${min} recounted`;
+  if (reported > max) yield `too many stale reads: ${reported} reported, at most ${max} recounted`;
+}
+
+function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
+  const { longestOutage, minorityOutage } = measures;
+  const reported = 1e3 * Math.max(longestOutage?.value ?? 0, minorityOutage?.value ?? 0);
+  const { from, length } = findLongestStall(attempts, loadEnds);
+  if (reported < length - 1e3 && length > 500e3)
+    yield `too short: ${formatTime(reported)} reported, but writes stalled for ${formatTime(length)} from ${formatTime(from)}`;
+  const isPrompt = (it: Attempt) => showsAvailability(it) && it.completed - it.invoked < 250e3;
+  for (const outage of [facts.outage, facts.minorityOutage]) {
+    // A rolled-back write looks like a served one in the history.
+    if (outage === undefined || outage.hasRolledBackWrites) continue;
+    let [streak, troubleEnds] = [0, 0];
+    for (const attempt of selectWorkload(attempts)) {
+      if (attempt.completed < outage.from || attempt.invoked > outage.until) continue;
+      if (!isPrompt(attempt)) [streak, troubleEnds] = [0, Math.max(troubleEnds, attempt.completed)];
+      else if (isWrite(attempt) && attempt.invoked > troubleEnds) streak += 1;
+      if (streak === 60)
+        yield `too long: 60 writes in a row got prompt responses until ${formatTime(attempt.invoked)}, during an outage`;
+    }
+  }
+}
+
+function* checkHealthyStart(run: CaseRun) {
+  const firstFault = findFirstFault(run);
+  const failed = selectWorkload(run.attempts).find(
+    (attempt) => attempt.completed < firstFault && !showsAvailability(attempt),
+  );
+  if (failed !== undefined)
+    yield `${failed.error}: a ${failed.kind} failed at ${formatTime(failed.completed)}, before any fault`;
+  const { outage } = run.facts;
+  if (outage !== undefined && outage.until < firstFault)
+    yield `outage: it ended at ${formatTime(outage.until)}, before any fault`;
+}
+
+function* checkHeadline({ outcome, attempts, facts, loadEnds }: CaseRun) {
+  const problems = {
+    "unserved requests": listRequests(attempts).some((each) => !each.some(isServed)),
+    "stale reads": countStaleReads(attempts, listServedReads(attempts)).min > 0,
+    "queries that miss an item": countQueriesMissingItems(attempts) > 0,
+    "stalled writes": findLongestStall(attempts, loadEnds).length > 3e6,
+    "lost writes": facts.writes.losses.length > 0,
+  };
+  for (const [problem, exists] of Object.entries(problems))
+    if (exists && outcome.tone === "good") yield `good despite ${problem}: ${outcome.label}`;
+  const text = `${outcome.label}; ${outcome.detail}`;
+  for (const position of ["majority", "minority"]) {
+    const sides = facts.sides?.filter((side) => side.position === position) ?? [];
+    const isClaimed = new RegExp(`\\d m?s on the ${position} side`).test(text);
+    if (isClaimed && sides.length > 0 && sides.every(({ outage }) => outage === undefined))
+      yield `the ${position} side had no outage: ${text}`;
+  }
+  for (const { limit, capacity = 0, demand } of facts.throttling ?? []) {
+    if (capacity >= 1_000 && demand !== undefined && demand < capacity / 20)
+      yield `limit not reached: ${limit} is ${capacity}, and the demand was ${demand}`;
+  }
+}
+
+function* checkWithoutFaults({ faults, facts, file, system, attempts, measures }: CaseRun) {
+  if (faults.length > 0) return;
+  // Last-writer-wins replication and an unconditional read-modify-write lose concurrent writes.
+  const isLastWriterWins =
+    system === "cassandra" ||
+    (system.startsWith("dynamodb") && listRegions(file).length > 0 && !file.table?.consistency);
+  const [loss] = facts.writes.losses;
+  if (loss !== undefined && !isLastWriterWins && !hasRequest(file, /read-then-put/))
+    yield `${loss.kind}: ${loss.count} writes lost`;
+  const queries = selectWorkload(attempts).filter(({ page, range }) => page && range?.index);
+  const puts = attempts.filter(({ kind, outcome }) => kind === "put" && outcome === "ok");
+  const hasItems = file.workload.attributes?.state && new Set(puts.map(({ key }) => key)).size > 15;
+  if (hasItems && queries.length > 15 && queries.every(({ page }) => page!.items.length === 0))
+    yield `empty index: ${queries.length} queries returned nothing`;
+  const lag = measures.indexLagMax?.value ?? 0;
+  if (system.startsWith("dynamodb") && measures.indexStaleShare?.value && lag === 0)
+    yield "stale index: it has no lag";
+}
+
+export const historyOracles: Readonly<Record<string, (run: CaseRun) => Iterable<string>>> = {
+  verdict: checkVerdict,
+  served: checkServedCount,
+  staleness: checkStaleReads,
+  outage: checkOutage,
+  "healthy-start": checkHealthyStart,
+  headline: checkHeadline,
+  "no-faults": checkWithoutFaults,
+};

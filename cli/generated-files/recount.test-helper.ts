@@ -1,0 +1,162 @@
+/**
+ * Recounts a run from its `history.jsonl`. It imports nothing from the product, so that the two
+ * cannot share a defect. Where the history alone cannot decide, a count is a range.
+ */
+
+interface Access {
+  readonly kind: string;
+  readonly key: string;
+  readonly argument?: unknown;
+  readonly result?: unknown;
+}
+
+export interface Attempt extends Access {
+  /** The ID of the request's first attempt. */
+  readonly request: number;
+  readonly client: string;
+  readonly phase: string;
+  readonly invoked: number;
+  readonly completed: number;
+  readonly outcome: "ok" | "fail" | "info";
+  readonly error?: string;
+  readonly consistency?: string;
+  readonly siblings?: readonly unknown[];
+  readonly parts?: readonly Access[];
+  readonly range?: { index?: string; limit?: number; isPart?: true; startAfter?: string };
+  readonly page?: { items: { of?: { key: string; sort?: unknown } }[]; last?: string };
+  readonly item?: { key: string; sort?: unknown };
+}
+
+/** Returns the attempts of each case, in the order of their invocations. */
+export function readAttempts(text: string): ReadonlyMap<string, readonly Attempt[]> {
+  const cases = new Map<string, Map<number, Attempt>>();
+  for (const line of text.split("\n").filter(Boolean)) {
+    const { case: name, type, time, f, value, request, retryOf, ...fields } = JSON.parse(line);
+    const attempts = cases.get(name) ?? new Map<number, Attempt>();
+    cases.set(name, attempts);
+    attempts.set(
+      request,
+      type === "invoke"
+        ? { ...fields, request: retryOf ?? request, kind: f, argument: value, invoked: time }
+        : { ...attempts.get(request), ...fields, outcome: type, result: value, completed: time },
+    );
+  }
+  return new Map([...cases].map(([name, attempts]) => [name, [...attempts.values()]]));
+}
+
+export function groupBy<Item>(items: readonly Item[], getKey: (item: Item) => unknown) {
+  const groups = new Map<unknown, Item[]>();
+  for (const item of items) {
+    if (!groups.get(getKey(item))?.push(item)) groups.set(getKey(item), [item]);
+  }
+  return groups;
+}
+
+export const selectWorkload = (attempts: readonly Attempt[]) =>
+  attempts.filter(({ phase }) => phase === "load");
+
+export const listRequests = (attempts: readonly Attempt[]) => [
+  ...groupBy(selectWorkload(attempts), ({ request }) => request).values(),
+];
+
+export const isWrite = ({ kind }: Access) => /^(put|update|delete|transact-write)$/.test(kind);
+
+export const isServed = ({ outcome, error }: Attempt) =>
+  outcome === "ok" || error === "condition-failed";
+
+/** Throttling, a conflict or a validation error also shows that the database is up. */
+export const showsAvailability = (attempt: Attempt) =>
+  isServed(attempt) ||
+  /throttled|conflict|canceled|aborted|in-progress|serialization|deadlock|lock-timeout|unsupported|invalid|too-large|index/.test(
+    attempt.error ?? "",
+  );
+
+/** Lists the writes that may have taken effect, with a transaction's writes as separate entries. */
+const listItemWrites = (attempts: readonly Attempt[]): Attempt[] =>
+  attempts
+    .filter(({ outcome }) => outcome !== "fail")
+    .flatMap((attempt) => attempt.parts?.map((part) => ({ ...attempt, ...part })) ?? attempt)
+    .filter(isWrite);
+
+/**
+ * A read is certainly stale if every write that explains its value ended before another began,
+ * which was acknowledged before the read began. It may be stale unless its write is the newest.
+ */
+export function countStaleReads(attempts: readonly Attempt[], reads: readonly Attempt[]) {
+  const writesByKey = groupBy(listItemWrites(attempts), ({ key }) => key);
+  const counts = { min: 0, max: 0 };
+  for (const read of reads) {
+    const writes = (writesByKey.get(read.key) ?? []).filter((it) => it.invoked <= read.completed);
+    const earlier = writes.filter((it) => it.outcome === "ok" && it.completed < read.invoked);
+    if (earlier.length === 0) continue;
+    const values = read.siblings ?? [read.result];
+    const sources = writes.filter(
+      ({ kind, argument }) =>
+        kind === "update" || values.includes(kind === "delete" ? null : argument),
+    );
+    // A retry with an idempotency token is acknowledged long after the first attempt wrote.
+    const getStart = ({ request }: Attempt) => writes.find((it) => it.request === request)!.invoked;
+    const replaces = (later: Attempt, write: Attempt) =>
+      write.outcome === "ok" && write.completed < getStart(later);
+    if (earlier.some((write) => sources.every((source) => replaces(write, source))))
+      counts.min += 1;
+    const [source] = sources;
+    const isNewest =
+      sources.length === 1 &&
+      source!.kind === "put" &&
+      earlier.every((write) => write === source || replaces(source!, write));
+    if (!isNewest) counts.max += 1;
+  }
+  return counts;
+}
+
+/**
+ * Counts the index queries that certainly lack an acknowledged item. The history has no attributes,
+ * so only items that were written once and that another query of the same key returned are counted.
+ */
+export function countQueriesMissingItems(attempts: readonly Attempt[]): number {
+  const toName = (item: Attempt["item"]) => `${item?.key} ${item?.sort}`;
+  const listItems = ({ page }: Attempt) => page!.items.map(({ of }) => toName(of));
+  const writesByItem = groupBy(listItemWrites(attempts), ({ item }) => toName(item));
+  const queries = selectWorkload(attempts).filter(
+    ({ kind, page, range }) =>
+      kind === "query" && page && !page.last && range?.index && !range.isPart && !range.startAfter,
+  );
+  return [...groupBy(queries, ({ key }) => key).values()].flatMap((sameKey) => {
+    const members = [...new Set(sameKey.flatMap(listItems))];
+    return sameKey.filter((query) => {
+      const returned = new Set(listItems(query));
+      return members.some((name) => {
+        const [write, other] = writesByItem.get(name) ?? [];
+        const isAcknowledged = write?.outcome === "ok" && write.completed < query.invoked;
+        return isAcknowledged && !other && !returned.has(name) && query.range!.limit === undefined;
+      });
+    });
+  }).length;
+}
+
+/** Without a write for this long, the history does not show whether the database was down. */
+const maxIdle = 2e6;
+
+/** Returns the longest period in which writes kept waiting or failing and no client got a response. */
+export function findLongestStall(attempts: readonly Attempt[], loadEnds: number) {
+  const writes = selectWorkload(attempts).filter((it) => isWrite(it) && it.invoked < loadEnds);
+  const responses = writes.filter(showsAvailability).map(({ completed }) => completed);
+  responses.sort((a, b) => a - b);
+  const byNextResponse = groupBy(
+    writes.filter((write) => isServed(write) || !showsAvailability(write)),
+    ({ invoked }) => Math.min(responses.find((time) => time > invoked) ?? loadEnds, loadEnds),
+  );
+  let longest = { from: 0, length: 0 };
+  for (const [limit, waiting] of byNextResponse) {
+    let [from, until] = [0, Number.NEGATIVE_INFINITY];
+    for (const { invoked, completed, error, outcome } of waiting) {
+      if (invoked - until > maxIdle) from = invoked;
+      // An attempt without an error belongs to a client that was stopped.
+      const end = outcome === "info" && error === undefined ? invoked : completed;
+      until = Math.max(until, Math.min(end, limit as number));
+      if (until - from > longest.length) longest = { from, length: until - from };
+    }
+  }
+  return longest;
+}

@@ -1,0 +1,109 @@
+/** Oracles that run the file again with another command, a flag or one key less. */
+
+import type { RunResult } from "../../properties/result.ts";
+import {
+  type FileData,
+  getValue,
+  listPaths,
+  listSystems,
+  removePath,
+} from "./file-data.test-helper.ts";
+import type { FileRun } from "./file-run.test-helper.ts";
+
+const pickBySeed = <Value>(values: readonly Value[], seed: number): Value | undefined =>
+  values[(Math.imul(seed, 0x9e3779b1) >>> 8) % values.length];
+
+async function* checkComparison({ file, cases, rerun }: FileRun) {
+  const { code, out, err } = await rerun("compare", file, "--json");
+  if (code > 2) return yield `exit code ${code}: ${err}`;
+  const columns = Object.values<FileData>(JSON.parse(out).systems);
+  for (const [index, { measures }] of cases.entries()) {
+    const metrics = Object.entries(columns[index] ?? {}).filter(([, it]) => typeof it === "number");
+    if (metrics.length === 0) yield `no metrics: column ${index + 1} is empty`;
+    for (const [name, value] of metrics) {
+      const own = measures[name] ?? measures[name.replace("RolledBack", "ThrownAway")];
+      if (value !== own?.value) return yield `${name}: ${value} in compare, ${own?.value} in run`;
+    }
+  }
+}
+
+/** An expectation that the run does not meet still fails with a flag that changes nothing. */
+async function* checkExpectation({ file, seed, cases, rerun }: FileRun) {
+  const shared = Object.entries(cases[0]!.measures).filter(([name]) =>
+    cases.every(({ measures }) => name in measures),
+  );
+  const [metric, { value, unit }] = pickBySeed(shared, seed)!;
+  const above = Math.ceil(2 * Math.abs(value)) + 1;
+  const bounds =
+    unit === "share"
+      ? { [value > 0.5 ? "max" : "min"]: value > 0.5 ? "25%" : "75%" }
+      : { min: unit === "ms" || unit === "s" ? `${above}${unit}` : above };
+  const [system, other] = listSystems(file);
+  const flags = pickBySeed(
+    [
+      ["--rate", `${file.workload.rate}`],
+      ["--keys", `${file.workload.keys}`],
+      ["--length", file.duration ?? file.workload.length],
+      other === undefined ? ["--system", system!] : [],
+    ],
+    seed + 1,
+  )!;
+  const expect = { metrics: { [metric]: bounds } };
+  const { code, out, err } = await rerun("run", { ...file, expect }, "--json", ...flags);
+  if (code !== 1)
+    return yield `exit code ${code}: ${JSON.stringify(expect)} ${flags.join(" ")} ${err}`;
+  if (listFingerprints(JSON.parse(out)) !== listFingerprints({ cases }))
+    yield `${flags[0]} changed the run: its value is the file's own`;
+}
+
+const listFingerprints = ({ cases }: Pick<RunResult, "cases">) =>
+  cases.map(({ fingerprint }) => fingerprint).join();
+
+/** Removing a key changes the run or what is printed about it, such as a note. */
+async function* checkKeyEffect(run: FileRun) {
+  const { file, seed, rerun } = run;
+  const paths = listPaths({ table: file.table, workload: file.workload }).filter(
+    (path) => path.length === (path[1] === "indexes" ? 4 : 2) && !mayHaveNoEffect(file, path),
+  );
+  const path = pickBySeed(paths, seed);
+  if (path === undefined) return;
+  const changed = removePath(file, path);
+  const { code, out, err } = await rerun("run", changed, "--json");
+  // Another key needs this one.
+  if (code === 254) return;
+  if (code > 2) return yield `crash: without ${path.join(".")}, ${err}`;
+  const summarize = ({ cases }: RunResult) =>
+    JSON.stringify(cases.map(({ fingerprint, measures }) => [fingerprint, measures]));
+  if (summarize(JSON.parse(out)) !== summarize(run.result)) return;
+  const printed = await rerun("run", changed);
+  const normalize = (text: string) => text.replace(/^report .*\n|:\d+:\d+/gm, "");
+  if (normalize(printed.out + printed.err) === normalize(run.out + run.err))
+    yield `${path.filter((step) => typeof step === "string").join(".")}: the key changes nothing`;
+}
+
+function mayHaveNoEffect(file: FileData, path: readonly (string | number)[]): boolean {
+  const value: unknown = getValue(file, path);
+  switch (path.at(-1)) {
+    // Without these, a run is many times longer. `checkExpectation` passes them as flags.
+    case "rate":
+    case "keys":
+    case "length":
+    // These are only names.
+    case "name":
+    case "partitionKey":
+    // The rest can repeat a default.
+    case "onDemand":
+    case "start":
+      return true;
+    case "items":
+      return value === (file.table ? 100 : 0);
+    default:
+      return ["all", "standard", "off"].includes(`${value}`);
+  }
+}
+
+export const rerunOracles: Readonly<Record<string, (run: FileRun) => AsyncIterable<string>>> = {
+  compare: checkComparison,
+  expectation: checkExpectation,
+  "key-effect": checkKeyEffect,
+};

@@ -9,6 +9,7 @@ import { fitsCounterBounds } from "./counter-bounds.ts";
 import { type FinalValue, listWrittenItems, type WrittenItem } from "./final-values.ts";
 import { countOverwrittenAdditions, isMultiRegionCounter } from "./overwritten-updates.ts";
 import { getEffectDeadline, mayProduce } from "./possible-writes.ts";
+import { isZeroPreload } from "./repeated-increments.ts";
 
 export interface Durability {
   /** The item writes of the workload that were acknowledged. */
@@ -165,7 +166,9 @@ function findSupersedingWrites(
  */
 function findLostAdditions(writes: readonly Operation[], finalValue: FinalValue): Operation[] {
   const acknowledged = writes.filter((write) => isAcknowledgedBefore(write, finalValue));
-  const onlyAdds = writes.every(({ kind, argument }) => kind === "update" && Number(argument) > 0);
+  const onlyAdds = writes.every(
+    (each) => isZeroPreload(each) || (each.kind === "update" && Number(each.argument) > 0),
+  );
   if (!onlyAdds) return fitsCounterBounds(writes, finalValue) ? [] : acknowledged.slice(-1);
   const minTotal = acknowledged.reduce((sum, { argument }) => sum + Number(argument), 0);
   let missing = minTotal - Number(finalValue.values[0] ?? 0);

@@ -37,6 +37,12 @@ export class OplogTree {
     readonly endBeforeCrash: number;
   }[] = [];
 
+  /** The initial documents are at position 1 of term 0, from which the first term branches off. */
+  constructor(initialDocuments: readonly Change[] = []) {
+    for (const change of initialDocuments)
+      this.versions.set(change.key, [{ at: 1, change, now: 0 }]);
+  }
+
   /**
    * Records what a restarted member lost. With majorityJournaled off, members acknowledge entries
    * that a crash can take from them. `starts` counts the member's starts.
@@ -152,7 +158,8 @@ function createTreeUpdater(world: World): TreeUpdater {
     if (tree === undefined || state.setup !== lastSetup) {
       lastSetup = state.setup;
       tree = trees.get(getReplicaSetName(state));
-      if (tree === undefined) trees.set(getReplicaSetName(state), (tree = new OplogTree()));
+      if (tree === undefined)
+        trees.set(getReplicaSetName(state), (tree = new OplogTree(state.setup.initialDocuments)));
     }
     tree.record(state, world.now);
     if (!state.setup.config.majorityJournaled) tree.recordCrashes(member);

@@ -22,6 +22,11 @@ export class ReferenceRows {
   sequence = 0;
   private readonly versions = new Map<string, RowVersion[]>();
 
+  constructor(initialRows: readonly Change[] = []) {
+    for (const change of initialRows)
+      this.versions.set(change.key, [{ change, sequence: 0, writer: undefined }]);
+  }
+
   commit(changes: readonly Change[], writer?: GraphNode): void {
     this.sequence += 1;
     for (const change of changes) {

@@ -81,8 +81,8 @@ export class ReferenceServer {
     return `responded incorrectly to ${request?.kind ?? "job"} r${response.request}${level}: ${problem}`;
   }
 
-  /** Replays the server's new log records, and starts over after a demotion or a rewind. */
-  private followLog({ who: { state }, effects }: ServerMove): void {
+  /** Replays the server's new log records, and starts over after a start, a demotion or a rewind. */
+  private followLog({ who: { state }, event, effects }: ServerMove): void {
     const { wal, leading: primaryState, applied, database } = state;
     const isDemoted =
       this.isPrimary &&
@@ -91,8 +91,8 @@ export class ReferenceServer {
     const isRewound =
       this.lastRecord &&
       recordAt(wal.log, this.lastRecord.lsn)?.timeline !== this.lastRecord.timeline;
-    if (isDemoted || isRewound) {
-      this.rows = new ReferenceRows();
+    if (event === undefined || isDemoted || isRewound) {
+      this.rows = new ReferenceRows(state.isWitness ? [] : state.setup.initialRows);
       this.lastRecord = undefined;
       this.transactions.clear();
       this.invisible.clear();

@@ -15,6 +15,7 @@ import type { Distribution } from "../../sim/kernel/random/distribution.ts";
 import type { DrawSource } from "../../sim/kernel/random/draw-source.ts";
 import type { System, Zone } from "../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import { omitUndefined } from "../../sim/parts/omit-undefined.ts";
 import { validateOptions } from "../../sim/parts/options.ts";
 import type { Topic } from "../catalog/topics.ts";
 import type { DeployedTable, DescribedTable } from "./described-table.ts";
@@ -35,6 +36,8 @@ export interface Topology {
   readonly transport?: Transport;
   /** Servers exchange heartbeats even if they share no data, as they did up to version 0.2.0. */
   readonly fullMesh?: boolean;
+  /** Only a workload that names its table gets initial items, as up to version 0.3.0. */
+  readonly preloadsOnlyTables?: boolean;
   /** The zones of each Region, by the name that users know, such as "us-east-1". */
   readonly regions?: Readonly<Record<string, readonly string[]>>;
 }
@@ -242,13 +245,12 @@ export function mapScenario(scenario: Scenario, transform: (each: Scenario) => S
 export function withCaseSetup(scenario: Scenario, scenarioCase: CaseSetup): Scenario {
   const { topology, settle, drain, readsBackWrites } = scenarioCase;
   const { workload: _, ...withoutWorkload } = scenario;
-  const { transport, fullMesh } = scenario.topology;
+  const { transport, fullMesh, preloadsOnlyTables } = scenario.topology;
+  const inherited = omitUndefined({ transport, fullMesh, preloadsOnlyTables });
   const hasOnlyTenants = topology?.zones.every(({ clients = 0 }) => clients === 0);
   return {
     ...(hasOnlyTenants ? withoutWorkload : scenario),
-    ...(topology && {
-      topology: { ...(transport && { transport }), ...(fullMesh && { fullMesh }), ...topology },
-    }),
+    ...(topology && { topology: { ...inherited, ...topology } }),
     ...(settle !== undefined && { settle }),
     ...(drain !== undefined && { drain }),
     ...(readsBackWrites && { readsBackWrites }),

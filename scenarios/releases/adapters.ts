@@ -3,7 +3,7 @@
 import type { RunOptions } from "../engine/run.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import type { ParseScenarioOptions } from "../inputs/scenario-file/scenario-file.ts";
-import { singlePartitionName } from "../systems/databases.ts";
+import { findListedSystem, singlePartitionName } from "../systems/databases.ts";
 import type { Fuzzer } from "./fuzzer.ts";
 
 export interface ReleaseAdapter {
@@ -34,6 +34,14 @@ const current: ReleaseAdapter = {
 
 const release030: ReleaseAdapter = {
   ...current,
+  adaptScenario: (scenario) => ({
+    ...scenario,
+    topology: {
+      ...scenario.topology,
+      // A user's own system already received its initial items.
+      preloadsOnlyTables: scenario.cases.every(({ system }) => findListedSystem(system.name)),
+    },
+  }),
   loadFuzzer: async () => (await import("./fuzzer-0.3.0.ts")).fuzzer,
 };
 

@@ -9,7 +9,7 @@ export interface QueriedIndex {
   readonly table?: string;
 }
 
-const attributeFeatures = "conditions, updates or filters on attributes";
+export const attributeFeatures = "conditions, updates or filters on attributes";
 
 export type TableFeature =
   | "indexes"
@@ -37,6 +37,8 @@ export interface ListedSystem {
   readonly aliasDefaults?: Readonly<Record<string, string>>;
   /** The table and workload features that the model does not support. */
   readonly unsupported?: readonly TableFeature[];
+  /** An increment cannot set other attributes, such as an index key. */
+  readonly hasUnindexedCounters?: true;
   /** No node is elected, so none can step down. */
   readonly isLeaderless?: true;
   /** The published PACELC class and its source. Omitted if none is known. */
@@ -69,6 +71,7 @@ const databases = [
   },
   {
     name: "cassandra",
+    hasUnindexedCounters: true,
     isLeaderless: true,
     levels: ["ONE", "QUORUM"],
     allLevels: ["ONE", "QUORUM", "ALL"],

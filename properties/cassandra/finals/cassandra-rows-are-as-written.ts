@@ -2,6 +2,7 @@ import { counted } from "../../../sim/parts/counted.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { Row } from "../../../sim/systems/cassandra/rows.ts";
 import type { FinalProperty } from "../../property.ts";
+import { listRows } from "../tracking/request-terms.ts";
 
 /** Applies to workloads in which every write sets a whole row. */
 export const cassandraRowsAreAsWritten: FinalProperty = {
@@ -18,7 +19,10 @@ export const cassandraRowsAreAsWritten: FinalProperty = {
     for (const { address, state, disk } of world.playing(node)) {
       const written = new Set(
         disk.flatMap((record) =>
-          record.kind === "row" ? [formatRow(record.key, record.row)] : [],
+          // Streamed rows may be merged already. A node's initial rows come from the node itself.
+          record.kind === "rows" && record.from !== address
+            ? []
+            : listRows(record).map(({ key, row }) => formatRow(key, row)),
         ),
       );
       for (const [key, row] of state.rows) {

@@ -10,6 +10,7 @@ import type { Invariant, Move } from "../../property.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 import { satisfiesLevel } from "../tracking/read-rules.ts";
+import { isInitialZero } from "../tracking/stored-rows.ts";
 
 /**
  * Checks each counter read against the lowest and highest values that the requested and
@@ -57,7 +58,8 @@ export const cassandraCountersAreBounded: Invariant = {
         const { request, key, confirmations } = tracked;
         const range = requestedRange.get(key);
         if (range === undefined) continue;
-        if (fractionalCounters.has(key) || tracker.getLog(key).mutations.length > 0) continue;
+        if (fractionalCounters.has(key) || !tracker.getLog(key).mutations.every(isInitialZero))
+          continue;
         const timestamp = incrementTimestamps.get(request.request);
         const holders =
           timestamp === undefined ? undefined : tracker.getLog(key).listHolders(timestamp);

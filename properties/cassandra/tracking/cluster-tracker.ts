@@ -35,14 +35,9 @@ import {
   type LossCounts,
   type Mutation,
 } from "./key-log.ts";
-import {
-  listMutations,
-  listRows,
-  qualifyKey,
-  resolveLevel,
-  toPlainLevel,
-} from "./request-terms.ts";
+import { listMutations, qualifyKey, resolveLevel, toPlainLevel } from "./request-terms.ts";
 import { RingTracker, type RingView } from "./ring-tracker.ts";
+import { confirmInitialItem, listInitialMutations, recordStored } from "./stored-rows.ts";
 
 type NodeMove = Move<NodeState, CassandraMessage, CassandraRecord>;
 
@@ -120,15 +115,14 @@ export class ClusterTracker {
     this.begun = undefined;
     this.created = this.completed = this.proposed = none;
     const { event, who: actor } = move;
-    this.setup ??= actor.state.setup;
-    this.factors ??= listReplicationFactors(this.setup);
+    if (this.setup === undefined) this.initialize(actor.state);
     this.maxClock = Math.max(this.maxClock, event?.at ?? actor.clock);
     this.losses.observe(move);
     this.hasLostData = this.losses.hasLostDisk;
     this.ring.observe(move, this.hasLostData, this.world.now);
     if (event === undefined) this.pending.set(actor.address, new Map());
     if (event?.kind !== "message")
-      for (const record of listDurableRecords(move)) this.recordStored(actor.address, record);
+      for (const record of listDurableRecords(move)) recordStored(this, actor.address, record);
     else if (event.message.kind === "ask") this.beginRequest(move, event.message);
     this.followEffects(move);
     return move;
@@ -182,17 +176,12 @@ export class ClusterTracker {
     });
   }
 
-  private recordStored(address: Address, record: CassandraRecord): void {
-    // A "kept" record is a hint.
-    if (record.kind === "kept") {
-      const log = this.getLog(record.key);
-      log.latestHint = Math.max(log.latestHint, getLatestTimestamp(record.row));
-    }
-    for (const { key, row } of listRows(record)) {
-      const log = this.getLog(key);
-      const timestamp = getLatestTimestamp(row);
-      if (!log.hasStored(address, timestamp)) log.stored.set(address, timestamp);
-    }
+  private initialize({ setup, ring }: NodeState): void {
+    this.setup = setup;
+    this.factors = listReplicationFactors(setup);
+    this.addMutations(listInitialMutations(setup));
+    for (const each of this.created)
+      confirmInitialItem(this.getLog(each.key), each, this.listReplicas(each.key, ring), setup);
   }
 
   private beginRequest(

@@ -37,7 +37,8 @@ export const mongodbCommitPointIsSafe: Invariant = {
       ) {
         return `${address} was elected in term ${term} without the committed entry ${formatOpTime(newestCommit)}`;
       }
-      if (committed === 0) return undefined;
+      // The initial documents, at optime 1, were committed before the run.
+      if (committed <= (setup.initialDocuments?.length ? 1 : 0)) return undefined;
       count();
       const report = (problem: string): string =>
         `${address} has the commit point ${formatOpTime(committed)}, but ${problem}`;

@@ -4,6 +4,7 @@
 
 import type { Property } from "../../../properties/property.ts";
 import { getSystemDriver, getSystemTiming } from "../../../properties/system-checks.ts";
+import { itemName } from "../../../sim/client/item-key.ts";
 import { listPreloadedItems } from "../../../sim/client/request-log/initial-table-state.ts";
 import type { ClientSettings } from "../../../sim/client/settings.ts";
 import {
@@ -127,7 +128,7 @@ export function assemble(
   for (const each of workloads) validateWorkloadSupport(system.name, driver, each);
 
   const clients = clientGroups.reduce((sum, each) => sum + each.clients.length, 0);
-  const stored = [workload, ...tenants.map((each) => each.workload)].flatMap(listPreloadedItems);
+  const stored = listInitialItems([workload, ...tenants.map((each) => each.workload)], topology);
   const { fullMesh } = topology;
   const usesDatagrams = topology.transport === "datagrams";
   const servers = system.deploy({ zones, clients, stored, fullMesh, usesDatagrams });
@@ -155,6 +156,16 @@ export function assemble(
     phases,
     ...planFaults(scenario, scenarioCase, faultContext, servers),
   };
+}
+
+/** Tenants may share items, which are listed only once. */
+function listInitialItems(workloads: readonly (Workload | undefined)[], topology: Topology) {
+  const items = workloads
+    .flatMap(listPreloadedItems)
+    .filter(({ table }) => table !== undefined || !topology.preloadsOnlyTables);
+  if (workloads.length === 1) return items;
+  const names = new Set<string>();
+  return items.filter((item) => !names.has(itemName(item)) && names.add(itemName(item)));
 }
 
 /** Request logs and presets do not name a table, so they use that of the workload they replace. */

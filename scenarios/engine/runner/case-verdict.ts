@@ -25,7 +25,7 @@ import type {
 import { stripKeyHashes } from "../../../properties/recorders/readable-keys.ts";
 import type { PropertyResult } from "../../../properties/result.ts";
 import type { History, Operation } from "../../../sim/client/history.ts";
-import { mayWrite } from "../../../sim/client/request-classes.ts";
+import { isServed, mayWrite } from "../../../sim/client/request-classes.ts";
 import type { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import type { World } from "../../../sim/kernel/observer.ts";
 import { isValidForPrefix } from "../overrides/shorten-scenario.ts";
@@ -128,7 +128,6 @@ const hadNothingToCheck = ({ expected, verdict, checked, isIncomplete }: Propert
  * seed, so any successful operation is enough then. `explainEmptySearch` guards the whole search.
  */
 function servedWorkload({ history: { operations }, randomFaults = 0 }: CaseEvidence): boolean {
-  const isServed = ({ outcome }: Operation): boolean => outcome === "ok";
   const isLoad = ({ phase }: Operation): boolean => phase === "load";
   if (randomFaults > 0) return operations.some(isLoad) && operations.some(isServed);
   const isLoadWrite = (each: Operation): boolean => isLoad(each) && mayWrite(each);

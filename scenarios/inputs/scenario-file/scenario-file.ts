@@ -21,6 +21,7 @@ import { bindExpectations, readExpectations } from "./expectations.ts";
 import { type AssembledSystem, checkFaultEffects, rejectMissingIndexes } from "./fault-effects.ts";
 import { type FileFault, rewordFaultError } from "./faults.ts";
 import { type FileSetup, readFileSetup } from "./file-setup.ts";
+import { reportIgnoredOptions } from "./ignored-options.ts";
 import { type LayoutSetting, listLayoutSettings } from "./layout.ts";
 import { limits } from "./limits.ts";
 import type { FileExpectation } from "./metric-bounds.ts";
@@ -115,6 +116,7 @@ export async function parseScenarioFile(
   const cases = systems.map((each) => createCase(each, expectations, forOthers));
   const notes = [
     ...reportUnusedKeys(systems, layout, load),
+    ...reportIgnoredOptions(systems, setup),
     ...systems.flatMap((each, index) => describeAssumption(each, cases[index]!)),
     ...describeMissingLag(setup),
   ];

@@ -36,9 +36,9 @@ export async function adaptTable(
   return {
     system,
     workload: withIndexReads(
-      unsupported.includes("sort keys") ? withoutSortKeys(workload) : workload,
+      withoutSegments(unsupported.includes("sort keys") ? withoutSortKeys(workload) : workload),
     ),
-    lacks: listMissingFeatures(table, unsupported),
+    lacks: listMissingFeatures(table, workload, listed),
     ...(obstacle !== undefined && { obstacle }),
   };
 }
@@ -85,6 +85,12 @@ function withoutSortKeys(workload: DrawnWorkload): DrawnWorkload {
   return { ...rest, ...computeKeyAndValueSizes(computeMaxItemSize(workload), rest) };
 }
 
+/** These databases have no parallel scans, so each segment would read the whole table. */
+function withoutSegments(workload: DrawnWorkload): DrawnWorkload {
+  const { segments, ...scans } = workload.scans ?? {};
+  return segments === undefined ? workload : { ...workload, scans };
+}
+
 /** Unlike a GSI, these indexes can be read at any level. */
 const withIndexReads = (workload: DrawnWorkload): DrawnWorkload => {
   const { queries, reads } = workload;
@@ -94,7 +100,8 @@ const withIndexReads = (workload: DrawnWorkload): DrawnWorkload => {
 
 function listMissingFeatures(
   table: DeployedTable,
-  unsupported: readonly TableFeature[],
+  { mix, scans }: DrawnWorkload,
+  { unsupported = [], hasUnindexedCounters }: ListedSystem,
 ): readonly MissingFeature[] {
   const { indexes, sortKey, stream, expiry, strong, bytes, updates, isImplicit } = table;
   const hasIndexes = !unsupported.includes("indexes");
@@ -115,6 +122,18 @@ function listMissingFeatures(
       "sort key",
       "sort keys not modeled",
     ],
+    [
+      hasIndexes &&
+        indexes.some(({ projection, coverage = 1 }) => projection !== "all" || coverage < 1),
+      "index projection and coverage",
+      "an index has every item and attribute",
+    ],
+    [
+      hasUnindexedCounters && mix.update && mix.query,
+      "indexed counters",
+      "a counter that an increment creates is not indexed",
+    ],
+    [mix.scan && scans?.segments, "parallel scans", "no parallel scans"],
     [stream, "stream", "stream not modeled"],
     [expiry, "TTL", "TTL not modeled"],
     [bytes, "stored size", "stored size not modeled"],

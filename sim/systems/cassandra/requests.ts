@@ -101,7 +101,7 @@ const isIndexQuery = (request: Request): request is IndexQuery =>
 const isSerial = (level: ReadLevel | SerialLevel): level is SerialLevel =>
   level === "SERIAL" || level === "LOCAL_SERIAL";
 
-export const getStorageKey = ({ table, key }: Request): string =>
+export const getStorageKey = ({ table, key }: Pick<Request, "table" | "key">): string =>
   table === undefined ? key : `${table}/${key}`;
 
 function getReadLevel(

@@ -5,6 +5,7 @@
 
 import type { Delete, Get, Put, Query, RequestId } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
+import type { Stored } from "../../kernel/system.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import type { DuplicateFilter } from "../../parts/duplicate-filter.ts";
 import type { NodeHash } from "../../parts/merkle-tree.ts";
@@ -34,6 +35,7 @@ export interface Cluster {
 }
 
 export interface NodeSetup {
+  readonly initialItems?: readonly Stored[];
   readonly indexes?: readonly SecondaryIndex[];
   readonly cluster: Cluster;
   readonly config: Config;

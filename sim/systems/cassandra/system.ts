@@ -9,6 +9,7 @@ import type { SecondaryIndex } from "../../parts/secondary-index.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import { clientDriver } from "./client-driver.ts";
+import { createInitialDisks } from "./initial-items.ts";
 import { node } from "./node.ts";
 import { getReplicationFactor, parseReplication } from "./replication-factors.ts";
 import { type Config, configure, settings, withImpliedLayout } from "./settings.ts";
@@ -38,7 +39,11 @@ export function cassandra({ indexes = [], ...changes }: CassandraOptions = {}): 
   };
 }
 
-function deploy({ zones }: Plan, config: Config, indexes: readonly SecondaryIndex[]): Deployment {
+function deploy(
+  { zones, stored = [] }: Plan,
+  config: Config,
+  indexes: readonly SecondaryIndex[],
+): Deployment {
   const storage = zones.flatMap(({ name: zone, machines }) =>
     Array.from({ length: machines }, (_, index) => ({
       zone,
@@ -69,11 +74,15 @@ function deploy({ zones }: Plan, config: Config, indexes: readonly SecondaryInde
   }
   if (members.length === 0) throw new RangeError("expected at least 1 storage machine, got 0");
   const drivers = zones.map(({ name: zone }) => ({ zone, name: `driver-${zone}` as Address }));
+  const initialItems = stored.filter(({ sort }) => sort === undefined);
+  const setup = { cluster, config, indexes, initialItems };
+  const disks = createInitialDisks(setup);
   return {
+    stored: initialItems,
     machines: [...storage, ...drivers],
     placements: [
       ...storage.map(({ name: address }) =>
-        place({ address, machine: address, role: node, setup: { cluster, config, indexes } }),
+        place({ address, machine: address, role: node, setup, disk: disks.get(address)! }),
       ),
       ...drivers.map(({ name: address, zone }) => {
         const nodes = listNodes(getZoneLocation(zone, config).dataCentre);

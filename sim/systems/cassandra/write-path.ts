@@ -133,7 +133,7 @@ export type Change = Pick<Put, "kind" | "value" | "bytes" | "attributes"> | Pick
 
 /** Returns the row that a write produces with this timestamp. */
 export function createRow(
-  { setup }: NodeState,
+  { setup }: Pick<NodeState, "setup">,
   request: Change,
   stamp: number,
   at: LocalTime,

@@ -69,7 +69,7 @@ const isSupported = (request: Request): request is SupportedRequest =>
 
 export type SupportedRequest = Extract<Request, { readonly kind: "get" | "put" | "delete" }>;
 
-const getStorageKey = ({ table, key }: Request): string =>
+export const getStorageKey = ({ table, key }: Pick<Request, "table" | "key">): string =>
   table === undefined ? key : `${table}/${key}`;
 
 /**

@@ -7,6 +7,7 @@ import { ms } from "../../kernel/time.ts";
 import { place } from "../../kernel/topology.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
 import { bugs } from "./bugs.ts";
+import { createInitialDisks } from "./initial-items.ts";
 import { loadBalancer } from "./load-balancer.ts";
 import { node } from "./node.ts";
 import { type Config, configure, settings } from "./settings.ts";
@@ -27,7 +28,7 @@ export function dynamo(changes: Partial<Config> = {}): System {
   };
 }
 
-function deploy({ zones, usesDatagrams = false }: Plan, config: Config): Deployment {
+function deploy({ zones, stored = [], usesDatagrams = false }: Plan, config: Config): Deployment {
   const storage = zones.flatMap(({ name: zone, machines }) =>
     Array.from({ length: machines }, (_, index) => ({
       zone,
@@ -46,16 +47,15 @@ function deploy({ zones, usesDatagrams = false }: Plan, config: Config): Deploym
     zone,
     name: `load-balancer-${zone}` as Address,
   }));
+  const initialItems = stored.filter(({ sort }) => sort === undefined);
+  const setup = { machines, members, config, usesDatagrams };
+  const disks = createInitialDisks(setup, initialItems);
   return {
+    stored: initialItems,
     machines: [...storage, ...balancers],
     placements: [
       ...machines.map((address) =>
-        place({
-          address,
-          machine: address,
-          role: node,
-          setup: { machines, members, config, usesDatagrams },
-        }),
+        place({ address, machine: address, role: node, setup, disk: disks.get(address)! }),
       ),
       ...balancers.map(({ name: address }) =>
         place({

@@ -4,12 +4,26 @@
  */
 
 import type { Address } from "../../kernel/role.ts";
-import type { Deployment, Plan, SettingInForce, System, Zone } from "../../kernel/system.ts";
+import type {
+  Deployment,
+  Plan,
+  SettingInForce,
+  Stored,
+  System,
+  Zone,
+} from "../../kernel/system.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { asSetup, type MachineSpec, type Placement, place } from "../../kernel/topology.ts";
+import { noBallot } from "../../parts/ballot.ts";
+import { wholeRange } from "../../parts/key-range.ts";
 import { suggestNearest } from "../../parts/nearest.ts";
 import { type Config, configure } from "./config.ts";
 import { controlPlane } from "./control-plane/control-plane.ts";
+import {
+  createPreloadCheckpoint,
+  preloadLsn,
+  toPreloadedItem,
+} from "./deployment/preloaded-items.ts";
 import { storageDisk } from "./hardware.ts";
 import { replica } from "./replication-group/replica.ts";
 import { requestRouter } from "./request-path/request-router.ts";
@@ -60,7 +74,7 @@ export const describeFirstLeader = (zone: string | undefined): SettingInForce =>
 const address = (kind: string, zone: string): Address => `${kind}-${zone}` as Address;
 
 function deploy(
-  { zones }: Plan,
+  { zones, stored = [] }: Plan,
   config: Config,
   { firstLeader, drains = [], zones: replicaZones }: DynamoOptions,
 ): Deployment {
@@ -75,13 +89,22 @@ function deploy(
   const members = sites.map(({ name }) => address("storage", name));
   const initialLeader = address("storage", firstLeader ?? sites[0]?.name ?? "");
   const machines = zones.flatMap((zone) => listZoneMachines(zone, sites));
+  const initialItems = stored.filter(
+    ({ table, sort }) => table === undefined && sort === undefined,
+  );
+  const checkpoint = createInitialCheckpoint(members, initialItems);
   const placements: Placement[] = sites.map(({ name }) =>
     place({
       address: address("storage", name),
       machine: `storage-${name}`,
       role: replica,
-      setup: { members, config, firstLeader: initialLeader },
-      disk: [{ kind: "formatted" }],
+      setup: {
+        members,
+        config,
+        firstLeader: initialLeader,
+        ...(checkpoint && { born: preloadLsn }),
+      },
+      disk: [checkpoint ?? { kind: "formatted" }],
     }),
   );
   const routes = createSingleRouteMap(members, initialLeader);
@@ -103,7 +126,16 @@ function deploy(
     );
   }
   const entry = Object.fromEntries(zones.map(({ name }) => [name, address("router", name)]));
-  return { machines, placements, entry, connections: { timeout: config.connectionTimeout } };
+  const connections = { timeout: config.connectionTimeout };
+  return { machines, placements, entry, connections, stored: initialItems };
+}
+
+function createInitialCheckpoint(members: readonly Address[], stored: readonly Stored[]) {
+  if (stored.length === 0) return undefined;
+  const items = stored.map((item) => [item.key, toPreloadedItem(item)] as const);
+  const group = { members, leader: undefined, range: wholeRange };
+  // The group has yet to hold its first election.
+  return { ...createPreloadCheckpoint(group, 0, items, false), promised: noBallot };
 }
 
 interface ReplicaSite {

@@ -2,6 +2,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { SecondaryIndex } from "../../parts/secondary-index.ts";
+import type { Change } from "./documents.ts";
 import type { Config } from "./settings.ts";
 
 /** One member's entry in the replica set configuration. */
@@ -24,6 +25,8 @@ export interface MemberSetup {
   /** The nodes to notify when this member becomes primary or steps down. */
   readonly drivers: readonly Address[];
   readonly config: Config;
+  /** The documents on the members' disks when the run starts. */
+  readonly initialDocuments?: readonly Change[];
   readonly indexes?: readonly SecondaryIndex[];
   /** Absent if the replica set is not part of a sharded cluster. */
   readonly cluster?: Cluster;

@@ -18,6 +18,9 @@ export const getOpTimeLsn = (time: OpTime): Lsn => (time % positionsPerTerm) as 
 /** The optime before the first entry. */
 export const zeroOpTime = 0 as OpTime;
 
+/** The optime of the documents that exist before the run. */
+export const initialOpTime = createOpTime(0, 1);
+
 /** Formats an optime. "2.140" is entry 140, written in term 2. */
 export const formatOpTime = (time: OpTime): string =>
   `${getOpTimeTerm(time)}.${getOpTimeLsn(time)}`;

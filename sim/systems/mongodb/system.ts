@@ -13,6 +13,7 @@ import type { DisplayedSetting } from "../../parts/setting.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import { clientDriver } from "./client-driver.ts";
+import { createInitialCheckpoint, listInitialDocuments } from "./initial-items.ts";
 import { member } from "./member.ts";
 import { checkLayoutNames, createMembers } from "./member-layout.ts";
 import type { MemberSetup } from "./member-setup.ts";
@@ -67,7 +68,11 @@ const markUnused = (setting: DisplayedSetting): DisplayedSetting =>
 
 const formatList = (items: readonly string[]): string => items.join(",") || "none";
 
-function deploy({ zones }: Plan, config: Config, indexes: readonly SecondaryIndex[]): Deployment {
+function deploy(
+  { zones, stored = [] }: Plan,
+  config: Config,
+  indexes: readonly SecondaryIndex[],
+): Deployment {
   const storage = zones.map(({ name: zone, machines }) =>
     Array.from({ length: machines }, (_, index) =>
       createMachine(zone, `storage-${zone}-${index + 1}`),
@@ -87,9 +92,12 @@ function deploy({ zones }: Plan, config: Config, indexes: readonly SecondaryInde
   return {
     machines: [...layout.machines, ...entries],
     placements: [
-      ...layout.sets.flatMap((set) => placeMembers({ indexes, ...set })),
+      ...layout.sets.flatMap((set) =>
+        placeMembers({ indexes, initialDocuments: listInitialDocuments(set, stored), ...set }),
+      ),
       ...layout.entries,
     ],
+    stored,
     connections: {},
     entry: Object.fromEntries(entries.map(({ zone, name }) => [zone, name])),
   };
@@ -144,16 +152,18 @@ const listDataBearingMembers = ({ members }: MemberSetup): readonly Address[] =>
   members.filter(({ isArbiter }) => !isArbiter).map(({ address }) => address);
 
 /** Every member starts with a record of its last vote, so only a lost disk is empty. */
-const placeMembers = (setup: MemberSetup): readonly Placement[] =>
-  setup.members.map(({ address }) =>
+function placeMembers(setup: MemberSetup): readonly Placement[] {
+  const checkpoint = createInitialCheckpoint(setup);
+  return setup.members.map(({ address, isArbiter }) =>
     place({
       address,
       machine: address,
       role: member,
       setup,
-      disk: [{ kind: "voted", term: 0, for: address }],
+      disk: [...(isArbiter ? [] : checkpoint), { kind: "voted", term: 0, for: address }],
     }),
   );
+}
 
 /**
  * Assigns machines to shards round-robin across zones, so that a shard's members are in different

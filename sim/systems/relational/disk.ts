@@ -6,7 +6,7 @@
 import { ms } from "../../kernel/time.ts";
 import { recordsBetween } from "../../parts/replicated-log.ts";
 import { publishChanges } from "./database.ts";
-import { createIndexes } from "./indexes.ts";
+import { createIndexes, updateIndexEntries } from "./indexes.ts";
 import {
   addRecord,
   computeWalBytes,
@@ -16,6 +16,7 @@ import {
   type WalRecord,
 } from "./log.ts";
 import type { DiskRecord, ServerEffects } from "./messages.ts";
+import { installRowVersion } from "./rows.ts";
 import { cancelScans } from "./scans.ts";
 import { buggy, type ServerState, storeSyncKey } from "./state.ts";
 
@@ -72,6 +73,11 @@ export function rebuildRows(state: ServerState, upTo: number): void {
   const { database, setup } = state;
   database.rows = new Map();
   database.indexes = createIndexes(setup.indexes);
+  for (const row of state.isWitness ? [] : (setup.initialRows ?? [])) {
+    updateIndexEntries(database.indexes, database.rows, row);
+    // Position 1 precedes the first timeline, and every snapshot sees commit 0.
+    installRowVersion(database.rows, row, 1, 0, undefined);
+  }
   state.applied = 0;
   applyWal(state, upTo);
 }

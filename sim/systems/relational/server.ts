@@ -10,7 +10,7 @@ import { type Address, type Role, shutdownSignal, stepDownSignal } from "../../k
 import type { LocalTime } from "../../kernel/time.ts";
 import { admitOnce } from "../../parts/replay-window.ts";
 import { describe } from "./describe.ts";
-import { applyWal, flushWal, noteFlushed, replayDiskRecord } from "./disk.ts";
+import { flushWal, noteFlushed, rebuildRows, replayDiskRecord } from "./disk.ts";
 import { onPeerTimeout, onRequestVote, onVote, onVotePersisted, stopAwaiting } from "./election.ts";
 import {
   adoptTimeline,
@@ -173,7 +173,7 @@ export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetu
     state.timeline = Math.max(state.timeline, getWalEnd(wal).timeline);
     disk.asked = wal.log.last;
     disk.flushed = wal.log.last;
-    applyWal(state, wal.log.last);
+    rebuildRows(state, wal.log.last);
     if (hasLostDisk) {
       state.isWhole = isWitness;
       effects.persist({ kind: "data", isWhole: isWitness });

@@ -9,6 +9,7 @@ import type { Database } from "./database.ts";
 import type { IndexSpec } from "./indexes.ts";
 import type { Wal } from "./log.ts";
 import type { ChangeWhere } from "./messages.ts";
+import type { Change } from "./rows.ts";
 import type { CommitLevel, Config } from "./settings.ts";
 import { isNewerKey, type SyncKey } from "./sync-key.ts";
 
@@ -32,6 +33,8 @@ export interface ServerSetup {
   /** The initial primary. */
   readonly first: Address;
   readonly indexes: readonly IndexSpec[];
+  /** The base backup, to which every server applies its log. */
+  readonly initialRows?: readonly Change[];
   readonly jobs: readonly Job[];
   readonly config: Config;
 }

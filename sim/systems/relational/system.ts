@@ -5,9 +5,10 @@
 
 import { lognormal } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
-import type { Deployment, Plan, System } from "../../kernel/system.ts";
+import type { Deployment, Plan, Stored, System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";
 import { place } from "../../kernel/topology.ts";
+import { formatItemName } from "../../parts/item-name.ts";
 import { didYouMean } from "../../parts/nearest.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
 import { bugs } from "./bugs.ts";
@@ -15,6 +16,7 @@ import type { IndexSpec } from "./indexes.ts";
 import { resolveIsolation } from "./isolation.ts";
 import { adjustTimeouts, describeAdjustment } from "./patroni-timeouts.ts";
 import { proxy } from "./proxy.ts";
+import type { Change } from "./rows.ts";
 import { server } from "./server.ts";
 import {
   annotateSetting,
@@ -25,6 +27,7 @@ import {
 } from "./setting-checks.ts";
 import { type Config, configure, settings } from "./settings.ts";
 import type { Job, ServerSpec } from "./state.ts";
+import { getFullKey } from "./writes.ts";
 
 export interface Layout {
   /** An older name for the setting `firstLeader`. */
@@ -83,7 +86,7 @@ function createSystem(options: Options, explicitNames: readonly string[]): Syste
  * primary and more copies would not make it faster.
  */
 function deploy(
-  { zones }: Plan,
+  { zones, stored = [] }: Plan,
   config: Config,
   layout: Layout,
   explicitNames: readonly string[],
@@ -115,7 +118,15 @@ function deploy(
       isLockServer: true,
     }),
   );
-  const setup = { servers: [...servers, ...lockServers], first, indexes, jobs, config };
+  const initialRows = stored.map(toInitialRow);
+  const setup = {
+    servers: [...servers, ...lockServers],
+    first,
+    indexes,
+    initialRows,
+    jobs,
+    config,
+  };
   const proxies = zones.map(({ name: zone }) => ({ zone, name: `proxy-${zone}` as Address }));
   // Every server starts with a control file, so only a server that has lost its disk finds it empty.
   const disk = [{ kind: "control", isShutDown: false }] as const;
@@ -133,9 +144,15 @@ function deploy(
         return place({ address, machine: address, role: proxy, setup: proxySetup });
       }),
     ],
+    stored,
     connections: config.connectionTimeout === 0 ? {} : { timeout: config.connectionTimeout },
     entry: Object.fromEntries(proxies.map(({ zone, name }) => [zone, name])),
   };
+}
+
+function toInitialRow(item: Stored): Change {
+  const { value, bytes, attributes } = item;
+  return { key: formatItemName(item), value, bytes, of: getFullKey(item), attributes };
 }
 
 function chooseFirstPrimary(

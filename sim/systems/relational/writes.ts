@@ -76,7 +76,7 @@ export function recordChange(database: Database, transaction: Transaction, chang
   if (value !== before) writtenValues.push(value);
 }
 
-const getFullKey = (row: RowKey): RowKey | undefined =>
+export const getFullKey = (row: RowKey): RowKey | undefined =>
   row.sort === undefined && row.table === undefined ? undefined : pickKeyFields(row);
 
 /** A plain INSERT. It reports a duplicate key as a failed condition. */

@@ -70,10 +70,10 @@ export function groupItemsByPartition(
     byPartition.set(route.id, items);
   };
   const lsn = preloadLsn;
-  for (const { key, sort, table = "", value, bytes, attributes } of stored) {
+  for (const each of stored) {
+    const { key, sort, table = "" } = each;
     const storedKey = itemKey(key, sort);
-    const plain = { value, bytes, lsn };
-    const item = attributes === undefined ? plain : { extras: { attributes }, ...plain };
+    const item = toPreloadedItem(each);
     add(table, storedKey, item);
     for (const index of tables.get(table)?.indexes ?? []) {
       // A GSI that is created during the run gets its entries from the backfill.
@@ -92,6 +92,11 @@ export function groupItemsByPartition(
   return byPartition;
 }
 
+export function toPreloadedItem({ value, bytes, attributes }: Stored): Item {
+  const plain = { value, bytes, lsn: preloadLsn };
+  return attributes === undefined ? plain : { extras: { attributes }, ...plain };
+}
+
 /** `routes` are one table's partitions, in key order. */
 const findRoute = (routes: readonly Route[], key: string): Route | undefined =>
   routes[countLeading(routes, ({ range }) => range.from <= key) - 1];
@@ -104,12 +109,12 @@ const findRoute = (routes: readonly Route[], key: string): Route | undefined =>
  * @param hasStream Whether the table has a stream, which then starts after the preloaded items.
  */
 export function createPreloadCheckpoint(
-  { members, leader, range }: Route,
+  { members, leader, range }: Pick<Route, "members" | "leader" | "range">,
   bulkBytes: number,
   items: StoredItems,
   hasStream: boolean,
   witness?: Address,
-): DiskRecord {
+): Extract<DiskRecord, { kind: "checkpoint" }> {
   const logMembers = witness === undefined ? {} : { logMembers: [witness] };
   const membership = { lsn: 0 as Lsn, members, roster: members, ...logMembers };
   const streamStart = hasStream ? { followed: [[streamSince, preloadLsn] as const] } : {};

@@ -44,7 +44,9 @@ export function onMapRequest(
   publishMap(state, withPrimary(map, shardPrimary.shard, shardPrimary.term), affected, effects);
 }
 
-function createFoundingMap({ setup: { cluster, config } }: MemberState): ClusterMap {
+export function createFoundingMap({
+  setup: { cluster, config },
+}: Pick<MemberState, "setup">): ClusterMap {
   const names = cluster!.shards.map(({ name }) => name);
   return createInitialMap(names, Math.min(names.length, config.filledShards || names.length));
 }

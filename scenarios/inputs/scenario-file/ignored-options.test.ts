@@ -1,0 +1,42 @@
+import test from "ava";
+import { runEachSystem } from "./run-file.test-helper.ts";
+import { parseScenario } from "./scenario-file.ts";
+
+for (const [systems, keys, expected] of [
+  [
+    "dynamodb, mongodb, postgres",
+    "table: { indexes: [{ partitionKey: state }], projection: keys-only, indexCoverage: 50% }",
+    "projection and indexCoverage have no effect on mongodb and postgres",
+  ],
+  [
+    "cassandra",
+    "table: { ttl: until, indexes: [{ partitionKey: state, coverage: 50% }] }",
+    "ttl and coverage have no effect on cassandra",
+  ],
+  [
+    "dynamo, mongodb",
+    "table: { indexes: [{ partitionKey: state }] }",
+    "indexes has no effect on dynamo",
+  ],
+  [
+    "dynamodb",
+    "table: { start: new }",
+    "start has no effect, because the table starts in on-demand mode",
+  ],
+] as const) {
+  test(`a note says that ${expected}`, async (t) => {
+    const notes: string[] = [];
+    const onNote = (note: string) => notes.push(note.replace(/^\S+ /, ""));
+    await parseScenario(`systems: [${systems}]\nworkload: { keys: 5 }\n${keys}`, { onNote });
+    t.deepEqual(notes, [expected]);
+  });
+}
+
+test("a database without parallel scans does not read the table once for each segment", async (t) => {
+  const countScans = async (segments: number) => {
+    const workload = `{ rate: 5/s, requests: scan, segments: ${segments} }`;
+    const [run] = await runEachSystem(`systems: mongodb\nworkload: ${workload}\nduration: 1s`);
+    return run!.attempts.length;
+  };
+  t.is(await countScans(4), await countScans(1));
+});

@@ -1,6 +1,6 @@
 /** Formats a bill as rows and sentences, for the terminal and for reports. */
 
-import { oneOf } from "../sim/parts/nearest.ts";
+import { joinWithAnd } from "../sim/faults/fault-formatting.ts";
 import { binaryGigabyte, commitments, freeCapacityUnits } from "../sim/parts/prices.ts";
 import type {
   Bills,
@@ -168,7 +168,7 @@ export function describeUnpricedRegions(
   hint = " (--prices)",
 ): readonly string[] {
   if (unpricedRegions === undefined) return [];
-  const names = oneOf(unpricedRegions).replace(" or ", " and ");
+  const names = joinWithAnd(unpricedRegions);
   return [`The table has charges in ${names}, but all prices here are those of ${region}${hint}.`];
 }
 

@@ -13,6 +13,7 @@ test("the lines of a log can be parsed one at a time", (t) => {
   t.like(reader, { format: "csv", hasHeader: true });
   t.like(reader.read("1.5,set,b,20"), { time: 1_500_000, operation: "put", key: "b", bytes: 20 });
   t.regex(String(reader.read("1.5,juggle,b,20")), /unknown operation "juggle"/);
+  t.false(readerFor(["0,get,a,10"]).hasHeader);
   const json = readerFor(['{"time":0,"op":"get","key":"a"}']);
   t.like(json.read('{"time":2,"op":"get","key":"c"}'), { time: 2_000_000, key: "c" });
   t.is(json.read("2"), "not a JSON object");

@@ -37,10 +37,10 @@ export interface LineReader {
 export function readerFor(firstLines: readonly string[]): LineReader {
   const jsonLineCount = firstLines.filter((line) => line.trimStart().startsWith("{")).length;
   if (jsonLineCount * 2 > firstLines.length) return jsonReader();
-  const { format, remarks } = readTable(firstLines, []);
+  const { format, hasHeader } = readTable(firstLines, []);
   return {
     format: format as "twitter" | "csv",
-    hasHeader: !remarks.some((remark) => remark.startsWith("it has no header")),
+    hasHeader,
     read(line) {
       const entry = [...readTable(firstLines, [[...firstLines, line]]).entries].at(-1);
       if (entry === undefined) return "the line is blank";

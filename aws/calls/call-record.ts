@@ -29,4 +29,6 @@ export interface CallRecord extends CallOrigin {
   readonly background?: readonly ("stream" | "ttl")[];
   /** Facts that the program could not see, such as "applied, but the response was lost". */
   readonly notes: readonly string[];
+  /** For a stale read, the label of the write that it missed, such as "worker #3". */
+  readonly missedWrite?: string;
 }

@@ -6,7 +6,6 @@
 import { asObject } from "../../scenarios/inputs/parsing.ts";
 import type { CallRecord } from "../calls/call-record.ts";
 import { writesItems } from "../calls/call-traits.ts";
-import { findMissedWrite } from "../story/stale-reads.ts";
 
 type Call = Pick<CallRecord, "operation" | "input">;
 
@@ -65,7 +64,7 @@ export class CallPacing {
     }
     const [request, target] = [toRequestKey(call), toTargetKey(call)];
     this.repeats.set(request, (this.repeats.get(request) ?? 0) + 1);
-    const change = findMissedWrite(call) === undefined ? "delete" : "add";
+    const change = call.missedWrite === undefined ? "delete" : "add";
     this.staleRequests[change](request);
     this.staleTargets[change](target);
   }

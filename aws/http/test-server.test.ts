@@ -1,7 +1,6 @@
 import test from "ava";
 import { seconds } from "../../sim/kernel/time.ts";
 import { realSetTimeout } from "../clock/real.ts";
-import { findMissedWrite } from "../story/stale-reads.ts";
 import { startTestServer, type TestServerOptions } from "./test-server.ts";
 
 const TableName = "orders";
@@ -124,7 +123,7 @@ for (const [name, operation, createInput, note] of [
       calls.map(({ notes }) => notes),
       expected,
     );
-    t.true(calls.some(findMissedWrite));
+    t.true(calls.some(({ missedWrite }) => missedWrite !== undefined));
   });
 }
 

@@ -25,6 +25,7 @@ test("extra calls show a suite's early errors and stale reads", (t) => {
     sentAt: index,
     response: { status: index === 1 ? 400 : 200, body: {} },
     notes: index % 10 === 5 ? [`stale read: it missed the write of program #${index}`] : [],
+    ...(index % 10 === 5 && { missedWrite: `program #${index}` }),
   }));
   const shown = selectCalls(calls, 12, 50).filter((entry) => typeof entry !== "number");
   t.deepEqual(

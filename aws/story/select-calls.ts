@@ -4,7 +4,6 @@ import { isObject } from "../../scenarios/inputs/parsing.ts";
 import type { CallRecord } from "../calls/call-record.ts";
 import { accessesItems } from "../calls/call-traits.ts";
 import { formatCallLabel } from "./describe-call.ts";
-import { findMissedWrite } from "./stale-reads.ts";
 
 /**
  * Returns at most `maxCalls` calls in their original order. A number stands for that many omitted
@@ -44,7 +43,7 @@ function* listNotableCalls(calls: readonly CallRecord[]): Generator<number> {
   const positions = new Map<string | undefined, number>();
   for (const [index, call] of calls.entries()) {
     positions.set(formatCallLabel(call), index);
-    if (call.notes.length > 0) yield* [index, positions.get(findMissedWrite(call)) ?? index];
+    if (call.notes.length > 0) yield* [index, positions.get(call.missedWrite) ?? index];
   }
   for (const [index, { response }] of calls.entries())
     if (response !== undefined && response.status !== 200) yield index;
@@ -56,14 +55,14 @@ function* rankCalls(calls: readonly CallRecord[], maxCalls: number): Generator<n
   yield* [last, last - 1];
   const noted = calls.flatMap(({ notes }, index) => (notes.length > 0 ? [index] : [])).reverse();
   // A polling loop can have hundreds of stale reads, which must not push out the injected faults.
-  const isStale = (index: number): boolean => findMissedWrite(calls[index]!) !== undefined;
+  const isStale = (index: number): boolean => calls[index]!.missedWrite !== undefined;
   const anchors = [...noted.filter((index) => !isStale(index)), ...noted.filter(isStale)].slice(
     0,
     Math.ceil(maxCalls / 3),
   );
   for (const index of anchors) {
     const { process, call } = calls[index]!;
-    const missed = findMissedWrite(calls[index]!);
+    const missed = calls[index]!.missedWrite;
     yield index;
     if (missed !== undefined) yield calls.findIndex((each) => formatCallLabel(each) === missed);
     yield calls.findIndex((each) => each.process === process && each.call === call + 1);

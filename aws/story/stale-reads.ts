@@ -37,12 +37,6 @@ interface WrittenItem extends ItemAddress {
 /** A query or scan is compared with this many recently written items, which bounds its cost. */
 const maxRecentItems = 100;
 
-const missedWriteText = "it missed the write of ";
-
-/** Returns the label of the write that the call missed, if it has a note about a stale read. */
-export const findMissedWrite = ({ notes }: CallRecord): string | undefined =>
-  notes.find((note) => note.includes(missedWriteText))?.split(missedWriteText)[1];
-
 const toItemId = ({ key, sort }: ItemAddress): string => JSON.stringify([key, sort]);
 
 export class StaleReadDetector {
@@ -62,7 +56,7 @@ export class StaleReadDetector {
   /** Returns the Region for one call. If the call reads stale data, a note is added to it. */
   watch(
     region: Region<RegionRequest>,
-    by: CallId & { readonly notes: string[] },
+    by: CallId & { readonly notes: string[]; missedWrite?: string },
   ): Region<RegionRequest> {
     let isNoted = false;
     const read = async (request: ReadRequest): Promise<Response> => {
@@ -73,7 +67,9 @@ export class StaleReadDetector {
         : this.findMissed(request, response, writeCountAtSend, region.now());
       if (missed !== undefined) {
         const kind = "index" in request && request.index ? "the index was behind" : "stale read";
-        by.notes.push(`${kind}: ${missedWriteText}${formatCallLabel(missed)}`);
+        const label = formatCallLabel(missed);
+        by.missedWrite ??= label;
+        by.notes.push(`${kind}: it missed the write of ${label}`);
         isNoted = true;
       }
       return response;

@@ -73,7 +73,7 @@ test("a long story keeps the fault, its retry, the missed write and the end", (t
   calls[9] = put(10, "a");
   calls[99] = put(100, "a", { ...add, ...lost });
   for (let call = 2_000; call < 2_100; call += 1)
-    calls[call - 1] = put(call, "b", { notes: ["stale read: it missed the write of worker #500"] });
+    calls[call - 1] = put(call, "b", { notes: ["stale read"], missedWrite: "worker #500" });
   const story = formatStory(calls).join("\n");
   const shown = [...story.matchAll(/^ {2}worker #(\d+)/gm)].map(([, call]) => Number(call));
   t.is(shown.length, 12);

@@ -87,6 +87,14 @@ test("a template is resolved with its parameter defaults", (t) => {
     indexes: [],
     expiry: "until",
     notes: ['Assumed the defaults: Stage = "prod", Units = 25.'],
+    noteDetails: [
+      {
+        kind: "assumed",
+        subject: "Stage, Units",
+        affectsAnswer: false,
+        text: 'Assumed the defaults: Stage = "prod", Units = 25.',
+      },
+    ],
   });
   t.deepEqual(read(t, template, "#Users"), {
     name: "Users",

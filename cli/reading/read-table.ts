@@ -33,10 +33,8 @@ type OnRead = (path: string, text: string) => void;
  */
 export function readTableShapes(io: Io, tableFlag: string): readonly JsonObject[] {
   return parseFile(io.directory, tableFlag, parseTables).map(({ request, described }) => {
-    for (const note of described.notes ?? []) {
-      if (note.includes("in the bill")) continue; // A server computes no bill.
-      // A note ends with the flags of `run` and `plan` that override it, which do not apply here.
-      const text = note.replace(/ \(--[^()]*\)\.$/, ".");
+    for (const { kind, text } of described.noteDetails ?? []) {
+      if (kind === "not-billed") continue; // A server computes no bill.
       io.err.write(`quorate: note: table ${printable(`${request.TableName}: ${text}`)}\n`);
     }
     return request;

@@ -67,7 +67,9 @@ resource "aws_appautoscaling_policy" "writes" {
   target_tracking_scaling_policy_configuration { target_value = 55 }
 }`,
   });
-  t.deepEqual(described, {
+  const { noteDetails, ...table } = described;
+  t.like(noteDetails, [{ subject: "var.stage" }, { subject: "var.indexes" }]);
+  t.deepEqual(table, {
     name: "orders",
     partitionKey: "id",
     capacity: {

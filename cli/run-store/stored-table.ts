@@ -5,6 +5,7 @@
 
 import * as v from "valibot";
 import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
+import { warnIgnored } from "../../scenarios/inputs/tables/notes.ts";
 import { listOf, objectSchema, oneOfThese, positive, text } from "../reading/file-schemas.ts";
 
 const units = v.exactOptional(positive);
@@ -44,6 +45,14 @@ const index = objectSchema({
   ),
 });
 
+const note = objectSchema({
+  kind: oneOfThese(["ignored", "not-billed", "assumed"]),
+  subject: text,
+  affectsAnswer: v.boolean("true or false"),
+  text,
+  flags: v.exactOptional(text),
+});
+
 const described = objectSchema({
   name: text,
   partitionKey: text,
@@ -57,6 +66,7 @@ const described = objectSchema({
   requestsPrewarming: v.exactOptional(v.literal(true)),
   region: v.exactOptional(text),
   notes: v.exactOptional(listOf(text)),
+  noteDetails: v.exactOptional(listOf(note)),
   stream: v.exactOptional(
     oneOfThese(["keys-only", "new-image", "old-image", "new-and-old-images"]),
   ),
@@ -72,3 +82,14 @@ export interface UserTable {
 }
 
 export const userTableSchema = objectSchema({ from: text, described });
+
+/** Releases up to 0.3.0 stored only the sentences, and warned about those with this wording. */
+const storedWarning = /^Ignored .*(?:auto scaling|resource|module|\.tf)|legacy global table/;
+
+/** Restores the warnings of a table that an earlier release stored. */
+export function restoreWarnings({ from, described: table }: UserTable): UserTable {
+  const noteDetails = (table.notes ?? [])
+    .filter((sentence) => storedWarning.test(sentence))
+    .map((sentence) => warnIgnored(from, sentence));
+  return { from, described: { noteDetails, ...table } };
+}

@@ -1,8 +1,16 @@
 /** The ways in which a plan or advice is not about the user's table or traffic. */
 
-import type { CapacityPlan } from "../../properties/capacity-plan.ts";
+import type { Assumption, CapacityPlan } from "../../properties/capacity-plan.ts";
 import { listMetricsWarnings } from "../../properties/recorded-metrics-text.ts";
+import type { DescribedTable } from "../engine/described-table.ts";
+import { formatTableNote } from "../engine/table-note.ts";
 import type { PlanOptions } from "./plan/plan.ts";
+
+export const isRateAssumption = ({ flag }: Assumption): boolean => flag === "--rate";
+
+/** Only the first of these notes is printed as a warning, with a count of the others. */
+export const listTableWarnings = (table: Pick<DescribedTable, "noteDetails"> = {}): string[] =>
+  (table.noteDetails ?? []).filter(({ affectsAnswer }) => affectsAnswer).map(formatTableNote);
 
 /** @param skippedLines how many lines of a request log were rejected, and why */
 export function listInputWarnings(
@@ -10,10 +18,8 @@ export function listInputWarnings(
   plan: CapacityPlan,
   skippedLines?: string,
 ): string[] {
-  const rate = plan.assumptions.find(({ flag }) => flag === "--rate");
-  const [ignored, ...others] = (options.table?.notes ?? []).filter((note) =>
-    /^Ignored .*(?:auto scaling|resource|module)|legacy global table/.test(note),
-  );
+  const rate = plan.assumptions.find(isRateAssumption);
+  const [ignored, ...others] = listTableWarnings(options.table);
   const more =
     others.length === 0 ? "" : ` The notes on the table file list ${others.length} more.`;
   return [

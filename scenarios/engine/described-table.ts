@@ -2,6 +2,7 @@
 
 import type { Duration } from "../../sim/kernel/time.ts";
 import type { OptionKeys } from "../../sim/parts/options.ts";
+import type { TableNote } from "./table-note.ts";
 
 export interface DescribedTable {
   readonly name: string;
@@ -28,6 +29,8 @@ export interface DescribedTable {
   readonly start?: "new" | "in-service";
   /** Sentences about the parts of the definition that were ignored or assumed. */
   readonly notes?: readonly string[];
+  /** The notes from a table file, as data. */
+  readonly noteDetails?: readonly TableNote[];
   readonly stream?: StreamView;
   /** Settings of the stream consumer, if the user gives any. */
   readonly reader?: DescribedReader;
@@ -177,6 +180,7 @@ export const describedTableKeys: OptionKeys<DescribedTable> = {
   region: true,
   start: true,
   notes: true,
+  noteDetails: true,
   stream: true,
   expiry: true,
   regions: true,

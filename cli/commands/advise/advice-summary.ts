@@ -3,6 +3,9 @@
 import { formatLongTime, isDeciding } from "../../../properties/capacity-answer.ts";
 import { countText, dollarText, shareText } from "../../../properties/number-text.ts";
 import type { TrialOutcome } from "../../../scenarios/capacity/advice.ts";
+import { formatAssumption } from "../../../scenarios/capacity/advice-notes.ts";
+import { listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
+import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Field,
@@ -16,8 +19,17 @@ import { describeAssumptions } from "../plan/plan-summary.ts";
 import type { Advice, FixResult } from "./advice.ts";
 import { describeFix } from "./advice-answer.ts";
 
-/** Renders the headline, followed by the main alternatives. `--json` has all that were tried. */
-export function renderAdvice(advice: Advice, paint: Paint, width: number): string {
+/**
+ * Renders the headline, followed by the main alternatives. `--json` has all that were tried.
+ *
+ * @param userTable the table that the advice's notes describe
+ */
+export function renderAdvice(
+  advice: Advice,
+  paint: Paint,
+  width: number,
+  userTable?: DescribedTable,
+): string {
   const { answer, warnings, cures: helpfulFixes } = advice;
   const paragraph = (sentences: readonly string[]): string =>
     indented(table([[{ text: sentences }]], width - 2));
@@ -29,7 +41,7 @@ export function renderAdvice(advice: Advice, paint: Paint, width: number): strin
     `\n${paint.bold("possible fixes")}\n`,
     renderFixes(advice, paint),
     "\n",
-    renderFields(listFields(advice), width),
+    renderFields(listFields(advice, userTable), width),
   ].join("");
 }
 
@@ -78,14 +90,11 @@ function renderFixes(
 const formatColumns = (cells: readonly string[]): string =>
   cells.map((cell) => cell.padStart(13)).join("");
 
-function listFields(advice: Advice): readonly Field[] {
-  const { asItIs: current, maxThrottled, length, notes, warnings, assumptions, opposites } = advice;
+function listFields(advice: Advice, userTable: DescribedTable | undefined): readonly Field[] {
+  const { asItIs: current, maxThrottled, length, notes, assumptions, opposites } = advice;
   const target = `At most ${Number((maxThrottled * 100).toPrecision(6))}% of requests throttled after retries (--max-throttled), in a workload of ${countText(current.requests)} requests over ${formatLongTime(length)}.`;
-  const isAssumption = (note: string): boolean =>
-    assumptions.some(({ text }) => note.startsWith(text.slice(0, -1)));
-  const shownNotes = notes.filter(
-    (note) => !isAssumption(note) && !warnings.some((warning) => warning.includes(note)),
-  );
+  const shownElsewhere = [...assumptions.map(formatAssumption), listTableWarnings(userTable)[0]];
+  const shownNotes = notes.filter((note) => !shownElsewhere.includes(note));
   return [
     ["target", target],
     ...labelFirst("notes", shownNotes),
@@ -96,7 +105,7 @@ function listFields(advice: Advice): readonly Field[] {
           isDeciding(one) ||
           !opposites.some((other) => other.condition === one.condition && isDeciding(other)),
       ),
-      shownNotes,
+      userTable,
     ),
   ];
 }

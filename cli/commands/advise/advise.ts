@@ -14,7 +14,7 @@ import {
   readTableAndWorkload,
   withLoadFlags,
 } from "../../options/workload/load-flags.ts";
-import { describeUserTable } from "../../options/workload/user-table.ts";
+import { describeUserTable, resolveUserTable } from "../../options/workload/user-table.ts";
 import {
   type MetricsInput,
   readWorkloadFile,
@@ -23,6 +23,7 @@ import {
 import type { RunParameters } from "../../run-store/replay-command.ts";
 import { parseRunFile } from "../../run-store/run-file.ts";
 import { displayPath, type InputFile, isFolder, readInputFile } from "../../run-store/store.ts";
+import { restoreWarnings } from "../../run-store/stored-table.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
@@ -99,7 +100,12 @@ export const adviseCommand: CommandFactory = (io, done) =>
       io.out.write(
         flags.json
           ? `${printableJson(advice, 2)}\n`
-          : renderAdvice(advice, createPaint(io.out, io, flags.color), getOutputWidth(io.out)),
+          : renderAdvice(
+              advice,
+              createPaint(io.out, io, flags.color),
+              getOutputWidth(io.out),
+              resolveUserTable(parameters),
+            ),
       );
       done(exitCode.holds);
     });
@@ -138,14 +144,14 @@ async function readAdviceRequest(
       `cannot advise on ${name}, because it defines its own tables: expected a run of my-table`,
     );
   }
-  const { workload } = parameters;
+  const { workload, table } = parameters;
   const hasOverridingFlags =
     Object.keys(overrides).length > 0 ||
     (flags.set ?? flags.sdk ?? flags.scale ?? flags.seed) !== undefined;
   const ignoredFlagsNote =
     "The stored run defines the table, workload, settings and seed, so flags for them were ignored.";
   return {
-    parameters,
+    parameters: { ...parameters, ...(table && { table: restoreWarnings(table) }) },
     input: workload && readInput(io, workload.from, workload.scale, parameters),
     notes: hasOverridingFlags ? [ignoredFlagsNote] : [],
   };

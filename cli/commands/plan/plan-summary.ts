@@ -25,7 +25,10 @@ import {
   plainText,
   shareText,
 } from "../../../properties/number-text.ts";
-import { describeUserTable } from "../../options/workload/user-table.ts";
+import { isRateAssumption, listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
+import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
+import { listStatedFlags } from "../../../scenarios/inputs/tables/table-text.ts";
+import { describeUserTable, resolveUserTable } from "../../options/workload/user-table.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Field,
@@ -61,11 +64,13 @@ export function renderAnswerLine(
 /** Quiet output keeps the notes and caveats, because they qualify the answer. */
 export function renderPlanSummary(
   { parameters, inputNotes }: PlanRequest,
-  { plan, opposites, warnings }: PlanResult,
+  { plan, opposites }: PlanResult,
   { paint, width, quiet, report, worstMomentCommand }: PlanDisplay,
 ): string {
   const caveats = labelFirst("caveat", plan.caveats);
-  const isNew = (note: string): boolean => !warnings.some((warning) => warning.includes(note));
+  const userTable = resolveUserTable(parameters);
+  const [warned] = listTableWarnings(userTable);
+  const isNew = (note: string): boolean => note !== warned;
   if (quiet) {
     const tableNotes = labelFirst("table", parameters.table?.described.notes?.filter(isNew) ?? []);
     const lines = [...tableNotes, ...labelFirst("workload", inputNotes), ...caveats];
@@ -87,9 +92,9 @@ export function renderPlanSummary(
     ...labelFirst("table", tableLines),
     ...labelFirst("workload", inputNotes),
     ...describeAssumptions(
-      plan.assumptions.filter(({ text }) => isNew(text)),
+      plan.assumptions.filter((each) => !isRateAssumption(each)),
       opposites,
-      tableLines,
+      userTable,
     ),
     ...caveats,
     ...labelFirst("report", report === undefined ? [] : [report]),
@@ -105,20 +110,19 @@ export function renderPlanSummary(
 /** Assumptions for these flags are printed only if deciding. `--json` and the report list all. */
 const testedFlags = ["--keys", "--sort-keys", "--items", "--start", "--warm-wcu"];
 
-/** @param notes the lines printed earlier. An assumption that they state is not repeated. */
+/** @param printedTable the table described earlier. An assumption stated there is not repeated. */
 export function describeAssumptions(
   assumptions: readonly Assumption[],
   opposites: readonly TestedOpposite[],
-  notes: readonly string[],
+  printedTable: DescribedTable | undefined,
 ): readonly Field[] {
+  const statedFlags = printedTable === undefined ? [] : listStatedFlags(printedTable);
   const decidingFlags = opposites.filter(isDeciding).map(({ assumption }) => assumption);
   const shown = assumptions.filter(
     ({ flag }) => decidingFlags.includes(flag) || !testedFlags.includes(flag),
   );
   const phrases = shown.flatMap(({ summary, flag }) =>
-    summary === undefined || notes.some((note) => note.includes(`(${flag})`))
-      ? []
-      : `${summary} (${flag})`,
+    summary === undefined || statedFlags.includes(flag) ? [] : `${summary} (${flag})`,
   );
   const sentences = shown.flatMap(({ text, summary, flag }) =>
     summary === undefined ? `${text} (${flag})` : [],

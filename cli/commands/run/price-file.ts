@@ -4,7 +4,8 @@ import { resolve } from "node:path";
 import type { RegionalPrices } from "../../../properties/bills.ts";
 import { defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import { isObject } from "../../../scenarios/inputs/parsing.ts";
-import { didYouMean, oneOf } from "../../../sim/parts/nearest.ts";
+import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { type Chargeable, northVirginia, type PriceList } from "../../../sim/parts/prices.ts";
 import type { Io } from "../../io.ts";
 import { parseJson } from "../../reading/file-schemas.ts";
@@ -59,9 +60,7 @@ export function readPrices(io: Io, from: string): RegionalPrices {
   }
   const missing = requiredPrices.filter((name) => prices[name] === undefined);
   if (missing.length > 0) {
-    throw new UsageError(
-      `${from} is missing required prices: ${oneOf(missing).replace(/ or /, " and ")}`,
-    );
+    throw new UsageError(`${from} is missing required prices: ${joinWithAnd(missing)}`);
   }
   const list: Partial<Record<Chargeable, PriceList[Chargeable]>> = {};
   for (const name of allowedPrices) {

@@ -99,23 +99,24 @@ test("the page of a long run links to its notes, and names the differences from 
   t.notRegex(stale, /wording of an error/);
 });
 
-const record = (call: number, operation: string, input: object, note?: string): CallRecord => ({
+const record = (call: number, operation: string, input: object): CallRecord => ({
   process: "program",
   call,
   operation,
   input,
   sentAt: 0,
-  notes: note === undefined ? [] : [note],
+  notes: [],
 });
 
 test("stale reads are grouped, and long groups are shortened", (t) => {
-  const note = "stale read: it missed the write of program #1";
+  const missedWrite = "program #1";
   const staleReads = groupStaleReads([
     record(2, "GetItem", { TableName: "orders" }),
-    record(3, "BatchGetItem", {}, note),
-    ...[4, 5, 6, 7, 8, 9, 10].map((call) =>
-      record(call, "Query", { TableName: "orders", IndexName: "by-buyer" }, note),
-    ),
+    { ...record(3, "BatchGetItem", {}), missedWrite },
+    ...[4, 5, 6, 7, 8, 9, 10].map((call) => ({
+      ...record(call, "Query", { TableName: "orders", IndexName: "by-buyer" }),
+      missedWrite,
+    })),
   ]);
   t.deepEqual(describeDiagnosis({ staleReads, passesCalm: true, command: "" }).slice(0, 3), [
     "8 eventually consistent reads missed the command's own writes, which DynamoDB allows:",

@@ -3,7 +3,6 @@
 import type { CallRecord } from "../../../aws/calls/call-record.ts";
 import { accessesItems, writesItems } from "../../../aws/calls/call-traits.ts";
 import type { SeedFailure, SeedRun } from "../../../aws/calls/seed-search.ts";
-import { findMissedWrite } from "../../../aws/story/stale-reads.ts";
 import { formatName } from "../../../aws/story/value-text.ts";
 import { asObject } from "../../../scenarios/inputs/parsing.ts";
 import { counted } from "../../../sim/parts/counted.ts";
@@ -37,11 +36,12 @@ const readsEventually = (call: CallRecord): boolean =>
  * the failure did not repeat, a passing run with `--calm` proves little, so a note is required.
  */
 export const mayComeFromStaleReads = ({ faults, repeats, run }: SeedFailure<SeedRun>): boolean =>
-  faults.length === 0 && run.calls.some(repeats ? readsEventually : findMissedWrite);
+  faults.length === 0 &&
+  run.calls.some(repeats ? readsEventually : ({ missedWrite }) => missedWrite !== undefined);
 
 export function groupStaleReads(calls: readonly CallRecord[]): readonly StaleReadGroup[] {
   const groups = new Map<string, StaleReadGroup & { readonly calls: number[] }>();
-  for (const record of calls.filter((each) => findMissedWrite(each) !== undefined)) {
+  for (const record of calls.filter((each) => each.missedWrite !== undefined)) {
     const { operation, input, call } = record;
     const { TableName: table, IndexName: index } = input as Record<string, string | undefined>;
     const key = JSON.stringify([operation, table, index]);

@@ -8,12 +8,10 @@ import { withUsageErrors } from "../../usage-error.ts";
  * Describes the table from `--table` after applying the table flags in `load`. Returns no lines if
  * there is no table file.
  */
-export const describeUserTable = ({
-  table,
-  load = {},
-}: Pick<RunFile, "table" | "load">): readonly string[] =>
-  table === undefined
-    ? []
-    : formatTableLines(
-        applyTableOverrides(table.described, withUsageErrors(() => parseWorkloadFlags(load)).table),
-      );
+export const describeUserTable = (run: Pick<RunFile, "table" | "load">): readonly string[] =>
+  run.table === undefined ? [] : formatTableLines(resolveUserTable(run)!);
+
+/** Returns the table of `--table` with the other flags applied. */
+export const resolveUserTable = ({ table, load = {} }: Pick<RunFile, "table" | "load">) =>
+  table &&
+  applyTableOverrides(table.described, withUsageErrors(() => parseWorkloadFlags(load)).table);

@@ -34,7 +34,7 @@ export function readTable(
   sample: readonly string[],
   batches: Iterable<readonly string[]>,
   table: LogTable = {},
-): ParsedLog {
+): ParsedLog & { readonly hasHeader: boolean } {
   const layout = detectLayoutFromHeader(sample, table) ?? detectHeaderlessLayout(sample);
   const { names, positions, separator, headerLines, format } = layout;
   const remarks: string[] = [];
@@ -57,6 +57,7 @@ export function readTable(
   remarks.push(...inferred.remarks);
   return {
     format,
+    hasHeader: headerLines > 0,
     columns: (Object.keys(positions) as Column[]).map((column) => {
       return { column, name: names[positions[column]!]!.trim() };
     }),

@@ -8,11 +8,14 @@ export const replicaSetting: FieldRule = {
   ignored: "every Region uses the settings of the first one",
 };
 
-const recoveryFallback = "point-in-time recovery is assumed to be enabled (--pitr)";
+const recoveryFallback = {
+  fallback: "point-in-time recovery is assumed to be enabled",
+  flags: "--pitr",
+};
 const pointInTimeRecovery: FieldRule = {
-  fallback: recoveryFallback,
+  ...recoveryFallback,
   // The price does not depend on the recovery period.
-  fields: { PointInTimeRecoveryEnabled: { fallback: recoveryFallback }, RecoveryPeriodInDays: {} },
+  fields: { PointInTimeRecoveryEnabled: recoveryFallback, RecoveryPeriodInDays: {} },
 };
 
 const replicaOverrides: FieldRules = {
@@ -31,7 +34,8 @@ const tableOrIndexFields: FieldRules = {
   },
   OnDemandThroughput: {
     fields: known("MaxReadRequestUnits MaxWriteRequestUnits"),
-    fallback: "no maximum is assumed (--max-wcu, --max-rcu)",
+    fallback: "no maximum is assumed",
+    flags: "--max-wcu, --max-rcu",
   },
   WarmThroughput: { fields: known("ReadUnitsPerSecond WriteUnitsPerSecond Status") },
   ContributorInsightsSpecification: notBilled,
@@ -44,16 +48,17 @@ const indexes: FieldRule = {
     ...known("IndexSizeBytes IndexArn IndexStatus Backfilling"),
     IndexName: { fallback: "the unresolved part of the name is left out" },
     Projection: {
-      fallback: "ALL is assumed (--projection)",
+      fallback: "ALL is assumed",
+      flags: "--projection",
       fields: {
-        ProjectionType: { fallback: "ALL is assumed (--projection)" },
+        ProjectionType: { fallback: "ALL is assumed", flags: "--projection" },
         NonKeyAttributes: { fallback: "it counts as one attribute" },
       },
     },
   },
 };
 
-const tableClass: FieldRule = { fallback: "the Standard class is assumed (--table-class)" };
+const tableClass: FieldRule = { fallback: "the Standard class is assumed", flags: "--table-class" };
 const stream = "a stream with new and old images is assumed";
 
 export const apiFields: FieldRules = {
@@ -63,7 +68,8 @@ export const apiFields: FieldRules = {
   ...known("Tags SSESpecification SSEDescription DeletionProtectionEnabled ResourcePolicy"),
   TableName: { fallback: "the unresolved part of the name is left out" },
   BillingMode: {
-    fallback: "the mode depends on whether the table has capacity units (--on-demand, --wcu)",
+    fallback: "the mode depends on whether the table has capacity units",
+    flags: "--on-demand, --wcu",
   },
   BillingModeSummary: { fields: known("BillingMode LastUpdateToPayPerRequestDateTime") },
   TableClass: tableClass,
@@ -71,7 +77,8 @@ export const apiFields: FieldRules = {
   GlobalSecondaryIndexes: indexes,
   LocalSecondaryIndexes: indexes,
   StreamSpecification: {
-    fallback: "no stream is assumed (--function)",
+    fallback: "no stream is assumed",
+    flags: "--function",
     fields: {
       StreamEnabled: { fallback: "the stream is assumed to be enabled" },
       StreamViewType: { fallback: stream },
@@ -96,5 +103,8 @@ export const apiFields: FieldRules = {
   MultiRegionConsistency: { fallback: "eventual consistency is assumed" },
   PointInTimeRecoverySpecification: pointInTimeRecovery,
   KinesisStreamSpecification: notBilled,
-  ImportSourceSpecification: { ignored: "the size of the imported data is unknown (--stored)" },
+  ImportSourceSpecification: {
+    ignored: "the size of the imported data is unknown",
+    flags: "--stored",
+  },
 };

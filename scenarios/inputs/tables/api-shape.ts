@@ -9,12 +9,11 @@ import type {
 import { asObject, asObjectArray, InputError, isObject, type JsonObject } from "../parsing.ts";
 import { apiFields } from "./api-fields.ts";
 import { applyScalingRules } from "./auto-scaling.ts";
-import { auditFields } from "./field-audit.ts";
+import { auditFields, noteIgnoredField } from "./field-audit.ts";
+import { type AddNote, noteAssumed, toNoteFields, warnIgnored } from "./notes.ts";
 import {
-  type AddNote,
   isFalse,
   isUnresolved,
-  mergeNotes,
   quote,
   rejectUnset,
   type ScalingRule,
@@ -41,8 +40,8 @@ export function parseTableDefinition(resource: TableResource, inputName: string)
   const { shape, scaling = [], unset } = resource;
   const name = sanitizeName(shape.TableName) ?? "my-table";
   const label = `${inputName}, ${name}`;
-  const notes = new Set([...(resource.notes ?? []), ...auditFields(shape, apiFields)]);
-  const note: AddNote = (sentence) => notes.add(sentence);
+  const notes = [...(resource.notes ?? []), ...auditFields(shape, apiFields)];
+  const note: AddNote = (each) => notes.push(each);
   const keys = parseKeySchema(shape.KeySchema);
   if (keys.partitionKey === undefined) {
     rejectUnset(`${label}: the partition key`, unset?.key);
@@ -71,7 +70,11 @@ export function parseTableDefinition(resource: TableResource, inputName: string)
   const expiry = parseTtlAttribute(shape.TimeToLiveSpecification);
   if (shape.TableStatus !== undefined && context.mode === "provisioned") {
     note(
-      "describe-table does not show auto scaling, so fixed capacity is assumed (--wcu MIN..MAX, --rcu MIN..MAX).",
+      noteAssumed(
+        "auto scaling",
+        "describe-table does not show auto scaling, so fixed capacity is assumed.",
+        "--wcu MIN..MAX, --rcu MIN..MAX",
+      ),
     );
   }
   return {
@@ -88,7 +91,7 @@ export function parseTableDefinition(resource: TableResource, inputName: string)
     ...parseRegions(shape),
     ...parseRecovery(shape),
     ...(isWarmed && !(shape.TableStatus ?? shape.TableArn) && { requestsPrewarming: true }),
-    ...(notes.size === 0 ? {} : { notes: mergeNotes(notes) }),
+    ...toNoteFields(notes),
   };
 }
 
@@ -156,7 +159,11 @@ function parseBillingMode(shape: JsonObject, note: AddNote): Mode {
   if (hasUnits(shape.ProvisionedThroughput)) return "provisioned";
   if (billingMode === undefined) {
     note(
-      "The table has no billing mode and no capacity, so on-demand mode is assumed (--wcu, --rcu).",
+      noteAssumed(
+        "BillingMode",
+        "The table has no billing mode and no capacity, so on-demand mode is assumed.",
+        "--wcu, --rcu",
+      ),
     );
   }
   return "on-demand";
@@ -178,7 +185,12 @@ function parseCapacity(
   const label = index === undefined ? table : `${table}, ${index}`;
   const unusedField = mode === "provisioned" ? "OnDemandThroughput" : "ProvisionedThroughput";
   if (hasUnits(shape[unusedField])) {
-    note(`Ignored ${unusedField}: the table is in ${mode} mode (--on-demand, --wcu).`);
+    note(
+      noteIgnoredField(unusedField, {
+        ignored: `the table is in ${mode} mode`,
+        flags: "--on-demand, --wcu",
+      }),
+    );
   }
   const warm = asObject(shape.WarmThroughput);
   const limits: Record<string, number | undefined> = {
@@ -221,7 +233,11 @@ function parseIndexes(shape: JsonObject, context: TableContext): readonly Descri
   for (const { index } of context.scaling) {
     if (index === undefined || globals.some((each) => hasName(each, index))) continue;
     context.note(
-      `Ignored auto scaling of ${quote(index)}: the table has no such GSI (--index-wcu, --index-rcu).`,
+      warnIgnored(
+        String(index),
+        `Ignored auto scaling of ${quote(index)}: the table has no such GSI.`,
+        "--index-wcu, --index-rcu",
+      ),
     );
   }
   return [
@@ -253,7 +269,13 @@ function parseIndex(
   const isCounted = itemCount !== undefined && index.IndexStatus !== "CREATING";
   const coverage = isCounted && context.itemCount ? itemCount / context.itemCount : 1;
   if (!asObject(index.Projection).ProjectionType && !isUnresolved(index.Projection)) {
-    context.note(`The index ${name} has no projection type, so ALL is assumed (--projection).`);
+    context.note(
+      noteAssumed(
+        name,
+        `The index ${name} has no projection type, so ALL is assumed.`,
+        "--projection",
+      ),
+    );
   }
   return {
     name,
@@ -280,7 +302,13 @@ function parseProjection({
 function parseStreamView(specification: unknown, note: AddNote): StreamView | undefined {
   const { StreamEnabled, StreamViewType } = asObject(specification);
   if (isFalse(StreamEnabled) || !(StreamEnabled || StreamViewType)) return undefined;
-  if (!StreamViewType) note("The stream has no view type, so new and old images are assumed.");
+  if (!StreamViewType)
+    note(
+      noteAssumed(
+        "StreamViewType",
+        "The stream has no view type, so new and old images are assumed.",
+      ),
+    );
   return views[String(StreamViewType)] ?? "new-and-old-images";
 }
 

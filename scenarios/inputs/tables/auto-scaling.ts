@@ -2,7 +2,8 @@
 
 import { seconds } from "../../../sim/kernel/time.ts";
 import type { DescribedCapacity, DescribedScaling } from "../../engine/described-table.ts";
-import { type AddNote, quote, type ScalingRule, toPlaceholderText } from "./table-resource.ts";
+import { type AddNote, type Note, noteAssumed, noteIgnored, warnIgnored } from "./notes.ts";
+import { quote, type ScalingRule, toPlaceholderText } from "./table-resource.ts";
 
 /** A scalable target and its policy, in any file format. */
 export interface ScalableTarget extends Omit<ScalingRule, "index" | "kind"> {
@@ -13,10 +14,13 @@ export interface ScalableTarget extends Omit<ScalingRule, "index" | "kind"> {
   readonly dimension: unknown;
   /** False if the template's condition for the target is false. */
   readonly isCreated?: boolean;
-  readonly notes: readonly string[];
+  readonly notes: readonly Note[];
 }
 
-export const notSimulated = { ignored: "only plain target tracking is simulated" };
+export const notSimulated = {
+  ignored: "only plain target tracking is simulated",
+  note: { affectsAnswer: true },
+};
 
 /**
  * Returns the rules for the table that has one of `names`. A target that belongs to no table in the
@@ -36,14 +40,22 @@ export function selectScalingRules(
       if (!names.includes(table) && allNames.includes(table)) return [];
       if (!names.includes(table) || units === undefined) {
         note(
-          `Ignored the auto scaling target ${id}: ${quote(names.includes(table) ? dimension : resourceId)} does not identify the capacity of a table in this file (--wcu MIN..MAX, --rcu MIN..MAX).`,
+          warnIgnored(
+            id,
+            `Ignored the auto scaling target ${id}: ${quote(names.includes(table) ? dimension : resourceId)} does not identify the capacity of a table in this file.`,
+            "--wcu MIN..MAX, --rcu MIN..MAX",
+          ),
         );
         return [];
       }
-      for (const sentence of notes) note(sentence);
+      for (const each of notes) note(each);
       if (isCreated === false) {
         note(
-          `Ignored the auto scaling target ${id}: its condition is false (--wcu MIN..MAX, --rcu MIN..MAX).`,
+          warnIgnored(
+            id,
+            `Ignored the auto scaling target ${id}: its condition is false.`,
+            "--wcu MIN..MAX, --rcu MIN..MAX",
+          ),
         );
         return [];
       }
@@ -68,12 +80,22 @@ export function applyScalingRules(
     const subject = `${kind} auto scaling${index === undefined ? "" : ` of ${index}`}`;
     const flag = `--${index === undefined ? "" : "index-"}${kind[0]}cu`;
     if (capacity.mode === "on-demand") {
-      note(`Ignored ${subject}: the table is in on-demand mode (${flag} MIN..MAX).`);
+      note(
+        warnIgnored(
+          subject,
+          `Ignored ${subject}: the table is in on-demand mode.`,
+          `${flag} MIN..MAX`,
+        ),
+      );
       continue;
     }
     if (rules.findIndex((other) => other.kind === kind) < position) {
       note(
-        `Ignored a second range for ${subject}, ${quote(rule.min)} to ${quote(rule.max)} (${flag} MIN..MAX).`,
+        warnIgnored(
+          subject,
+          `Ignored a second range for ${subject}, ${quote(rule.min)} to ${quote(rule.max)}.`,
+          `${flag} MIN..MAX`,
+        ),
       );
       continue;
     }
@@ -99,12 +121,20 @@ function parseCooldowns(
   note: AddNote,
 ): Pick<DescribedScaling, "scaleInCooldown"> {
   if (Number(scaleOutCooldown ?? 0) !== 0)
-    note("The scale-out cooldown has no effect, because it does not block a larger increase.");
+    note(
+      noteIgnored(
+        subject,
+        "The scale-out cooldown has no effect, because it does not block a larger increase.",
+      ),
+    );
   const length = Number(scaleInCooldown ?? 0);
   if (Number.isSafeInteger(length * 1e6) && length >= 0)
     return length === 0 ? {} : { scaleInCooldown: seconds(length) };
   note(
-    `Ignored the scale-in cooldown of ${subject}: ${quote(scaleInCooldown)} is not a number of seconds.`,
+    warnIgnored(
+      subject,
+      `Ignored the scale-in cooldown of ${subject}: ${quote(scaleInCooldown)} is not a number of seconds.`,
+    ),
   );
   return {};
 }
@@ -118,7 +148,11 @@ function parsePolicy(
   const [least, most, percent] = [Number(min), Number(max), Number(target)];
   if (!(Number.isInteger(least) && Number.isInteger(most) && least >= 1 && most >= least)) {
     note(
-      `Ignored ${subject}: ${quote(min)} to ${quote(max)} is not a range of units (${flag} MIN..MAX).`,
+      warnIgnored(
+        subject,
+        `Ignored ${subject}: ${quote(min)} to ${quote(max)} is not a range of units.`,
+        `${flag} MIN..MAX`,
+      ),
     );
     return undefined;
   }
@@ -126,7 +160,13 @@ function parsePolicy(
   const found =
     target === undefined ? "no target tracking policy" : `the unusable target ${quote(target)}`;
   if (least < most) {
-    note(`The ${subject} has ${found}, so 70 % is assumed (${flag} ${least}..${most}:50%).`);
+    note(
+      noteAssumed(
+        subject,
+        `The ${subject} has ${found}, so 70 % is assumed.`,
+        `${flag} ${least}..${most}:50%`,
+      ),
+    );
   }
   return { least, most };
 }

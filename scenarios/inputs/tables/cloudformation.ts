@@ -9,14 +9,8 @@ import { notSimulated, type ScalableTarget, selectScalingRules } from "./auto-sc
 import { auditFields, type FieldRules, known } from "./field-audit.ts";
 import { convertGlobalTable, convertTracking, trackingFields } from "./global-table.ts";
 import { createResolver, expandLoops } from "./intrinsic-functions.ts";
-import {
-  type AddNote,
-  isUnresolved,
-  quote,
-  streamConsumerNote,
-  type TableResource,
-  toPlaceholderText,
-} from "./table-resource.ts";
+import { type AddNote, type Note, noteAssumed, streamConsumerNote, warnIgnored } from "./notes.ts";
+import { isUnresolved, quote, type TableResource, toPlaceholderText } from "./table-resource.ts";
 
 /** A resource with resolved properties, and what was assumed to resolve them. */
 interface Resource {
@@ -25,7 +19,7 @@ interface Resource {
   readonly properties: JsonObject;
   /** False if the resource's condition is false. */
   readonly isCreated: boolean;
-  readonly notes: readonly string[];
+  readonly notes: readonly Note[];
 }
 
 /** Replaces the variables of a tool that generates the template, such as Serverless Framework. */
@@ -50,10 +44,16 @@ export function findTemplateTables(
   return tables.map((table) => {
     const { id, type, properties } = table;
     const notes = [...table.notes];
-    const note: AddNote = (sentence) => notes.push(sentence);
+    const note: AddNote = (each) => notes.push(each);
     for (const name of unexpanded)
-      note(`Ignored the resources of ${quote(name)}: the file does not resolve them.`);
-    if (!table.isCreated) note("The table's condition is false, but the table is read anyway.");
+      note(
+        warnIgnored(
+          name,
+          `Ignored the resources of ${quote(name)}: the file does not resolve them.`,
+        ),
+      );
+    if (!table.isCreated)
+      note(noteAssumed(id, "The table's condition is false, but the table is read anyway."));
     const { shape, scaling = [] } = converters[type]!(properties, note);
     const { TableName } = shape;
     const hasName =
@@ -61,7 +61,10 @@ export function findTemplateTables(
       (!isUnresolved(TableName) || sanitizeName(TableName) !== undefined);
     if (!hasName && TableName !== undefined) {
       note(
-        `TableName is ${quote(TableName)}, which the file does not resolve, so the logical ID is used.`,
+        noteAssumed(
+          "TableName",
+          `TableName is ${quote(TableName)}, which the file does not resolve, so the logical ID is used.`,
+        ),
       );
     }
     if (shape.StreamSpecification && hasStreamConsumer(template, id)) note(streamConsumerNote);
@@ -90,7 +93,7 @@ function listResources(template: JsonObject, substitute: Substitute): readonly R
     if (!relevantTypes.test(String(Type))) return [];
     // A property that is indented too little becomes an attribute of the resource.
     const notes = [...auditFields(attributes, resourceAttributes, `${id}.`)];
-    const note: AddNote = (sentence) => notes.push(sentence);
+    const note: AddNote = (each) => notes.push(each);
     const { resolve, isTrue } = createResolver(template, note);
     // Tags and encryption are not simulated, so resolve them without adding notes.
     const { Tags, SSESpecification, ...relevant } = asObject(Properties);
@@ -181,7 +184,7 @@ const converters: Readonly<Record<string, Converter>> = {
   "AWS::Serverless::SimpleTable": ({ PrimaryKey, ...properties }, note) => {
     const { Name = "id", Type = "String" } = asObject(PrimaryKey);
     const keyRules = { PrimaryKey: { fields: known("Name Type") } };
-    for (const sentence of auditFields({ PrimaryKey }, keyRules)) note(sentence);
+    for (const each of auditFields({ PrimaryKey }, keyRules)) note(each);
     const shape = {
       ...(properties.ProvisionedThroughput === undefined && { BillingMode: "PAY_PER_REQUEST" }),
       ...properties,

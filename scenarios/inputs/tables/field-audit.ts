@@ -2,13 +2,17 @@
 
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { isObject, type JsonObject } from "../parsing.ts";
+import { type Note, noteAssumed, noteIgnored, warnIgnored } from "./notes.ts";
 import { isFalse, isUnresolved, quote } from "./table-resource.ts";
 
 export interface FieldRule {
   /** Why the field is ignored although it can affect capacity or cost. */
   readonly ignored?: string;
-  /** What is assumed if the value is unresolved, and the flag that changes it. */
+  /** What is assumed if the value is unresolved. */
   readonly fallback?: string;
+  /** The flags that replace the ignored or unresolved value. */
+  readonly flags?: string;
+  readonly note?: Partial<Pick<Note, "kind" | "affectsAnswer">>;
   /** The rules for the fields of an object, or of each object in a list. */
   readonly fields?: FieldRules;
 }
@@ -19,33 +23,50 @@ export type FieldRules = Readonly<Record<string, FieldRule>>;
 export const known = (names: string): FieldRules =>
   Object.fromEntries(names.split(" ").map((name) => [name, {}]));
 
-export const notBilled: FieldRule = { ignored: "not included in the bill" };
+export const notBilled: FieldRule = {
+  ignored: "not included in the bill",
+  note: { kind: "not-billed" },
+};
 
-/** Returns a sentence for each field that is set but not used as written. */
-export function auditFields(object: JsonObject, rules: FieldRules, prefix = ""): readonly string[] {
+/** Returns a note for each field that is set but not used as written. */
+export function auditFields(object: JsonObject, rules: FieldRules, prefix = ""): readonly Note[] {
   return Object.entries(object).flatMap(([name, value]) => {
     if (isUnset(value)) return [];
     const path = `${prefix}${name}`;
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
     if (rule === undefined) {
       const hint = didYouMean(name, Object.keys(rules));
-      return `Ignored the unknown field ${quote(path)}${hint.endsWith("?") ? hint : "."}`;
+      return noteIgnored(
+        path,
+        `Ignored the unknown field ${quote(path)}${hint.endsWith("?") ? hint : "."}`,
+      );
     }
     if (rule.ignored !== undefined) {
-      return isDisabled(value) ? [] : `Ignored ${name}: ${rule.ignored}.`;
+      return isDisabled(value) ? [] : noteIgnoredField(name, rule);
     }
     return (Array.isArray(value) ? value : [value]).flatMap((each) => auditValue(each, rule, path));
   });
 }
 
-function auditValue(value: unknown, rule: FieldRule, path: string): readonly string[] {
+export function noteIgnoredField(name: string, { ignored, flags, note }: FieldRule): Note {
+  const list = ["Ignored ", name, `: ${ignored}.`] as const;
+  return { ...noteIgnored(name, list.join(""), flags), ...note, list };
+}
+
+function auditValue(value: unknown, rule: FieldRule, path: string): readonly Note[] {
   const { fields, fallback = fields && "it is ignored" } = rule;
   if (fallback !== undefined && isUnresolved(value)) {
-    return [`${path} is ${quote(value)}, which the file does not resolve, so ${fallback}.`];
+    return [
+      noteAssumed(
+        path,
+        `${path} is ${quote(value)}, which the file does not resolve, so ${fallback}.`,
+        rule.flags,
+      ),
+    ];
   }
   if (fields === undefined) return [];
   if (isObject(value)) return auditFields(value, fields, `${path}.`);
-  return [`Ignored ${path}: expected an object, found ${quote(value)}.`];
+  return [warnIgnored(path, `Ignored ${path}: expected an object, found ${quote(value)}.`)];
 }
 
 /** Tools write null, "" or an empty list for a field that the user left out. */

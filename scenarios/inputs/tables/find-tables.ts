@@ -8,6 +8,7 @@ import { asObject, InputError, isObject, type JsonObject, tryParseJson } from ".
 import { sanitizeName } from "./api-shape.ts";
 import { findTemplateTables, isResourceList } from "./cloudformation.ts";
 import { auditFields, known } from "./field-audit.ts";
+import { noteAssumed } from "./notes.ts";
 import { findServerlessTables, isServerless } from "./serverless.ts";
 import type { TableResource } from "./table-resource.ts";
 import { findTerraformTables, isTerraform } from "./terraform-plan.ts";
@@ -128,7 +129,10 @@ export function selectTable(
     if (chosen !== undefined && others.every(({ isReplica }) => isReplica)) return chosen;
     if (chosen !== undefined) {
       const alternatives = others.map((each) => `#${each.id === wanted ? nameOf(each) : each.id}`);
-      const note = `Several tables match ${wanted}, so the first is used (${alternatives.join(", ")}).`;
+      const note = noteAssumed(
+        wanted,
+        `Several tables match ${wanted}, so the first is used (${alternatives.join(", ")}).`,
+      );
       return { ...chosen, notes: [...(chosen.notes ?? []), note] };
     }
     throw new InputError(`${from} has no table "${wanted}"${didYouMean(wanted, names)}`);

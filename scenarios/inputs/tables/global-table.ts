@@ -6,8 +6,8 @@
 import { asObject, asObjectArray, type JsonObject } from "../parsing.ts";
 import { notSimulated } from "./auto-scaling.ts";
 import { auditFields, type FieldRules, known, notBilled } from "./field-audit.ts";
+import { type AddNote, warnIgnored } from "./notes.ts";
 import {
-  type AddNote,
   quote,
   type ScalingRule,
   type TableResource,
@@ -63,12 +63,15 @@ export function convertGlobalTable(
   const { GlobalSecondaryIndexes, Replicas, GlobalTableWitnesses } = properties;
   const replicas = asObjectArray(Replicas);
   const [firstReplica = {}] = replicas;
-  for (const sentence of auditFields({ Replicas }, { Replicas: { fields: replicaFields } }))
-    note(sentence);
+  for (const each of auditFields({ Replicas }, { Replicas: { fields: replicaFields } })) note(each);
   for (const replica of replicas) {
     if (listCapacitySettings(replica) === listCapacitySettings(firstReplica)) continue;
     note(
-      `Ignored the read capacity and table class of the replica ${quote(replica.Region)}: every Region uses the settings of the first one (--rcu, --table-class).`,
+      warnIgnored(
+        String(replica.Region),
+        `Ignored the read capacity and table class of the replica ${quote(replica.Region)}: every Region uses the settings of the first one.`,
+        "--rcu, --table-class",
+      ),
     );
   }
   const table = convertThroughput(properties, firstReplica, note);
@@ -106,7 +109,7 @@ const listCapacitySettings = (replica: JsonObject): string =>
 function convertThroughput(resource: JsonObject, replicaSettings: JsonObject, note: AddNote) {
   const { WriteProvisionedThroughputSettings, WriteOnDemandThroughputSettings, ...rest } = resource;
   const writes = { WriteProvisionedThroughputSettings, WriteOnDemandThroughputSettings };
-  for (const sentence of auditFields(writes, writeFields)) note(sentence);
+  for (const each of auditFields(writes, writeFields)) note(each);
   const provisionedReads = asObject(replicaSettings.ReadProvisionedThroughputSettings);
   const scalingSettings = {
     read: asObject(provisionedReads.ReadCapacityAutoScalingSettings),

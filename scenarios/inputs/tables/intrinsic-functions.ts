@@ -1,11 +1,6 @@
 import { asObject, isObject, type JsonObject } from "../parsing.ts";
-import {
-  type AddNote,
-  describeDefault,
-  isUnresolved,
-  quote,
-  unknownRegionNote,
-} from "./table-resource.ts";
+import { type AddNote, noteAssumed, unknownRegionNote } from "./notes.ts";
+import { describeDefault, isUnresolved, quote } from "./table-resource.ts";
 
 export interface Resolver {
   resolve(value: unknown): unknown;
@@ -115,7 +110,10 @@ function createConditionEvaluator(
       const [one, other] = values.map((each) => JSON.stringify(normalizeScalar(each)));
       if (one !== other && values.some((each) => isUnresolved(each) || each === "this-region")) {
         note(
-          `A condition compares ${values.map(quote).join(" with ")}, which the file does not resolve, so they are assumed to differ.`,
+          noteAssumed(
+            "Conditions",
+            `A condition compares ${values.map(quote).join(" with ")}, which the file does not resolve, so they are assumed to differ.`,
+          ),
         );
       }
       return one === other;
@@ -126,7 +124,10 @@ function createConditionEvaluator(
     if (name === "Condition") return isTrue(argument);
     if (typeof written === "boolean") return written;
     note(
-      `A condition is ${quote(written)}, which the file does not resolve, so it is assumed to be false.`,
+      noteAssumed(
+        "Conditions",
+        `A condition is ${quote(written)}, which the file does not resolve, so it is assumed to be false.`,
+      ),
     );
     return false;
   }

@@ -2,14 +2,8 @@
 
 import { asObject, asObjectArray, InputError, isObject, type JsonObject } from "../parsing.ts";
 import { findTemplateTables } from "./cloudformation.ts";
-import {
-  type AddNote,
-  describeDefault,
-  isUnresolved,
-  quote,
-  streamConsumerNote,
-  type TableResource,
-} from "./table-resource.ts";
+import { type AddNote, type Note, streamConsumerNote, warnIgnored } from "./notes.ts";
+import { describeDefault, isUnresolved, quote, type TableResource } from "./table-resource.ts";
 
 export const isServerless = (document: JsonObject): boolean =>
   ("service" in document && "provider" in document) || "Resources" in asObject(document.resources);
@@ -23,7 +17,7 @@ export function findServerlessTables(service: JsonObject, from: string): readonl
   const merge = (section: string): JsonObject =>
     Object.assign({}, ...asObjectArray(parts).map((part) => asObject(part[section])));
   const Resources = merge("Resources");
-  const notes: string[] = [];
+  const notes: Note[] = [];
   const sections = {
     Parameters: merge("Parameters"),
     Conditions: merge("Conditions"),
@@ -44,15 +38,24 @@ export function findServerlessTables(service: JsonObject, from: string): readonl
     );
   }
   for (const each of externalIncludes)
-    notes.push(`Ignored the resources in ${quote(each)}: other files are not read.`);
+    notes.push(
+      warnIgnored(
+        "resources",
+        `Ignored the resources in ${quote(each)}: other files are not read.`,
+      ),
+    );
   for (const plugin of [service.plugins, asObject(service.plugins).modules].flat()) {
     if (!/dynamo.*scal/i.test(String(plugin))) continue;
     notes.push(
-      `Ignored the auto scaling that the plugin ${quote(plugin)} adds (--wcu MIN..MAX, --rcu MIN..MAX).`,
+      warnIgnored(
+        String(plugin),
+        `Ignored the auto scaling that the plugin ${quote(plugin)} adds.`,
+        "--wcu MIN..MAX, --rcu MIN..MAX",
+      ),
     );
   }
   if (asObjectArray(parts).some(({ extensions }) => extensions !== undefined)) {
-    notes.push("Ignored resources.extensions.");
+    notes.push(warnIgnored("resources.extensions", "Ignored resources.extensions."));
   }
   const hasConsumer = JSON.stringify(service.functions ?? {}).includes('"stream":');
   return tables.map((table) => ({

@@ -1,6 +1,7 @@
 /** The form in which the reader of each file format returns a table. */
 
 import { InputError, isObject, type JsonObject } from "../parsing.ts";
+import { type Note, noteAssumed } from "./notes.ts";
 
 export interface TableResource {
   /** The logical ID or resource name in the source file. */
@@ -9,8 +10,8 @@ export interface TableResource {
   readonly shape: JsonObject;
   /** Auto scaling, which is not part of the DynamoDB API. */
   readonly scaling?: readonly ScalingRule[];
-  /** Sentences about what the format's reader ignored or assumed. */
-  readonly notes?: readonly string[];
+  /** What the format's reader ignored or assumed. */
+  readonly notes?: readonly Note[];
   readonly unset?: UnsetVariables;
   /** True if another table in the file stands for the same global table. */
   readonly isReplica?: boolean;
@@ -46,8 +47,6 @@ export interface ScalingRule {
   readonly scaleOutCooldown?: unknown;
 }
 
-export type AddNote = (sentence: string) => void;
-
 /** True for an intrinsic function, or for a string with a variable, that has no known value. */
 export function isUnresolved(value: unknown): boolean {
   if (typeof value === "string") return value.includes("${");
@@ -77,26 +76,7 @@ export function quote(value: unknown): string {
 export const isFalse = (value: unknown): boolean =>
   value === false || (typeof value === "string" && value.toLowerCase() === "false");
 
-export const describeDefault = (name: string, value: unknown): string =>
-  `Assumed the defaults: ${name} = ${quote(value)}.`;
-
-/** Removes duplicates, and joins the notes that differ only in the name that they mention. */
-export function mergeNotes(notes: Iterable<string>): readonly string[] {
-  const groups = new Map<string, { before: string; names: Set<string>; after: string }>();
-  for (const note of notes) {
-    const [, before = note, name = "", after = ""] =
-      /^(Assumed the defaults: )(.*)(\.)$/.exec(note) ?? /^(Ignored )(\w+)(: .*)$/.exec(note) ?? [];
-    const group = groups.get(before + after) ?? { before, names: new Set(), after };
-    groups.set(before + after, group);
-    group.names.add(name);
-  }
-  return [...groups.values()].map(
-    ({ before, names, after }) => before + [...names].join(", ") + after,
-  );
+export function describeDefault(name: string, value: unknown): Note {
+  const list = ["Assumed the defaults: ", `${name} = ${quote(value)}`, "."] as const;
+  return { ...noteAssumed(name, list.join("")), list };
 }
-
-export const streamConsumerNote =
-  "Ignored the settings of Lambda event sources: one consumer with default settings reads the stream (--function).";
-
-export const unknownRegionNote =
-  "The table's own Region is not in the file, so it is called this-region.";

@@ -44,6 +44,18 @@ export function formatTableLines(table: DeployedTable, partitions?: number): rea
   ];
 }
 
+/** Lists the flags whose values `formatTableLines` states. */
+export function listStatedFlags(table: DescribedTable): readonly string[] {
+  const statesCoverage =
+    describeCoverage(table).length > 0 ||
+    table.indexes.some(({ coverage }) => coverage !== undefined);
+  return [
+    ...(averageItemBytes(table) === undefined ? [] : ["--item-bytes"]),
+    ...(statesCoverage ? ["--index-coverage"] : []),
+    ...(table.noteDetails ?? []).flatMap(({ flags }) => flags ?? []),
+  ];
+}
+
 /** A definition does not say whether an index is sparse, unless the index uses only table keys. */
 function describeCoverage({ partitionKey, sortKey, indexes }: DescribedTable): readonly string[] {
   const isTableKey = (key: string | undefined) => [undefined, partitionKey, sortKey].includes(key);

@@ -4,7 +4,8 @@
  */
 
 import { asObjectArray, type JsonObject } from "../parsing.ts";
-import { type AddNote, isUnresolved, quote } from "./table-resource.ts";
+import { type AddNote, noteAssumed, warnIgnored } from "./notes.ts";
+import { isUnresolved, quote } from "./table-resource.ts";
 import {
   asBlocks,
   findRegion,
@@ -86,11 +87,14 @@ export function mergeAttachments(
     const argument = tableArguments[resource.type]!;
     if (tables.length === 0) {
       note(
-        `Ignored the resource ${resource.address}: its ${argument} is ${quote(resource.values[argument])}, which does not identify a table in this file.`,
+        warnIgnored(
+          resource.address,
+          `Ignored the resource ${resource.address}: its ${argument} is ${quote(resource.values[argument])}, which does not identify a table in this file.`,
+        ),
       );
     }
     if (!tables.includes(table)) continue;
-    for (const sentence of resource.notes ?? []) note(sentence);
+    for (const each of resource.notes ?? []) note(each);
     if (resource.type === indexType) values = addIndex(values, resource.values);
     else if (resource.type === replicaType) values = addReplica(values, resource, table, note);
     else values = addLegacyReplicas(values, resource, note);
@@ -134,21 +138,32 @@ function addReplica(
 ): JsonObject {
   if (isSameRegion(replica, table)) {
     note(
-      `Ignored the resource ${replica.address}: it has the same Region as its table, so it needs another provider or region argument.`,
+      warnIgnored(
+        replica.address,
+        `Ignored the resource ${replica.address}: it has the same Region as its table, so it needs another provider or region argument.`,
+      ),
     );
     return values;
   }
   const region = findRegion(replica);
   const name = replica.alias ?? "default-region";
   if (region === undefined)
-    note(`The Region of ${replica.address} is not in the file, so it is called ${name}.`);
+    note(
+      noteAssumed(
+        replica.address,
+        `The Region of ${replica.address} is not in the file, so it is called ${name}.`,
+      ),
+    );
   const block = { ...replica.values, region_name: region ?? name };
   return { ...values, replica: addBlock(values.replica, block, "region_name") };
 }
 
 function addLegacyReplicas(table: JsonObject, global: TerraformResource, note: AddNote) {
   note(
-    `${global.address} is a legacy global table (version 2017.11.29), but the current version is simulated, with this table's settings in every Region. A legacy table consumes up to twice as many replicated write units.`,
+    warnIgnored(
+      global.address,
+      `${global.address} is a legacy global table (version 2017.11.29), but the current version is simulated, with this table's settings in every Region. A legacy table consumes up to twice as many replicated write units.`,
+    ),
   );
   const { enabled } = firstBlock(table.point_in_time_recovery);
   const replica = asBlocks(global.values.replica).map((each) => ({

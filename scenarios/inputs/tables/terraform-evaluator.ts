@@ -6,6 +6,7 @@
 import { asObject, InputError, isObject, type JsonObject } from "../parsing.ts";
 import type { HclBudget } from "./hcl-budget.ts";
 import { evaluateTemplate, type HclExpression, type HclParser } from "./hcl-expression.ts";
+import { type Note, noteAssumed } from "./notes.ts";
 import { describeDefault, isUnresolved, quote, type UnsetVariables } from "./table-resource.ts";
 import {
   asBlocks,
@@ -31,7 +32,7 @@ interface Block {
 
 /** The notes and input variables that the evaluation of a value has collected. */
 interface Trace {
-  readonly notes: Set<string>;
+  readonly notes: Set<Note>;
   /** Whether each variable has a value other than null and "". */
   readonly variables: Map<string, boolean>;
 }
@@ -199,7 +200,8 @@ function lookUpVariable(name: string, { evaluator, trace }: Environment): unknow
   const { assignments, variables } = evaluator;
   const [file, values] = assignments.findLast(([, each]) => Object.hasOwn(each, name)) ?? [];
   const value = values === undefined ? firstBlock(variables.get(name)).default : values[name];
-  if (values !== undefined) trace.notes.add(`Read variables from ${file}.`);
+  if (values !== undefined)
+    trace.notes.add(noteAssumed(`var.${name}`, `Read variables from ${file}.`));
   else if (value !== undefined) trace.notes.add(describeDefault(`var.${name}`, value));
   trace.variables.set(`var.${name}`, (value ?? "") !== "");
   return value;
@@ -269,7 +271,10 @@ function listInstances(
   const count = isCounted ? Number(repeat) : entries.length;
   if (isUnresolved(repeat) || Number.isNaN(count)) {
     environment.trace.notes.add(
-      `The instances of ${address} depend on ${quote(repeat)}, so one instance is assumed.`,
+      noteAssumed(
+        address,
+        `The instances of ${address} depend on ${quote(repeat)}, so one instance is assumed.`,
+      ),
     );
     return [{ key: 0, bindings: isCounted ? { count: { index: 0 } } : {} }];
   }

@@ -3,6 +3,7 @@
 import { replicaSetting } from "./api-fields.ts";
 import { notSimulated } from "./auto-scaling.ts";
 import { auditFields, type FieldRules, known } from "./field-audit.ts";
+import type { Note } from "./notes.ts";
 import { indexType, replicaType } from "./terraform-attachments.ts";
 import { type TerraformResource, tableType } from "./terraform-resource.ts";
 
@@ -28,7 +29,7 @@ const tableOrIndexFields: FieldRules = {
 };
 
 const indexFields = { ...tableOrIndexFields, ...known("projection_type non_key_attributes") };
-const restored = { ignored: "the size of the initial data is unknown (--stored)" };
+const restored = { ignored: "the size of the initial data is unknown", flags: "--stored" };
 
 const replicaFields: FieldRules = {
   ...known("region_name consistency_mode kms_key_arn propagate_tags arn stream_arn"),
@@ -71,5 +72,5 @@ const fieldsByType: Readonly<Record<string, FieldRules>> = {
 const legacyFields = { ...resourceFields, replica: { fields: known("region_name") } };
 
 /** Audits a table, GSI, replica or legacy global table. */
-export const auditResource = ({ type, values }: TerraformResource): readonly string[] =>
+export const auditResource = ({ type, values }: TerraformResource): readonly Note[] =>
   auditFields(values, fieldsByType[type] ?? legacyFields);

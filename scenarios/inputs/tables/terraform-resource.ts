@@ -1,6 +1,7 @@
 /** The form in which Terraform source code, plans and states give a resource. */
 
 import { asObject, asObjectArray, type JsonObject } from "../parsing.ts";
+import type { Note } from "./notes.ts";
 import { isUnresolved, type UnsetVariables } from "./table-resource.ts";
 
 /** One instance of a resource, with its arguments as a plan shows them. */
@@ -13,7 +14,7 @@ export interface TerraformResource {
   readonly key?: unknown;
   readonly values: JsonObject;
   /** What was assumed to evaluate the arguments. */
-  readonly notes?: readonly string[];
+  readonly notes?: readonly Note[];
   readonly unset?: UnsetVariables;
   /** The alias and the Region of the resource's provider. */
   readonly alias?: string | undefined;

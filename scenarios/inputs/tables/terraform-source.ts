@@ -3,6 +3,7 @@
 import { asObject, InputError, type JsonObject, tryParseJson } from "../parsing.ts";
 import { createHclBudget } from "./hcl-budget.ts";
 import type { HclParser } from "./hcl-expression.ts";
+import { type Note, warnIgnored } from "./notes.ts";
 import { type TableResource, variablesRemedy } from "./table-resource.ts";
 import { convertResources } from "./terraform.ts";
 import { evaluateModule, listSection } from "./terraform-evaluator.ts";
@@ -47,19 +48,22 @@ export function findSourceTables(
   };
   const own = typeof source === "string" ? parse(from, source) : source;
   if (own instanceof Error) throw own;
-  const [files, assignments, notes] = [[own], [] as [string, JsonObject][], [] as string[]];
+  const [files, assignments, notes] = [[own], [] as [string, JsonObject][], [] as Note[]];
   for (const [name, text] of Object.entries(readModuleFiles?.() ?? {}).sort(byPrecedence)) {
     const file = /(?:^|_)override\.tf/.test(name) ? undefined : parse(name, text);
-    if (file === undefined) notes.push(`Ignored the override file ${name}.`);
+    if (file === undefined) notes.push(warnIgnored(name, `Ignored the override file ${name}.`));
     else if (file instanceof Error)
-      notes.push(`Ignored ${name}: it is not valid Terraform source code.`);
+      notes.push(warnIgnored(name, `Ignored ${name}: it is not valid Terraform source code.`));
     else if (name.includes(".tfvars")) assignments.push([name, file]);
     else files.push(file);
   }
   for (const [name, module] of listSection(files, "module")) {
     if (!/dynamo/i.test(String(firstBlock(module).source))) continue;
     notes.push(
-      `Ignored module.${name}: modules are read only from a plan (terraform show -json PLAN).`,
+      warnIgnored(
+        `module.${name}`,
+        `Ignored module.${name}: modules are read only from a plan (terraform show -json PLAN).`,
+      ),
     );
   }
   const { resources, emptyTable } = evaluateModule({ files, assignments }, hcl, budget);

@@ -6,12 +6,12 @@ import { type ScalableTarget, selectScalingRules } from "./auto-scaling.ts";
 import { auditFields } from "./field-audit.ts";
 import {
   type AddNote,
-  isFalse,
-  isUnresolved,
+  noteIgnored,
   streamConsumerNote,
-  type TableResource,
   unknownRegionNote,
-} from "./table-resource.ts";
+  warnIgnored,
+} from "./notes.ts";
+import { isFalse, isUnresolved, type TableResource } from "./table-resource.ts";
 import { isLegacyReplica, listAttachments, mergeAttachments } from "./terraform-attachments.ts";
 import { auditResource, targetFields, trackingFields } from "./terraform-fields.ts";
 import {
@@ -42,10 +42,15 @@ export function convertResources(
         each.tables.includes(table) ? [each.resource] : [],
       );
       const notes = [...(table.notes ?? []), ...[table, ...attached].flatMap(auditResource)];
-      const note: AddNote = (sentence) => notes.push(sentence);
+      const note: AddNote = (each) => notes.push(each);
       const values = mergeAttachments(table, attachments, note);
       for (const { type, name } of ignoredResources) {
-        note(`Ignored the resource ${type}.${name}: it is not simulated or billed.`);
+        note(
+          warnIgnored(
+            `${type}.${name}`,
+            `Ignored the resource ${type}.${name}: it is not simulated or billed.`,
+          ),
+        );
       }
       if (hasConsumer && isOn(values.stream_enabled)) note(streamConsumerNote);
       const own = selectTargets(targets, table, asObjectArray(values.replica).length > 0, note);
@@ -85,7 +90,7 @@ function listReplicas(
   const others = listed.filter(({ RegionName }) => RegionName !== region);
   if (arn || (listsOwnRegion && others.length === listed.length)) return others;
   if (!listsOwnRegion && others.length < listed.length)
-    note(`Ignored the replica in ${region}: it is the table's own Region.`);
+    note(noteIgnored("replica", `Ignored the replica in ${region}: it is the table's own Region.`));
   if (others.length === 0) return region && !isUnresolved(region) ? [{ RegionName: region }] : [];
   if (region === undefined) note(unknownRegionNote);
   return [{ RegionName: region ?? "this-region" }, ...others];
@@ -153,7 +158,12 @@ function selectTargets(
   const toText = ({ id, notes, ...settings }: ScalableTarget) => JSON.stringify(settings);
   for (const { target } of candidates.filter(isRemote)) {
     if (own.some((each) => toText(each) === toText(target))) continue;
-    note(`Ignored the auto scaling target ${target.id} of a replica: ${replicaSetting.ignored}.`);
+    note(
+      warnIgnored(
+        target.id,
+        `Ignored the auto scaling target ${target.id} of a replica: ${replicaSetting.ignored}.`,
+      ),
+    );
   }
   return own;
 }

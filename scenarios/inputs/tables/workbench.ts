@@ -2,6 +2,7 @@
 
 import { asObject, asObjectArray, type JsonObject } from "../parsing.ts";
 import { auditFields, known } from "./field-audit.ts";
+import { type Note, noteAssumed } from "./notes.ts";
 import type { ScalingRule, TableResource } from "./table-resource.ts";
 
 export const isWorkbench = (document: JsonObject): boolean => Array.isArray(document.DataModel);
@@ -13,13 +14,17 @@ function convertTable(model: JsonObject): TableResource {
   // Sample data, facets and the attribute list do not affect capacity.
   const { NonKeyAttributes, TableFacets, TableData, DataAccess, SampleDataFormats, ...table } =
     model;
-  const notes: string[] = [];
+  const notes: Note[] = [];
   const indexes = asObjectArray(table.GlobalSecondaryIndexes).map((index): JsonObject => {
     // Some Workbench releases omit an index's capacity.
     const { ProvisionedCapacitySettings } = table;
     if (index.ProvisionedCapacitySettings || !ProvisionedCapacitySettings) return index;
     notes.push(
-      "A GSI without capacity settings is assumed to have the table's (--index-wcu, --index-rcu).",
+      noteAssumed(
+        "ProvisionedCapacitySettings",
+        "A GSI without capacity settings is assumed to have the table's.",
+        "--index-wcu, --index-rcu",
+      ),
     );
     return { ...index, ProvisionedCapacitySettings };
   });

@@ -1,0 +1,55 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+import { readTableFrom } from "../../reading/read-table.ts";
+import { restoreWarnings } from "../../run-store/stored-table.ts";
+
+const defineTable = (body: string) => `resource "aws_dynamodb_table" "orders" {\n${body}\n}\n`;
+const settings = 'name = "orders"\nhash_key = "id"\nread_capacity = 100\nwrite_capacity = 100';
+const override = defineTable("write_capacity = 5");
+
+function createModule(t: ExecutionContext, files: Readonly<Record<string, string>>) {
+  const { directory, type } = createTestCli(t);
+  for (const [name, text] of Object.entries({ "main.tf": defineTable(settings), ...files }))
+    writeFileSync(join(directory, name), text);
+  const run = async (command: string) =>
+    (await type(...`${command} --table main.tf --rate 50/s:1min --writes 1`.split(" "))).out;
+  return { directory, run };
+}
+
+for (const [name, text, warning] of [
+  ["prod_override.tf", override, "Ignored the override file prod_override.tf."],
+  ["resources_override.tf", override, "Ignored the override file resources_override.tf."],
+  ["scaling.tf", "locals {", "Ignored scaling.tf: it is not valid Terraform source code."],
+] as const) {
+  test(`plan warns that it ignored ${name}`, async (t) => {
+    const { run } = createModule(t, { [name]: text });
+    t.like(JSON.parse(await run("plan --json --no-report")), {
+      warnings: [warning],
+      tableNotes: [warning],
+    });
+  });
+}
+
+test("plan and advise do not repeat a warning as a note [long]", async (t) => {
+  const { run } = createModule(t, { "prod_override.tf": override });
+  for (const command of ["plan --no-report", "advise"])
+    t.is((await run(command)).match(/prod_override/g)?.length, 1, command);
+});
+
+test("the name of an unknown field does not make its note a warning", (t) => {
+  const { directory } = createModule(t, { "main.tf": defineTable(`${settings}\nmy_module = 1`) });
+  t.like(readTableFrom(directory, "main.tf").noteDetails, [
+    { kind: "ignored", subject: "my_module", affectsAnswer: false },
+  ]);
+});
+
+test("a table that was stored with only the sentences keeps its warnings", (t) => {
+  const { directory } = createModule(t, { "prod_override.tf": override });
+  const { noteDetails: _, ...described } = readTableFrom(directory, "main.tf");
+  t.deepEqual(listTableWarnings(restoreWarnings({ from: "main.tf", described }).described), [
+    "Ignored the override file prod_override.tf.",
+  ]);
+});

@@ -1,0 +1,58 @@
+/** Creates and merges the notes of the table file readers. */
+
+import { formatTableNote, type TableNote } from "../../engine/table-note.ts";
+
+export interface Note extends TableNote {
+  /** Notes with the same text before and after their items become one note that lists the items. */
+  readonly list?: readonly [before: string, item: string, after: string];
+}
+
+export type AddNote = (note: Note) => void;
+
+const defineNote =
+  (kind: Note["kind"], affectsAnswer: boolean) =>
+  (subject: string, text: string, flags?: string): Note => ({
+    kind,
+    subject,
+    affectsAnswer,
+    text,
+    ...(flags !== undefined && { flags }),
+  });
+
+export const noteAssumed = defineNote("assumed", false);
+export const noteIgnored = defineNote("ignored", false);
+export const warnIgnored = defineNote("ignored", true);
+
+/** Returns the fields of a `DescribedTable` that hold the notes. */
+export function toNoteFields(notes: readonly Note[]) {
+  const noteDetails = mergeNotes(notes);
+  return notes.length === 0 ? {} : { notes: noteDetails.map(formatTableNote), noteDetails };
+}
+
+/** Removes duplicates, and joins the notes that differ only in the item that they list. */
+function mergeNotes(notes: readonly Note[]): readonly TableNote[] {
+  const groups = new Map<string, Note[]>();
+  for (const note of notes) {
+    const key = note.list ? note.list[0] + note.list[2] : formatTableNote(note);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)!.push(note);
+  }
+  return [...groups.values()].map((group) => {
+    const { list, ...first } = group[0]!;
+    if (list === undefined) return first;
+    const join = (select: (note: Note) => string) => [...new Set(group.map(select))].join(", ");
+    const text = list[0] + join((note) => note.list![1]) + list[2];
+    return { ...first, subject: join((note) => note.subject), text };
+  });
+}
+
+export const streamConsumerNote = noteIgnored(
+  "event sources",
+  "Ignored the settings of Lambda event sources: one consumer with default settings reads the stream.",
+  "--function",
+);
+
+export const unknownRegionNote = noteAssumed(
+  "Region",
+  "The table's own Region is not in the file, so it is called this-region.",
+);

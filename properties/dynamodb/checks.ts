@@ -21,6 +21,7 @@ import { headline } from "./headline.ts";
 import { servesUntil } from "./leader-lease-end.ts";
 import { computeDynamodbMetrics } from "./measures.ts";
 import { computePathMetrics } from "./path-metrics.ts";
+import { recordBulkBytes } from "./recorders/bulk-bytes.ts";
 import { watchConsumers } from "./recorders/consumer-progress.ts";
 import { recordGroupMetrics } from "./recorders/group-metrics.ts";
 import { recordPath } from "./recorders/path-recorder.ts";
@@ -44,6 +45,7 @@ export const dynamodbChecks: SystemChecks = {
     { measures: computeDynamodbMetrics, isOfHistory: true },
     createPathRecorder(recordPath(loadEnds)),
     recordGroupMetrics(),
+    recordBulkBytes(loadEnds),
     recordStreams(),
     recordReplication(loadEnds),
     recordTableChanges(),

@@ -23,37 +23,36 @@ const outage = { states: "outage", harmfulAbove: minOutage / 1_000 } as const;
 const side = { topic: "sides", isSuccessShare: true } as const;
 
 export const availability: MetricRecords = {
-  availabilityMinority: share("served in partition, minority side", catalogOnly, compared, {
+  availabilityMinority: share("served in partition, minority side", compared, {
     description:
       "Share of requests on the minority side of a network partition that were served within the deadline, including retries.",
   }),
-  writeAvailabilityMinority: share("writes served, minority side", catalogOnly, compared),
-  readAvailabilityMinority: share("reads served, minority side", catalogOnly, compared),
-  availabilityMajority: share("served in partition, majority side", catalogOnly, compared, {
+  writeAvailabilityMinority: share("writes served, minority side", compared, ),
+  readAvailabilityMinority: share("reads served, minority side", compared, ),
+  availabilityMajority: share("served in partition, majority side", compared, {
     description: "Share of requests on the majority side that were served within the deadline.",
   }),
-  writeAvailabilityMajority: share("writes served, majority side", catalogOnly, compared),
-  readAvailabilityMajority: share("reads served, majority side", catalogOnly, compared),
+  writeAvailabilityMajority: share("writes served, majority side", compared, ),
+  readAvailabilityMajority: share("reads served, majority side", compared, ),
   availabilityMajorityAfterFailover: share(
     "served after failover, majority side",
-    catalogOnly,
-    compared,
+    compared, 
     {
       description:
         "Share of requests served on the majority side, from the failover to the end of the partition.",
     },
   ),
-  availabilityMinorityAfter: share("served after partition, minority side", catalogOnly, compared),
-  availabilityMajorityAfter: share("served after partition, majority side", catalogOnly, compared),
-  availabilityDuringFaults: share("served during faults", catalogOnly, compared, {
+  availabilityMinorityAfter: share("served after partition, minority side", compared, ),
+  availabilityMajorityAfter: share("served after partition, majority side", compared, ),
+  availabilityDuringFaults: share("served during faults", compared, {
     description:
-      "Share of requests served during faults that do not split the network in two. A request that is sent less than one deadline before a fault ends counts neither during nor after it.",
+      "Share of requests served within the deadline during faults, apart from those on a side of a network partition.",
   }),
-  availabilityAfterFaults: share("served after faults", catalogOnly, compared),
-  availability: share("served overall", catalogOnly, compared, {
-    description: "Share of all requests that were served.",
+  availabilityAfterFaults: share("served after faults", compared, ),
+  availability: share("served overall", compared, {
+    description: "Share of all requests that were served within the deadline.",
   }),
-  throttledOverall: share("throttled overall", catalogOnly, compared, {
+  throttledOverall: share("throttled overall", zeroIfAbsent, compared, {
     description:
       "Share of all requests that throttling rejected or delayed beyond the deadline. The shares for one side or period leave these requests out.",
   }),

@@ -1,7 +1,6 @@
 /** The records of the metrics of capacity units, traffic and price. */
 
 import {
-  catalogOnly,
   compared,
   count,
   dollars,
@@ -18,12 +17,13 @@ import {
 export const cost: MetricRecords = {
   messagesPerOperation: quantity("messages per operation", compared, {
     description:
-      "Messages between all machines during the workload, including background traffic, per operation.",
+      "Messages between all machines during the workload, including background traffic, per successful operation.",
   }),
-  bytesPerOperation: quantity("bytes per operation", catalogOnly, compared, {
+  bytesPerOperation: quantity("bytes per operation", compared, {
     description:
-      "Bytes of those messages per operation, including the items copied to a new replica. Protocol headers do not count, nor does data that is simulated only by its size (`--stored` and `unarchivedLog`).",
+      "Bytes of those messages per operation, including the items copied to a new replica. Protocol headers and `bulkBytes` do not count.",
   }),
+  bulkBytes: quantity("bytes of bulk data copied", needs("table"), zeroIfAbsent, { description: "Data that was copied to new replicas during the workload and is simulated only by its size (`--stored` and `unarchivedLog`)." }),
   onDemandCost: dollars("on-demand cost", dynamodb, {
     topic: "on-demand-cost",
     description: "Price of the billed units in on-demand mode.",

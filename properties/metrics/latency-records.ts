@@ -27,7 +27,7 @@ const requestTypes: Readonly<Record<string, RequestType>> = {
   eventualRead: { label: "eventual read", display: always, hasPeriods: true },
   query: { label: "query", display: compared },
   scan: { label: "scan" },
-  transactWrite: { label: "write transaction", scope: dynamodb },
+  transactWrite: { label: "write transaction", display: compared },
   transactGet: { label: "read transaction", scope: dynamodb },
 };
 

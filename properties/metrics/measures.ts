@@ -14,6 +14,7 @@ import type { Measure } from "../result.ts";
 import { computeStalenessMetrics } from "../staleness/staleness-metrics.ts";
 import { computePagingMetrics, computeTenantMetrics } from "./admission-metrics.ts";
 import type { Span } from "./latency-around-faults.ts";
+import { selectMetrics } from "./metric-labels.ts";
 import { computeSessionMetrics } from "./session-metrics.ts";
 import { listWorkloadOperations } from "./workload-operations.ts";
 import { tallyWorkload } from "./workload-tally.ts";
@@ -21,6 +22,8 @@ import { tallyWorkload } from "./workload-tally.ts";
 export interface Observed {
   readonly history: History;
   readonly traffic: Traffic;
+  /** The traffic until the end of the workload. Defaults to `traffic`. */
+  readonly workloadTraffic?: Pick<Traffic, "sent" | "bytes"> | undefined;
   /** The time at which the workload ends. */
   readonly loadEnds: SimTime;
   /** How long each tenant sent requests, in µs. Defaults to the whole workload. */
@@ -55,11 +58,14 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
     usualLatency: estimateUsualLatency(tally, requests, faults.length > 0),
     explain: observed.explainOutage,
   });
+  const writeMetrics = writes.metrics("write");
   const measures = {
     ...outageMetrics,
     acknowledged: toCount(writes.outcomes.ok + transactions.itemsWritten),
     ...measureLostWrites(history),
-    ...writes.metrics("write"),
+    // Without single-item writes, the transactions are the workload's writes.
+    ...("writeAttempts" in writeMetrics ? writeMetrics : transactions.latency.metrics("write")),
+    ...transactions.latency.metrics("transactWrite"),
     ...strongReads.metrics("strongRead"),
     ...eventualReads.metrics("eventualRead"),
     ...writes.aroundFaults.metrics("write"),
@@ -83,8 +89,10 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
     }),
     ...computeSessionMetrics(operations),
   };
-  return { measures, facts: { ...(requests && { requests }), ...outages } };
+  return { measures: { ...measures, ...selectMetrics(measures, readLatencies) }, facts: { ...(requests && { requests }), ...outages } };
 }
+
+const readLatencies = ["P50", "P95", "P99", "Max"].map((statistic) => `readLatency${statistic}`);
 
 function estimateUsualLatency(
   { writeLatencies, transactions }: ReturnType<typeof tallyWorkload>,
@@ -117,12 +125,15 @@ function measureLostWrites(history: History): Record<string, Measure> {
 
 const toCount = (value: number): Measure => ({ value, unit: "count" });
 
-function measureMessages({ traffic }: Observed, completedCount: number): Record<string, Measure> {
+/** Rates count only the traffic during the workload, because the idle time after it is arbitrary. */
+function measureMessages({ traffic, workloadTraffic = traffic }: Observed, completedCount: number): Record<string, Measure> {
+  const { sent, bytes } = workloadTraffic;
   return {
     messagesPerOperation: {
-      value: completedCount === 0 ? 0 : Math.round((traffic.sent / completedCount) * 100) / 100,
+      value: completedCount === 0 ? 0 : Math.round((sent / completedCount) * 100) / 100,
       unit: "messages",
     },
+    ...(bytes !== undefined && completedCount > 0 && { bytesPerOperation: { value: bytes / completedCount, unit: "bytes" } }),
     messagesDropped: { value: traffic.dropped, unit: "count" },
   };
 }

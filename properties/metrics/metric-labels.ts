@@ -32,6 +32,17 @@ export function findMetricRecord(name: string): MetricRecord | undefined {
     : undefined;
 }
 
+/** Selects the named metrics that a run has, under their own names or those of their `sources`. */
+export const selectMetrics = (measures: Measures, names: readonly string[]): Measures =>
+  Object.fromEntries(
+    names.flatMap((name) => {
+      const [largest] = (metricRecords.get(name)?.sources ?? [name])
+        .flatMap((source) => measures[source] ?? [])
+        .sort((one, other) => other.value - one.value);
+      return largest === undefined ? [] : [[name, largest]];
+    }),
+  );
+
 /** Returns a metric's label, such as "write p99". The scenario's own label takes precedence. */
 export function getMetricLabel(name: string, lead?: Lead): string {
   const ownLabel = findLeadLabel(lead, name);

@@ -64,6 +64,7 @@ export function tallyWorkload(
       notCommitted: 0,
       itemsWritten: 0,
       maxWait: 0,
+      latency: new LatencyTally(),
     },
     hasPages: false,
     hasTenants: false,
@@ -77,6 +78,7 @@ export function tallyWorkload(
     else if (kind === "transact-write" || kind === "transaction") {
       const { transactions } = tally;
       transactions.attempted += 1;
+      if (mayWrite(operation)) transactions.latency.add(operation);
       transactions.maxWait = Math.max(transactions.maxWait, completed - operation.invoked);
       if (outcome !== "ok") transactions.notCommitted += 1;
       else transactions.itemsWritten += countItemWrites(operation);

@@ -13,6 +13,7 @@ import { combineFingerprints } from "../../sim/kernel/trace/fingerprint.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
 import type { Assembled } from "./runner/assemble.ts";
+import { chooseDeadline } from "./runner/availability-metrics.ts";
 import type { CaseFingerprint } from "./runner/case-fingerprint.ts";
 import { type CaseSteps, finishCase } from "./runner/case-steps.ts";
 import { worstVerdict } from "./runner/case-verdict.ts";
@@ -144,6 +145,7 @@ export function planRun(
         endsAsPlanned: options.endsAsPlanned,
         scratch: options.scratch,
         onlyOnce: true,
+        deadline: chooseDeadline(scenario, chosen, input.changes),
         observers: observe(assembled),
         onProgress: (virtualTime, until, events) =>
           options.onProgress?.({ caseName: name, virtualTime, until, events }),

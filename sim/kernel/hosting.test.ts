@@ -81,6 +81,7 @@ test("messages sent before a role is hosted are dropped, and later messages are 
     { ...simulation.world.traffic() },
     {
       sent: 3,
+      bytes: 0,
       copied: 0,
       delivered: 1,
       dropped: 2,

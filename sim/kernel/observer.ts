@@ -40,6 +40,8 @@ export interface RoleView<State, DiskRecord> {
  */
 export interface Traffic {
   readonly sent: number;
+  /** The total size of the sent messages, as their senders declared it. */
+  readonly bytes?: number;
   /** The number of duplicates that the network created. */
   readonly copied: number;
   readonly delivered: number;

@@ -80,8 +80,8 @@ export class RunningWorld implements World {
   }
 
   traffic(): Traffic {
-    const { sent, copied, delivered, dropped } = this.network;
-    return { sent, copied, delivered, dropped, inFlight: this.network.inFlight() };
+    const { sent, bytes, copied, delivered, dropped } = this.network;
+    return { sent, bytes, copied, delivered, dropped, inFlight: this.network.inFlight() };
   }
 
   private forgetStopped(): void {

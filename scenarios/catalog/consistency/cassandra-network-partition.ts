@@ -74,7 +74,7 @@ export default scenario({
   source:
     "Cassandra's manual, Dynamo page; Gilbert and Lynch 2002 (CAP); DynamoDB's paper (ATC '22), §3",
   claims: ["F4"],
-  figures: { F4: ["requestsServed", "writesServed", "staleReads", "divergentKeys"] },
+  figures: { F4: ["requestsServed", "writesServed", "staleReads", "divergentKeysPeak"] },
 
   topology: threeZones({ machines: 2, clients: 4 }),
   workload: openLoop({

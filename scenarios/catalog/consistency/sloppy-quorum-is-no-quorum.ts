@@ -70,7 +70,7 @@ export default scenario({
   claims: ["D1", "F4"],
   figures: {
     D1: ["writesServed", "hintsKept"],
-    F4: ["requestsServed", "staleReads", "divergentKeys", "siblingReads"],
+    F4: ["requestsServed", "staleReads", "divergentKeysPeak", "siblingReads"],
   },
 
   topology: threeZones({ machines: 2, clients: 4 }),

@@ -2,8 +2,9 @@
 
 import type { Measures } from "../../../properties/property.ts";
 import type { CaseRecording, CaseResult } from "../../../properties/result.ts";
+import type { History } from "../../../sim/client/history.ts";
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
-import type { Observer, World } from "../../../sim/kernel/observer.ts";
+import type { Observer, Traffic, World } from "../../../sim/kernel/observer.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import { createSimulation, type Simulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration } from "../../../sim/kernel/time.ts";
@@ -12,7 +13,7 @@ import type { Case } from "../scenario.ts";
 import { type Assembled, releaseInitialState } from "./assemble.ts";
 import type { CaseFingerprint } from "./case-fingerprint.ts";
 import { observeCase } from "./case-observers.ts";
-import { buildCaseResult, inspectFinalState, measureHistory } from "./case-result.ts";
+import { buildCaseResult, inspectFinalState, measureHistory, type SimulatedCase } from "./case-result.ts";
 import { type CaseSteps, finishCase } from "./case-steps.ts";
 import { evaluateCase } from "./case-verdict.ts";
 import { GuaranteeWatch } from "./guarantee-watch.ts";
@@ -34,6 +35,10 @@ export interface CaseOptions {
   /** The assembled case will not be run again, so its initial state can be released. */
   readonly onlyOnce?: true;
   readonly observers?: readonly Observer[];
+  /** The availability metrics count only the requests that are served within this time, in µs. */
+  readonly deadline?: number;
+  /** Receives what the metrics were computed from, which the result does not keep. */
+  onMeasured?(history: History, measured: ReturnType<typeof measureHistory>): void;
   /** Metrics of the scenario's earlier cases, by case name. */
   readonly others: ReadonlyMap<string, Measures>;
   readonly onProgress: ((virtualTime: number, until: number, events: number) => void) | undefined;
@@ -104,9 +109,9 @@ export function* startCase(
     marks: simulation.marks,
   });
   const watch = new GuaranteeWatch(scenarioCase, assembled, observe, !options.endsAsPlanned);
-  const { stopped, ending } = yield* runPhases(simulation, assembled, options, watch);
+  const { stopped, ending, workloadTraffic } = yield* runPhases(simulation, assembled, options, watch);
 
-  const run = { scenarioCase, assembled, simulation, observers, stopped };
+  const run = { scenarioCase, assembled, simulation, observers, stopped, workloadTraffic };
   const inspection = inspectFinalState(run, watch);
   const { expect, checkInputs } = inspection;
   const length = Math.min(assembled.phases.loadEnds, simulation.now);
@@ -116,7 +121,8 @@ export function* startCase(
   // Nothing below reads role states, and checking a long history needs the memory.
   simulation.forgetStates();
 
-  const measured = measureHistory(run, inspection);
+  const measured = measureHistory(run, inspection, options.deadline);
+  options.onMeasured?.(checkInputs.history, measured);
   const { measures, clientFacts: facts, sides, staleness } = measured;
   const earlierMetrics = (yield { measures })!;
 
@@ -152,23 +158,25 @@ function* runPhases(
   { phases }: Assembled,
   { onProgress }: Pick<CaseOptions, "onProgress">,
   watch: GuaranteeWatch,
-): CaseSteps<{ readonly stopped: InvariantViolation | undefined; readonly ending: Ending }> {
+): CaseSteps<Pick<SimulatedCase, "stopped" | "workloadTraffic"> & { readonly ending: Ending }> {
   const { loadEnds, end } = phases;
   const ending: Pick<Ending, "postponedUntil"> = {};
   let stopped: InvariantViolation | undefined;
+  let workloadTraffic: Traffic | undefined;
   try {
     for (let slice = 1; slice <= progressSteps; slice += 1) {
       simulation.runUntil(at(Math.floor((loadEnds * slice) / progressSteps) as Duration));
       onProgress?.(simulation.now, end, simulation.events);
       yield { workloadDone: slice / progressSteps };
     }
+    workloadTraffic = simulation.world.traffic();
     simulation.endFaults();
     finishRun(simulation, phases, watch, ending);
   } catch (error) {
     if (!(error instanceof InvariantViolation)) throw error;
     stopped = error;
   }
-  return { stopped, ending: { ...ending, end: simulation.now } };
+  return { stopped, workloadTraffic, ending: { ...ending, end: simulation.now } };
 }
 
 const createMinimalRecording = (result: CaseResult, { phases }: Assembled): CaseRecording => ({

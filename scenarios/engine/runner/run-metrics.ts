@@ -8,6 +8,7 @@ import { computeRequestMetrics } from "../../../properties/metrics/request-metri
 import type { Measures } from "../../../properties/property.ts";
 import type { HistoryRecorder } from "../../../properties/recorders/history-recorder.ts";
 import type { Recorder } from "../../../properties/system-checks.ts";
+import type { Traffic } from "../../../sim/kernel/observer.ts";
 import type { Simulation } from "../../../sim/kernel/simulation.ts";
 import { at, type SimTime } from "../../../sim/kernel/time.ts";
 import type { Assembled } from "./assemble.ts";
@@ -29,7 +30,17 @@ export function collectSystemMetrics(
   return () => recorders.map((each, index) => stateMetrics[index] ?? measure(each));
 }
 
-/** Returns the common metrics merged with `systemMetrics`, and facts about requests and leaders. */
+export function measureFinalCopies(copies: ReadonlyMap<string, readonly string[]> | undefined): Measures {
+  if (copies === undefined) return {};
+  let value = 0;
+  for (const texts of copies.values()) if (texts.some((text) => text !== texts[0])) value += 1;
+  return { divergentKeysAtEnd: { value, unit: "count" } };
+}
+
+/**
+ * Returns the common metrics merged with `systemMetrics`, and facts about requests and leaders.
+ * The last parameter is the traffic at the end of the workload.
+ */
 export function measureCase(
   { world, now }: Simulation,
   { phases: { loadEnds }, clientGroups, faults }: Assembled,
@@ -37,9 +48,11 @@ export function measureCase(
   systemMetrics: readonly Measures[],
   staleness?: Measures,
   leaders?: LeadershipRecorder,
+  { sent, bytes = 0 }: Traffic = world.traffic(),
 ): { readonly measures: Measures; readonly facts: ClientFacts & Pick<CaseFacts, "leadership"> } {
   const spans = new Map(clientGroups.map(({ tenant = "", from, until }) => [tenant, until - from]));
   const history = recorder.history();
+  const bulkBytes = systemMetrics.reduce((sum, each) => sum + (each.bulkBytes?.value ?? 0), 0);
   const { measures: commonMetrics, facts } = measureRun({
     explainOutage: leaders?.explain,
     spans,
@@ -47,6 +60,7 @@ export function measureCase(
     history,
     faults: toFaultBands(faults, loadEnds),
     traffic: world.traffic(),
+    workloadTraffic: { sent, bytes: bytes - bulkBytes },
     // A stopped run has metrics only up to the time at which it stopped.
     loadEnds: Math.min(at(loadEnds), now) as SimTime,
   });

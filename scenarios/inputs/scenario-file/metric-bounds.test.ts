@@ -123,17 +123,14 @@ workload: {rate: 30/s, requests: "put,query,scan,get", index: by-state}\n${fault
   }
 });
 
-test("only the metrics of compare and of the outage models have a label but no bound", (t) => {
+test("only the metrics of the outage models have a label but no bound", (t) => {
   const unbounded = [...metricRecords.keys()].filter(
-    (name) => findBoundedMetric(name) === undefined && !/(P50|P95|P99|Max)$|vailability/.test(name),
+    (name) => findBoundedMetric(name) === undefined,
   );
   t.deepEqual(unbounded.sort(), [
-    "bytesPerOperation",
     "causeToRepair",
     "checkToAct",
-    "divergentKeysAtEnd",
     "emptyRecord",
     "lookUpsFailed",
-    "throttledOverall",
   ]);
 });

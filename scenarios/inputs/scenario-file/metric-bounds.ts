@@ -1,6 +1,6 @@
 /** Reads one entry of `expect.metrics`, and builds the check of its bounds. */
 
-import { findMetricRecord, getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
+import { findMetricRecord, getMetricLabel, selectMetrics } from "../../../properties/metrics/metric-labels.ts";
 import type { MetricRecord, TableFeature } from "../../../properties/metrics/metric-record.ts";
 import { measureText } from "../../../properties/number-text.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
@@ -82,7 +82,7 @@ export function readMetricBounds(entry: Entry): FileExpectation {
   };
 }
 
-const serviceMetrics = /^(acknowledged|served|\w+Served|\w+Ok|\w+Admitted|admittedPerSecond)$/;
+const serviceMetrics = /^(acknowledged|served|\w+Served|\w+Ok|\w+Admitted|admittedPerSecond|availability)$/;
 
 function isFailureMetric(name: string): boolean {
   const { states } = findMetricRecord(name) ?? {};
@@ -109,17 +109,14 @@ function readBound(entry: Entry, { unit }: MetricRecord): number {
 function findMeasure(
   measures: Measures,
   name: string,
-  { sources = [name], isZeroIfAbsent, unit }: MetricRecord,
+  { isZeroIfAbsent, unit }: MetricRecord,
   region: string | undefined,
 ): Measure | undefined {
   // The model writes "us-east-1" as "us_east_1".
   if (region !== undefined)
     return measures[`${region}.${name}`] ?? measures[`${region.replaceAll("-", "_")}.${name}`];
-  const [largest] = sources
-    .flatMap((source) => measures[source] ?? [])
-    .sort((one, other) => other.value - one.value);
   const isZero = isZeroIfAbsent && measures.requests !== undefined;
-  return largest ?? (isZero ? { value: 0, unit: unit === "time" ? "ms" : unit } : undefined);
+  return selectMetrics(measures, [name])[name] ?? (isZero ? { value: 0, unit: unit === "time" ? "ms" : unit } : undefined);
 }
 
 const absenceReasons: readonly (readonly [names: RegExp, reason: string])[] = [
@@ -131,7 +128,8 @@ const absenceReasons: readonly (readonly [names: RegExp, reason: string])[] = [
   [/^indexBackfillTime$/, "the backfill did not finish"],
   [/^indexLag/, "no write changed a GSI"],
   [/^stream/, "no consumer processed a record"],
-  [/^(minority|majority)/, "no client on that side of a network partition sent such a request"],
+  [/^availability.*(Faults|After|Failover)$/, "no such request was sent in that period"],
+  [/^(minority|majority)|vailability(Minority|Majority)/, "no client on that side of a network partition sent such a request"],
   [/(Before|During|After)Faults/, "no such request succeeded in that period"],
   [
     /^(refused|unanswered)[A-Z]/,

@@ -60,6 +60,7 @@ export interface FilteringFault {
 
 export class Network implements Wire {
   sent = 0;
+  bytes = 0;
   /** The number of duplicates that faults have created. */
   copied = 0;
   delivered = 0;
@@ -108,6 +109,7 @@ export class Network implements Wire {
   send(from: RoleInstance, to: Address, message: AnyMessage, bytes: number): void {
     const link = from.links.get(to) ?? this.connect(from, to);
     this.sent++;
+    this.bytes += bytes;
     const { now, draws } = this.run;
     if (link === undefined || !link.to.present) return this.onUnknownAddress(from, to, message);
     if (link.loopback) {

@@ -352,7 +352,7 @@ properties/dynamodb/serves-until:
 properties/dynamodb/staleness/region-reads:
   properties/dynamodb/staleness/region-reads.ts: type RegionReads, watchRegionReads
 properties/dynamodb/transaction-measures:
-  properties/dynamodb/transaction-metrics.ts: computeTransactionMetrics as transactionFigures
+  api/compat/measures.ts: transactionFigures
 properties/exploration/group-environment:
   properties/dynamodb/exploration/group-environment.ts: createGroupEnvironment as groupEnvironment
 properties/exploration/group-judge:
@@ -980,7 +980,7 @@ properties/system-checks:
 properties/token-levels:
   properties/result.ts: type BucketLevels, type TokenTimeline
 properties/transaction-measures:
-  properties/dynamodb/transaction-metrics.ts: computeTransactionMetrics as transactionFigures
+  api/compat/measures.ts: transactionFigures
 properties/transactions/anomalies:
   properties/transactions/anomalies.ts: Anomalies, createTransactionReport as reportOn
 properties/transactions/append-index:
@@ -1151,31 +1151,37 @@ scenarios/comparison/at-level:
   api/compat/comparison.ts: withConsistencyLevel as atLevel
   scenarios/comparison/consistency-level.ts: type ConsistencyLevel as Level, parseConsistencyLevel as levelNamed, listConsistencyLevels as levelsOf
 scenarios/comparison/availability:
-  scenarios/comparison/availability.ts: computeAvailability as availability, type AvailabilityContext as Watched
+  properties/metrics/availability.ts: computeAvailability as availability, type AvailabilityContext as Watched
 scenarios/comparison/comparable:
   scenarios/comparison/comparable.ts: explainNotComparable as whyNotCompared
 scenarios/comparison/compare:
   scenarios/comparison/compare.ts: compare, type CompareOptions, type Contender
 scenarios/comparison/consistency:
-  scenarios/comparison/consistency.ts: countDivergentKeys as divergentKeys, isAnsweredRead, checkLinearizable as judgeLinearizable, findStaleReads as staleReads
+  properties/metrics/client-partitions.ts: countDivergentKeys as divergentKeys
+  scenarios/comparison/consistency.ts: isAnsweredRead, checkLinearizable as judgeLinearizable
+  api/compat/comparison.ts: findStaleReads as staleReads
 scenarios/comparison/course:
   scenarios/comparison/availability-timeline.ts: buildAvailabilityTimeline as courseOf
 scenarios/comparison/cuts:
-  scenarios/comparison/zone-partitions.ts: type ZonePartition as Cut, findZonePartitions as cutsOf, findPartitionSide as sideOf
+  api/compat/comparison.ts: findZonePartitions as cutsOf
+  properties/metrics/client-partitions.ts: type NetworkPartition as Cut, findPartitionSide as sideOf
 scenarios/comparison/over-seeds:
   scenarios/comparison/seed-statistics.ts: computeConfidenceInterval as intervalOf, createSeedCollector as overSeeds, type SeedCollector
 scenarios/comparison/requests:
-  scenarios/comparison/requests.ts: type LogicalRequest as Asked, isServed, isUnsupported, groupIntoRequests as requestsIn
+  properties/metrics/availability.ts: type LogicalRequest as Asked, isServedWithin as isServed
+  scenarios/comparison/requests.ts: isUnsupported
+  api/compat/comparison.ts: groupIntoRequests as requestsIn
 scenarios/comparison/same-faults:
   scenarios/comparison/fault-translation.ts: translateFaults as sameFaults, type TranslatedFaults as SameFaults
 scenarios/comparison/shared-world:
-  scenarios/comparison/shared-world.ts: findCaseForSystem as ownCase, buildSharedWorld as sharedWorld, type SharedWorld
+  scenarios/comparison/shared-world.ts: findCaseForSystem as ownCase
+  api/compat/comparison.ts: buildSharedWorld as sharedWorld, type SharedWorld
 scenarios/comparison/systems:
   scenarios/systems/databases.ts: type QueriedIndex as AskedIndex, type ListedSystem, listedSystems
 scenarios/comparison/trade-offs:
   api/compat/comparison.ts: measureTradeOffs as tradeOffs
 scenarios/comparison/watch:
-  scenarios/comparison/run-monitor.ts: type RunObservations as Seen, type RunMonitor as Watch, withRunMonitor as watched, createRunMonitor as watchRun
+  api/compat/run-monitor.ts: type RunObservations as Seen, type RunMonitor as Watch, withRunMonitor as watched, createRunMonitor as watchRun
 scenarios/comparison/what-came-out:
   scenarios/comparison/system-summary.ts: summarizeSystemRun as whatCameOut
 scenarios/comparison/without-writes:

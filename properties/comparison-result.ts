@@ -33,11 +33,17 @@ export interface Comparison {
 /** The requests that every system received, including their clients and times. */
 export interface ComparedRequests {
   readonly count: number;
-  /**
-   * A hash of the requests, which is the same for all systems. It is absent for a closed-loop
-   * workload, whose clients send requests sooner to a faster system.
-   */
   readonly hash?: string;
+  /** Each system drew other requests from the workload. The other fields describe the first's. */
+  readonly differBySystem?: true;
+}
+
+/** An expectation of a scenario file. The verdict is "holds" if the system met it. */
+export interface ComparedExpectation {
+  readonly name: string;
+  readonly label: string;
+  readonly verdict: Verdict;
+  readonly reason: string;
 }
 
 export interface ComparedSystem {
@@ -60,6 +66,11 @@ export interface ComparedSystem {
    * scenario expects.
    */
   readonly broken: readonly string[];
+  readonly expectations?: readonly ComparedExpectation[];
+  /** For a scenario file, this equals the fingerprint of the same case in `run`. */
+  readonly fingerprint?: string;
+  /** Absent if the system replayed recorded requests. */
+  readonly sentRequests?: ComparedRequests;
   /** The outcomes of requests over time. */
   readonly course: readonly OutcomeSeries[];
   readonly setup?: ComparedSetup;
@@ -182,6 +193,8 @@ export interface SystemOverSeeds
   extends Pick<ComparedSystem, "name" | "setup" | "missingFeatures" | "notComparable" | "atLeast"> {
   /** For each check, the number of seeds with each result. */
   readonly results?: Readonly<Record<string, Readonly<Record<CheckResult, number>>>>;
+  /** The worst result of each expectation, with the first seed that had it. */
+  readonly expectations?: readonly (ComparedExpectation & { readonly seed: number })[];
   readonly checkLabels?: Readonly<Record<string, string>>;
   /** The assumption that decided a verdict, and the number of seeds on which it did. */
   readonly control?: Pick<ControlRun, "setting" | "assumed" | "value"> & { readonly seeds: number };

@@ -19,6 +19,7 @@ export type {
   CheckOutcome,
   CheckResult,
   ComparedCheck,
+  ComparedExpectation,
   ComparedOperation,
   ComparedRequests,
   ComparedSetup,

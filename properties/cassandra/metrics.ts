@@ -10,7 +10,7 @@ import { countDivergent } from "./copies.ts";
 
 /**
  * Records these metrics, as well as counts of hints, read repairs and speculative retries:
- * - `divergentKeys`: the peak number of keys on which replicas differed, sampled once per second.
+ * - `divergentKeysPeak`: the most keys on which replicas differed, sampled once per second.
  * It includes writes in transit.
  * - `keysMostlyMissing`: the peak share of keys that most replicas lack, sampled once per second.
  * - `nodesAskedEach`: the mean number of nodes contacted per index query.
@@ -35,7 +35,7 @@ export function recordCassandra(): Recorder {
     measures({ history, marks }) {
       const countMark = (mark: string): Measure => ({ value: marks.get(mark) ?? 0, unit: "count" });
       return {
-        divergentKeys: { value: divergent, unit: "count" },
+        divergentKeysPeak: { value: divergent, unit: "count" },
         hintsKept: countMark("hint-kept"),
         hintsDropped: countMark("hint-dropped"),
         readRepairs: countMark("read-repair"),

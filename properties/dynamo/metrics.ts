@@ -10,7 +10,7 @@ import { findCartAdditions } from "./histories/added-things-stay-in.ts";
 
 /**
  * Records these metrics, as well as counts of hints, handoffs and read repairs:
- * - `divergentKeys`: the peak number of keys on which machines differed, sampled once per second.
+ * - `divergentKeysPeak`: the most keys on which machines differed, sampled once per second.
  * It includes writes in transit.
  * - `siblingReads`: the number of reads that returned several values.
  * - `mostSiblings`: the most values that one read returned.
@@ -31,7 +31,7 @@ export function recordDynamo(): Recorder {
     measures({ history, marks }) {
       const countMark = (mark: string): Measure => ({ value: marks.get(mark) ?? 0, unit: "count" });
       return {
-        divergentKeys: { value: divergent, unit: "count" },
+        divergentKeysPeak: { value: divergent, unit: "count" },
         siblingReads: countMark("siblings-read"),
         ...measureMaxSiblings(history),
         hintsKept: countMark("hint-kept"),

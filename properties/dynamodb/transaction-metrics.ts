@@ -15,7 +15,6 @@ export function computeTransactionMetrics(
   const singleReads = operations.filter(({ kind }) => kind === "get");
   const all = [...writes, ...reads, ...singleWrites, ...singleReads];
   return {
-    ...computeLatencyMetrics("transactWrite", writes),
     ...computeLatencyMetrics("transactGet", reads),
     ...measureLatencyRatio("transactWriteToWrite", writes, singleWrites),
     ...measureLatencyRatio("transactGetToGet", reads, singleReads),

@@ -27,28 +27,24 @@ export const availability: MetricRecords = {
     description:
       "Share of requests on the minority side of a network partition that were served within the deadline, including retries.",
   }),
-  writeAvailabilityMinority: share("writes served, minority side", compared, ),
-  readAvailabilityMinority: share("reads served, minority side", compared, ),
+  writeAvailabilityMinority: share("writes served, minority side", compared),
+  readAvailabilityMinority: share("reads served, minority side", compared),
   availabilityMajority: share("served in partition, majority side", compared, {
     description: "Share of requests on the majority side that were served within the deadline.",
   }),
-  writeAvailabilityMajority: share("writes served, majority side", compared, ),
-  readAvailabilityMajority: share("reads served, majority side", compared, ),
-  availabilityMajorityAfterFailover: share(
-    "served after failover, majority side",
-    compared, 
-    {
-      description:
-        "Share of requests served on the majority side, from the failover to the end of the partition.",
-    },
-  ),
-  availabilityMinorityAfter: share("served after partition, minority side", compared, ),
-  availabilityMajorityAfter: share("served after partition, majority side", compared, ),
+  writeAvailabilityMajority: share("writes served, majority side", compared),
+  readAvailabilityMajority: share("reads served, majority side", compared),
+  availabilityMajorityAfterFailover: share("served after failover, majority side", compared, {
+    description:
+      "Share of requests served on the majority side, from the failover to the end of the partition.",
+  }),
+  availabilityMinorityAfter: share("served after partition, minority side", compared),
+  availabilityMajorityAfter: share("served after partition, majority side", compared),
   availabilityDuringFaults: share("served during faults", compared, {
     description:
       "Share of requests served within the deadline during faults, apart from those on a side of a network partition.",
   }),
-  availabilityAfterFaults: share("served after faults", compared, ),
+  availabilityAfterFaults: share("served after faults", compared),
   availability: share("served overall", compared, {
     description: "Share of all requests that were served within the deadline.",
   }),

@@ -1,7 +1,11 @@
 /** Measures the share of requests that were served within a deadline, by period and by side. */
 
 import type { Operation } from "../../sim/client/history.ts";
-import { isServed as isAttemptServed, isThrottled, mayWrite } from "../../sim/client/request-classes.ts";
+import {
+  isServed as isAttemptServed,
+  isThrottled,
+  mayWrite,
+} from "../../sim/client/request-classes.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
 import { getShortestOutage } from "../facts/outages.ts";
 import type { Measures } from "../property.ts";
@@ -103,8 +107,18 @@ interface Period {
 }
 
 const sideMetrics = {
-  minority: { all: "availabilityMinority", write: "writeAvailabilityMinority", read: "readAvailabilityMinority", after: "availabilityMinorityAfter" },
-  majority: { all: "availabilityMajority", write: "writeAvailabilityMajority", read: "readAvailabilityMajority", after: "availabilityMajorityAfter" },
+  minority: {
+    all: "availabilityMinority",
+    write: "writeAvailabilityMinority",
+    read: "readAvailabilityMinority",
+    after: "availabilityMinorityAfter",
+  },
+  majority: {
+    all: "availabilityMajority",
+    write: "writeAvailabilityMajority",
+    read: "readAvailabilityMajority",
+    after: "availabilityMajorityAfter",
+  },
 };
 
 function findPeriod(
@@ -115,14 +129,19 @@ function findPeriod(
   const { invoked, process } = request;
   const isActive = ({ from, until }: Span) => from <= invoked && invoked < until;
   const isHealed = invoked >= healedAt;
-  const partition = cuts.findLast((each) => each.majority !== undefined && (isHealed || isActive(each)));
+  const partition = cuts.findLast(
+    (each) => each.majority !== undefined && (isHealed || isActive(each)),
+  );
   const side = partition && findPartitionSide(partition, zoneOf.get(process) ?? "");
   if (isHealed) {
     const metric = side ? sideMetrics[side].after : "availabilityAfterFaults";
     return { until: Number.POSITIVE_INFINITY, metrics: [metric] };
   }
   if (side === undefined) {
-    const until = faults.reduce((max, each) => (isActive(each) ? Math.max(max, each.until) : max), 0);
+    const until = faults.reduce(
+      (max, each) => (isActive(each) ? Math.max(max, each.until) : max),
+      0,
+    );
     return until === 0 ? undefined : { until, metrics: ["availabilityDuringFaults"] };
   }
   const { from, until } = partition!;

@@ -38,7 +38,9 @@ export function countDivergentKeys(
   placeOf: ReadonlyMap<string, string>,
 ): number | undefined {
   if (partitions.length === 0) return undefined;
-  const writes = mergeRegionalReplicas(attempts.filter((each) => isWrite(each) && each.outcome === "ok"));
+  const writes = mergeRegionalReplicas(
+    attempts.filter((each) => isWrite(each) && each.outcome === "ok"),
+  );
   const divergent = new Set<string>();
   for (const { from, until, groupOf } of partitions) {
     const firstWriterGroup = new Map<string, number>();

@@ -1,7 +1,6 @@
 /** The records of the metrics of stale reads, data loss and transactions. */
 
 import {
-  catalogOnly,
   compared,
   count,
   createStatistics,
@@ -41,10 +40,20 @@ export const consistency: MetricRecords = {
     topic: "outcome",
     description: "Acknowledged writes, including each item that a transaction wrote.",
   }),
-  divergentKeys: count("keys that diverged", only("cassandra", "dynamo"), harmful, compared, {
-    description: "Items for which writes were acknowledged on both sides of a network partition.",
+  divergentKeys: count("keys that diverged", harmful, compared, {
+    description:
+      "Items for which writes were acknowledged on both sides of a complete network partition.",
   }),
-  divergentKeysAtEnd: count("keys that still differ at the end", catalogOnly, harmful, compared, {
+  divergentKeysPeak: count(
+    "peak keys with differing replicas",
+    only("cassandra", "dynamo"),
+    harmful,
+    {
+      description:
+        "The most items on which replicas differed, sampled once per second. Writes in transit count.",
+    },
+  ),
+  divergentKeysAtEnd: count("keys that still differ at the end", harmful, compared, {
     description: "Items on which replicas still disagree after all faults have ended.",
   }),
   staleReads: share("stale reads", harmful, compared, {
@@ -69,10 +78,11 @@ export const consistency: MetricRecords = {
   }),
   acknowledgedRolledBack: count(
     "acknowledged writes rolled back",
-    only("mongodb"),
+    only("mongodb", "relational"),
     loss,
     compared,
     {
+      sources: ["acknowledgedRolledBack", "acknowledgedThrownAway"],
       description:
         "Acknowledged writes that were rolled back, even if they were overwritten later.",
     },

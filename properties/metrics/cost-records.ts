@@ -23,7 +23,10 @@ export const cost: MetricRecords = {
     description:
       "Bytes of those messages per operation, including the items copied to a new replica. Protocol headers and `bulkBytes` do not count.",
   }),
-  bulkBytes: quantity("bytes of bulk data copied", needs("table"), zeroIfAbsent, { description: "Data that was copied to new replicas during the workload and is simulated only by its size (`--stored` and `unarchivedLog`)." }),
+  bulkBytes: quantity("bytes of bulk data copied", needs("table"), zeroIfAbsent, {
+    description:
+      "Data that was copied to new replicas during the workload and is simulated only by its size (`--stored` and `unarchivedLog`).",
+  }),
   onDemandCost: dollars("on-demand cost", dynamodb, {
     topic: "on-demand-cost",
     description: "Price of the billed units in on-demand mode.",

@@ -89,7 +89,10 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
     }),
     ...computeSessionMetrics(operations),
   };
-  return { measures: { ...measures, ...selectMetrics(measures, readLatencies) }, facts: { ...(requests && { requests }), ...outages } };
+  return {
+    measures: { ...measures, ...selectMetrics(measures, readLatencies) },
+    facts: { ...(requests && { requests }), ...outages },
+  };
 }
 
 const readLatencies = ["P50", "P95", "P99", "Max"].map((statistic) => `readLatency${statistic}`);
@@ -126,14 +129,20 @@ function measureLostWrites(history: History): Record<string, Measure> {
 const toCount = (value: number): Measure => ({ value, unit: "count" });
 
 /** Rates count only the traffic during the workload, because the idle time after it is arbitrary. */
-function measureMessages({ traffic, workloadTraffic = traffic }: Observed, completedCount: number): Record<string, Measure> {
+function measureMessages(
+  { traffic, workloadTraffic = traffic }: Observed,
+  completedCount: number,
+): Record<string, Measure> {
   const { sent, bytes } = workloadTraffic;
   return {
     messagesPerOperation: {
       value: completedCount === 0 ? 0 : Math.round((sent / completedCount) * 100) / 100,
       unit: "messages",
     },
-    ...(bytes !== undefined && completedCount > 0 && { bytesPerOperation: { value: bytes / completedCount, unit: "bytes" } }),
+    ...(bytes !== undefined &&
+      completedCount > 0 && {
+        bytesPerOperation: { value: bytes / completedCount, unit: "bytes" },
+      }),
     messagesDropped: { value: traffic.dropped, unit: "count" },
   };
 }

@@ -2,6 +2,7 @@
 
 import type {
   ComparedCheck,
+  ComparedExpectation,
   ComparedSystem,
   Comparison,
   ControlRun,
@@ -105,6 +106,22 @@ export function describeControl(
     ? `assumes ${setting}=${assumed}; a control run with ${value} has the same violations${measured}`
     : `* assumes ${setting}=${assumed}; a control run with ${value} does not violate ${checks}${measured}`;
 }
+
+const expectationPhrases = {
+  holds: "meets",
+  broken: "does not meet",
+  unknown: "could not confirm",
+};
+
+/** Describes the expectations of a scenario file. A result with a seed is the worst of several. */
+export const describeExpectations = (
+  expectations: readonly (ComparedExpectation & { readonly seed?: number })[] = [],
+): readonly string[] =>
+  expectations.map(({ label, verdict, reason, seed }) => {
+    const text = `${expectationPhrases[verdict]} the expectation "${label}"`;
+    if (verdict === "holds") return text;
+    return `${text}${seed === undefined ? "" : ` on seed ${seed}`}: ${reason}`;
+  });
 
 /** Lists the violated checks other than linearizability, each with its evidence. */
 export const listViolatedChecks = ({ checks }: ComparedSystem): readonly string[] =>

@@ -31,6 +31,7 @@ import {
 } from "./check-names.ts";
 import {
   describeEvents,
+  describeExpectations,
   describeInapplicableFaults,
   describeSetup,
   listViolatedChecks,
@@ -61,11 +62,16 @@ export function renderComparison(
 }
 
 function renderBanner(comparison: Comparison): Markup {
-  const { tool, scenario, question } = comparison;
+  const { tool, scenario, question, systems } = comparison;
+  const expectations = systems.flatMap(({ name, expectations: all }) =>
+    describeExpectations(all?.filter(({ verdict }) => verdict !== "holds")).map(
+      (text) => markup`<p class="small"><b>${name}</b> ${text}.</p>`,
+    ),
+  );
   return markup`<header id="scorecard">
 <p class="eyebrow">${tool} compare · <b>${scenario}</b></p>
 <h1>${question}</h1>
-<p class="answer">${createScorecard(comparison).headline}</p>${renderScorecard(comparison)}
+<p class="answer">${createScorecard(comparison).headline}</p>${renderScorecard(comparison)}${expectations}
 </header>
 `;
 }
@@ -74,7 +80,10 @@ function renderReplay(comparison: Comparison, replay: string): Markup {
   const { tool, version, seed, requests, notes = [] } = comparison;
   const facts: readonly (readonly [string, MarkupPart])[] = [
     ["seed", String(seed)],
-    ["requests (same for all)", countOf(requests.count, "request")],
+    [
+      `requests (${requests.differBySystem ? "first database" : "same for all"})`,
+      countOf(requests.count, "request"),
+    ],
     ["request hash", requests.hash],
     ["version", `${tool} ${version}`],
   ];
@@ -213,8 +222,8 @@ function renderViolations({ systems }: Comparison): Markup | undefined {
   );
 }
 
-const renderFooter = ({ deadline, systems }: Comparison): Markup =>
-  markup`<footer>${asSentence(describeInapplicableFaults(systems))}All databases received the same requests at the same times, each through its own driver, under the same faults. A request counts as served if it succeeded within ${lengthText(deadline * 1_000)}, including retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
+const renderFooter = ({ deadline, systems, requests }: Comparison): Markup =>
+  markup`<footer>${asSentence(describeInapplicableFaults(systems))}All databases received the same ${requests.differBySystem ? "workload" : "requests at the same times"}, each through its own driver, under the same faults. A request counts as served if it succeeded within ${lengthText(deadline * 1_000)}, including retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
 `;
 
 const asSentence = (sentence: string | undefined): string =>

@@ -1,19 +1,18 @@
 /** Builds the report's timeline of served requests, for each side of a network partition. */
 
 import type { OutcomeSeries, OutcomeWindow } from "../../properties/comparison-result.ts";
+import { isServedWithin, type LogicalRequest } from "../../properties/metrics/availability.ts";
+import {
+  type ClientPartitions,
+  findPartitionSide,
+} from "../../properties/metrics/client-partitions.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { mayWrite } from "../../sim/client/request-classes.ts";
-import { isServed, type LogicalRequest } from "./requests.ts";
-import { findPartitionSide, type ZonePartition } from "./zone-partitions.ts";
 
-interface TimelineInput {
+interface TimelineInput extends ClientPartitions {
   readonly requests: readonly LogicalRequest[];
   /** The reads that returned stale data. */
   readonly stale: readonly Operation[];
-  /** The network partitions between zones. */
-  readonly cuts: readonly ZonePartition[];
-  /** Maps a client address to its zone. */
-  readonly zoneOf: ReadonlyMap<string, string>;
   /** In µs, like the next two fields. */
   readonly deadline: number;
   /** The time at which the workload ends. */
@@ -35,7 +34,7 @@ export function buildAvailabilityTimeline(input: TimelineInput): readonly Outcom
     const cell = rows.get(getRowName(request) ?? "")?.[Math.floor(request.first.invoked / window)];
     if (cell === undefined) continue;
     cell.asked += 1;
-    if (!isServed(request, deadline)) continue;
+    if (!isServedWithin(request, deadline)) continue;
     if (staleRequests.has(request.last.request)) cell.stale += 1;
     else cell.fresh += 1;
   }

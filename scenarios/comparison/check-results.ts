@@ -19,13 +19,18 @@ import { type History, isWeak, isWrite, type Operation } from "../../sim/client/
 import { mayWrite } from "../../sim/client/request-classes.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { counted } from "../../sim/parts/counted.ts";
+import type { CaseDetails } from "../engine/runner/run-case.ts";
 import { checkLinearizable } from "./consistency.ts";
 import { hasWritten } from "./requests.ts";
-import type { SharedWorld } from "./shared-world.ts";
+import type { SharedSetup } from "./shared-world.ts";
 import { getComparisonProfile } from "./system-profiles.ts";
 
-interface ColumnRun {
-  readonly world: SharedWorld;
+export interface ColumnRun {
+  readonly world: Pick<SharedSetup, "like" | "assembled"> & {
+    /** Set for the run of a global table whose Regions replicate asynchronously. */
+    readonly hasAsyncRegions?: boolean;
+  };
+  readonly promises: CaseDetails["promises"] | undefined;
   readonly history: History;
   /** The run's own verdicts on the guarantees that its system declares. */
   readonly result: CaseResult;
@@ -113,9 +118,11 @@ function classify(
 }
 
 /** Returns undefined if the system declares the property and it applied to this run. */
-function explainMissingGuarantee({ name }: HistoryProperty, { result }: ColumnRun) {
-  if (result.properties.some((each) => each.name === name)) return undefined;
-  const skipped = result.evidence?.skipped.find((each) => each.name === name);
+function explainMissingGuarantee({ name }: HistoryProperty, { result, promises }: ColumnRun) {
+  // The result also has the checks that a file merely expects.
+  const checked = promises?.guarantees.map(({ property }) => property) ?? result.properties;
+  if (checked.some((each) => each.name === name)) return undefined;
+  const skipped = (promises ?? result.evidence)?.skipped.find((each) => each.name === name);
   return skipped?.reason ?? "the system makes no such promise";
 }
 

@@ -1,7 +1,4 @@
-/**
- * Replays the shared requests and faults on one column of a comparison. A column is one database at
- * one consistency level, and the "world" is the input that all columns share.
- */
+/** Runs one column of a comparison, which is one database at one consistency level. */
 
 import type {
   ComparedSetup,
@@ -9,33 +6,27 @@ import type {
   ControlRun,
 } from "../../properties/comparison-result.ts";
 import { findFaultTargets } from "../../properties/generators/fault-targets.ts";
-import {
-  getSettingValues,
-  getSystemDriver,
-  type SystemUnderTest,
-} from "../../properties/system-checks.ts";
+import { getSettingValues, type SystemUnderTest } from "../../properties/system-checks.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
-import { type Progress, runScenario } from "../engine/run.ts";
+import type { Progress } from "../engine/run.ts";
 import type { Assembled } from "../engine/runner/assemble.ts";
 import { describeClientSettings, resolveClientSettings } from "../engine/runner/client-settings.ts";
 import { describeFaultBands } from "../engine/runner/fault-bands.ts";
-import { prepare } from "../engine/runner/prepare.ts";
-import { derivePeakSettings, onePartitionPeaks } from "../engine/runner/previous-peak.ts";
+import { type PreparedCase, prepare } from "../engine/runner/prepare.ts";
+import { onePartitionPeaks } from "../engine/runner/previous-peak.ts";
+import { type CaseDetails, resultOnly, runCase } from "../engine/runner/run-case.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
+import type { ScriptOperation } from "../engine/shrinking/script.ts";
+import { createRequestObserver } from "../engine/shrinking/script-recorder.ts";
 import { findListedSystem } from "../systems/databases.ts";
 import { listWorkloads } from "./base-case.ts";
-import { getClientLayout, moveRequests } from "./client-layout.ts";
-import { type Column, translateColumnFaults } from "./column.ts";
-import { adaptCall } from "./consistency-level.ts";
+import type { Column } from "./column.ts";
+import { buildColumnScenario, type ComparisonSetup, listColumnFaults } from "./column-scenario.ts";
+import { withExpectations } from "./expectations.ts";
 import { describeShortFault } from "./fault-duration.ts";
-import { createRunMonitor, type RunObservations, withRunMonitor } from "./run-monitor.ts";
-import { mapClientZones, type SharedWorld } from "./shared-world.ts";
+import { identifySentRequests } from "./shared-world.ts";
 import { getComparisonProfile } from "./system-profiles.ts";
 import { createEmptySummary, summarizeSystemRun } from "./system-summary.ts";
-import { findZonePartitions } from "./zone-partitions.ts";
-
-type World = SharedWorld & { readonly window: number };
 
 /**
  * Runs a column. If a check fails, a control run repeats it with the profile's assumed source of
@@ -70,63 +61,52 @@ const listViolated = (summary: ComparedSystem): readonly string[] =>
 
 export function runColumn(
   name: string,
-  world: World,
+  setup: ComparisonSetup,
   column: Column,
+  expect: Case["expect"],
   seed: number,
   onProgress: (done: Progress) => void,
 ): ComparedSystem {
-  if (column.obstacle !== undefined) return createEmptySummary(name, column.obstacle);
-  const { clientChanges: changes } = column;
-  const system = sizeForWorkload(world, column);
-  const { faults, lacks } = translateColumnFaults(world.scenario, world.script.faults, column);
+  const skip = (reason: string) => withExpectations(createEmptySummary(name, reason), expect);
+  if (column.obstacle !== undefined) return skip(column.obstacle);
+  const { faults, lacks } = listColumnFaults(setup, column);
+  const options = { seed, changes: column.clientChanges };
   const assemble = (planned: readonly FaultSpec[]) =>
-    prepare(buildColumnScenario(world, { ...column, system }, planned), { seed, changes })[0]!
-      .assembled;
-  const assembled = assembleWithFaults(assemble, faults);
-  if (typeof assembled === "string") return createEmptySummary(name, assembled);
-  const { schedule, placements, deployment, phases } = assembled;
-  const roles = new Set([...placements.map(({ role }) => role), ...(deployment.hostable ?? [])]);
-  const monitor = createRunMonitor(system, [...roles], phases);
-  const monitored = { ...column, system: withRunMonitor(system, monitor) };
-  const { recording } = runScenario(buildColumnScenario(world, monitored, schedule), {
+    prepare(buildColumnScenario(setup, column, planned, expect), options)[0]!;
+  const prepared = assembleWithFaults(assemble, faults);
+  if (typeof prepared === "string") return skip(prepared);
+  const { chosen, name: caseName, assembled } = prepared;
+  const sent: ScriptOperation[] = [];
+  let details!: CaseDetails;
+  const { result } = runCase(chosen, caseName, assembled, {
+    ...resultOnly,
     seed,
-    changes,
-    mode: "fast",
-    record: false,
-    onProgress,
-  });
-  const cuts = findZonePartitions(schedule, column.zones);
-  const zoneByClient = mapClientZones(assembled);
-  const result = recording.result.cases[0]!;
+    deadline: setup.deadline,
+    observers: setup.script ? [] : [createRequestObserver(assembled, sent)],
+    onMeasured: (measured) => (details = measured),
+    onProgress: (virtualTime, until, events) =>
+      onProgress({ caseName, virtualTime, until, events }),
+  }).recording;
   const { regions, strong } = column.setup.table ?? {};
   const hasAsyncRegions = regions !== undefined && strong === undefined;
-  const observations = hasAsyncRegions ? mergeRegions(monitor.seen()) : monitor.seen();
-  const columnWorld = { ...world, assembled, cuts, zoneOf: zoneByClient, hasAsyncRegions };
-  const summary = summarizeSystemRun(name, columnWorld, observations, result);
+  const context = { ...setup, ...details.availability.partitions, assembled, hasAsyncRegions };
+  const summary = summarizeSystemRun(name, context, details, result);
   const notes = [...column.notes, ...describeShortFault(assembled, summary.leadership)];
   return {
-    ...summary,
-    setup: { ...describeSetup(assembled, column), ...describeLevel(world.scenario, column), notes },
+    ...withExpectations(summary, details.expect, result),
+    fingerprint: result.fingerprint,
+    ...(!setup.script && !summary.notComparable && { sentRequests: identifySentRequests(sent) }),
+    setup: { ...describeSetup(assembled, column), ...describeLevel(setup.scenario, column), notes },
     ...(column.setup.lacks && { missingFeatures: column.setup.lacks }),
     ...(lacks.length === 0 ? {} : { lacks }),
   };
 }
 
-/** A history names each Region's replica of an item separately, but clients expect one item. */
-function mergeRegions(observations: RunObservations): RunObservations {
-  const { history } = observations;
-  const operations = history.operations.map((each) => ({
-    ...each,
-    key: each.key.slice(each.key.indexOf(":") + 1),
-  }));
-  return { ...observations, history: { ...history, operations } };
-}
-
 /** Returns the reason if the database has no target for one of the faults, such as a GSI's leader. */
 function assembleWithFaults(
-  assemble: (faults: readonly FaultSpec[]) => Assembled,
+  assemble: (faults: readonly FaultSpec[]) => PreparedCase,
   faults: readonly FaultSpec[],
-): Assembled | string {
+): PreparedCase | string {
   try {
     return assemble(faults);
   } catch (error) {
@@ -135,33 +115,6 @@ function assembleWithFaults(
     assemble([]);
     return `a fault does not apply to it: ${error.message.replace(/\.$/, "")}`;
   }
-}
-
-export function createColumnCase({ system, client = {}, layout, setup }: Column): Case {
-  const { topology, workload, tenants } = layout;
-  return { system, client, expect: [], topology, tenants, ...(workload && { workload }), ...setup };
-}
-
-/** Sizes an implicit table for the workload's declared peak rate, not for the recorded requests. */
-function sizeForWorkload({ scenario }: World, column: Column): SystemUnderTest {
-  const peaks = derivePeakSettings(scenario, createColumnCase(column), undefined);
-  const { system } = column;
-  return Object.keys(peaks).length === 0 ? system : (system.with(peaks) as SystemUnderTest);
-}
-
-/** Builds a scenario that replays the shared requests on the column's system and machines. */
-function buildColumnScenario(
-  { scenario, like: baseCase, script }: World,
-  column: Column,
-  faults: readonly FaultSpec[],
-): Scenario {
-  const driver = getSystemDriver(column.system);
-  const moved = moveRequests(script, getClientLayout(scenario, baseCase), column.layout);
-  const operations = moved.operations.map((operation) => ({
-    ...operation,
-    call: adaptCall(operation.call, column.level, driver),
-  }));
-  return scriptedScenario(scenario, createColumnCase(column), { ...moved, operations, faults }, "");
 }
 
 function describeLevel(scenario: Scenario, { system, level }: Column): Partial<ComparedSetup> {

@@ -10,7 +10,7 @@ import {
 } from "../../properties/system-checks.ts";
 import { isRecorded, type Workload, withDefaultTable } from "../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
-import type { System, Zone } from "../../sim/kernel/system.ts";
+import type { System } from "../../sim/kernel/system.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { findBaseCase, findLeaderZone, isBuiltIn, listWorkloads } from "./base-case.ts";
@@ -25,6 +25,8 @@ export interface Column {
   /** The system with its final settings. */
   readonly system: SystemUnderTest;
   readonly level: ConsistencyLevel;
+  /** The scenario's case for this system, if it has one. */
+  readonly ownCase: Case | undefined;
   /** The client settings of the contender's case, or else those of the base case. */
   readonly client: Case["client"];
   /** The setting overrides of the contender. */
@@ -33,8 +35,6 @@ export interface Column {
   readonly clientChanges: Readonly<Record<string, string>>;
   /** The machines and clients, whose workloads have the column's levels and table. */
   readonly layout: ClientLayout;
-  /** The zones before they were resized for this column. They define the majority side. */
-  readonly zones: readonly Zone[];
   /** The fields of the contender's case that describe its table. */
   readonly setup: Pick<Case, "table" | "lacks" | "drain" | "readsBackWrites">;
   /** How the column departs from the scenario, as lowercase phrases. */
@@ -84,7 +84,7 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
     changes,
     clientChanges: Object.fromEntries(entries.filter(isClientSetting)),
     layout,
-    zones,
+    ownCase,
     setup,
     notes: [
       ...(setup.table === undefined ? [] : [describeTable(setup.table)]),

@@ -23,9 +23,10 @@ import {
 } from "./base-case.ts";
 import { type Column, setUpColumn } from "./column.ts";
 import { runColumn, runWithControl } from "./column-run.ts";
+import { listRequiredExpectations, needsReplay } from "./column-scenario.ts";
 import type { Contender } from "./contenders.ts";
 import { extendLeaderFault } from "./fault-duration.ts";
-import { buildSharedWorld } from "./shared-world.ts";
+import { identifyRequests, prepareSharedSetup, recordSharedRequests } from "./shared-world.ts";
 
 export type { Contender };
 
@@ -98,11 +99,16 @@ export function compare(
   return finish(contenders.map((_, index) => run(index)));
 }
 
-/** Prepares the shared requests and faults for `compare`, with one run per contender. */
+/**
+ * Prepares the shared requests and faults for `compare`, with one run per contender.
+ *
+ * @param original the scenario from which `input` was derived by rewriting its base case
+ */
 export function planComparison(
   input: Scenario,
   contenders: readonly Contender[],
   options: CompareOptions,
+  original = input,
 ): ColumnPlan<Comparison> {
   const { seed, keepsFaults = false, onProgress } = options;
   const source = withoutColumnLevels(input);
@@ -111,13 +117,15 @@ export function planComparison(
   const isExtensible = isBuiltIn(source) && !hasOwnSetup(source) && !keepsFaults;
   const extension = isExtensible ? extendLeaderFault(source, systems, options) : undefined;
   const scenario = extension?.scenario ?? source;
-  const shared = buildSharedWorld(scenario, seed);
+  const shared = prepareSharedSetup(scenario, seed);
   const { loadEnds } = shared.assembled.phases;
-  const { script } = shared;
-  const settle = script.faults.length === 0 ? script.settle : computeSettleTime(scenario, systems);
-  const world = {
+  const isReplayed = input !== original || needsReplay(input, contenders);
+  const script = isReplayed ? recordSharedRequests(shared, seed) : undefined;
+  const faults = [...shared.plannedFaults, ...shared.randomFaults];
+  const settling = faults.length > 0 && { settle: computeSettleTime(scenario, systems) };
+  const setup = {
     ...shared,
-    script: { ...script, settle },
+    ...(script && { script: { ...script, ...settling } }),
     deadline: options.deadline ?? shared.deadline,
     window: Math.ceil(loadEnds / windowCount),
   };
@@ -131,11 +139,11 @@ export function planComparison(
     scenario: scenario.name,
     question: question ?? neutralQuestion,
     seed,
-    requests: { count: script.operations.length, hash: world.hash },
-    faults: describeFaultBands({ ...shared.assembled, schedule: script.faults }),
+    requests: identifyRequests(script?.operations ?? []),
+    faults: describeFaultBands({ ...shared.assembled, schedule: faults }),
     loadEnds,
-    deadline: world.deadline / 1_000,
-    window: world.window,
+    deadline: setup.deadline / 1_000,
+    window: setup.window,
     ...(notes.length === 0 ? {} : { notes }),
     ...(extension && { extendedBy: extension.extendedBy }),
   };
@@ -144,12 +152,21 @@ export function planComparison(
     run(index) {
       const contender = contenders[index]!;
       const { name } = contender;
+      const expect = listRequiredExpectations(original, name, columns[index]!);
       const run = (column: Column) =>
-        runColumn(name, world, column, seed, (done) => onProgress?.(name, done));
+        runColumn(name, setup, column, expect, seed, (done) => onProgress?.(name, done));
       return inColumn(contender, () => runWithControl(columns[index]!, run));
     },
-    finish: (results) => ({ ...header, systems: results }),
+    finish: (results) => ({ ...header, ...summarizeRequests(results), systems: results }),
   };
+}
+
+/** Columns that draw their own requests differ if their clients do, or if those wait for responses. */
+function summarizeRequests(columns: readonly ComparedSystem[]) {
+  const [first, ...others] = columns.flatMap(({ sentRequests }) => sentRequests ?? []);
+  if (first === undefined) return {};
+  const differBySystem = others.some(({ hash }) => hash !== first.hash);
+  return { requests: { ...first, ...(differBySystem && { differBySystem }) } };
 }
 
 /** Lists the systems whose failover and recovery times determine the length of the experiment. */

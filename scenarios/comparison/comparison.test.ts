@@ -1,5 +1,14 @@
 import test from "ava";
+import {
+  buildSharedWorld,
+  findStaleReads,
+  findZonePartitions,
+} from "../../api/compat/comparison.ts";
 import { countRepeatedIncrements } from "../../properties/histories/repeated-increments.ts";
+import {
+  countDivergentKeys,
+  findPartitionSide,
+} from "../../properties/metrics/client-partitions.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { crash } from "../../sim/faults/crash.ts";
 import { cut } from "../../sim/faults/cut.ts";
@@ -9,11 +18,9 @@ import moneyMovesOnce from "../catalog/transactions/money-moves-once.ts";
 import { listedSystems } from "../systems/databases.ts";
 import { explainNotComparable } from "./comparable.ts";
 import { compare } from "./compare.ts";
-import { checkLinearizable, countDivergentKeys, findStaleReads } from "./consistency.ts";
+import { checkLinearizable } from "./consistency.ts";
 import { parseConsistencyLevel } from "./consistency-level.ts";
 import { computeConfidenceInterval } from "./seed-statistics.ts";
-import { buildSharedWorld } from "./shared-world.ts";
-import { findPartitionSide, findZonePartitions } from "./zone-partitions.ts";
 
 const zones = ["a", "b", "c"].map((name) => ({ name, machines: 2 }));
 const apart = findZonePartitions(

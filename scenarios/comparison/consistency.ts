@@ -5,30 +5,14 @@
 
 import type { LinearizabilityResult } from "../../properties/comparison-result.ts";
 import { linearizable } from "../../properties/histories/linearizable.ts";
-import { groupWritesByItem } from "../../properties/histories/possible-writes.ts";
 import {
   findCounterBounds,
   groupByCounter,
 } from "../../properties/histories/repeated-increments.ts";
-import { splitTransactions } from "../../properties/histories/single-item-operations.ts";
 import type { Finding } from "../../properties/property.ts";
-import { classifyFreshness } from "../../properties/staleness/freshness-by-value.ts";
-import { isWrite, type Operation } from "../../sim/client/history.ts";
+import type { Operation } from "../../sim/client/history.ts";
 import { buildCounterexample } from "./counterexample.ts";
 import { hasWritten } from "./requests.ts";
-import type { ZonePartition } from "./zone-partitions.ts";
-
-/**
- * Returns, in order, the successful reads that definitely missed a write acknowledged before they
- * started.
- */
-export function findStaleReads(load: readonly Operation[]): readonly Operation[] {
-  const byItem = groupWritesByItem(splitTransactions(load));
-  return load.filter(
-    (read) =>
-      isAnsweredRead(read) && classifyFreshness(read, byItem.get(read.key) ?? []) === "stale",
-  );
-}
 
 /**
  * Checks all requests as if the system guaranteed linearizability for each of them.
@@ -82,29 +66,3 @@ export const asStrong = (operation: Operation): Operation => {
   const { promised: _, consistency: __, ...rest } = operation;
   return { ...rest, consistency: operation.kind === "get" ? "strong" : undefined };
 };
-
-/**
- * Counts the keys that diverged: during a network partition, more than one side acknowledged a
- * write to the key without being able to see the other side's write. Returns undefined if there was
- * no partition.
- */
-export function countDivergentKeys(
-  load: readonly Operation[],
-  partitions: readonly ZonePartition[],
-  zoneByClient: ReadonlyMap<string, string>,
-): number | undefined {
-  if (partitions.length === 0) return undefined;
-  const divergent = new Set<string>();
-  for (const { from, until, groupOf } of partitions) {
-    const firstWriterGroup = new Map<string, number>();
-    for (const operation of load) {
-      const { key, outcome, invoked, completed = until, process } = operation;
-      if (!isWrite(operation) || outcome !== "ok" || invoked < from || completed >= until) continue;
-      const group = groupOf.get(zoneByClient.get(process) ?? "");
-      if (group === undefined) continue;
-      if ((firstWriterGroup.get(key) ?? group) === group) firstWriterGroup.set(key, group);
-      else divergent.add(key);
-    }
-  }
-  return divergent.size;
-}

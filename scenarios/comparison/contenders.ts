@@ -66,6 +66,13 @@ export async function loadContenders(
   const known = [...listCustomSystems(scenario), ...listedSystems];
   const contenders: Contender[] = [];
   for (const spec of specs ?? known.map(({ name }) => name)) {
+    const entry = listCaseContenders(scenario).find(
+      ({ name, ownCase }) => ownCase?.column && name.toLowerCase() === spec.toLowerCase(),
+    );
+    if (entry !== undefined) {
+      contenders.push(entry);
+      continue;
+    }
     const [name = "", level] = spec.split(/:(.*)/s);
     const listed = findSystem(name, known);
     const contender = await loadSystem(scenario, listed);

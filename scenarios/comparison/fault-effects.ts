@@ -5,7 +5,7 @@ import { prepare } from "../engine/runner/prepare.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { findBaseCase, withoutColumnLevels } from "./base-case.ts";
 import { type Column, setUpColumn, translateColumnFaults } from "./column.ts";
-import { createColumnCase } from "./column-run.ts";
+import { createColumnCase } from "./column-scenario.ts";
 import type { Contender } from "./contenders.ts";
 
 /** For each column that can run, maps the position of each fault without effect to the reason. */

@@ -12,6 +12,7 @@ import type {
   SystemOverSeeds,
 } from "../../properties/comparison-result.ts";
 import type { Verdict } from "../../properties/property.ts";
+import { worstVerdict } from "../engine/runner/case-verdict.ts";
 
 export interface SeedCollector {
   add(comparison: Comparison): void;
@@ -36,7 +37,7 @@ export function createSeedCollector(): SeedCollector {
       seeds.push(comparison.seed);
       for (const system of comparison.systems) {
         const { name, figures: metrics, linearizable } = system;
-        details.set(name, addDetails(details.get(name) ?? {}, system));
+        details.set(name, addDetails(details.get(name) ?? {}, system, comparison.seed));
         const entry = systems.get(name) ?? { series: new Map(), verdicts: emptyVerdictCounts() };
         systems.set(name, entry);
         entry.verdicts[linearizable.verdict] += 1;
@@ -80,7 +81,7 @@ export function createSeedCollector(): SeedCollector {
 type SeedDetails = Omit<SystemOverSeeds, "name" | "linearizable" | "figures" | "differences">;
 
 /** Adds one seed's check results. The setup is that of the first seed. */
-function addDetails(earlier: SeedDetails, system: ComparedSystem): SeedDetails {
+function addDetails(earlier: SeedDetails, system: ComparedSystem, seed: number): SeedDetails {
   const { setup, missingFeatures, notComparable, control, linearizable, checks } = system;
   const results: Record<string, Record<CheckResult, number>> = { ...earlier.results };
   for (const { name, result } of [{ name: "linearizable", ...linearizable }, ...checks]) {
@@ -92,12 +93,19 @@ function addDetails(earlier: SeedDetails, system: ComparedSystem): SeedDetails {
   const lowerBounds = [...new Set([...(earlier.atLeast ?? []), ...(system.atLeast ?? [])])];
   const { setting = "", assumed = "", value = "", decides = [] } = control ?? {};
   const seeds = (earlier.control?.seeds ?? 0) + 1;
+  const expectations = new Map(earlier.expectations?.map((each) => [each.name, each]));
+  for (const each of system.expectations ?? []) {
+    const worst = expectations.get(each.name)?.verdict;
+    if (worst === undefined || worstVerdict([worst, each.verdict]) !== worst)
+      expectations.set(each.name, { ...each, seed });
+  }
   return {
     ...(setup && { setup }),
     ...(missingFeatures && { missingFeatures }),
     ...(notComparable && { notComparable }),
     ...earlier,
     results,
+    ...(expectations.size > 0 && { expectations: [...expectations.values()] }),
     checkLabels: { ...earlier.checkLabels, ...Object.fromEntries(labels) },
     ...(lowerBounds.length > 0 && { atLeast: lowerBounds }),
     ...(decides.length > 0 && { control: { setting, assumed, value, seeds } }),

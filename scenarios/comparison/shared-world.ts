@@ -1,71 +1,75 @@
 /** The input that all systems in a comparison share: machines, clients, requests and faults. */
 
-import { clientSettings } from "../../sim/client/settings.ts";
+import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
+import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
 import { Fingerprint } from "../../sim/kernel/trace/fingerprint.ts";
 import { type Assembled, listDerivedFaults } from "../engine/runner/assemble.ts";
+import { chooseDeadline } from "../engine/runner/availability-metrics.ts";
 import { prepare } from "../engine/runner/prepare.ts";
 import { type Case, defaultSettle, type Scenario, withCaseSetup } from "../engine/scenario.ts";
 import type { Script, ScriptOperation } from "../engine/shrinking/script.ts";
 import { recordScript } from "../engine/shrinking/script-recorder.ts";
-import { findBaseCase, isBuiltIn, listOwnCases } from "./base-case.ts";
-import { findZonePartitions, type ZonePartition } from "./zone-partitions.ts";
+import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
+import { findBaseCase, listOwnCases } from "./base-case.ts";
+import { getClientLayout } from "./client-layout.ts";
 
-export interface SharedWorld {
+export interface SharedSetup {
   readonly scenario: Scenario;
   /** The case that supplies the workload and faults. */
   readonly like: Case;
   /** The simulation, assembled with that case's system. */
   readonly assembled: Assembled;
-  /** Its faults name the base case's machines, or roles that each system resolves for itself. */
-  readonly script: Script;
+  /** They name the base case's machines, or roles that each system resolves for itself. */
+  readonly plannedFaults: readonly FaultSpec[];
+  readonly randomFaults: readonly FaultSpec[];
   /** A request that takes longer counts as not served, in µs. Drivers' timeouts differ. */
   readonly deadline: number;
-  /** A hash of all requests, including their clients and times. */
-  readonly hash: string;
-  /** The network partitions between zones. */
-  readonly cuts: readonly ZonePartition[];
-  /** Set for the run of a global table whose Regions replicate asynchronously. */
-  readonly hasAsyncRegions?: boolean;
-  /** Maps a client address to its zone. */
-  readonly zoneOf: ReadonlyMap<string, string>;
+}
+
+/** @throws RangeError with a user-facing message if the scenario cannot be deployed */
+export function prepareSharedSetup(scenario: Scenario, seed: number): SharedSetup {
+  const baseCase = findBaseCase(scenario);
+  const { assembled } = prepare({ ...scenario, cases: [baseCase] }, { seed, changes: {} })[0]!;
+  const plannedFaults = baseCase.faults ?? scenario.faults;
+  return {
+    scenario,
+    like: baseCase,
+    assembled,
+    plannedFaults,
+    randomFaults: listDerivedFaults(assembled, (index) => index >= plannedFaults.length),
+    deadline: chooseDeadline(scenario, baseCase),
+  };
 }
 
 /**
  * Records the requests once, from a run without faults. Open-loop arrivals do not depend on
  * responses, and closed-loop clients then send at the same pace to every system.
- *
- * @throws RangeError with a user-facing message if the scenario cannot be deployed
  */
-export function buildSharedWorld(scenario: Scenario, seed: number): SharedWorld {
-  const baseCase = findBaseCase(scenario);
+export function recordSharedRequests(setup: SharedSetup, seed: number): Script {
+  const { scenario, like: baseCase, assembled, plannedFaults, randomFaults } = setup;
   const { topology, settle = defaultSettle } = withCaseSetup(scenario, baseCase);
-  const { zones } = topology;
-  const [prepared] = prepare({ ...scenario, cases: [baseCase] }, { seed, changes: {} });
-  const { assembled } = prepared!;
-  const { schedule, phases } = assembled;
   const faultFree = { ...assembled, schedule: [], faults: [] };
-  const recorded = recordScript(faultFree, seed, zones, phases.loadEnds, settle);
+  const recorded = recordScript(faultFree, seed, topology.zones, assembled.phases.loadEnds, settle);
   const operations = recorded.operations.flatMap(splitBatch).map(assignPutValue);
-  const planned = baseCase.faults ?? scenario.faults;
-  const randomFaults = listDerivedFaults(assembled, (index) => index >= planned.length);
-  const client = { ...scenario.client, ...(isBuiltIn(scenario) && baseCase.client) };
-  return {
-    scenario,
-    like: baseCase,
-    assembled,
-    script: { ...recorded, operations, faults: [...planned, ...randomFaults] },
-    deadline: client.timeout ?? clientSettings.timeout.default,
-    hash: hashOperations(operations),
-    cuts: findZonePartitions(schedule, zones),
-    zoneOf: mapClientZones(assembled),
-  };
+  return { ...recorded, operations, faults: [...plannedFaults, ...randomFaults] };
 }
 
-export const mapClientZones = ({ clientGroups }: Assembled): ReadonlyMap<string, string> =>
-  new Map(
-    clientGroups.flatMap(({ clients }) => clients.map(({ address, zone }) => [address, zone])),
-  );
+/** Replays a script. The case's own workloads still define the initial items and the request mix. */
+export function createReplay(scenario: Scenario, scenarioCase: Case, script: Script): Scenario {
+  const replay = scriptedScenario(scenario, scenarioCase, script, "");
+  const layout = getClientLayout(scenario, scenarioCase);
+  const link = (workload: Workload, original: Workload | undefined): Workload =>
+    original && isRecorded(workload) ? { ...workload, original } : workload;
+  return {
+    ...replay,
+    ...(replay.workload && { workload: link(replay.workload, layout.workload) }),
+    tenants: (replay.tenants ?? []).map((tenant) => {
+      const own = layout.tenants.find(({ name }) => name === tenant.name);
+      return { ...tenant, workload: link(tenant.workload, own?.workload) };
+    }),
+  };
+}
 
 /** Splits a batch into single requests, because most databases do not support batches. */
 const splitBatch = (operation: ScriptOperation): readonly ScriptOperation[] =>
@@ -83,11 +87,19 @@ function assignPutValue(operation: ScriptOperation, index: number): ScriptOperat
   return needsNoValue ? operation : { ...operation, call: { ...call, value: index + 1 } };
 }
 
-function hashOperations(operations: readonly ScriptOperation[]): string {
+export function identifyRequests(operations: readonly object[]): { count: number; hash: string } {
   const fingerprint = new Fingerprint();
   for (const operation of operations) fingerprint.addText(canonicalText(operation));
-  return fingerprint.hex();
+  return { count: operations.length, hash: fingerprint.hex() };
 }
+
+/** Ignores what differs by database, such as the table, the sort key and the consistency level. */
+export const identifySentRequests = (operations: readonly ScriptOperation[]) =>
+  identifyRequests(
+    operations
+      .flatMap(splitBatch)
+      .map(({ at, zone, call: { kind, key } }) => ({ at, zone, kind, key })),
+  );
 
 /** Finds the case whose settings a comparison uses for the named system. */
 export const findCaseForSystem = (scenario: Scenario, name: string): Case | undefined =>

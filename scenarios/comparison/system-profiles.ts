@@ -2,7 +2,6 @@
 
 import type { SettingValues } from "../../properties/guarantee.ts";
 import type { Zone } from "../../sim/kernel/system.ts";
-import type { JoinPart } from "../../sim/systems/dynamodb/messages/healing.ts";
 
 export interface ComparisonProfile {
   /**
@@ -20,8 +19,6 @@ export interface ComparisonProfile {
   resolveReadLevel?(requested: string, settings: SettingValues): string;
   /** Describes a read at this level, for a product that has no level of that name. */
   nameRead?(level: string, settings: SettingValues): string;
-  /** Returns the size of the items in a message whose size also includes assumed bulk data. */
-  countItemBytes?(message: { readonly kind: string }): number | undefined;
   /** The setting that maps a "strong" read, such as that of a read-modify-write, to a level. */
   readonly readLevelSetting?: string;
   /** Conditional writes are linearizable whatever their write level. */
@@ -50,10 +47,6 @@ const resolveNamedReadLevel = (requested: string, settings: SettingValues): stri
 const profiles: Readonly<Record<string, ComparisonProfile>> = {
   dynamodb: {
     nameRead: (level) => `${level === "eventual" ? "an eventually" : "a strongly"} consistent read`,
-    countItemBytes: (message) =>
-      message.kind === "join-part"
-        ? (message as JoinPart).items.reduce((sum, [key, item]) => sum + key.length + item.bytes, 0)
-        : undefined,
   },
   dynamo: {
     nameRead: (_, { reads }) => `a read with R=${reads}`,

@@ -1,25 +1,30 @@
 /** Summarizes one system's run for a comparison. */
 
 import type { ComparedSystem } from "../../properties/comparison-result.ts";
-import type { CaseFacts } from "../../properties/facts/case-facts.ts";
-import { countRolledBack } from "../../properties/facts/losses.ts";
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { mergeRegionalReplicas } from "../../properties/histories/history-rewrite.ts";
-import { computeLatencyMetrics } from "../../properties/metrics/latencies.ts";
+import { iterateRequests, type LogicalRequest } from "../../properties/metrics/availability.ts";
+import type { ClientPartitions } from "../../properties/metrics/client-partitions.ts";
+import { consistency } from "../../properties/metrics/consistency-records.ts";
+import {
+  comparedMetrics,
+  findMetricRecord,
+  selectMetrics,
+} from "../../properties/metrics/metric-labels.ts";
 import { minSample } from "../../properties/outcome/case-outcome.ts";
 import type { Measures } from "../../properties/property.ts";
 import type { CaseResult } from "../../properties/result.ts";
+import { listStaleReads } from "../../properties/staleness/stale-reads.ts";
 import type { Operation } from "../../sim/client/history.ts";
-import { isWeak } from "../../sim/client/history.ts";
 import { mayWrite } from "../../sim/client/request-classes.ts";
-import { toFaultBands } from "../engine/runner/fault-bands.ts";
-import { computeAvailability } from "./availability.ts";
+import type { CaseDetails } from "../engine/runner/run-case.ts";
 import { buildAvailabilityTimeline } from "./availability-timeline.ts";
-import { runComparedChecks } from "./check-results.ts";
-import { countDivergentKeys, findStaleReads, isAnsweredRead } from "./consistency.ts";
-import { groupIntoRequests, hasWritten, isUnsupported, type LogicalRequest } from "./requests.ts";
-import type { RunObservations } from "./run-monitor.ts";
-import type { SharedWorld } from "./shared-world.ts";
+import { type ColumnRun, runComparedChecks } from "./check-results.ts";
+import { isAnsweredRead } from "./consistency.ts";
+import { hasWritten, isUnsupported } from "./requests.ts";
+
+type ColumnContext = ColumnRun["world"] &
+  ClientPartitions & { readonly deadline: number; readonly window: number };
 
 /**
  * Builds the summary: the metrics, the failed checks and the availability timeline. A system that
@@ -30,61 +35,47 @@ import type { SharedWorld } from "./shared-world.ts";
  */
 export function summarizeSystemRun(
   name: string,
-  world: SharedWorld & { readonly window: number },
-  observations: RunObservations,
+  world: ColumnContext,
+  details: Pick<CaseDetails, "history"> & Partial<CaseDetails>,
   result: CaseResult,
 ): ComparedSystem {
-  const operations = mergeRegionalReplicas(observations.history.operations);
-  const history = { ...observations.history, operations };
+  const { promises, availability, expect = [] } = details;
+  const history = {
+    ...details.history,
+    operations: mergeRegions(details.history.operations, world),
+  };
   const facts = getCaseFacts(result);
   const { leadership } = facts;
   const load = history.operations.filter(({ phase }) => phase === "load");
-  const requests = groupIntoRequests(load);
+  const requests = [...iterateRequests(load)];
   const unsupported = listUnsupportedKinds(requests);
   // Only invariants are meaningful for a workload that the system cannot run.
   const failedChecks = result.properties
     .filter(({ kind }) => unsupported.length === 0 || kind === "invariant")
-    .filter(({ verdict }) => verdict === "broken")
+    .filter(({ verdict, expected }) => verdict === "broken" && expected === "holds")
+    .filter((check) => !expect.some(({ property }) => property.name === check.name))
     .map(({ name: checkName, reason }) => `${checkName}: ${reason}`);
   if (unsupported.length > 0) {
     const reason = explainUnsupported(requests, unsupported);
     return { ...createEmptySummary(name, reason), unsupported, broken: failedChecks };
   }
-  const { assembled } = world;
-  const { loadEnds } = assembled.phases;
-  const { measures } = result;
-  const stale = findStaleReads(load);
-  const { shares, samples } = computeAvailability(requests, {
-    ...world,
-    faults: toFaultBands(assembled.faults, loadEnds),
-    takeovers: leadership?.takeovers.map(({ at }) => at) ?? [],
-  });
-  const metrics: Measures = {
-    ...shares,
-    ...(load.some(mayWrite) && pickMetrics(measures, ["longestOutage", "minorityOutage"])),
-    ...(assembled.faults.length > 0 && pickMetrics(measures, ["failovers"])),
-    ...(hasWritten(load) ? computeWriteMetrics(load, stale, world, observations, result) : {}),
-    ...measureLatency("write", load.filter(mayWrite)),
-    ...measureLatency("read", load.filter(isRead)),
-    ...measureLatency("query", load.filter(isQuery)),
-    ...pickMetrics(measures, ["indexLagP50", "indexLagMax"]),
-    ...indexMissMetric(measures),
-    ...computeTraffic(observations, load),
-    ...pickMetrics(measures, ["onDemandCostPerMillion"]),
-  };
+  const { loadEnds } = world.assembled.phases;
+  const staleRequests = new Set(listStaleReads(details.history));
+  const stale = load.filter(({ request }) => staleRequests.has(request));
+  const metrics = selectComparedMetrics(result.measures, load, world);
   const lowerBounds = [
     ...(facts.outage?.isUnfinished ? ["longestOutage"] : []),
     ...(facts.minorityOutage?.isUnfinished ? ["minorityOutage"] : []),
     ...((metrics.appliedTwice?.value ?? 0) > 0 ? ["appliedTwice"] : []),
   ].filter((metric) => metric in metrics);
   const smallSamples = Object.entries({
-    ...samples,
+    ...availability?.samples,
     staleReads: load.filter(isAnsweredRead).length,
   }).filter(([metric, count]) => metric in metrics && count < minSample);
   return {
     name,
     figures: metrics,
-    ...runComparedChecks({ world, history, result, stale, metrics }),
+    ...runComparedChecks({ world, history, result, stale, metrics, promises }),
     unsupported,
     broken: failedChecks,
     course: buildAvailabilityTimeline({ ...world, requests, stale, loadEnds }),
@@ -122,70 +113,35 @@ function listUnsupportedKinds(requests: readonly LogicalRequest[]): readonly str
   return [...kinds];
 }
 
-/**
- * Computes the metrics for divergence, stale reads and lost writes. The caller omits them if no
- * write was acknowledged, because none could have been lost.
- */
-const computeWriteMetrics = (
-  load: readonly Operation[],
-  stale: readonly Operation[],
-  { cuts: partitions, zoneOf: zoneByClient }: SharedWorld,
-  { unequal: divergentAtEnd }: RunObservations,
-  result: CaseResult,
-): Measures => ({
-  ...countMetric("divergentKeys", countDivergentKeys(load, partitions, zoneByClient)),
-  ...countMetric("divergentKeysAtEnd", divergentAtEnd),
-  ...measureStaleReads(stale, load, getCaseFacts(result)),
-  ...pickMetrics(result.measures, ["lost"]),
-  ...countMetric("acknowledgedRolledBack", countRolledBack(result)),
-  ...pickMetrics(result.measures, ["writeConflicts", "lostIncrements", "appliedTwice"]),
-});
-
-const isQuery = ({ kind }: Operation): boolean => kind === "query";
-
-const isRead = ({ kind }: Operation): boolean => kind === "get";
-
 const describeRequestKind = ({ first: { kind, condition } }: LogicalRequest): string =>
   condition === undefined ? kind : `${kind} with a condition`;
 
-const measureLatency = (kind: string, attempts: readonly Operation[]): Measures =>
-  pickMetrics(computeLatencyMetrics(kind, attempts), [`${kind}LatencyP50`, `${kind}LatencyP99`]);
+/** A history names each Region's replica of an item separately, but clients expect one item. */
+const mergeRegions = (operations: readonly Operation[], { hasAsyncRegions }: ColumnContext) =>
+  mergeRegionalReplicas(
+    hasAsyncRegions
+      ? operations.map((each) => ({ ...each, key: each.key.slice(each.key.indexOf(":") + 1) }))
+      : operations,
+  );
 
-const countMetric = (name: string, value: number | undefined): Measures =>
-  value === undefined ? {} : { [name]: { value, unit: "count" } };
-
-/**
- * Takes the larger of two counts. `staleness` covers only the reads that the system permits to be
- * stale. `stale` covers all reads, but only if the returned value proves that a write was missed.
- */
-function measureStaleReads(
-  stale: readonly Operation[],
+/** Leaves out the metrics that are 0 only because the run had nothing to measure. */
+function selectComparedMetrics(
+  measures: Measures,
   load: readonly Operation[],
-  { staleness }: CaseFacts,
+  { assembled, cuts }: ColumnContext,
 ): Measures {
-  const reads = load.filter(isAnsweredRead);
-  if (reads.length === 0) return {};
-  const measured = staleness?.reads === "eventual" ? reads.filter(isWeak) : reads;
-  const count = Math.max(stale.length, Math.round((staleness?.share ?? 0) * measured.length));
-  return { staleReads: { value: count / reads.length, unit: "share" } };
+  const untested = [
+    ...(load.some(mayWrite) ? [] : ["longestOutage", "minorityOutage"]),
+    ...(hasWritten(load) ? [] : Object.keys(consistency)),
+    ...(assembled.faults.length > 0 ? [] : ["failovers"]),
+    ...(cuts.length > 0 ? [] : ["divergentKeys"]),
+    ...(measures.bytesPerOperation ? [] : ["messagesPerOperation"]),
+  ];
+  const names = comparedMetrics.filter((name) => !untested.includes(name));
+  return Object.fromEntries(
+    Object.entries(selectMetrics(measures, names)).map(([name, { value, unit }]) => [
+      name,
+      { value, unit: findMetricRecord(name)?.unit === "share" ? "share" : unit },
+    ]),
+  );
 }
-
-/** Counts only the traffic during the workload, because the idle time after it is arbitrary. */
-function computeTraffic(
-  { bytes, messages }: RunObservations,
-  load: readonly Operation[],
-): Measures {
-  const servedCount = load.filter(({ outcome }) => outcome === "ok").length;
-  if (servedCount === 0) return {};
-  return {
-    ...(messages && { messagesPerOperation: { value: messages / servedCount, unit: "messages" } }),
-    bytesPerOperation: { value: bytes / servedCount, unit: "bytes" },
-  };
-}
-
-function indexMissMetric({ indexUnlikeOwnWrites: missed }: Measures): Measures {
-  return missed === undefined ? {} : { indexUnlikeOwnWrites: { ...missed, unit: "share" } };
-}
-
-const pickMetrics = (measures: Measures, names: readonly string[]): Measures =>
-  Object.fromEntries(names.flatMap((name) => (measures[name] ? [[name, measures[name]]] : [])));

@@ -11,10 +11,10 @@ import type {
 import { type Cut, cut } from "../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import type { Scenario } from "../engine/scenario.ts";
-import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
+import type { Script } from "../engine/shrinking/script.ts";
 import { listedSystems } from "../systems/databases.ts";
 import { singleCopy } from "../systems/single-copy.ts";
-import { findLeaderZone, mapBaseCase, withoutColumnLevels } from "./base-case.ts";
+import { findBaseCase, findLeaderZone, mapBaseCase, withoutColumnLevels } from "./base-case.ts";
 import { setUpColumn } from "./column.ts";
 import {
   type ColumnPlan,
@@ -24,7 +24,7 @@ import {
   planComparison,
 } from "./compare.ts";
 import { computeFaultDuration } from "./fault-duration.ts";
-import { buildSharedWorld, type SharedWorld } from "./shared-world.ts";
+import { createReplay, prepareSharedSetup, recordSharedRequests } from "./shared-world.ts";
 
 /** The time before and after the network partition. */
 const margin = seconds(15);
@@ -45,12 +45,17 @@ export function planTradeOffs(
   options: CompareOptions,
 ): ColumnPlan<TradeOffs> {
   const faultFree = withoutFaults(withoutColumnLevels(scenario));
-  const normal = planComparison(faultFree, contenders, options);
+  const normal = planComparison(faultFree, contenders, options, scenario);
   const columns = contenders.map((contender) => setUpColumn(faultFree, contender));
   const duration = computeFaultDuration(listTimedSystems(columns, options));
   const partition = isolateOneZone(scenario, Math.max(minPartitionDuration, duration) as Duration);
   const stretched = stretchScenario(faultFree, options.seed, partition);
-  const partitioned = planComparison(stretched, contenders, { ...options, keepsFaults: true });
+  const partitioned = planComparison(
+    stretched,
+    contenders,
+    { ...options, keepsFaults: true },
+    scenario,
+  );
   const server = planComparison(faultFree, [{ name: "one server", system: singleCopy() }], options);
   const { length: count } = contenders;
   return {
@@ -123,34 +128,30 @@ function isolateOneZone(scenario: Scenario, duration: Duration): Cut {
 }
 
 /** Lets a small workload continue at its own rate, until it has enough requests or fills the run. */
-function recordEnoughRequests(scenario: Scenario, seed: number, length: Duration): SharedWorld {
-  const world = buildSharedWorld(scenario, seed);
-  const { operations, length: originalLength } = world.script;
+function recordEnoughRequests(scenario: Scenario, seed: number, length: Duration): Script {
+  const record = (each: Scenario) => recordSharedRequests(prepareSharedSetup(each, seed), seed);
+  const script = record(scenario);
+  const { operations, length: originalLength } = script;
   const neededDuration = Math.ceil((originalLength * targetRequestCount) / operations.length);
   const duration = Math.min(length, neededDuration) as Duration;
-  if (duration <= originalLength) return world;
-  const longer = buildSharedWorld(
-    mapBaseCase(scenario, (base) => ({ ...base, duration })),
-    seed,
-  );
+  if (duration <= originalLength) return script;
+  const longer = record(mapBaseCase(scenario, (base) => ({ ...base, duration })));
   // A recorded workload, or one with phases, may end by itself and leave the rest of the run empty.
-  return longer.script.operations.some(({ at }) => at > 0.9 * duration) ? longer : world;
+  return longer.operations.some(({ at }) => at > 0.9 * duration) ? longer : script;
 }
 
 /** Stretches the scenario's request times to fill the longer run, and adds the partition. */
 function stretchScenario(scenario: Scenario, seed: number, partition: Cut): Scenario {
   const length = (partition.until + margin) as Duration;
-  const { script, like: baseCase } = recordEnoughRequests(scenario, seed, length);
+  const script = recordEnoughRequests(scenario, seed, length);
   const operations = script.operations.map((operation) => ({
     ...operation,
     at: Math.round((operation.at * length) / script.length),
   }));
-  const { workload, tenants = [] } = scriptedScenario(
-    scenario,
-    baseCase,
-    { ...script, operations },
-    "",
-  );
+  const { workload, tenants = [] } = createReplay(scenario, findBaseCase(scenario), {
+    ...script,
+    operations,
+  });
   return mapBaseCase(scenario, (base) => ({
     ...base,
     ...(workload && { workload }),

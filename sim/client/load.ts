@@ -59,14 +59,15 @@ export function onWorkloadTimer(
 }
 
 /**
- * Finds where to resume a script, which is a recorded workload with reserved request IDs. A client
- * that restarts skips the requests that were due earlier, so it never uses a reserved ID twice.
+ * Finds where to resume a script, which replays another workload. A client that restarts skips the
+ * requests that were due earlier, so it never repeats a request or a reserved ID.
  */
 function resumeScript(state: ClientState, workload: RecordedWorkload, at: LocalTime): void {
-  if (workload.reservedIds === undefined) return;
+  if ((workload.original ?? workload.reservedIds) === undefined) return;
   const { peer, peers, clients } = state.setup;
   const entries = listClientEntries(workload.arrivals.log, peer, peers);
   state.position = entries.filter((entry) => getEntryTime(workload, entry) < at).length;
+  if (workload.reservedIds === undefined) return;
   state.count += Math.ceil(workload.reservedIds.firstFree / clients);
   state.scriptedIds = { used: new Map(), firstIds: new Map() };
 }

@@ -66,6 +66,7 @@ export function systemToJson(system: ComparedSystem): object {
     ...(results.length === 0 ? {} : { results: Object.fromEntries(results) }),
     // JSON omits the fields that are undefined.
     ...{ notComparable, atLeast, smallSamples, setup, missingFeatures, leadership },
+    ...{ expectations: system.expectations, fingerprint: system.fingerprint },
     ...(control && { control: { ...control, figures: toValues(control.figures) } }),
   };
 }

@@ -1,6 +1,10 @@
 import type { TradeOff, TradeOffs } from "../../../properties/comparison-result.ts";
 import { countOf, lengthText } from "../../../properties/number-text.ts";
-import { describeControl, describeSetup } from "../../../reports/comparison/column-text.ts";
+import {
+  describeControl,
+  describeExpectations,
+  describeSetup,
+} from "../../../reports/comparison/column-text.ts";
 import {
   formatComparisonMetric,
   formatSystemMetric,
@@ -21,6 +25,7 @@ import {
 import { systemToJson, toValues } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { runColumns } from "./run-comparison.ts";
+import { decideComparison } from "./single-seed.ts";
 import { renderColumnNotes, splitSystemName } from "./table.ts";
 
 /**
@@ -38,7 +43,9 @@ export async function comparePacelc(io: Io, request: CompareRequest): Promise<Ex
       ? `${printableJson(tradeOffsToJson(results, replay), 2)}\n`
       : renderText(io, request, results, replay),
   );
-  return exitCode.holds;
+  return exitCode[
+    decideComparison(results.systems.flatMap(({ inCut, otherwise }) => [inCut, otherwise]))
+  ];
 }
 
 function tradeOffsToJson({ systems, baseline = {}, ...rest }: TradeOffs, replay: string): object {
@@ -134,11 +141,15 @@ function describeBaseline({ writeLatencyP50, readLatencyP50 }: TradeOffs["baseli
 }
 
 function listColumnNotes({ inCut, otherwise }: TradeOff) {
-  const controls = Object.entries({ "in a partition": inCut.control, normally: otherwise.control });
   return [
     ...describeSetup(inCut),
-    ...controls.flatMap(([run, control]) =>
-      control?.decides.includes("linearizable") ? [`${run}: ${describeControl(control)}`] : [],
+    ...Object.entries({ "in a partition": inCut, normally: otherwise }).flatMap(
+      ([run, { control, expectations, broken }]) =>
+        [
+          ...(control?.decides.includes("linearizable") ? [describeControl(control)] : []),
+          ...broken.map((check) => `violates one of its own guarantees: ${check}`),
+          ...describeExpectations(expectations),
+        ].map((text) => `${run}: ${text}`),
     ),
   ];
 }

@@ -1,4 +1,4 @@
-import { findBaseCase, listOwnCases } from "../../../scenarios/comparison/base-case.ts";
+import { findBaseCase } from "../../../scenarios/comparison/base-case.ts";
 import { explainNotComparable } from "../../../scenarios/comparison/comparable.ts";
 import type { CompareOptions, Contender } from "../../../scenarios/comparison/compare.ts";
 import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
@@ -148,22 +148,22 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
 
 /**
  * Applies the flags to the case that supplies the workload and faults, or to every case of a
- * scenario file. The expectations are removed first and restored afterward, except numeric ones,
- * because the flags would drop a case that expects only failures as a control run.
+ * scenario file. Other scenarios' expectations are removed first and restored afterward, except
+ * numeric ones, because the flags would drop a case that expects only failures as a control run.
  */
 function applyOptions(source: Scenario, options: Parameters<typeof applyScenarioOptions>[1]) {
   const { compared, ...rest } = source;
   const baseCase = findBaseCase(source);
-  const affectedCases = baseCase.column === undefined ? [baseCase] : listOwnCases(source);
-  const input = { ...rest, cases: affectedCases.map((each) => ({ ...each, expect: [] })) };
+  if (baseCase.column !== undefined) return applyScenarioOptions(source, options);
+  const input = { ...rest, cases: [{ ...baseCase, expect: [] }] };
   const changed = applyScenarioOptions(input, options);
   if (changed === input) return source;
   const restoreExpectations = (each: Case): Case => {
-    const changedCase = changed.cases[affectedCases.indexOf(each)];
+    if (each !== baseCase) return each;
     const expect = each.expect.filter(
-      ({ property }) => !("isNumeric" in property && property.isNumeric),
+      ({ property, isRequired }) => isRequired || !("isNumeric" in property && property.isNumeric),
     );
-    return changedCase === undefined ? each : { ...changedCase, expect };
+    return { ...changed.cases[0]!, expect };
   };
   return {
     ...changed,

@@ -1,8 +1,10 @@
 import type { SystemOverSeeds } from "../../../properties/comparison-result.ts";
 import { countOf } from "../../../properties/number-text.ts";
+import type { Verdict } from "../../../properties/property.ts";
 import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
-import { describeSetup } from "../../../reports/comparison/column-text.ts";
+import { describeExpectations, describeSetup } from "../../../reports/comparison/column-text.ts";
 import { createSeedCollector } from "../../../scenarios/comparison/seed-statistics.ts";
+import { worstVerdict } from "../../../scenarios/engine/runner/case-verdict.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import type { SeedRange } from "../../options/seed.ts";
@@ -13,7 +15,7 @@ import { createPaint, getOutputWidth, renderFields } from "../../terminal/termin
 import { seedComparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { compareWithSeed } from "./run-comparison.ts";
-import { computeCompareExitCode } from "./single-seed.ts";
+import { decideComparison } from "./single-seed.ts";
 import { renderColumnNotes, renderDifferencesTable, renderSeedsTable } from "./table.ts";
 
 /**
@@ -27,7 +29,7 @@ export async function compareSeeds(
   const { flags, scenario } = request;
   const collector = createSeedCollector();
   const progress = createProgress(io, true);
-  let overallExitCode: ExitCode = exitCode.holds;
+  let verdict: Verdict = "holds";
   const run = (index: number) =>
     compareWithSeed(request, first + index, (text) =>
       progress.show(() => `seed ${first + index} of ${first} to ${last}, ${text()}`),
@@ -35,15 +37,14 @@ export async function compareSeeds(
   const tasks = { kind: "seeds", input: request.input, count: last - first + 1, run } as const;
   for await (const comparison of runTasks(io, request.parallelism, tasks)) {
     collector.add(comparison);
-    if (computeCompareExitCode(comparison.systems) !== exitCode.holds)
-      overallExitCode = exitCode.broken;
+    verdict = worstVerdict([verdict, decideComparison(comparison.systems)]);
   }
   progress.done();
   const results = collector.result();
   const replay = formatCompareReplay(request, "--seeds", `${first}..${last}`);
   if (flags.json) {
     io.out.write(`${printableJson(seedComparisonToJson(results, replay), 2)}\n`);
-    return overallExitCode;
+    return exitCode[verdict];
   }
   const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
   const [baseline, ...others] = results.systems;
@@ -69,7 +70,7 @@ export async function compareSeeds(
       `replay: ${printable(replay)}\n`,
     ].join(""),
   );
-  return overallExitCode;
+  return exitCode[verdict];
 }
 
 function listColumnNotes(system: SystemOverSeeds) {
@@ -77,5 +78,9 @@ function listColumnNotes(system: SystemOverSeeds) {
   const assumption =
     control &&
     `assumes ${control.setting}=${control.assumed}; on ${countOf(control.seeds, "seed")}, a violation disappears in a control run with ${control.value}`;
-  return [...describeSetup(system), ...(assumption ? [assumption] : [])];
+  return [
+    ...describeSetup(system),
+    ...(assumption ? [assumption] : []),
+    ...describeExpectations(system.expectations),
+  ];
 }

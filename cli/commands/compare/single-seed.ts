@@ -1,8 +1,10 @@
 import type { ComparedSystem, Comparison } from "../../../properties/comparison-result.ts";
 import { countOf, lengthText } from "../../../properties/number-text.ts";
+import type { Verdict } from "../../../properties/property.ts";
 import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
 import {
   describeEvents,
+  describeExpectations,
   describeInapplicableFaults,
   describeSetup,
   listViolatedChecks,
@@ -10,6 +12,7 @@ import {
 import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
 import { planComparison } from "../../../scenarios/comparison/compare.ts";
+import { worstVerdict } from "../../../scenarios/engine/runner/case-verdict.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { chooseFolder, displayPath, linkLatest, writeFolder } from "../../run-store/store.ts";
@@ -35,16 +38,17 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
       ? `${printableJson(comparisonToJson(comparison, replay), 2)}\n`
       : renderText(io, request, comparison, reportPath, replay),
   );
-  return computeCompareExitCode(comparison.systems);
+  return exitCode[decideComparison(comparison.systems)];
 }
 
-/**
- * A weak consistency model is not a failure. The exit code is 1 only if a system violates one of
- * its own guarantees.
- */
-export const computeCompareExitCode = (
-  systems: readonly Pick<ComparedSystem, "broken">[],
-): ExitCode => (systems.some(({ broken }) => broken.length > 0) ? exitCode.broken : exitCode.holds);
+/** A weak consistency model is no failure. A violated guarantee or an unmet expectation is. */
+export const decideComparison = (systems: readonly ComparedSystem[]): Verdict =>
+  worstVerdict(
+    systems.flatMap(({ broken, expectations = [] }): Verdict[] => [
+      broken.length > 0 ? "broken" : "holds",
+      ...expectations.map(({ verdict }) => verdict),
+    ]),
+  );
 
 function storeComparison(
   io: Io,
@@ -88,7 +92,9 @@ function renderText(
     ["seed", seedFrom === "given" ? `${seed}` : `${seed} (${seedFrom})`],
     [
       "requests",
-      `${countOf(requests.count, "request")}, identical for all systems (hash ${requests.hash})`,
+      requests.differBySystem
+        ? `${countOf(requests.count, "request")} on the first system; the others ran the same workload, but not identical requests`
+        : `${countOf(requests.count, "request")}, identical for all systems (hash ${requests.hash})`,
     ],
     ...faults.map(
       ({ about: target, name, label = name, from, until }, index): readonly [string, string] => [
@@ -108,6 +114,7 @@ function renderText(
     ...describeSetup(system),
     ...describeEvents(system, comparison),
     ...listViolations(system),
+    ...describeExpectations(system.expectations),
   ];
   return [
     renderFields(headerFields, width),

@@ -20,6 +20,7 @@ import {
   formatMetricDifference,
   formatSystemMetric,
 } from "../../../reports/comparison/metric-text.ts";
+import { worstVerdict } from "../../../scenarios/engine/runner/case-verdict.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Cell,
@@ -41,6 +42,7 @@ export const renderComparisonTable = (
   renderInBlocks(
     [
       createHeader(systems, paint),
+      ...createExpectationRows(systems, paint),
       ...createCheckRows(systems, paint),
       ...createMetricRows(systems, formatSystemMetric),
     ],
@@ -56,6 +58,7 @@ export const renderSeedsTable = (
   renderInBlocks(
     [
       createHeader(systems, paint),
+      ...createExpectationRows(systems, paint),
       ...createSeedCheckRows(systems),
       ...createMetricRows(systems, ({ figures: metrics, atLeast = [] }, name) => {
         const text = formatInterval(metrics[name], (value, unit) =>
@@ -122,6 +125,24 @@ const createMetricRows = <System>(
     if (texts.every((text) => text === undefined)) return [];
     return [[{ text: getMetricLabel(name) }, ...texts.map((text = "–") => ({ text }))]];
   });
+
+const expectationLabels = { holds: "met", broken: "not met", unknown: "unknown" };
+
+function createExpectationRows(
+  systems: readonly Pick<ComparedSystem, "expectations">[],
+  paint: Paint,
+): Rows {
+  if (systems.every(({ expectations }) => expectations === undefined)) return [];
+  const cells = systems.map(({ expectations }): Cell => {
+    if (expectations === undefined) return { text: "–" };
+    const verdict = worstVerdict(expectations.map((each) => each.verdict));
+    return {
+      text: `${verdictSymbols[verdict]} ${expectationLabels[verdict]}`,
+      paint: paint.verdict[verdict],
+    };
+  });
+  return [[{ text: "the file's expectations" }, ...cells]];
+}
 
 /** Creates one row for linearizability and one for each other check of the client history. */
 const createCheckRows = (systems: readonly ComparedSystem[], paint: Paint): Rows =>

@@ -2,7 +2,10 @@
 
 import type { NetworkSide } from "../../../properties/client-impact.ts";
 import { computeAvailability, iterateRequests } from "../../../properties/metrics/availability.ts";
-import { type ClientPartitions, countDivergentKeys } from "../../../properties/metrics/client-partitions.ts";
+import {
+  type ClientPartitions,
+  countDivergentKeys,
+} from "../../../properties/metrics/client-partitions.ts";
 import { listWorkloadOperations } from "../../../properties/metrics/workload-operations.ts";
 import type { Recorder } from "../../../properties/system-checks.ts";
 import type { History } from "../../../sim/client/history.ts";
@@ -42,21 +45,31 @@ export function measureAvailability(
     takeovers: leaders.summarize()?.takeovers.map(({ at }) => at) ?? [],
   });
   const value = countDivergentKeys(attempts, partitions.cuts, partitions.zoneOf) ?? 0;
-  const metrics = { ...shares, ...(attempts.length > 0 && { divergentKeys: { value, unit: "count" } }) };
+  const metrics = {
+    ...shares,
+    ...(attempts.length > 0 && { divergentKeys: { value, unit: "count" } }),
+  };
   return { metrics, samples, partitions };
 }
 
-function listClientPartitions(assembled: Assembled, recorders: readonly Recorder[]): ClientPartitions {
+function listClientPartitions(
+  assembled: Assembled,
+  recorders: readonly Recorder[],
+): ClientPartitions {
   const { schedule, clientGroups, phases } = assembled;
   const zoneOf = new Map<string, string>(
-    clientGroups.flatMap(({ clients }) => clients.map(({ address, machine }) => [address, machine])),
+    clientGroups.flatMap(({ clients }) =>
+      clients.map(({ address, machine }) => [address, machine]),
+    ),
   );
   const cuts = schedule
     .filter(({ kind, from }) => kind === "cut" && from < phases.loadEnds)
     .map((spec) => {
       const sides = listNetworkSides({ ...assembled, schedule: [spec] }, recorders);
       const places = sides.flatMap(({ clients, partitions }, group) =>
-        partitions[0]!.position === "outside" ? [] : clients.map((client) => [zoneOf.get(client)!, group] as const),
+        partitions[0]!.position === "outside"
+          ? []
+          : clients.map((client) => [zoneOf.get(client)!, group] as const),
       );
       const { from, until } = sides[0]!.partitions[0]!;
       return { from, until, groupOf: new Map(places), majority: findMajority(sides) };

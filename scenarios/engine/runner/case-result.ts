@@ -12,10 +12,11 @@ import { computeStaleness } from "../../../properties/staleness/curves.ts";
 import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { type History, isWrite } from "../../../sim/client/history.ts";
 import type { InvariantViolation } from "../../../sim/kernel/assert.ts";
+import type { Traffic } from "../../../sim/kernel/observer.ts";
 import type { Simulation } from "../../../sim/kernel/simulation.ts";
-
 import type { Case } from "../scenario.ts";
 import type { Assembled } from "./assemble.ts";
+import { measureAvailability } from "./availability-metrics.ts";
 import type { CaseObservers } from "./case-observers.ts";
 import { type CaseVerdict, runFinalChecks } from "./case-verdict.ts";
 import { describeClientSettings } from "./client-settings.ts";
@@ -23,7 +24,7 @@ import type { GuaranteeWatch } from "./guarantee-watch.ts";
 import { listNetworkWarnings } from "./network-spec.ts";
 import { createOutageScopes, listNetworkSides } from "./outage-scopes.ts";
 import { summarizeCase } from "./result-summary.ts";
-import { collectSystemMetrics, measureCase } from "./run-metrics.ts";
+import { collectSystemMetrics, measureCase, measureFinalCopies } from "./run-metrics.ts";
 import { selectChecks } from "./select-checks.ts";
 import { collectSystemFacts } from "./system-facts.ts";
 export interface SimulatedCase {
@@ -33,6 +34,8 @@ export interface SimulatedCase {
   readonly observers: CaseObservers;
   /** The assertion failure that ended the run early, if any. */
   readonly stopped: InvariantViolation | undefined;
+  /** The traffic at the end of the workload, if the run got that far. */
+  readonly workloadTraffic: Traffic | undefined;
 }
 
 /** Runs everything that needs the final states of the roles. */
@@ -56,6 +59,7 @@ export function inspectFinalState(
   const finalFindings =
     isComplete && runFinalChecks({ expect: [...expect, ...guarantees] }, run, watch.findings);
   const getSystemMetrics = collectSystemMetrics(simulation, history, recorders);
+  const copyMetrics = isComplete ? measureFinalCopies(checks.copies?.(world)) : {};
   const systemFacts = collectSystemFacts(recorders, run, faults.bands());
   const { hasLocalVersions } = checks;
   const checkInputs = {
@@ -65,15 +69,16 @@ export function inspectFinalState(
     hasLocalVersions,
     ...(finalFindings && { finals: finalFindings }),
   };
-  return { expect, skipped, checkInputs, staleCause, getSystemMetrics, systemFacts };
+  return { expect, skipped, checkInputs, staleCause, getSystemMetrics, copyMetrics, systemFacts };
 }
 
 type Inspection = ReturnType<typeof inspectFinalState>;
 
 /** Computes the metrics. It reads only the history and the recorders. */
 export function measureHistory(
-  { assembled, simulation, observers }: SimulatedCase,
-  { checkInputs: { history }, getSystemMetrics }: Inspection,
+  { assembled, simulation, observers, workloadTraffic }: SimulatedCase,
+  { checkInputs: { history }, getSystemMetrics, copyMetrics }: Inspection,
+  deadline?: number,
 ) {
   const staleness = computeStaleness(history);
   const sides = listNetworkSides(assembled, observers.recorders);
@@ -82,15 +87,17 @@ export function measureHistory(
     sides,
     Math.min(assembled.phases.loadEnds, simulation.now),
   );
+  const availability = measureAvailability(history, assembled, observers, deadline);
   const { measures, facts } = measureCase(
     simulation,
     assembled,
     observers.history,
-    [measureSides(sideFacts), ...getSystemMetrics()],
+    [measureSides(sideFacts), availability.metrics, copyMetrics, ...getSystemMetrics()],
     staleness.metrics,
     observers.leaders,
+    workloadTraffic,
   );
-  return { measures, clientFacts: facts, staleness, sides, sideFacts };
+  return { measures, clientFacts: facts, staleness, sides, sideFacts, availability };
 }
 
 export function buildCaseResult(

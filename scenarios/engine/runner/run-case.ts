@@ -13,11 +13,17 @@ import type { Case } from "../scenario.ts";
 import { type Assembled, releaseInitialState } from "./assemble.ts";
 import type { CaseFingerprint } from "./case-fingerprint.ts";
 import { observeCase } from "./case-observers.ts";
-import { buildCaseResult, inspectFinalState, measureHistory, type SimulatedCase } from "./case-result.ts";
+import {
+  buildCaseResult,
+  inspectFinalState,
+  measureHistory,
+  type SimulatedCase,
+} from "./case-result.ts";
 import { type CaseSteps, finishCase } from "./case-steps.ts";
 import { evaluateCase } from "./case-verdict.ts";
 import { GuaranteeWatch } from "./guarantee-watch.ts";
 import { type Ending, finishRun } from "./run-ending.ts";
+import { type SelectedChecks, selectChecks } from "./select-checks.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
 
 export interface CaseOptions {
@@ -38,10 +44,17 @@ export interface CaseOptions {
   /** The availability metrics count only the requests that are served within this time, in µs. */
   readonly deadline?: number;
   /** Receives what the metrics were computed from, which the result does not keep. */
-  onMeasured?(history: History, measured: ReturnType<typeof measureHistory>): void;
+  onMeasured?(details: CaseDetails): void;
   /** Metrics of the scenario's earlier cases, by case name. */
   readonly others: ReadonlyMap<string, Measures>;
   readonly onProgress: ((virtualTime: number, until: number, events: number) => void) | undefined;
+}
+
+export interface CaseDetails extends Pick<ReturnType<typeof measureHistory>, "availability"> {
+  readonly history: History;
+  readonly expect: Case["expect"];
+  /** The checks that the run would have had without any expectation. */
+  readonly promises: SelectedChecks;
 }
 
 export interface CaseRun {
@@ -109,11 +122,18 @@ export function* startCase(
     marks: simulation.marks,
   });
   const watch = new GuaranteeWatch(scenarioCase, assembled, observe, !options.endsAsPlanned);
-  const { stopped, ending, workloadTraffic } = yield* runPhases(simulation, assembled, options, watch);
+  const { stopped, ending, workloadTraffic } = yield* runPhases(
+    simulation,
+    assembled,
+    options,
+    watch,
+  );
 
   const run = { scenarioCase, assembled, simulation, observers, stopped, workloadTraffic };
   const inspection = inspectFinalState(run, watch);
   const { expect, checkInputs } = inspection;
+  const promises =
+    options.onMeasured && selectChecks({ ...scenarioCase, expect: [] }, assembled, watch);
   const length = Math.min(assembled.phases.loadEnds, simulation.now);
   const usage = meter?.usage({ history: history.history(), world, length, stored: preloadedItems });
   const fingerprint = observers.hashes.finish(simulation, options.hashStates === true);
@@ -122,8 +142,9 @@ export function* startCase(
   simulation.forgetStates();
 
   const measured = measureHistory(run, inspection, options.deadline);
-  options.onMeasured?.(checkInputs.history, measured);
-  const { measures, clientFacts: facts, sides, staleness } = measured;
+  const { measures, clientFacts: facts, sides, staleness, availability } = measured;
+  if (promises)
+    options.onMeasured?.({ history: checkInputs.history, expect, promises, availability });
   const earlierMetrics = (yield { measures })!;
 
   const cutShort = simulation.events > (maxEvents ?? Number.POSITIVE_INFINITY);

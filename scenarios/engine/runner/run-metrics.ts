@@ -30,7 +30,9 @@ export function collectSystemMetrics(
   return () => recorders.map((each, index) => stateMetrics[index] ?? measure(each));
 }
 
-export function measureFinalCopies(copies: ReadonlyMap<string, readonly string[]> | undefined): Measures {
+export function measureFinalCopies(
+  copies: ReadonlyMap<string, readonly string[]> | undefined,
+): Measures {
   if (copies === undefined) return {};
   let value = 0;
   for (const texts of copies.values()) if (texts.some((text) => text !== texts[0])) value += 1;

@@ -29,7 +29,7 @@ export function recordScript(
     seed,
     ...toSimulationOptions(assembled),
     mode: "fast",
-    observers: [createRequestObserver(indexClientsByAddress(assembled), operations)],
+    observers: [createRequestObserver(assembled, operations)],
   });
   try {
     simulation.runUntil(at(length));
@@ -74,11 +74,13 @@ function indexClientsByAddress({ clientGroups }: Assembled): ReadonlyMap<string,
  * "begin", a batch in its first round, and any other request at its first attempt. If a request is
  * the first step of a write, that write is recorded instead.
  */
-function createRequestObserver(
-  clients: ReadonlyMap<string, ScriptClient>,
+export function createRequestObserver(
+  assembled: Assembled,
   operations: ScriptOperation[],
 ): Observer {
+  const clients = indexClientsByAddress(assembled);
   return {
+    watches: [client],
     onStep(step) {
       const move = step.by(client);
       const scriptClient = move && clients.get(move.who.address);

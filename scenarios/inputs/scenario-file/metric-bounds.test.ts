@@ -127,10 +127,5 @@ test("only the metrics of the outage models have a label but no bound", (t) => {
   const unbounded = [...metricRecords.keys()].filter(
     (name) => findBoundedMetric(name) === undefined,
   );
-  t.deepEqual(unbounded.sort(), [
-    "causeToRepair",
-    "checkToAct",
-    "emptyRecord",
-    "lookUpsFailed",
-  ]);
+  t.deepEqual(unbounded.sort(), ["causeToRepair", "checkToAct", "emptyRecord", "lookUpsFailed"]);
 });

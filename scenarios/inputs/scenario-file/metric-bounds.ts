@@ -1,6 +1,10 @@
 /** Reads one entry of `expect.metrics`, and builds the check of its bounds. */
 
-import { findMetricRecord, getMetricLabel, selectMetrics } from "../../../properties/metrics/metric-labels.ts";
+import {
+  findMetricRecord,
+  getMetricLabel,
+  selectMetrics,
+} from "../../../properties/metrics/metric-labels.ts";
 import type { MetricRecord, TableFeature } from "../../../properties/metrics/metric-record.ts";
 import { measureText } from "../../../properties/number-text.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
@@ -82,7 +86,8 @@ export function readMetricBounds(entry: Entry): FileExpectation {
   };
 }
 
-const serviceMetrics = /^(acknowledged|served|\w+Served|\w+Ok|\w+Admitted|admittedPerSecond|availability)$/;
+const serviceMetrics =
+  /^(acknowledged|served|\w+Served|\w+Ok|\w+Admitted|admittedPerSecond|availability)$/;
 
 function isFailureMetric(name: string): boolean {
   const { states } = findMetricRecord(name) ?? {};
@@ -116,7 +121,10 @@ function findMeasure(
   if (region !== undefined)
     return measures[`${region}.${name}`] ?? measures[`${region.replaceAll("-", "_")}.${name}`];
   const isZero = isZeroIfAbsent && measures.requests !== undefined;
-  return selectMetrics(measures, [name])[name] ?? (isZero ? { value: 0, unit: unit === "time" ? "ms" : unit } : undefined);
+  return (
+    selectMetrics(measures, [name])[name] ??
+    (isZero ? { value: 0, unit: unit === "time" ? "ms" : unit } : undefined)
+  );
 }
 
 const absenceReasons: readonly (readonly [names: RegExp, reason: string])[] = [
@@ -129,7 +137,10 @@ const absenceReasons: readonly (readonly [names: RegExp, reason: string])[] = [
   [/^indexLag/, "no write changed a GSI"],
   [/^stream/, "no consumer processed a record"],
   [/^availability.*(Faults|After|Failover)$/, "no such request was sent in that period"],
-  [/^(minority|majority)|vailability(Minority|Majority)/, "no client on that side of a network partition sent such a request"],
+  [
+    /^(minority|majority)|vailability(Minority|Majority)/,
+    "no client on that side of a network partition sent such a request",
+  ],
   [/(Before|During|After)Faults/, "no such request succeeded in that period"],
   [
     /^(refused|unanswered)[A-Z]/,

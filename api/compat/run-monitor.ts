@@ -1,10 +1,10 @@
-/** Records what a comparison needs from a run beyond the standard metrics. */
+/** A released recorder of traffic and divergence, which every run now measures itself. */
 
 import type { Recorder, SystemUnderTest } from "../../properties/system-checks.ts";
 import { underTest } from "../../properties/system-checks.ts";
+import { measureFinalCopies } from "../../scenarios/engine/runner/run-metrics.ts";
 import type { History } from "../../sim/client/history.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
-import { getComparisonProfile } from "./system-profiles.ts";
 
 export interface RunMonitor {
   readonly recorder: Recorder;
@@ -33,7 +33,6 @@ export function createRunMonitor(
 ): RunMonitor {
   let seen: RunObservations = { history: { operations: [] }, bytes: 0, unequal: undefined };
   let [bytes, messages] = [0, 0];
-  const { countItemBytes } = getComparisonProfile(system);
   return {
     recorder: {
       observer: {
@@ -44,7 +43,7 @@ export function createRunMonitor(
             if (now >= loadEnds) return;
             for (const effect of move.effects) {
               if (effect.kind !== "send") continue;
-              bytes += countItemBytes?.(effect.message) ?? effect.bytes;
+              bytes += effect.bytes;
               messages += 1;
             }
             return;
@@ -53,7 +52,7 @@ export function createRunMonitor(
       },
       measures({ history, world }) {
         const copies = system.checks.copies?.(world);
-        const unequal = copies && countDivergentItems(copies);
+        const unequal = measureFinalCopies(copies).divergentKeysAtEnd?.value;
         seen = { history, bytes, messages, unequal };
         return {};
       },
@@ -61,9 +60,6 @@ export function createRunMonitor(
     seen: () => seen,
   };
 }
-
-const countDivergentItems = (copies: ReadonlyMap<string, readonly string[]>): number =>
-  [...copies.values()].filter((texts) => new Set(texts).size > 1).length;
 
 export const withRunMonitor = (
   system: SystemUnderTest,

@@ -1,0 +1,49 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { createTestCli } from "../../commands.test-helper.ts";
+
+async function compareFile(t: ExecutionContext, text: string, flags: string) {
+  const cli = createTestCli(t);
+  writeFileSync(join(cli.directory, "f.yaml"), `workload: { rate: 5/s }\nduration: 3s\n${text}`);
+  const { code, out, err } = await cli.type(
+    ...`compare f.yaml --no-report --jobs 1 ${flags}`.split(" "),
+  );
+  return { code, text: `${out}${err}`.replace(/\s+/g, " ") };
+}
+
+const tooSlow = "systems: [mongodb]\nexpect: { metrics: { writeLatencyP50: { max: 1us } } }";
+
+for (const flags of [
+  "--seed 1",
+  "--seed 1 --rate 5/s",
+  "--seed 1 --faults random",
+  "--seed 1 --systems postgres:on",
+  "--seeds 1..2",
+  "--seed 1 --pacelc",
+]) {
+  test(`an unmet expectation fails a comparison with ${flags} [long]`, async (t) => {
+    const { code, text } = await compareFile(t, tooSlow, flags);
+    t.regex(text, /does not meet the expectation "write p50 at most 1us"/);
+    t.notRegex(text, /own guarantees/);
+    t.is(code, 1);
+  });
+}
+
+test("an expectation that a system cannot evaluate is unknown [long]", async (t) => {
+  const file = "systems: [mongodb]\nexpect: { metrics: { failovers: { max: 0 } } }";
+  const met = await compareFile(t, file, "--seed 1");
+  t.regex(met.text, /the file's expectations ✔ met/);
+  t.is(met.code, 0);
+  const { code, text } = await compareFile(t, file, "--seed 1 --systems dynamo");
+  t.regex(text, /could not confirm .* does not apply to dynamo/);
+  t.is(code, 2);
+});
+
+test("--systems selects the file's entry with that level, and its expectations [long]", async (t) => {
+  const file = `systems:
+  - postgres:local
+  - { system: "postgres:on", expect: { metrics: { writeLatencyP50: { max: 1us } } } }`;
+  t.is((await compareFile(t, file, "--seed 1 --systems postgres:local")).code, 0);
+  t.is((await compareFile(t, file, "--seed 1 --systems postgres:on")).code, 1);
+});

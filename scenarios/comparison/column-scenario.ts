@@ -1,0 +1,110 @@
+/** Builds the scenario with one case that a column of a comparison runs. */
+
+import { getSystemDriver } from "../../properties/system-checks.ts";
+import type { FaultSpec } from "../../sim/faults/schedule.ts";
+import { derivePeakSettings } from "../engine/runner/previous-peak.ts";
+import type { Case, Scenario } from "../engine/scenario.ts";
+import type { Script } from "../engine/shrinking/script.ts";
+import { computeSettleTime, findBaseCase } from "./base-case.ts";
+import { getClientLayout, moveRequests } from "./client-layout.ts";
+import { type Column, translateColumnFaults } from "./column.ts";
+import { adaptCall } from "./consistency-level.ts";
+import type { Contender } from "./contenders.ts";
+import type { FileColumn } from "./deployments.ts";
+import type { TranslatedFaults } from "./fault-translation.ts";
+import { createReplay, type SharedSetup } from "./shared-world.ts";
+
+export interface ComparisonSetup extends SharedSetup {
+  /** The requests that every column replays. Without them, each column draws its own, as in `run`. */
+  readonly script?: Script;
+  /** The length of one window of the timeline, in µs. */
+  readonly window: number;
+}
+
+/**
+ * A scenario file or a user's table defines a workload for every database. Another scenario's
+ * workload is written for one of them, and may have batches or depend on its response times.
+ */
+export function needsReplay(scenario: Scenario, contenders: readonly Contender[]): boolean {
+  const { column, table } = findBaseCase(scenario);
+  return (
+    !(column ?? table) || contenders.some(({ ownCase, deployment }) => !(ownCase ?? deployment))
+  );
+}
+
+/** Lists the expectations that no command may drop, which are those of a scenario file. */
+export function listRequiredExpectations(
+  scenario: Scenario,
+  name: string,
+  { ownCase, system, setup }: Column,
+): Case["expect"] {
+  if (scenario.omitted?.some((each) => each.name === name)) return [];
+  const { forOthers: file } = (scenario.cases[0]!.column ?? {}) as Partial<FileColumn>;
+  return file === undefined || ownCase !== undefined
+    ? (ownCase ?? findBaseCase(scenario)).expect.filter(({ isRequired }) => isRequired)
+    : file.bindExpectations({ system, ...setup }, name);
+}
+
+/** A system that a file lists resolves the file's faults itself. Random faults are shared. */
+export function listColumnFaults(
+  { scenario, plannedFaults, randomFaults }: SharedSetup,
+  column: Column,
+): TranslatedFaults {
+  if (column.ownCase?.column === undefined)
+    return translateColumnFaults(scenario, [...plannedFaults, ...randomFaults], column);
+  const { faults, lacks } = translateColumnFaults(scenario, randomFaults, column);
+  return { faults: [...plannedFaults, ...faults], lacks };
+}
+
+export function createColumnCase({ system, client = {}, layout, setup }: Column): Case {
+  const { topology, workload, tenants } = layout;
+  return { system, client, expect: [], topology, tenants, ...(workload && { workload }), ...setup };
+}
+
+export function buildColumnScenario(
+  setup: ComparisonSetup,
+  column: Column,
+  faults: readonly FaultSpec[],
+  expect: Case["expect"],
+): Scenario {
+  if (setup.script !== undefined) {
+    const replay = buildReplay(setup, { ...setup.script, faults }, column);
+    return { ...replay, cases: [{ ...replay.cases[0]!, expect }] };
+  }
+  const { swarm: _, priorities: __, ...scenario } = setup.scenario;
+  const { duration = scenario.duration, modified } = setup.like;
+  const { ownCase, system } = column;
+  const keepsSettleTime = ownCase !== undefined && setup.randomFaults.length === 0;
+  return {
+    ...scenario,
+    ...(!keepsSettleTime && { settle: computeSettleTime(scenario, [system]) }),
+    cases: [
+      {
+        ...(modified && { modified }),
+        ...ownCase,
+        ...createColumnCase(column),
+        duration,
+        faults,
+        expect,
+      },
+    ],
+  };
+}
+
+function buildReplay(
+  { scenario, like: baseCase }: SharedSetup,
+  script: Script,
+  column: Column,
+): Scenario {
+  const columnCase = createColumnCase(column);
+  // An implicit table is sized for the workload's declared peak rate, not for the recorded requests.
+  const peaks = derivePeakSettings(scenario, columnCase, undefined);
+  const system = Object.keys(peaks).length === 0 ? column.system : column.system.with(peaks);
+  const driver = getSystemDriver(system);
+  const moved = moveRequests(script, getClientLayout(scenario, baseCase), column.layout);
+  const operations = moved.operations.map((operation) => ({
+    ...operation,
+    call: adaptCall(operation.call, column.level, driver),
+  }));
+  return createReplay(scenario, { ...columnCase, system }, { ...moved, operations });
+}

@@ -1,0 +1,27 @@
+/** Reports whether a column met the expectations of its scenario file. */
+
+import type { ComparedExpectation, ComparedSystem } from "../../properties/comparison-result.ts";
+import { getCheckLabel } from "../../properties/lead.ts";
+import type { CaseResult } from "../../properties/result.ts";
+import { expectationVerdict } from "../engine/runner/case-verdict.ts";
+import type { Case } from "../engine/scenario.ts";
+
+/** @param result absent if the column could not run */
+export function withExpectations(
+  summary: ComparedSystem,
+  expect: Case["expect"],
+  result?: CaseResult,
+): ComparedSystem {
+  const { notComparable } = summary;
+  const rows = notComparable === undefined ? result?.properties : undefined;
+  const expectations = expect.flatMap(({ property, expected }): ComparedExpectation[] => {
+    const { name } = property;
+    const row = rows?.find((each) => each.name === name);
+    // Every file has this guard, although its author did not write it.
+    if (name === "serves-requests" && (row === undefined || row.verdict === "holds")) return [];
+    const label = `${getCheckLabel(property)}${expected === "broken" ? " is violated" : ""}`;
+    const verdict = row === undefined ? "unknown" : expectationVerdict(row);
+    return [{ name, label, verdict, reason: row?.reason ?? notComparable ?? "it was not checked" }];
+  });
+  return expectations.length === 0 ? summary : { ...summary, expectations };
+}

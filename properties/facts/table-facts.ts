@@ -27,7 +27,8 @@ export interface LagFacts {
 
 /**
  * "previous-peak" is what an on-demand table can serve at once. "backlog" means that a GSI's queue
- * was full although the GSI was not throttled.
+ * was full although the GSI was not throttled. "fallback" is the rate that a request router admits
+ * while it cannot reach the admission server.
  */
 export type LimitKind =
   | "partition"
@@ -35,7 +36,8 @@ export type LimitKind =
   | "previous-peak"
   | "maximum"
   | "quota"
-  | "backlog";
+  | "backlog"
+  | "fallback";
 
 /** One limit that throttled attempts. */
 export interface ThrottlingFacts {

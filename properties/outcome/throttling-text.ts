@@ -38,6 +38,8 @@ function nameLimit(facts: ThrottlingFacts): string {
       return `the per-table quota${amount}${resource.kind === "gsi" ? ` on ${owner}` : ""}`;
     case "backlog":
       return `a full queue of updates for ${owner}`;
+    case "fallback":
+      return "the fallback rate of request routers that could not reach admission control";
   }
 }
 

@@ -1,20 +1,14 @@
-/** Derives which limits throttled a run, the demand on them, and what splits did about it. */
+/** Derives which limits throttled a run, and the demand on them. */
 
 import type { Operation } from "../../../sim/client/history.ts";
 import type { Throttle } from "../../../sim/client/operation.ts";
 import { mayWrite } from "../../../sim/client/request-classes.ts";
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import { indexTable, isIndexTable } from "../../../sim/systems/dynamodb/tables.ts";
-import type {
-  LimitKind,
-  NoSplitReason,
-  SplitFacts,
-  ThrottlingFacts,
-} from "../../facts/table-facts.ts";
+import type { LimitKind, NoSplitReason, ThrottlingFacts } from "../../facts/table-facts.ts";
 import { listWorkloadOperations } from "../../metrics/workload-operations.ts";
 import { writeUnits } from "../../rules/capacity-units.ts";
 import type { ObservedRun } from "../../system-checks.ts";
-import { listFleetGroups } from "../groups/fleet-groups.ts";
 import { parseResourceName } from "../resource-names.ts";
 
 interface Period {
@@ -33,6 +27,8 @@ export interface ExceededLimit extends ReturnType<typeof parseThrottle> {
 export interface ThrottlingLog {
   readonly loadEnds: number;
   readonly limits: Map<string, ExceededLimit>;
+  /** By table, the periods in which a router throttled while its admission server was silent. */
+  readonly fallbacks: Map<string, { readonly from: number; until: number }[]>;
   /** By the name of the new partition, in time order. */
   readonly splits: Map<string, { readonly table: string; readonly at: number }>;
 }
@@ -83,9 +79,46 @@ export function listThrottlingFacts(
   const rank = ({ affects, attempts }: ThrottlingFacts): number =>
     affects === "index-updates" ? 0 : attempts;
   return [...log.limits.values()]
-    .flatMap((exceeded) => describeLimit(exceeded, groups.get(exceeded.id) ?? [], log, run) ?? [])
+    .flatMap((exceeded) => attributeThrottling(exceeded, groups.get(exceeded.id) ?? [], log, run))
     .sort((one, other) => rank(other) - rank(one));
 }
+
+/** A router that has lost its admission server names the table's limit, however low the demand is. */
+function attributeThrottling(
+  exceeded: ExceededLimit,
+  throttled: readonly Operation[],
+  log: ThrottlingLog,
+  run: ObservedRun,
+): readonly ThrottlingFacts[] {
+  const describe = (attempts: readonly Operation[]) =>
+    [describeLimit(exceeded, attempts, log, run) ?? []].flat();
+  const periods = exceeded.partition === undefined ? log.fallbacks.get(exceeded.table) : undefined;
+  if (periods === undefined) return describe(throttled);
+  const overlaps = (start: number, end = start): boolean =>
+    periods.some(({ from, until }) => start <= until && end >= from);
+  const { indexUpdates } = exceeded;
+  if (indexUpdates !== undefined) {
+    // The log has the times at which the rejections arrived, which is a moment after they were sent.
+    const isFallback = [indexUpdates.from, indexUpdates.until].every((at) =>
+      overlaps(at - minWindow, at),
+    );
+    return isFallback ? describe(throttled).map(asFallback) : describe(throttled);
+  }
+  const isFallback = ({ invoked, completed }: Operation): boolean => overlaps(invoked, completed);
+  const [fallback] = describe(throttled.filter(isFallback));
+  if (
+    fallback === undefined ||
+    (fallback.demand ?? 0) > (fallback.capacity ?? Number.POSITIVE_INFINITY)
+  )
+    return describe(throttled);
+  return [asFallback(fallback), ...describe(throttled.filter((each) => !isFallback(each)))];
+}
+
+const asFallback = ({
+  capacity: _,
+  laterCapacity: __,
+  ...facts
+}: ThrottlingFacts): ThrottlingFacts => ({ ...facts, limit: "fallback" });
 
 /**
  * Throttling counts as unfinished if the workload ended within this time (in µs) of the last
@@ -163,7 +196,7 @@ function describeCause(
 }
 
 /** Writes to a table count as requests to its GSIs. */
-function listFirstAttempts(
+export function listFirstAttempts(
   { table, access }: Pick<ExceededLimit, "table" | "access">,
   { history }: ObservedRun,
 ): readonly Operation[] {
@@ -256,39 +289,4 @@ function explainNoSplit(
   // Splits are triggered by a moving average of the load, which takes a window to rise.
   const delay = consumptionWindow * 1e6 + splitAfter + splitWatch;
   return until - from < delay ? { kind: "too-short", splitAfter } : undefined;
-}
-
-export function listSplitFacts({ splits }: ThrottlingLog, run: ObservedRun): readonly SplitFacts[] {
-  if (splits.size === 0) return [];
-  const groups = listFleetGroups(run.world);
-  const all = [...splits];
-  return [...new Set(all.map(([, { table }]) => table))].map((table) => {
-    const times = all.filter(([, each]) => each.table === table).map(([, { at }]) => at);
-    const throttledShare = compareThrottling(table, times, run);
-    return {
-      resource: parseResourceName(table),
-      times,
-      partitionsBefore: groups.filter((each) => each.table === table && !splits.has(each.partition))
-        .length,
-      ...(throttledShare && { throttledShare }),
-    };
-  });
-}
-
-function compareThrottling(
-  table: string,
-  times: readonly number[],
-  run: ObservedRun,
-): SplitFacts["throttledShare"] {
-  const isThrottled = ({ throttle }: Operation): boolean =>
-    throttle !== undefined && parseThrottle(throttle).table === table;
-  const first = listWorkloadOperations(run.history.operations).find(isThrottled);
-  if (first === undefined) return undefined;
-  const requests = listFirstAttempts(parseThrottle(first.throttle!), run);
-  const before = requests.filter(({ invoked }) => invoked >= first.invoked && invoked < times[0]!);
-  const after = requests.filter(({ invoked }) => invoked > times.at(-1)!);
-  if (before.length === 0 || after.length === 0) return undefined;
-  const measureThrottledShare = (list: readonly Operation[]) =>
-    list.filter(isThrottled).length / list.length;
-  return { before: measureThrottledShare(before), after: measureThrottledShare(after) };
 }

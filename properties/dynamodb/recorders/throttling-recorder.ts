@@ -5,11 +5,13 @@ import type { Throttle } from "../../../sim/client/operation.ts";
 import type { World } from "../../../sim/kernel/observer.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import { requestRouter } from "../../../sim/systems/dynamodb/request-path/request-router.ts";
+import type { RouterState } from "../../../sim/systems/dynamodb/request-path/state.ts";
 import type { Recorder } from "../../system-checks.ts";
 import { LimitSamples } from "../demand/limit-samples.ts";
+import { listSplitFacts } from "../demand/split-facts.ts";
 import {
   type ExceededLimit,
-  listSplitFacts,
   listThrottlingFacts,
   parseThrottle,
   type ThrottlingLog,
@@ -20,10 +22,35 @@ import { BucketHistory } from "./bucket-history.ts";
 const samplePeriod = 10_000_000;
 
 const replicaSteps = subscribe(replica, { receives: ["rejected"], marks: ["split-applied"] });
+const routerSteps = subscribe(requestRouter, { marks: ["table-throttled"] });
+
+/** A longer pause, in µs, ends a period of fallback throttling. */
+const maxFallbackPause = 1_000_000;
+
+function recordFallbacks(
+  { fallbacks }: ThrottlingLog,
+  { admission }: RouterState,
+  clock: number,
+  now: number,
+): void {
+  for (const [table, { unanswered }] of admission.tables) {
+    if (unanswered === undefined || clock - unanswered < admission.config.tokenPatience) continue;
+    const periods = fallbacks.get(table) ?? [];
+    fallbacks.set(table, periods);
+    const last = periods.at(-1);
+    if (last !== undefined && now - last.until <= maxFallbackPause) last.until = now;
+    else periods.push({ from: now, until: now });
+  }
+}
 
 /** Reports `splits`, the number of partition splits, if there were any. */
 export function recordThrottling(loadEnds: number): Recorder {
-  const log: ThrottlingLog = { loadEnds, limits: new Map(), splits: new Map() };
+  const log: ThrottlingLog = {
+    loadEnds,
+    limits: new Map(),
+    fallbacks: new Map(),
+    splits: new Map(),
+  };
   const history = new BucketHistory();
   const samples = new LimitSamples(history);
   const sampledAt = new Map<ExceededLimit, number>();
@@ -31,6 +58,7 @@ export function recordThrottling(loadEnds: number): Recorder {
   let world: World | undefined;
   /** A mark is reported before the step that emitted it, and only the step names the partition. */
   let isSplitStep = false;
+  let isThrottlingStep = false;
 
   /** Returns the limit that throttled, and samples its capacity if a sample is due. */
   function recordThrottle(throttle: Throttle, now: number): ExceededLimit {
@@ -52,9 +80,15 @@ export function recordThrottling(loadEnds: number): Recorder {
 
   return {
     observer: {
-      watches: [replica, ...history.observer.watches],
-      subscriptions: [replicaSteps, ...history.observer.subscriptions],
+      watches: [replica, requestRouter, ...history.observer.watches],
+      subscriptions: [replicaSteps, routerSteps, ...history.observer.subscriptions],
       onStep(step, current) {
+        const router = step.by(requestRouter)?.who;
+        if (router !== undefined) {
+          if (isThrottlingStep) recordFallbacks(log, router.state, router.clock, current.now);
+          isThrottlingStep = false;
+          return;
+        }
         const move = step.by(replica);
         if (move === undefined) return history.observer.onStep(step);
         world = current;
@@ -80,6 +114,7 @@ export function recordThrottling(loadEnds: number): Recorder {
       },
       onMark(_from, name) {
         if (name === "split-applied") isSplitStep = true;
+        else if (name === "table-throttled") isThrottlingStep = true;
       },
     },
     measures: () =>

@@ -53,7 +53,7 @@ export function buildRowContent(
   if (resource === undefined) return undefined;
   switch (choice.part) {
     case "total":
-      return buildTotalRow(withQueuedDemand(recording, resource), recording.demand!.interval);
+      return buildTotalRow(withQueuedDemand(recording, resource), recording);
     case "busiest":
     case "second":
       return buildPartitionRow(resource, choice.part === "busiest" ? 0 : 1);
@@ -94,13 +94,13 @@ export function describePeak(demand: DemandSeries, resource: ResourceDemand): st
   return `${peak}, ${share} of the limit`;
 }
 
-function buildTotalRow(resource: ResourceDemand, interval: number): RowContent {
+function buildTotalRow(resource: ResourceDemand, recording: CaseRecording): RowContent {
   const { total, mode, direction, hasBurst, throttling } = resource;
   const limitName = mode === "provisioned" ? mode : "limit";
   return {
     title: `${capitalizeFirst(nameResource(resource))}${mode === "on-demand" ? " (on-demand)" : ""}: ${direction}s, in ${getUnit(resource)}`,
     note:
-      describeThrottling(resource, interval) ??
+      describeThrottling(resource, recording) ??
       `Not throttled. Peak demand: ${describePeak(total, resource)}.`,
     isThrottled: throttling.length > 0,
     series: buildSeries(total, hasBurst),
@@ -111,12 +111,31 @@ function buildTotalRow(resource: ResourceDemand, interval: number): RowContent {
   };
 }
 
-function describeThrottling(resource: ResourceDemand, interval: number): string | undefined {
+/** A router's errors name the table's limit even if the router only lost its admission server. */
+function nameResourceLimits(
+  { kind, direction }: ResourceDemand,
+  { result }: CaseRecording,
+): string {
+  const own = `at the ${kind === "gsi" ? "GSI" : "table"}'s limit`;
+  const names = (result.facts?.throttling ?? [])
+    .filter(
+      ({ resource, access, limit }) =>
+        resource.kind === kind && access === direction && limit !== "partition",
+    )
+    .map(({ limit }) => (limit === "fallback" ? "while admission control was unreachable" : own));
+  return [...new Set(names)].join(" and ") || own;
+}
+
+function describeThrottling(
+  resource: ResourceDemand,
+  recording: CaseRecording,
+): string | undefined {
+  const { interval } = recording.demand!;
   const { throttling, retries, direction, kind, firstRequestAt } = resource;
   const [firstThrottling] = throttling;
   if (firstThrottling === undefined) return undefined;
   const limits = {
-    resource: `at the ${kind === "gsi" ? "GSI" : "table"}'s limit`,
+    resource: nameResourceLimits(resource, recording),
     partition: "at a partition's limit",
     "back-pressure": "by GSI back pressure",
   };

@@ -3,12 +3,13 @@
  * versions and are never regenerated.
  */
 
-import { readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import test from "ava";
 import { createTestCli } from "./commands.test-helper.ts";
-import { parseRunFile } from "./run-store/run-file.ts";
+import { formatRunFile, parseRunFile } from "./run-store/run-file.ts";
 
+const scenarios = new URL("../scenarios/catalog/", import.meta.url);
 const path = (name: string): string => fileURLToPath(new URL(`released/${name}`, import.meta.url));
 
 test("a run's config.json is read unchanged and can be rerun", async (t) => {
@@ -26,38 +27,43 @@ test("a shrunk scenario still fails", async (t) => {
   t.regex(out, /^reproduced — acknowledged-is-durable fails again/);
 });
 
-test("the results of a sweep's shards are merged, and each run is preserved byte for byte", async (t) => {
-  const { type, directory } = createTestCli(t);
-  const parts = [path("one.jsonl"), path("two.jsonl")];
-  const { code, err } = await type("merge", ...parts, "--out", "whole.jsonl");
-  t.is(code, 0, err);
-  const runs = (file: string) => readFileSync(file, "utf8").split("\n").slice(1, -1);
-  t.deepEqual(runs(`${directory}/whole.jsonl`), parts.flatMap(runs));
-});
-
-test("a stored history can be checked and exported for other tools", async (t) => {
-  const { type } = createTestCli(t);
-  const checked = await type("check", path("run"), "--json");
-  t.is(checked.code, 0, checked.err);
-  for (const [format, first] of [
-    ["jepsen-edn", /^\{:/],
-    ["elle", /^\{:type :invoke/],
-    ["porcupine", /^\{/],
-    ["shiviz", /\{"/],
-  ] as const) {
-    const { code, out, err } = await type("export", path("run"), "--to", format);
+for (const [version, folder] of [
+  ["0.1.0", "."],
+  ["0.3.0", "0.3.0"],
+]) {
+  test(`the shards of a sweep of ${version} are merged, and each run is preserved byte for byte`, async (t) => {
+    const { type, directory } = createTestCli(t);
+    const parts = [path(`${folder}/one.jsonl`), path(`${folder}/two.jsonl`)];
+    const { code, err } = await type("merge", ...parts, "--out", "whole.jsonl");
     t.is(code, 0, err);
-    t.regex(out, first);
-    t.true(out.split("\n").length > 20, format);
-  }
-});
+    const runs = (file: string) => readFileSync(file, "utf8").split("\n").slice(1, -1);
+    t.deepEqual(runs(`${directory}/whole.jsonl`), parts.flatMap(runs));
+  });
+
+  test(`a history of ${version} can be checked and exported for other tools`, async (t) => {
+    const { type } = createTestCli(t);
+    const checked = await type("check", path(`${folder}/run`), "--json");
+    t.is(checked.code, 0, checked.err);
+    for (const [format, first] of [
+      ["jepsen-edn", /^\{:/],
+      ["elle", /^\{:type :invoke/],
+      ["porcupine", /^\{/],
+      ["shiviz", /\{"/],
+    ] as const) {
+      const { code, out, err } = await type("export", path(`${folder}/run`), "--to", format);
+      t.is(code, 0, err);
+      t.regex(out, first);
+      t.true(out.split("\n").length > 20, format);
+    }
+  });
+}
 
 for (const name of ["plain", "transactions", "ported"]) {
   test(`a run of 0.2.0 replays on the DynamoDB deployment of that version: ${name}`, async (t) => {
     const { code, out, err } = await createTestCli(t)
       .with({
         directory: path("dynamodb-0.2.0"),
-        scenarios: new URL("../scenarios/catalog/", import.meta.url),
+        scenarios,
       })
       .type("replay", `${name}.json`, "--json");
     t.is(code, 0, out + err);
@@ -77,9 +83,11 @@ for (const name of ["capacity", "table"]) {
 test("a fuzz run of 0.2.0 that cannot be reproduced is attributed to the generator", async (t) => {
   const { type, directory } = createTestCli(t);
   const cause = /generator of fuzz:dynamo(db)? has changed since quorate 0\.2\.0/;
-  const whole = await type("replay", path("fuzz-0.2.0/run.json"));
-  t.is(whole.code, 254);
-  t.regex(whole.err, cause);
+  const whole = await type("replay", path("fuzz-0.2.0/run"));
+  t.is(whole.code, 1);
+  t.regex(whole.out, /recorded outcome +Available, but 18 reads returned conflicting versions/);
+  t.regex(whole.out, /recorded verdict +holds — 61 writes acknowledged/);
+  t.regex(whole.out, cause);
   const shrunk = JSON.parse(readFileSync(path("fuzz-0.2.0/table.json"), "utf8"));
   const replayWith = (changes: object) => {
     writeFileSync(`${directory}/edited.json`, JSON.stringify({ ...shrunk, changes }));
@@ -87,6 +95,41 @@ test("a fuzz run of 0.2.0 that cannot be reproduced is attributed to the generat
   };
   t.regex((await replayWith({})).out, cause);
   const rejected = await replayWith({ admission: "other" });
-  t.is(rejected.code, 254);
-  t.regex(rejected.err, cause);
+  t.is(rejected.code, 1);
+  t.regex(rejected.out, /^not repeated — .* does not prove that the bug is fixed/);
+  t.regex(rejected.out, cause);
 });
+
+test("an earlier run shows its recorded result if its scenario or a setting is gone", async (t) => {
+  const { type, directory } = createTestCli(t);
+  cpSync(path("fuzz-0.2.0/run"), directory, { recursive: true });
+  const file = `${directory}/config.json`;
+  const { run } = parseRunFile(readFileSync(file, "utf8"), file);
+  for (const change of [
+    { scenario: "gone.yaml" },
+    { scenario: "all-well", changes: { gone: "1" } },
+  ]) {
+    writeFileSync(file, formatRunFile({ ...run, ...change }));
+    const { code, out } = await type("replay", ".", "--json");
+    t.is(code, 1);
+    t.like(JSON.parse(out), { identical: false, now: null, recordedResult: { verdict: "holds" } });
+    t.regex(JSON.parse(out).sentence, /cannot repeat the run of quorate 0\.2\.0.*gone/);
+  }
+});
+
+for (const name of [
+  "run",
+  "databases.json",
+  "regions.json",
+  "fuzz.json",
+  "shrunk.json",
+  "regions-shrunk.json",
+]) {
+  test(`a file of 0.3.0 replays identically: ${name}`, async (t) => {
+    const { code, out, err } = await createTestCli(t)
+      .with({ directory: path("0.3.0"), scenarios })
+      .type("replay", name, "--json");
+    t.is(code, 0, out + err);
+    t.true(JSON.parse(out).identical, out);
+  });
+}

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { dirname, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
@@ -12,9 +12,9 @@ import { replayCommand } from "../../run-store/replay-command.ts";
 import type { ParsedRunFile, RunFile } from "../../run-store/run-file.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
 import { createProgress } from "../../terminal/progress.ts";
-import { UsageError } from "../../usage-error.ts";
 import { formatVersion, readVersion } from "../../version.ts";
 import { createRunOptions } from "../run/run-request.ts";
+import { readOutcome, type StoredOutcome } from "../stored/stored-outcome.ts";
 import { type PairedCases, pairCases } from "./case-pairs.ts";
 import type { TraceDivergence } from "./difference.ts";
 import { compareRun, type ReplayEvidence } from "./run-comparison.ts";
@@ -41,8 +41,10 @@ export interface ReplayOutcome {
   readonly seed: number;
   /** The fingerprint of the recorded run. A fingerprint is a hash of what happened in a run. */
   readonly recorded: string;
-  /** The fingerprint of the rerun. */
-  readonly now: string;
+  /** The fingerprint of the rerun, or null if this version cannot run it. */
+  readonly now: string | null;
+  /** What results.json says about the recorded run. Empty without that file. */
+  readonly recordedResult: StoredOutcome;
   readonly versions: { readonly recorded: string; readonly now: string };
   /** The evidence for `identical`. Event counts alone are weak evidence. */
   readonly compared: readonly ReplayEvidence[];
@@ -66,7 +68,6 @@ export function runAgain(
   folder: string,
   showProgress: boolean,
 ): Rerun {
-  if (run.cases.length === 0) throw new UsageError('the run file is corrupt: "cases" is empty');
   const input =
     run.workload &&
     chooseWorkload(
@@ -90,17 +91,11 @@ export function runAgain(
     });
     return { output, input };
   } catch (error) {
-    if (hasEarlierGenerator(run)) throw createGeneratorError(run);
     throw new OwnCrash(error, replayCommand(run));
   } finally {
     progress.done();
   }
 }
-
-const createGeneratorError = (run: RunFile): UsageError =>
-  new UsageError(
-    `the ${describeGeneratorChange(run)}, so seed ${run.seed} now draws other requests or faults: replay it with version ${run.version}, or shrink it with that version and replay the shrunk scenario`,
-  );
 
 /** Resolves a workload path against the working directory, or else the run file's folder. */
 function resolveWorkloadPath(io: Io, from: string, folder: string): string {
@@ -110,10 +105,7 @@ function resolveWorkloadPath(io: Io, from: string, folder: string): string {
     : from;
 }
 
-/**
- * @param file the path of the run file; the stored trace and history are in the same folder
- * @throws UsageError if the runs differ because the generator of `fuzz` has changed
- */
+/** @param file the path of the run file; the stored trace and history are in the same folder */
 export function compareWithRecording(
   file: string,
   { run, edited }: ParsedRunFile,
@@ -132,21 +124,18 @@ export function compareWithRecording(
   const cases = pairCases(run.cases, output);
   const stored = { run, folder: dirname(file), hasChangedInput: inputChanges.length > 0 };
   const { identical, sentence, compared, difference, remarks } = compareRun(stored, cases);
-  if (!identical && hasEarlierGenerator(run)) throw createGeneratorError(run);
   const isVerified = identical && (compared.includes("fingerprint") || compared.includes("trace"));
   return {
     identical,
     sentence: identical ? sentence : sentence + describeVersionChange(run),
-    scenario: run.scenario,
-    seed: run.seed,
-    recorded: run.fingerprint,
+    ...describeRecording(file, run),
     now: fingerprint,
-    versions: { recorded: run.version, now: readVersion().number },
     compared,
     difference: difference ?? null,
     remarks: [
       ...inputChanges,
       ...describeVersions(run),
+      ...(identical ? [] : describeGenerator(run)),
       ...remarks,
       ...describeCaseChanges(cases),
       ...(isVerified || run.configHash === configHash
@@ -157,6 +146,38 @@ export function compareWithRecording(
     ],
   };
 }
+
+/** The outcome of a run that this version cannot run at all. */
+export const describeUnrepeatedRun = (
+  file: string,
+  run: RunFile,
+  sentence: string,
+): ReplayOutcome => ({
+  identical: false,
+  sentence,
+  ...describeRecording(file, run),
+  now: null,
+  compared: [],
+  difference: null,
+  remarks: describeGenerator(run),
+});
+
+const describeRecording = (file: string, run: RunFile) => ({
+  scenario: run.scenario,
+  seed: run.seed,
+  recorded: run.fingerprint,
+  // A run file under another name may be next to the results of a different run.
+  recordedResult:
+    basename(file) === "config.json" ? readOutcome(join(dirname(file), "results.json")) : {},
+  versions: { recorded: run.version, now: readVersion().number },
+});
+
+const describeGenerator = (run: RunFile): readonly string[] =>
+  hasEarlierGenerator(run)
+    ? [
+        `the ${describeGeneratorChange(run)}, so seed ${run.seed} now draws other requests or faults: replay it with version ${run.version}, or shrink it with that version and replay the shrunk scenario`,
+      ]
+    : [];
 
 function describeVersions(run: RunFile): readonly string[] {
   const [recorded, now] = [formatStoredVersion(run), formatVersion(readVersion())];

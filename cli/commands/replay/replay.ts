@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { linkEventFiles } from "../../../reports/panels/banner.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import {
   type CommandFactory,
   createCommand,
@@ -23,10 +24,21 @@ import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, type Field, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.ts";
-import { describeFileTimeline, replayScenario } from "../shrink/replay-scenario.ts";
+import {
+  describeFileTimeline,
+  describeUnrepeatedScenario,
+  replayScenario,
+} from "../shrink/replay-scenario.ts";
+import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import { formatShrunkScenario } from "../shrink/shrink-failure.ts";
-import { compareWithRecording, type ReplayOutcome, type Rerun, runAgain } from "./replay-run.ts";
-import { findStoredScenario } from "./stored-version.ts";
+import {
+  compareWithRecording,
+  describeUnrepeatedRun,
+  type ReplayOutcome,
+  type Rerun,
+  runAgain,
+} from "./replay-run.ts";
+import { explainUnrepeatable, findStoredScenario } from "./stored-version.ts";
 
 interface Flags extends OutputFlags {
   readonly writeFiles?: true;
@@ -61,17 +73,34 @@ export const replayCommand: CommandFactory = (io, done) =>
       if (isScenarioFile(input.text)) return done(await replayShrunk(io, input, flags));
       const { file } = input;
       const stored = parseRunFile(input.text, displayPath(io, file));
-      const scenario = await findStoredScenario(io, stored.run);
+      if (stored.run.cases.length === 0)
+        throw new UsageError('the run file is corrupt: "cases" is empty');
       if (flags.writeFiles) checkFolder(io, dirname(file));
-      const rerun = runAgain(io, scenario, stored.run, dirname(file), !flags.quiet);
-      const outcome = compareWithRecording(file, stored, rerun);
-      if (flags.writeFiles && outcome.identical) writeMissingFiles(io, dirname(file), rerun);
+      const { outcome, rerun } = await replayRun(io, file, stored, !flags.quiet);
+      if (flags.writeFiles && rerun && outcome.identical)
+        writeMissingFiles(io, dirname(file), rerun);
       else if (flags.writeFiles) io.err.write("no files were written, because the run differs\n");
       io.out.write(
         flags.json ? `${printableJson(outcome, 2)}\n` : renderOutcome(io, flags, stored, outcome),
       );
       done(outcome.identical ? exitCode.holds : exitCode.broken);
     });
+
+async function replayRun(
+  io: Io,
+  file: string,
+  stored: ParsedRunFile,
+  showProgress: boolean,
+): Promise<{ readonly outcome: ReplayOutcome; readonly rerun?: Rerun }> {
+  const { run, edited } = stored;
+  try {
+    const rerun = runAgain(io, await findStoredScenario(io, run), run, dirname(file), showProgress);
+    return { rerun, outcome: compareWithRecording(file, stored, rerun) };
+  } catch (error) {
+    if (edited) throw error;
+    return { outcome: describeUnrepeatedRun(file, run, explainUnrepeatable(run, error)) };
+  }
+}
 
 function writeMissingFiles(io: Io, folder: string, { output }: Rerun): void {
   for (const { name, contents } of createEventArtifacts(output.recording, output.traces, false)) {
@@ -101,21 +130,42 @@ async function replayShrunk(io: Io, { file, text }: InputFile, flags: Flags): Pr
     );
   }
   const shrunk = parseScenarioFile(text, displayPath(io, file));
-  const scenario = await findStoredScenario(io, shrunk);
-  const outcome = replayScenario(scenario, shrunk);
+  const { outcome, scenario } = await rerunShrunk(io, shrunk);
   const { reproduced, sentence } = outcome;
   if (flags.json) io.out.write(`${printableJson(outcome, 2)}\n`);
   else {
     const paint = createPaint(io.out, io, flags.color);
-    const outcomeLabel = paint.bold(reproduced ? "reproduced" : "not reproduced");
+    const outcomeLabel = paint.bold(
+      reproduced ? "reproduced" : scenario ? "not reproduced" : "not repeated",
+    );
     const outcomeLine = `${paint.verdict[reproduced ? "holds" : "broken"](outcomeLabel)} — ${printable(sentence)}\n`;
     if (!flags.quiet) {
-      const timeline = describeFileTimeline(scenario, shrunk);
-      io.out.write(formatShrunkScenario({ ...shrunk, timeline }));
+      const timeline = scenario && describeFileTimeline(scenario, shrunk);
+      io.out.write(formatShrunkScenario({ ...shrunk, ...(timeline && { timeline }) }));
     }
     io.out.write(outcomeLine);
   }
   return reproduced ? exitCode.holds : exitCode.broken;
+}
+
+/** A shrunk file is meant to be edited, so an invalid request, fault or check in it stays an error. */
+async function rerunShrunk(io: Io, shrunk: ScenarioFile) {
+  let scenario: Scenario;
+  try {
+    scenario = await findStoredScenario(io, shrunk);
+  } catch (error) {
+    return { outcome: describeUnrepeatedScenario(shrunk, explainUnrepeatable(shrunk, error)) };
+  }
+  return { scenario, outcome: replayScenario(scenario, shrunk) };
+}
+
+function listRecordedResult({ recordedResult }: ReplayOutcome): readonly Field[] {
+  const { outcome, verdict, sentence = "" } = recordedResult;
+  const scope = outcome?.caseLabel === undefined ? "" : `${outcome.caseLabel}: `;
+  return [
+    ...(outcome ? [["recorded outcome", printable(scope + outcome.label)] as const] : []),
+    ...(verdict ? [["recorded verdict", printable(`${verdict} — ${sentence}`)] as const] : []),
+  ];
 }
 
 function renderOutcome(
@@ -125,16 +175,23 @@ function renderOutcome(
   outcome: ReplayOutcome,
 ): string {
   const paint = createPaint(io.out, io, flags.color);
-  const { identical, sentence, remarks } = outcome;
+  const { identical, sentence, remarks, now } = outcome;
+  const label = identical ? "identical" : now === null ? "not repeated" : "different";
   const verdict = identical ? "holds" : "broken";
-  const outcomeLine = `${paint.verdict[verdict](paint.bold(identical ? "identical" : "different"))} — ${printable(sentence)}\n`;
+  const outcomeLine = `${paint.verdict[verdict](paint.bold(label))} — ${printable(sentence)}\n`;
   if (flags.quiet) return outcomeLine;
+  const compared = outcome.compared.join(", ").replaceAll("-", " ") || "case names";
   const lines: readonly Field[] = [
     ["scenario", run.scenario],
     ["seed", `${run.seed}`],
     ["recorded", outcome.recorded],
-    ["now", outcome.now],
-    ["compared", outcome.compared.join(", ").replaceAll("-", " ") || "case names"],
+    ...listRecordedResult(outcome),
+    ...(now === null
+      ? []
+      : ([
+          ["now", now],
+          ["compared", compared],
+        ] as const)),
     ...remarks.map((remark) => ["note", printable(remark)] as const),
   ];
   return renderFields(lines, getOutputWidth(io.out)) + outcomeLine;

@@ -4,6 +4,7 @@ import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { loadCustomTarget, validateUserScenario } from "../../catalog/user-scenario/load.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
+import { OwnCrash } from "../../own-crash.ts";
 import { UsageError } from "../../usage-error.ts";
 import { formatVersion, readVersion } from "../../version.ts";
 
@@ -24,6 +25,18 @@ export const describeVersionChange = (stored: StoredVersion): string =>
   stored.version === readVersion().number
     ? ""
     : ` It was recorded by ${formatStoredVersion(stored)} and replayed by ${formatVersion(readVersion())}.`;
+
+/**
+ * Explains why a file of another version cannot run. That version accepted the file, so this is a
+ * result of the replay instead of bad input.
+ *
+ * @throws the error if this version wrote the file, or if it is not about the file
+ */
+export function explainUnrepeatable(stored: StoredVersion, error: unknown): string {
+  const isAboutFile = error instanceof UsageError || error instanceof OwnCrash;
+  if (!isAboutFile || stored.version === readVersion().number) throw error;
+  return `This version cannot repeat the run of ${formatStoredVersion(stored)}: ${error.message.replace(/(?<![.?])$/, ".")}`;
+}
 
 interface StoredRun extends StoredVersion {
   readonly scenario: string;
@@ -83,7 +96,7 @@ function checkFirstDraw({ generate }: Scenario, stored: StoredRun): void {
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw new UsageError(
-      `the ${describeGeneratorChange(stored)}, and the system of seed ${stored.seed} cannot be rebuilt with its settings (${error.message}): replay it with version ${stored.version}`,
+      `the ${describeGeneratorChange(stored)}, and the system of seed ${stored.seed} cannot be rebuilt with its settings (${error.message})`,
     );
   }
 }

@@ -38,10 +38,26 @@ export interface ScenarioReplay {
   readonly case: string;
   readonly seed: number;
   readonly property: string;
-  /** The fingerprints of the recorded run (`recorded`) and the rerun (`now`). */
+  /** The fingerprints of the recorded run (`recorded`) and the rerun (`now`), if there was one. */
   readonly recorded: string;
-  readonly now: string;
+  readonly now: string | null;
 }
+
+export const describeUnrepeatedScenario = (
+  file: ScenarioFile,
+  sentence: string,
+): ScenarioReplay => ({
+  reproduced: false,
+  identical: false,
+  compared: [],
+  sentence: `${sentence} This does not prove that the bug is fixed.`,
+  scenario: file.scenario,
+  case: file.case,
+  seed: file.seed,
+  property: file.breaks.property,
+  recorded: file.fingerprint,
+  now: null,
+});
 
 /** @throws UsageError if the file's case no longer exists, or its machines or clients are invalid */
 export function replayScenario(baseScenario: Scenario, file: ScenarioFile): ScenarioReplay {

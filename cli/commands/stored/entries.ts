@@ -3,8 +3,6 @@
 import { existsSync } from "node:fs";
 import { join, relative } from "node:path";
 import { countOf } from "../../../properties/number-text.ts";
-import { type OutcomeTone, toneSymbols } from "../../../properties/outcome/outcome.ts";
-import type { Verdict } from "../../../properties/property.ts";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { formatRunOptions } from "../../run-store/replay-command.ts";
@@ -13,6 +11,7 @@ import { UsageError } from "../../usage-error.ts";
 import { compare, parseResultsHeader, readResults } from "../sweep/results-file.ts";
 import { summarizeSweep } from "../sweep/summary.ts";
 import { readFileStart, relativeUrl, tryReadFile, walkFolders } from "./folders.ts";
+import { readOutcome } from "./stored-outcome.ts";
 
 /** Returns all entries under `folder`: first the sweeps by name, then the runs, newest first. */
 export function listStoredEntries(folder: string): readonly StoredEntry[] {
@@ -108,39 +107,6 @@ function readOrReportError(
     return { kind, name, seeds: "", options: "", sentence: error.message };
   }
 }
-
-/**
- * Reads the verdict and its one-sentence summary from the start of the file. In both results.json
- * and summary.json, these fields come first, each on its own line. A run's outcome follows them.
- */
-function readOutcome(path: string): Pick<StoredEntry, "verdict" | "sentence" | "outcome"> {
-  const beginning = readFileStart(path);
-  const readField = (name: string): unknown =>
-    tryParseJson(new RegExp(`^ {2}"${name}": (".*"),?$`, "m").exec(beginning)?.[1] ?? "");
-  const [verdict, sentence] = [readField("verdict"), readField("sentence")];
-  const outcome = parseHeadline(beginning);
-  return {
-    ...(outcome && { outcome }),
-    ...(isVerdict(verdict) ? { verdict } : {}),
-    ...(typeof sentence === "string" ? { sentence } : {}),
-  };
-}
-
-/** Parses the fields of `outcome` that precede its cases, which may extend beyond the text. */
-function parseHeadline(text: string): StoredEntry["outcome"] {
-  const [, fields] = /^ {2}"outcome": \{\n((?: {4}"\w+": ".*",\n)+)/m.exec(text) ?? [];
-  const parsed = tryParseJson(`{${fields?.slice(0, -2)}}`);
-  if (!isObject(parsed)) return undefined;
-  const { label, tone, caseLabel } = parsed;
-  if (typeof label !== "string" || !isTone(tone)) return undefined;
-  return { label, tone, ...(typeof caseLabel === "string" && { caseLabel }) };
-}
-
-const isTone = (value: unknown): value is OutcomeTone =>
-  typeof value === "string" && Object.hasOwn(toneSymbols, value);
-
-const isVerdict = (value: unknown): value is Verdict =>
-  value === "holds" || value === "broken" || value === "unknown";
 
 /** Parses the timestamp in a default folder name, such as "20261223T231034.120Z". */
 function parseFolderDate(folder: string): Pick<StoredEntry, "date"> {

@@ -15,6 +15,7 @@ import {
 } from "../cli/generated-files/check-file.test-helper.ts";
 import { formatFile } from "../cli/generated-files/file-data.test-helper.ts";
 import { generateFile } from "../cli/generated-files/generator.test-helper.ts";
+import { tuneV8 } from "../cli/v8-flags.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -27,13 +28,14 @@ const { values, positionals } = parseArgs({
 const [first = 1, length = 2_000] = positionals.map(Number);
 const seeds =
   values.seeds?.split(",").map(Number) ?? Array.from({ length }, (_, index) => first + index);
-const oracles = values.oracles?.split(",") ?? oracleNames;
+const oracles = values.oracles?.split(",");
 const areSeedsValid = seeds.length > 0 && seeds.every(Number.isSafeInteger);
-if (!areSeedsValid || !oracles.every((name) => oracleNames.includes(name))) {
+if (!areSeedsValid || oracles?.some((name) => !oracleNames.includes(name))) {
   console.error(`expected whole numbers as seeds, and oracles among ${oracleNames.join(",")}`);
   process.exit(254);
 }
 
+tuneV8("run");
 const cli = createPersistentTestCli();
 const counts = { files: 0, rejected: 0, failed: 0 };
 const kinds = new Set<string>();

@@ -20,11 +20,17 @@ export interface FileCheck {
 
 export const oracleNames = [...Object.keys(historyOracles), ...Object.keys(rerunOracles)];
 
+/** A rerun costs as much as a new file, which finds more, so the seeds take the reruns in turn. */
+function selectOracles(seed: number): readonly string[] {
+  const reruns = Object.keys(rerunOracles);
+  return [...Object.keys(historyOracles), reruns[seed % reruns.length]!];
+}
+
 export async function checkFile(
   cli: TestCli,
   file: FileData,
   seed: number,
-  oracles: readonly string[] = oracleNames,
+  oracles = selectOracles(seed),
 ): Promise<FileCheck> {
   const run = await runFile(cli, file, seed);
   if (run.code === 254) return { rejection: run.err.trim(), failures: [] };

@@ -1,6 +1,6 @@
 /** Oracles that compare one case's result with its history and its file. Each yields complaints. */
 
-import { hasRequest, listRegions } from "./file-data.test-helper.ts";
+import { type FileData, hasRequest, listRegions } from "./file-data.test-helper.ts";
 import type { CaseRun } from "./file-run.test-helper.ts";
 import {
   type Attempt,
@@ -22,6 +22,8 @@ function* checkVerdict(run: CaseRun) {
   // A run that served nothing has checked nothing.
   if (run.verdict === "unknown" && !selectWorkload(run.attempts).some(isServed)) return;
   if (run.verdict === "holds") return;
+  // Every replication protocol relies on flushes, so a disk that lies really breaks its invariants.
+  if (run.file.faults?.some((fault: FileData) => fault.confirmedToo)) return;
   const failed = run.properties.find(({ verdict }) => verdict === run.verdict);
   yield `${run.verdict} ${failed?.name ?? ""}: ${failed?.reason ?? run.sentence}`;
 }

@@ -135,7 +135,7 @@ export function countQueriesMissingItems(attempts: readonly Attempt[]): number {
   }).length;
 }
 
-/** Without a write for this long, the history does not show whether the database was down. */
+/** Two failed writes that are further apart do not show that the database was down in between. */
 const maxIdle = 2e6;
 
 /** Returns the longest period in which writes kept waiting or failing and no client got a response. */
@@ -143,6 +143,7 @@ export function findLongestStall(attempts: readonly Attempt[], loadEnds: number)
   const writes = selectWorkload(attempts).filter((it) => isWrite(it) && it.invoked < loadEnds);
   const responses = writes.filter(showsAvailability).map(({ completed }) => completed);
   responses.sort((a, b) => a - b);
+  const answered = new Set(writes.filter(showsAvailability).map(({ request }) => request));
   const byNextResponse = groupBy(
     writes.filter((write) => isServed(write) || !showsAvailability(write)),
     ({ invoked }) => Math.min(responses.find((time) => time > invoked) ?? loadEnds, loadEnds),
@@ -150,8 +151,9 @@ export function findLongestStall(attempts: readonly Attempt[], loadEnds: number)
   let longest = { from: 0, length: 0 };
   for (const [limit, waiting] of byNextResponse) {
     let [from, until] = [0, Number.NEGATIVE_INFINITY];
-    for (const { invoked, completed, error, outcome } of waiting) {
-      if (invoked - until > maxIdle) from = invoked;
+    for (const write of waiting) {
+      const { invoked, completed, error, outcome } = write;
+      if (invoked - until > (answered.has(write.request) ? 0 : maxIdle)) from = invoked;
       // An attempt without an error belongs to a client that was stopped.
       const end = outcome === "info" && error === undefined ? invoked : completed;
       until = Math.max(until, Math.min(end, limit as number));

@@ -21,6 +21,7 @@ import type { FaultTargetChecks } from "./fault-target-checks.ts";
 import type { Guarantee, RunConditions, SettingValues } from "./guarantee.ts";
 import type { LagDistribution } from "./lag-distribution.ts";
 import type { Invariant, Measures } from "./property.ts";
+import type { ReadChecks } from "./read-checks.ts";
 import type {
   CaseRecording,
   Headings,
@@ -37,7 +38,7 @@ export interface SystemUnderTest extends System {
   readonly driver?: Driver;
 }
 
-export interface SystemChecks {
+export interface SystemChecks extends ReadChecks {
   /**
    * The role's current status on the timeline, or undefined if the role has no row. If omitted, the
    * timeline has no rows. Members of replication groups get rows only when there are few of them.
@@ -125,8 +126,6 @@ export interface SystemChecks {
   locateItems?(world: World): ((item: ItemKey) => string | undefined) | undefined;
   /** The parts of the system that a fault can name, other than its leader and followers. */
   readonly faultTargets?: FaultTargetChecks;
-  /** Names the level or setting that lets this run's reads be stale. */
-  explainStaleReads?(run: RunConditions): string | undefined;
   /** What a replica stores, such as "table" or "GSI". Omitted if all replicas store the same. */
   stores?(placement: Placement): string | undefined;
   /**

@@ -11,6 +11,7 @@ import { groupByRole } from "../fault-target-checks.ts";
 import { messageGroups } from "../message-groups.ts";
 import type { World } from "../property.ts";
 import { boundClockSkew } from "../reordered-writes.ts";
+import { listQueriedIndexes } from "../staleness/index-definition.ts";
 import type { Highlight, RoleStatus, SystemChecks } from "../system-checks.ts";
 import { describeCassandraCopies } from "./copies.ts";
 import { findStalenessCause } from "./exemptions.ts";
@@ -127,6 +128,8 @@ export const cassandraChecks: SystemChecks = {
     );
   },
   explainStaleReads: findStalenessCause,
+  // A table with a counter column cannot have an index.
+  listIndexes: ({ workloads }) => listQueriedIndexes(workloads, false),
   recordVersions: recordCassandraVersions,
   faultTargets: {
     groups: { drivers: groupByRole("driver", clientDriver) },

@@ -18,6 +18,7 @@ import { locateFleetItems } from "./groups/fleet-groups.ts";
 import { listReplicationGroups } from "./groups/replication-groups.ts";
 import { dynamodbGuarantees } from "./guarantees.ts";
 import { headline } from "./headline.ts";
+import { listIndexes } from "./indexes/index-definitions.ts";
 import { servesUntil } from "./leader-lease-end.ts";
 import { computeDynamodbMetrics } from "./measures.ts";
 import { computePathMetrics } from "./path-metrics.ts";
@@ -38,6 +39,7 @@ export const dynamodbChecks: SystemChecks = {
   invariants,
   guarantees: dynamodbGuarantees,
   readFinalState,
+  listIndexes,
   measureBacklog,
   timing: dynamodbTiming,
   readCommits,

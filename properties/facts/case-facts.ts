@@ -35,6 +35,8 @@ export interface CaseFacts extends SystemFacts {
   readonly writes: WriteFacts;
   /** Absent if the staleness of reads was not measured. */
   readonly staleness?: StalenessFacts;
+  /** Absent if no query, scan or read transaction succeeded. */
+  readonly queries?: readonly QueryFacts[];
   /** The number of the scenario's faults that would have started after the workload ended. */
   readonly missedFaults?: number;
 }
@@ -134,6 +136,22 @@ export interface Loss {
   readonly isLowerBound?: true;
   /** The mechanism or setting that permits the loss, if it is known. */
   readonly cause?: string;
+}
+
+/** Counts successful reads of several items. All pages of a query or scan count as one. */
+export interface QueryFacts {
+  readonly source: "index" | "table" | "transaction";
+  readonly total: number;
+  /** Those that are `outdated`, `incomplete` or both. */
+  readonly stale: number;
+  /** Those that returned an item that an acknowledged write had changed, moved or deleted. */
+  readonly outdated: number;
+  /** Those that omitted an item whose write had been acknowledged. */
+  readonly incomplete: number;
+  /** The incomplete ones that omitted an item of their own client. */
+  readonly withoutOwnWrite: number;
+  /** Those whose omissions cannot be known, such as the segments of a parallel scan. */
+  readonly unchecked: number;
 }
 
 export interface StalenessFacts {

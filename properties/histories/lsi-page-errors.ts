@@ -51,11 +51,13 @@ function findWrongEntry(
 ): PageError | undefined {
   for (const entry of query.page!.items) {
     const { writes } = findPossibleStates(query, collection.get(entry.of?.sort) ?? []);
-    // Only the attributes of puts are recorded, so any other write may have produced any sort key.
+    // An update that does not set the sort key keeps it, so it may have produced any.
     const mayHaveProduced = (write: Operation): boolean =>
       write.kind !== "delete" &&
       (index.isKeysOnly || mayProduce(write, entry.value)) &&
-      (write.attributes === undefined || write.attributes[index.sort] === entry.sort);
+      (write.attributes === undefined ||
+        (write.kind === "update" && !(index.sort in write.attributes)) ||
+        write.attributes[index.sort] === entry.sort);
     if (!writes.some(mayHaveProduced))
       return {
         what: `returned ${formatEntry(entry)}, which does not match the item at that time`,

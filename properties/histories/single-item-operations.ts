@@ -66,11 +66,16 @@ function mergeAttempts(before: Operation, attempt: Operation): Operation {
 const markInProgressUnknown = (operation: Operation): Operation =>
   operation.error === "in-progress" ? { ...operation, outcome: "info" } : operation;
 
-function splitTransaction({ parts, ...transaction }: Operation): readonly Operation[] {
+function splitTransaction({
+  parts,
+  partAttributes,
+  ...transaction
+}: Operation): readonly Operation[] {
   // Each part then only overwrites fields of a copy, which is much faster than adding fields to it.
   const template = Object.assign(transaction, { item: undefined });
   const singles: Operation[] = [];
-  for (const { kind, key, item, argument, condition, result, version, position } of parts!) {
+  for (const [index, part] of parts!.entries()) {
+    const { kind, key, item, argument, condition, result, version, position } = part;
     if (kind === "condition-check") continue;
     const single: { -readonly [Field in keyof Operation]: Operation[Field] } = {
       ...(template as Omit<Operation, "item">),
@@ -83,6 +88,8 @@ function splitTransaction({ parts, ...transaction }: Operation): readonly Operat
       version,
     };
     if (position !== undefined) single.position = position;
+    const attributes = partAttributes?.[index];
+    if (attributes !== undefined) single.attributes = attributes;
     if (kind === "get") single.consistency = "strong";
     // Version 0 means that the response does not contain the update's result, because another
     // coordinator finished the transaction.

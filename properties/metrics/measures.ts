@@ -29,7 +29,7 @@ export interface Observed {
   /** How long each tenant sent requests, in µs. Defaults to the whole workload. */
   readonly spans?: ReadonlyMap<string, number>;
   readonly faults?: readonly Span[];
-  /** The staleness metrics of the history, if the caller has already computed them. */
+  /** The staleness and session metrics of the history, if the caller has already computed them. */
   readonly staleness?: Readonly<Record<string, Measure>> | undefined;
   readonly explainOutage?: OutageContext["explain"];
 }
@@ -87,7 +87,7 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
       transactionAttemptsFailed: toCount(transactions.notCommitted),
       transactionDurationMax: { value: transactions.maxWait / 1_000, unit: "ms" },
     }),
-    ...computeSessionMetrics(operations),
+    ...(observed.staleness === undefined && computeSessionMetrics(operations)),
   };
   return {
     measures: { ...measures, ...selectMetrics(measures, readLatencies) },

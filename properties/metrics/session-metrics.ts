@@ -9,6 +9,14 @@ import {
 } from "../histories/session-reads.ts";
 import type { Measure } from "../result.ts";
 
+/** The items that a read should have returned and did not. They have no version to compare. */
+export interface MissingItems {
+  readonly type: ReadType;
+  readonly count: number;
+  /** Those that the read's own client had written. */
+  readonly own: number;
+}
+
 /**
  * Computes session guarantee metrics for workloads that read from replicas or indexes. The
  * `linearizable` check already covers strongly consistent reads. Returns no metrics if responses
@@ -20,14 +28,17 @@ import type { Measure } from "../result.ts";
  * of each guarantee by type of read. `monotonicWritesBroken` counts the violations of monotonic
  * writes.
  */
-export function computeSessionMetrics(operations: readonly Operation[]): Record<string, Measure> {
+export function computeSessionMetrics(
+  operations: readonly Operation[],
+  missing: readonly MissingItems[] = [],
+): Record<string, Measure> {
   const hasWeakReads = operations.some((operation) => {
     const type = getReadType(operation);
     return type === "eventual" || type === "index";
   });
   const hasIndexQueries = operations.some(({ range }) => range?.index !== undefined);
   if ((!hasWeakReads && !hasIndexQueries) || !operations.some(isWrite)) return {};
-  const reads = countSessionReads(operations);
+  const reads = addMissingItems(countSessionReads(operations), missing);
   const hasUnversionedResponses = reads.unplaced > 0;
   if (hasUnversionedResponses) return {};
   const usedTypes = readTypes.filter((type) => reads.seen[type] > 0);
@@ -35,6 +46,20 @@ export function computeSessionMetrics(operations: readonly Operation[]): Record<
     ...(hasIndexQueries ? computeViolationShares(reads, usedTypes) : {}),
     ...(hasWeakReads ? countViolations(reads, usedTypes) : {}),
   };
+}
+
+function addMissingItems(reads: SessionCounts, missing: readonly MissingItems[]): SessionCounts {
+  const seen = { ...reads.seen };
+  const own = { strong: 0, eventual: 0, index: 0 };
+  for (const each of missing) {
+    seen[each.type] += each.count;
+    own[each.type] += each.own;
+  }
+  // Causal consistency includes read-your-writes.
+  const count: SessionCounts["count"] = (type, guarantee) =>
+    reads.count(type, guarantee) +
+    (type && (guarantee === "read-your-writes" || guarantee === "causal") ? own[type] : 0);
+  return { ...reads, seen, count };
 }
 
 function computeViolationShares(

@@ -16,6 +16,7 @@ import {
   summarizeHarms,
 } from "./findings.ts";
 import type { OutcomeEntry } from "./outcome-types.ts";
+import { describeStaleQueries } from "./query-text.ts";
 import type { Violation } from "./violations.ts";
 import { hasInjectedBug } from "./violations.ts";
 
@@ -109,7 +110,7 @@ const curveSubjects: Readonly<Record<StalenessCurve["reads"], string>> = {
 
 function listWeakReads(
   result: MeasuredCase,
-  { staleness }: CaseFacts,
+  { staleness, queries = [] }: CaseFacts,
   violations: readonly Violation[],
 ): readonly Harm[] {
   const failedChecks = violations.filter(({ aspect }) => aspect === "staleness");
@@ -123,11 +124,21 @@ function listWeakReads(
         ),
       ]
     : [];
-  // A staleness curve covers only items that had been written, so no share is quoted from it.
+  const isIndexLagging = describeLag(result) !== undefined;
+  const staleQueries = queries
+    .filter(({ stale }) => stale > 0)
+    .map((each) =>
+      createHarm(
+        describeStaleQueries(each),
+        "staleness",
+        each.source === "index" && isIndexLagging ? staleCauses.index : undefined,
+      ),
+    );
+  // Results from earlier releases have only curves, which cover too few reads to quote a share.
+  const hasCounts = queries.length > 0 || result.measures.staleReads !== undefined;
   // `behind[0]` is the number of returned items that were current.
-  const fromCurves = (result.staleness ?? [])
+  const fromCurves = (hasCounts ? [] : (result.staleness ?? []))
     .filter(({ items, behind: [current = items] }) => current < items)
-    .filter(({ reads }) => reads === "index" || result.measures.staleReads === undefined)
     .filter(({ reads }) => measured.length === 0 || reads === "index" || reads === "region")
     .map(({ reads }) =>
       createHarm(`stale ${curveSubjects[reads]}`, "staleness", curveCauses[reads]),
@@ -141,6 +152,7 @@ function listWeakReads(
   return [
     ...measured,
     ...otherChecks,
+    ...staleQueries,
     ...(otherChecks.length === 0 ? fromCurves : []),
     ...siblings.map((text) => createHarm(text, "staleness")),
   ];
@@ -173,6 +185,7 @@ function listCoverageGaps(result: MeasuredCase, facts: CaseFacts): readonly stri
   return [
     ...(lag === undefined ? [] : [indexGap!]),
     ...(hasUncheckedReads ? ["eventual reads not checked"] : []),
+    ...(facts.queries?.some(({ unchecked }) => unchecked > 0) ? ["missing items not checked"] : []),
     ...(hasUncheckedTransactions ? ["isolation not checked"] : []),
   ];
 }

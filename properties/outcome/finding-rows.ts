@@ -6,9 +6,10 @@
 import type { CaseFacts } from "../facts/case-facts.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import type { LagFacts, RepairFacts } from "../facts/table-facts.ts";
-import { countOf, countText, lengthText, shareText } from "../number-text.ts";
+import { countText, lengthText } from "../number-text.ts";
 import type { CaseResult } from "../result.ts";
 import { describeBackfill, describeLagSpread } from "./lag-text.ts";
+import { describeQueryCounts, querySubjects } from "./query-text.ts";
 import { describeSide } from "./side-text.ts";
 import {
   describeHotKey,
@@ -58,7 +59,10 @@ function listThrottlingRows({ throttling = [], splits = [] }: CaseFacts): readon
   ];
 }
 
-function listLagRows(result: CaseResult, { lags = [] }: CaseFacts): readonly RowGroup[] {
+function listLagRows(
+  result: CaseResult,
+  { lags = [], queries = [] }: CaseFacts,
+): readonly RowGroup[] {
   const list = (kind: LagFacts["kind"], prefix: (name: string) => string) => {
     const measured = lags
       .filter((lag) => lag.kind === kind && (lag.count > 0 || lag.pending !== undefined))
@@ -75,21 +79,13 @@ function listLagRows(result: CaseResult, { lags = [] }: CaseFacts): readonly Row
   );
   return [
     ["GSI lag", ...list("index", (name) => `${name}: `)],
-    ["GSI reads", describeIndexReads(result)],
+    ...queries
+      .filter(({ source, stale }) => source === "index" || stale > 0)
+      .map((each): RowGroup => [querySubjects[each.source], [describeQueryCounts(each)]]),
     ["GSI backfill", backfills],
     ["Region lag", ...list("region", (name) => `to ${name}: `)],
     ["stream lag", ...list("stream", () => "")],
   ];
-}
-
-/** An item that a query omits may have moved to another index key, so omissions are not known. */
-function describeIndexReads({ staleness = [] }: CaseResult): readonly string[] {
-  return staleness
-    .filter(({ reads, items }) => reads === "index" && items > 0)
-    .map(
-      ({ items, behind: [current = items] }) =>
-        `${shareText(1 - current / items)} of ${countOf(items, "returned item")} stale; missing items are not counted`,
-    );
 }
 
 function describeRepair(repair: RepairFacts): string {

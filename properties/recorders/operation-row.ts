@@ -34,8 +34,9 @@ export const column = {
   /** The operation's index in the history. */
   place: 18,
   batch: 19,
+  attributes: 20,
 } as const;
-export const columnCount = 20;
+export const columnCount = 21;
 
 type ClientFields = Pick<Operation, "client" | "process" | "tenant">;
 type ItemFields = Pick<Operation, "key" | "item">;
@@ -56,6 +57,7 @@ export class RowFormat {
   private readonly clients = new InternTable<ClientFields>();
   private readonly items = new InternTable<ItemFields>();
   private readonly requests = new InternTable<RequestFields>();
+  readonly attributes = new InternTable<Operation["attributes"]>();
   /** The operations that do not fit in a row, by index in the history. */
   private readonly unencoded = new Map<number, Operation>();
   private readonly row = new Float64Array(columnCount);
@@ -93,7 +95,7 @@ export class RowFormat {
 
   private fill(operation: Operation): void {
     const { row } = this;
-    const { condition, tenant, throttle, promised } = operation;
+    const { condition, tenant, throttle, promised, attributes } = operation;
     const { client, process, kind, consistency, phase, outcome, error } = operation;
     const requires = condition?.kind;
     const required = condition !== undefined && "value" in condition ? condition.value : undefined;
@@ -114,6 +116,9 @@ export class RowFormat {
     row[column.otherRegionUnits] = toNumberOrNaN(operation.otherRegionUnits);
     row[column.bytes] = toNumberOrNaN(operation.bytes);
     row[column.batch] = toNumberOrNaN(operation.batch);
+    row[column.attributes] = toNumberOrNaN(
+      attributes && this.attributes.intern(JSON.stringify(attributes), () => attributes),
+    );
     row[column.who] = this.clients.intern(process, () =>
       tenant === undefined ? { client, process } : { client, process, tenant },
     );
@@ -230,6 +235,11 @@ class StoredOperation {
 
   get batch(): Operation["batch"] {
     return this.readOptional(column.batch) as Operation["batch"];
+  }
+
+  get attributes(): Operation["attributes"] {
+    const id = this.readOptional(column.attributes);
+    return id === undefined ? undefined : this.format.attributes.at(id);
   }
 
   get client(): Operation["client"] {

@@ -66,8 +66,10 @@ function addDetails(operation: MutableOperation, { request, tenant, pageOf }: In
   if ("batch" in request && request.batch !== undefined) operation.batch = request.batch;
   if (request.kind === "transaction") operation.parts = [];
   if (request.kind === "put" || request.kind === "update") operation.bytes = request.bytes;
-  if (request.kind === "put" && request.attributes !== undefined)
-    operation.attributes = request.attributes;
+  const attributes = getAttributes(request);
+  if (attributes !== undefined) operation.attributes = attributes;
+  if (request.kind === "transact-write" && request.actions.some(getAttributes))
+    operation.partAttributes = request.actions.map(getAttributes);
   if (request.kind === "transact-write" || request.kind === "transact-get") {
     operation.parts = createPendingParts(request);
     if (request.kind === "transact-write" && request.token !== undefined) {
@@ -76,6 +78,7 @@ function addDetails(operation: MutableOperation, { request, tenant, pageOf }: In
   }
   if (request.kind !== "query" && request.kind !== "scan") return;
   operation.item = toItemKey(request);
+  if (request.filter !== undefined && !("segment" in request)) operation.filter = request.filter;
   operation.range = {
     wanted: request.kind === "query" ? request.wanted : undefined,
     backwards: request.kind === "query" && request.backwards,
@@ -86,6 +89,9 @@ function addDetails(operation: MutableOperation, { request, tenant, pageOf }: In
     pageOf,
   };
 }
+
+const getAttributes = (write: Invoked["request"] | TransactAction | ChangeAction) =>
+  write.kind === "put" ? write.attributes : write.kind === "update" ? write.sets : undefined;
 
 const isFilteredOrSegmented = (request: PageRequest): boolean =>
   request.filter !== undefined || (request.kind === "scan" && request.segment !== undefined);

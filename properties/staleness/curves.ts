@@ -1,11 +1,14 @@
 import type { History, Operation } from "../../sim/client/history.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
+import type { QueryFacts } from "../facts/case-facts.ts";
 import {
   getReadType,
   listReturnedItems,
   type ReadType,
   readTypes,
 } from "../histories/read-results.ts";
+import { computeSessionMetrics, type MissingItems } from "../metrics/session-metrics.ts";
+import { listWorkloadOperations } from "../metrics/workload-operations.ts";
 import type { Measure, StalenessCurve } from "../result.ts";
 import {
   type AcknowledgedWrite,
@@ -13,8 +16,10 @@ import {
   findMissedWrites,
   type WriteIndex,
 } from "./acknowledged-writes.ts";
+import type { IndexDefinition } from "./index-definition.ts";
+import { checkQueries } from "./stale-queries.ts";
 import { type CheckedReads, checkReads } from "./stale-reads.ts";
-import { measureEventualReads } from "./staleness-metrics.ts";
+import { measureEventualReads, measureStaleShares } from "./staleness-metrics.ts";
 import { createStalenessTally, type StalenessTally } from "./tally.ts";
 
 /**
@@ -33,14 +38,23 @@ export function computeStalenessCurves(
 }
 
 /** Computes the staleness metrics and curves together, so that the writes are indexed only once. */
-export function computeStaleness(history: History): {
+export function computeStaleness(
+  history: History,
+  indexes: readonly IndexDefinition[] = [],
+): {
+  readonly queries: readonly QueryFacts[];
   readonly reads: CheckedReads;
   readonly metrics: Record<string, Measure>;
   readonly curves: readonly StalenessCurve[];
   /** How long before each stale eventual read the write that it missed was acknowledged. */
   readonly ages: CountedValues;
 } {
-  const operations = history.operations.filter(({ phase }) => phase !== "audit");
+  const { facts: queries, missing, revisedPages } = checkQueries(history, indexes);
+  const revised =
+    revisedPages.size === 0
+      ? history.operations
+      : history.operations.map((each) => revisedPages.get(each) ?? each);
+  const operations = revised.filter(({ phase }) => phase !== "audit");
   const isWeak = (type: ReadType | undefined): boolean => type === "eventual" || type === "index";
   const hasWeakReads = operations.some((operation) => isWeak(getReadType(operation)));
   const tallies = {
@@ -53,10 +67,23 @@ export function computeStaleness(history: History): {
     if (hasWeakReads) recordReads(tallies, part, index);
   };
   const reads = checkReads({ ...history, operations }, onPart);
-  const metrics = measureEventualReads(reads, ages);
-  if (reads.total > 0)
-    metrics.staleReads = { value: reads.stale.length / reads.total, unit: "share" };
-  return { reads, metrics, ages, curves: readTypes.flatMap((type) => tallies[type].curve() ?? []) };
+  const absent = reads.stale.flatMap(({ missing: writer, isEventual }): MissingItems[] =>
+    writer
+      ? [{ type: isEventual ? "eventual" : "strong", count: 1, own: Number(writer === "own") }]
+      : [],
+  );
+  const metrics = {
+    ...measureEventualReads(reads, ages),
+    ...measureStaleShares(reads, queries),
+    ...computeSessionMetrics(listWorkloadOperations(revised), [...missing, ...absent]),
+  };
+  return {
+    reads,
+    queries,
+    metrics,
+    ages,
+    curves: readTypes.flatMap((type) => tallies[type].curve() ?? []),
+  };
 }
 
 function recordReads(
@@ -75,10 +102,7 @@ function recordReads(
   }
 }
 
-/**
- * Lists the item versions that a read returned. An item that is missing from an index result is
- * ignored, because it may have moved to another index key.
- */
+/** Lists the item versions that a read returned. */
 const listVersionsRead = (
   operation: Operation,
   resolveVersion: (read: Operation) => number,

@@ -53,16 +53,18 @@ export class ItemStates {
     });
   }
 
-  /** Whether a state that may have been current during the read passes the test. */
-  mayBe({ invoked, completed = invoked }: Interval, test: (state: ItemState) => boolean): boolean {
-    for (let index = countBefore(this.all, completed + 1) - 1; index >= 0; index -= 1) {
-      if (this.horizons[index]! < invoked) break;
-      if (this.all[index]!.until >= invoked && test(this.all[index]!)) return true;
+  /** Lists the states that may have been current at some time during the read. */
+  listCurrent({ invoked, completed = invoked }: Interval): ItemState[] {
+    const current = this.open.slice(0, countBefore(this.open, completed + 1));
+    let index = countBefore(this.all, completed + 1) - 1;
+    for (; index >= 0 && this.horizons[index]! >= invoked; index -= 1) {
+      const state = this.all[index]!;
+      if (state.replacedBy !== undefined && state.until >= invoked) current.push(state);
     }
-    return this.open.some((state) => state.at <= completed && test(state));
+    return current;
   }
 
-  findLastBefore(time: number, test: (state: ItemState) => boolean): ItemState | undefined {
+  private findLastBefore(time: number, test: (state: ItemState) => boolean): ItemState | undefined {
     let index = countBefore(this.all, time) - 1;
     while (index >= 0 && !test(this.all[index]!)) index -= 1;
     return this.all[index];
@@ -70,7 +72,9 @@ export class ItemStates {
 
   /** Returns the state that a stale read saw, or undefined if no state or a current one explains it. */
   findOutdated(read: Interval, explains: (state: ItemState) => boolean): ItemState | undefined {
-    return this.mayBe(read, explains) ? undefined : this.findLastBefore(read.invoked, explains);
+    return this.listCurrent(read).some(explains)
+      ? undefined
+      : this.findLastBefore(read.invoked, explains);
   }
 
   /** Whether the reader's client had written the item since it was last absent from such a result. */

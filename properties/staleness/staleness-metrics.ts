@@ -1,5 +1,6 @@
 import type { Operation } from "../../sim/client/history.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
+import type { QueryFacts } from "../facts/case-facts.ts";
 import type { Measure } from "../result.ts";
 import { type CheckedReads, checkReads } from "./stale-reads.ts";
 
@@ -10,6 +11,23 @@ import { type CheckedReads, checkReads } from "./stale-reads.ts";
  */
 export function computeStalenessMetrics(operations: readonly Operation[]): Record<string, Measure> {
   return measureEventualReads(checkReads({ operations }));
+}
+
+export function measureStaleShares(
+  reads: CheckedReads,
+  queries: readonly QueryFacts[],
+): Record<string, Measure> {
+  const sum = (field: "stale" | "total"): number =>
+    queries.reduce((total, each) => total + each[field], 0);
+  const share = (name: string, count: number, total: number) =>
+    total > 0 && { [name]: { value: count / total, unit: "share" } };
+  const index = queries.find(({ source }) => source === "index");
+  return {
+    ...share("staleReads", reads.stale.length, reads.total),
+    ...share("staleQueries", sum("stale"), sum("total")),
+    ...(index &&
+      share("indexQueriesMissingItems", index.incomplete, index.total - index.unchecked)),
+  };
 }
 
 /** @param ages receives the age of each stale eventual read */

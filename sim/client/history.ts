@@ -17,6 +17,7 @@ import type {
   RejectReason,
   Request,
   RequestId,
+  ResultSelection,
   SortKeyCondition,
   Throttle,
 } from "./operation.ts";
@@ -42,8 +43,12 @@ export interface Operation {
   readonly item?: ItemKey;
   /** For a put or update, the size of the resulting item in bytes. */
   readonly bytes?: number;
-  /** For a put, its attributes that can be index keys. Stored histories omit them. */
+  /** The attributes that a put or update writes, such as index keys. History files omit them. */
   readonly attributes?: Attributes;
+  /** The same for each of a write transaction's `parts`. */
+  readonly partAttributes?: readonly (Attributes | undefined)[];
+  /** The filter of a query, or of a scan without segments. History files omit it. */
+  readonly filter?: ResultSelection["filter"];
   /** For a query or scan, the requested range. */
   readonly range?: PageRange;
   /** Undefined if the request specifies no level, as with most writes. */

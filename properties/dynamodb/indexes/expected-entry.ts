@@ -22,15 +22,10 @@ export function computeExpectedEntry(
   if (value === undefined) return undefined;
   if (index.documents !== undefined)
     return computeExpectedDocumentEntry(index, index.documents, item, value);
-  const { name, coverage } = index;
-  if (coverage !== undefined && !isKeyInSample(`${name} ${item}`, coverage)) return undefined;
   const attributes = extras?.attributes ?? {};
-  const keys = index.tableKeys === undefined ? attributes : listKeyValues(index, item, attributes);
-  const isLocal = index.kind === "local";
-  const partition = isLocal ? parseItemKey(item).partition : getKeyValue(index.key, keys);
-  const sort = getKeyValue(index.sort, keys);
-  if (partition === undefined || (index.sort !== undefined && sort === undefined)) return undefined;
-  const place = formatEntryLocation(String(partition), sort, item);
+  const keys = computeEntryKeys(index, item, attributes);
+  if (keys === undefined) return undefined;
+  const place = formatEntryLocation(keys.key, keys.sort, item);
   switch (index.projection ?? "all") {
     case "keys-only":
       return { place, shows: "", content: "" };
@@ -43,6 +38,18 @@ export function computeExpectedEntry(
     default:
       return { place, shows: value, content: formatEntryValue(value) };
   }
+}
+
+/** Returns undefined if a sparse index omits the item. */
+export function computeEntryKeys(index: IndexSpec, item: string, attributes: Attributes) {
+  const { name, coverage } = index;
+  if (coverage !== undefined && !isKeyInSample(`${name} ${item}`, coverage)) return undefined;
+  const keys = index.tableKeys === undefined ? attributes : listKeyValues(index, item, attributes);
+  const isLocal = index.kind === "local";
+  const partition = isLocal ? parseItemKey(item).partition : getKeyValue(index.key, keys);
+  const sort = getKeyValue(index.sort, keys);
+  if (partition === undefined || (index.sort !== undefined && sort === undefined)) return undefined;
+  return { key: String(partition), sort };
 }
 
 /** Every item has the table's key attributes. Without a sort key, its partition key is both. */

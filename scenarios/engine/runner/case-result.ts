@@ -9,6 +9,7 @@ import type { SkippedCheck } from "../../../properties/guarantee.ts";
 import { assessDurability } from "../../../properties/histories/durability.ts";
 import type { CaseResult, RunEvidence } from "../../../properties/result.ts";
 import { computeStaleness } from "../../../properties/staleness/curves.ts";
+import { listQueriedIndexes } from "../../../properties/staleness/index-definition.ts";
 import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { type History, isWrite } from "../../../sim/client/history.ts";
 import type { InvariantViolation } from "../../../sim/kernel/assert.ts";
@@ -55,7 +56,9 @@ export function inspectFinalState(
   });
   const run = { history: history.history(), world, marks };
   const { expect, guarantees, skipped } = selectChecks(scenarioCase, assembled, watch);
-  const staleCause = checks.explainStaleReads?.(watch.describeRun());
+  const conditions = watch.describeRun();
+  const staleCause = checks.explainStaleReads?.(conditions);
+  const indexes = checks.listIndexes?.(conditions) ?? listQueriedIndexes(conditions.workloads);
   const finalFindings =
     isComplete && runFinalChecks({ expect: [...expect, ...guarantees] }, run, watch.findings);
   const getSystemMetrics = collectSystemMetrics(simulation, history, recorders);
@@ -69,7 +72,7 @@ export function inspectFinalState(
     hasLocalVersions,
     ...(finalFindings && { finals: finalFindings }),
   };
-  return { expect, skipped, checkInputs, staleCause, getSystemMetrics, copyMetrics, systemFacts };
+  return { expect, skipped, checkInputs, staleCause, indexes, getSystemMetrics, copyMetrics, systemFacts };
 }
 
 type Inspection = ReturnType<typeof inspectFinalState>;
@@ -77,10 +80,10 @@ type Inspection = ReturnType<typeof inspectFinalState>;
 /** Computes the metrics. It reads only the history and the recorders. */
 export function measureHistory(
   { assembled, simulation, observers, workloadTraffic }: SimulatedCase,
-  { checkInputs: { history }, getSystemMetrics, copyMetrics }: Inspection,
+  { checkInputs: { history }, indexes, getSystemMetrics, copyMetrics }: Inspection,
   deadline?: number,
 ) {
-  const staleness = computeStaleness(history);
+  const staleness = computeStaleness(history, indexes);
   const sides = listNetworkSides(assembled, observers.recorders);
   const sideFacts = summarizeSides(
     history,
@@ -123,6 +126,7 @@ export function buildCaseResult(
     ...(sideFacts.length > 0 && { sides: sideFacts }),
     writes: summarizeWrites({ measures, evidence, properties }),
     ...(staleReads && { staleness: staleReads }),
+    ...(staleness.queries.length > 0 && { queries: staleness.queries }),
     ...(missedFaults > 0 && { missedFaults }),
   };
   const networkWarnings = listNetworkWarnings(network, schedule);

@@ -116,7 +116,7 @@ test("the lag of a GSI whose leader is isolated leads the outcome [long]", async
     rows,
     /^GSI lag: by-state: p50 .*, max [\d.]+ s \(for a write at .* the network partition\)$/m,
   );
-  t.regex(rows, /^GSI reads: [\d.]+ % of \d+ returned items stale/m);
+  t.regex(rows, /^index reads: [1-9]\d* of \d+ stale/m);
   t.is(facts.lags![0]!.max / 1_000, measures.indexLagMax!.value);
 });
 

@@ -1,0 +1,27 @@
+import { itemKey } from "../../../sim/parts/primary-key.ts";
+import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
+import type { RunConditions } from "../../guarantee.ts";
+import { getOperationItem } from "../../histories/possible-writes.ts";
+import type { IndexDefinition } from "../../staleness/index-definition.ts";
+import { computeEntryKeys } from "./expected-entry.ts";
+
+/** Omits the indexes of document tables, whose attributes are not in the history. */
+export const listIndexes = ({ world }: RunConditions): readonly IndexDefinition[] =>
+  [
+    ...new Set(world.playing(storageNode).flatMap(({ state }) => [...state.setup.tables.values()])),
+  ].flatMap(({ name: table, indexes = [] }) =>
+    indexes
+      .filter(({ documents }) => documents === undefined)
+      .map(
+        (index): IndexDefinition => ({
+          table,
+          name: index.name,
+          isPartial: (index.projection ?? "all") !== "all",
+          isKeysOnly: index.projection === "keys-only",
+          findEntry(write) {
+            const { key, sort } = getOperationItem(write);
+            return computeEntryKeys(index, itemKey(key, sort), write.attributes ?? {});
+          },
+        }),
+      ),
+  );

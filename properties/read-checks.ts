@@ -1,0 +1,10 @@
+import type { RunConditions } from "./guarantee.ts";
+import type { IndexDefinition } from "./staleness/index-definition.ts";
+
+/** The members of `SystemChecks` that describe what a system's reads may return. */
+export interface ReadChecks {
+  /** Names the level or setting that lets this run's reads be stale. */
+  explainStaleReads?(run: RunConditions): string | undefined;
+  /** Defaults to an index of whole items on each attribute that the workload queries. */
+  listIndexes?(run: RunConditions): readonly IndexDefinition[];
+}

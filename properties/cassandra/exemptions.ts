@@ -182,9 +182,10 @@ function describeTimestampOrder(run: RunConditions): string {
     boundClockSkew(run.faults) > 0 && "a clock fault",
     timestamps === "client" && writes.some(({ attempt }) => attempt > 0) && "a retry",
     run.marks.has("paxos-finished-for-another") && "a repeated Paxos proposal",
-    writes.some(({ kind, key }) => kind === "update" && deleted.has(key)) && "a deleted counter",
   ].filter(Boolean);
-  return `an earlier write won by timestamp${causes.length === 0 ? "" : `, due to ${causes.join(" or ")}`}`;
+  const order = `an earlier write won by timestamp${causes.length === 0 ? "" : `, due to ${causes.join(" or ")}`}`;
+  if (!writes.some(({ kind, key }) => kind === "update" && deleted.has(key))) return order;
+  return `a deleted counter ignores later increments${causes.length === 0 ? "" : `, or ${order}`}`;
 }
 
 function explainWeakReads(run: RunConditions, countsLostCopies = true): string | undefined {

@@ -32,7 +32,8 @@ function listLosses(result: MeasuredWrites): readonly Loss[] {
   const writes = isRollback ? rolledBack : read("lost") - deletes;
   const overwritten = read("overwrittenUpdates");
   // A counter also lacks the updates that the other counts already include.
-  const updates = read("lostUpdates") > writes + overwritten ? read("lostUpdates") : 0;
+  const lacking = Math.max(read("lostUpdates"), writes + overwritten === 0 ? read("lostIncrements") : 0);
+  const updates = lacking > writes + overwritten ? lacking : 0;
   const counts: Readonly<Record<LossKind, number>> = {
     "rolled-back": isRollback ? writes : 0,
     missing: isRollback ? 0 : writes,
@@ -53,9 +54,12 @@ function listLosses(result: MeasuredWrites): readonly Loss[] {
     });
 }
 
-/** A counter's final value gives the exact loss only if every attempt had a known outcome. */
+/**
+ * A counter's final value gives the exact loss only if every attempt had a known outcome, and
+ * nothing but gets and puts can have changed it.
+ */
 const isUpdateCountExact = ({ measures }: MeasuredWrites): boolean =>
-  measures.writeUnknown?.value === 0 && measures.transactionsPerSecond === undefined;
+  measures.writeUnknown?.value === 0 && (measures.callsThatExist?.value ?? 0) <= 2 && !measures.expiredItems?.value && measures.transactionsPerSecond === undefined;
 
 function explainLoss(
   kind: LossKind,
@@ -73,7 +77,7 @@ function explainLoss(
       return "the last writer wins when Regions update an item concurrently";
     case "lost-updates":
       // Otherwise, the cause of the lost writes may explain the lost updates too.
-      return measures.lost?.value || countRolledBack({ measures })
+      return !measures.lostUpdates || measures.lost?.value || countRolledBack({ measures })
         ? undefined
         : "clients overwrote values that had changed since their read";
     case "lost-additions":

@@ -33,13 +33,14 @@ function estimateWrites(result: StoredCase): CaseFacts["writes"] {
   // These releases mistook the rows that a server-side job deleted for lost writes.
   if (measures.rowsDeletedByJobs?.value)
     return { ...summarizeWrites(result), checked: 0, losses: [] };
-  const { lostIncrements } = measures;
+  // They also counted the increments of deleted counters as lost.
+  const { lostIncrements, ...others } = measures;
   const hasOnlyIncrements =
     lostIncrements && properties.some(({ name }) => name === "no-lost-updates");
   return summarizeWrites(
     hasOnlyIncrements
       ? { ...result, measures: { ...measures, lostUpdates: lostIncrements } }
-      : result,
+      : { ...result, measures: others },
   );
 }
 

@@ -3,12 +3,12 @@ import type { FinalValue } from "./final-values.ts";
 import { findPossibleWrites, getEffectDeadline } from "./possible-writes.ts";
 
 /**
- * Whether the final value of a number that was both set and added to can include every acknowledged
- * write. Each put or delete that may have been the last one is tried as the base value. Additions
+ * Returns the least amount by which the final value of a number differs from one that includes every
+ * acknowledged write. Each put or delete that may have been the last one is tried as the base value. Additions
  * that certainly came after the base must be included. Additions with an unknown order or outcome
  * may be included, which gives a range of valid values.
  */
-export function fitsCounterBounds(writes: readonly Operation[], finalRead: FinalValue): boolean {
+function computeShortfall(writes: readonly Operation[], finalRead: FinalValue): number {
   const additions = writes.filter(({ kind, outcome }) => kind === "update" && outcome !== "fail");
   const overwrites = writes.filter(({ kind }) => kind !== "update");
   const { writes: bases, untouched: mayBeUnset } = findPossibleWrites(
@@ -20,7 +20,7 @@ export function fitsCounterBounds(writes: readonly Operation[], finalRead: Final
   // Without subtractions, too high a value means a repeated write, not a lost one.
   const hasUpperBound = additions.some(({ argument }) => Number(argument) < 0);
 
-  const fits = (base: number, baseStart: number, baseEnd: number): boolean => {
+  const measure = (base: number, baseStart: number, baseEnd: number): number => {
     let [min, max] = [base, base];
     for (const addition of additions) {
       if (getEffectDeadline(addition) < baseStart) continue;
@@ -30,10 +30,27 @@ export function fitsCounterBounds(writes: readonly Operation[], finalRead: Final
       if (isCertain || amount < 0) min += amount;
       if (isCertain || amount > 0) max += amount;
     }
-    return finalValue >= min && (finalValue <= max || !hasUpperBound);
+    return Math.max(0, min - finalValue, hasUpperBound ? finalValue - max : 0);
   };
-  return (
-    (mayBeUnset && fits(0, Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY)) ||
-    bases.some((base) => fits(Number(base.argument ?? 0), base.invoked, getEffectDeadline(base)))
+  return bases.reduce(
+    (least, base) => least === 0 ? 0 : Math.min(least, measure(Number(base.argument ?? 0), base.invoked, getEffectDeadline(base))),
+    mayBeUnset ? measure(0, Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY) : Number.POSITIVE_INFINITY,
   );
+}
+
+/**
+ * Returns the writes that a counter's final value lacks. A sum does not show which ones are
+ * missing, so the most recent ones are reported.
+ */
+export function findLostAdditions(writes: readonly Operation[], acknowledged: readonly Operation[], finalValue: FinalValue): Operation[] {
+  let missing = computeShortfall(writes, finalValue);
+  if (missing === 0) return [];
+  const hasSubtractions = writes.some(({ kind, argument }) => kind === "update" && Number(argument) < 0);
+  let first = acknowledged.length - 1;
+  // The loss of one put can explain any difference.
+  for (; first > 0 && !hasSubtractions && acknowledged[first]!.kind === "update"; first -= 1) {
+    missing -= Number(acknowledged[first]!.argument);
+    if (!(missing > 0)) break;
+  }
+  return acknowledged.slice(first);
 }

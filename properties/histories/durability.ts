@@ -5,11 +5,10 @@
 
 import type { History, Operation } from "../../sim/client/history.ts";
 import { splitHistoryByItem } from "./by-item.ts";
-import { fitsCounterBounds } from "./counter-bounds.ts";
+import { findLostAdditions } from "./counter-bounds.ts";
 import { type FinalValue, listWrittenItems, type WrittenItem } from "./final-values.ts";
 import { countOverwrittenAdditions, isMultiRegionCounter } from "./overwritten-updates.ts";
 import { getEffectDeadline, mayProduce } from "./possible-writes.ts";
-import { isZeroPreload } from "./repeated-increments.ts";
 
 export interface Durability {
   /** The item writes of the workload that were acknowledged. */
@@ -109,7 +108,8 @@ function checkItem(item: WrittenItem, { finalState }: History) {
     if (isSum && !canCheckSum(writes, finalValue, expiredUntil)) continue;
     checkedUntil = Math.max(checkedUntil, finalValue.invoked);
     if (isSum) {
-      const missing = findLostAdditions(writes, finalValue);
+      const acknowledged = writes.filter((write) => isAcknowledgedBefore(write, finalValue));
+ const missing = findLostAdditions(writes, acknowledged, finalValue);
       // Two final values may lack the same number of additions but name different ones.
       if (missing.length > lost.size) lost = new Set(missing);
     } else {
@@ -158,24 +158,4 @@ function findSupersedingWrites(
   return writes.filter(
     (write) => isAcknowledgedBefore(write, finalValue) && write.invoked > latestExplainingWrite,
   );
-}
-
-/**
- * Returns the additions that a counter's final value lacks. A sum does not show which additions are
- * missing, so the most recent ones are reported.
- */
-function findLostAdditions(writes: readonly Operation[], finalValue: FinalValue): Operation[] {
-  const acknowledged = writes.filter((write) => isAcknowledgedBefore(write, finalValue));
-  const onlyAdds = writes.every(
-    (each) => isZeroPreload(each) || (each.kind === "update" && Number(each.argument) > 0),
-  );
-  if (!onlyAdds) return fitsCounterBounds(writes, finalValue) ? [] : acknowledged.slice(-1);
-  const minTotal = acknowledged.reduce((sum, { argument }) => sum + Number(argument), 0);
-  let missing = minTotal - Number(finalValue.values[0] ?? 0);
-  let first = acknowledged.length;
-  while (missing > 0 && first > 0) {
-    first -= 1;
-    missing -= Number(acknowledged[first]!.argument);
-  }
-  return acknowledged.slice(first);
 }

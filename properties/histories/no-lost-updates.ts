@@ -1,31 +1,34 @@
-import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
-import type { ItemKey } from "../../sim/client/item-key.ts";
+import type { History, Operation } from "../../sim/client/history.ts";
 import { counted } from "../../sim/parts/counted.ts";
+import { countBefore } from "../count-before.ts";
+import { groupBy } from "../group-by.ts";
 import type { HistoryProperty } from "../property.ts";
 import { createUnknownFinding } from "../property.ts";
-import { isZeroPreload } from "./repeated-increments.ts";
-import { splitTransactions } from "./single-item-operations.ts";
+import { ItemStates } from "../staleness/item-states.ts";
+import { splitHistoryByItem } from "./by-item.ts";
+import { classifyCounterWrites, hasCounterKey } from "./counters.ts";
+import { listWrittenItems, type WrittenItem } from "./final-values.ts";
+import { getEffectDeadline } from "./possible-writes.ts";
 
 /** One counter's increments and its final value. */
 interface Counter {
   readonly key: string;
-  acknowledged: number;
+  readonly acknowledged: number;
   /** The number of attempts with an unknown outcome. */
-  unknown: number;
-  /** The value in the final read, or undefined if the counter was not read. */
-  found: number | undefined;
-  /** The number of writes that may have taken effect. */
-  attempts: number;
-  /** The largest value that a put wrote. It cannot exceed `attempts` if every put adds one. */
-  highestPut: number;
-  /** The counter had a delete, or a write that cannot be an increment by one. */
-  hasOtherWrites: boolean;
+  readonly unknown: number;
+  /** The acknowledged increments whose loss could have been detected. */
+  readonly checked: number;
+  /** A lower bound, which assumes that no increment with an unknown outcome took effect. */
+  readonly lost: number;
+  readonly found: number;
+  readonly isTooHigh: boolean;
+  readonly hasPuts: boolean;
 }
 
 /**
- * Applies to workloads that only increment counters by one, either with an update or with a read
- * followed by a put. The final value must include every acknowledged increment, plus at most those
- * with an unknown outcome. An increment is lost when another client overwrites the counter without
+ * Applies to counters that are incremented by one, either with an update or with a read followed
+ * by a put. The final value must include every acknowledged increment since the counter was last
+ * deleted or expired. An increment is lost when another client overwrites the counter without
  * having seen that increment.
  */
 export const noLostUpdates: HistoryProperty = {
@@ -40,13 +43,11 @@ export const noLostUpdates: HistoryProperty = {
 
   judge(history) {
     const counters = listReadCounters(history);
-    const checked = counters.reduce((sum, { acknowledged }) => sum + acknowledged, 0);
+    const checked = counters.reduce((sum, each) => sum + each.checked, 0);
     if (checked === 0)
       return createUnknownFinding("no acknowledged increment was covered by a final read");
-    const lost = countLostIncrements(history) ?? 0;
-    const excess = counters.find(
-      ({ found = 0, acknowledged, unknown }) => found > acknowledged + unknown,
-    );
+    const lost = sumLost(counters);
+    const excess = counters.find(({ isTooHigh }) => isTooHigh);
     const summary = `lost ${lost} of ${counted(checked, "acknowledged increment")} across ${counted(counters.length, "counter")}`;
     if (excess !== undefined) {
       const { key, found, acknowledged, unknown } = excess;
@@ -65,76 +66,76 @@ export const noLostUpdates: HistoryProperty = {
  */
 export function countLostIncrements(history: History): number | undefined {
   const counters = listReadCounters(history);
-  if (counters.length === 0) return undefined;
-  return counters.reduce((sum, counter) => sum + countLost(counter), 0);
+  return counters.length === 0 ? undefined : sumLost(counters);
 }
 
-/**
- * Counts the increments that a read followed by a put overwrote. Unlike `countLostIncrements`, it
- * is valid for any workload, because it skips counters that were not only incremented.
- */
+/** Counts the increments that a read followed by a put overwrote. */
 export const countLostUpdates = (history: History): number =>
-  listReadCounters(history)
-    .filter(({ highestPut, attempts }) => highestPut > 0 && highestPut <= attempts)
-    .filter(({ hasOtherWrites }) => !hasOtherWrites)
-    .reduce((sum, counter) => sum + countLost(counter), 0);
+  sumLost(listReadCounters(history).filter(({ hasPuts }) => hasPuts));
 
-const listReadCounters = (history: History): readonly Counter[] =>
-  [...collectCounters(history).values()].filter(
-    ({ found, acknowledged, unknown }) => found !== undefined && acknowledged + unknown > 0,
-  );
+const sumLost = (counters: readonly Counter[]): number =>
+  counters.reduce((sum, { lost }) => sum + lost, 0);
 
-/** A lower bound, which assumes that no increment with an unknown outcome took effect. */
-const countLost = ({ acknowledged, found = 0 }: Counter): number =>
-  Math.max(0, acknowledged - found);
-
-function collectCounters({ operations, finalState }: History): Map<string, Counter> {
-  const counters = new Map<string, Counter>();
-  const items = new Map<Counter, ItemKey>();
-  for (const operation of splitTransactions(operations)) {
-    const { key, item } = operation;
-    if (!(item?.key ?? key).startsWith("counter-") || isZeroPreload(operation)) continue;
-    const counter = counters.get(key) ?? createCounter(key);
-    counters.set(key, counter);
-    tallyOperation(counter, operation);
-    items.set(counter, item ?? { key });
-  }
-  // The final reads cover a limited number of items, and the replicas report the others.
-  for (const [counter, item] of items) {
-    const values = counter.found === undefined ? (finalState?.read(item) ?? []) : [];
-    if (values.length > 0) counter.found = Math.max(...values.map((value) => Number(value ?? 0)));
-  }
+function listReadCounters(history: History): readonly Counter[] {
+  const counters: Counter[] = [];
+  if (!history.operations.some((each) => each.parts !== undefined || hasCounterKey(each))) return counters;
+  for (const part of splitHistoryByItem(history))
+    for (const item of listWrittenItems(part)) {
+      const counter = hasCounterKey(item.writes[0]!) && checkCounter(item, history);
+      if (counter) counters.push(counter);
+    }
   return counters;
 }
 
-const createCounter = (key: string): Counter => ({
-  key,
-  acknowledged: 0,
-  unknown: 0,
-  found: undefined,
-  attempts: 0,
-  highestPut: 0,
-  hasOtherWrites: false,
-});
-
-const mayBeIncrement = ({ kind, argument }: Operation): boolean =>
-  kind === "update"
-    ? argument === 1
-    : kind === "put" && typeof argument === "number" && argument >= 1;
-
-function tallyOperation(counter: Counter, operation: Operation): void {
-  const { kind, phase, outcome, result, siblings = [result ?? 0] } = operation;
-  if (isWrite(operation) && outcome !== "fail") {
-    counter.attempts += 1;
-    if (!mayBeIncrement(operation)) counter.hasOtherWrites = true;
-    else if (kind === "put")
-      counter.highestPut = Math.max(counter.highestPut, Number(operation.argument));
+function checkCounter(item: WrittenItem, { finalState }: History): Counter | undefined {
+  const writes = classifyCounterWrites(item.writes.filter(({ outcome }) => outcome !== "fail"));
+  const [finalValue] = item.finalValues;
+  if (writes === undefined || finalValue === undefined) return undefined;
+  const { increments, resets, initial } = writes;
+  const hasPuts = increments.some(({ kind }) => kind === "put");
+  // Rows that expire leave no delete in the history.
+  if (hasPuts && increments[0]!.invoked + (finalState?.timeToLive ?? Number.POSITIVE_INFINITY) <= (finalState?.at ?? 0)) return undefined;
+  // Only one sibling will be kept, so assume the best case: the highest.
+  const found = Math.max(...finalValue.values.map((value) => Number(value ?? 0)));
+  const acknowledged = increments.filter(({ outcome }) => outcome === "ok");
+  let [checked, lost] = [0, 0];
+  for (const [period, members] of groupByPeriod(acknowledged, resets)) {
+    const duplicates = countDuplicatePuts(members);
+    const due = period === resets.length ? members.filter((each) => getEffectDeadline(each) < finalValue.invoked).length : 0;
+    checked += hasPuts ? members.length : due;
+    lost += Math.max(duplicates, (resets.length === 0 ? initial : 0) + due - Math.max(0, found));
   }
-  if (kind === "put" || kind === "update") {
-    if (outcome === "ok") counter.acknowledged += 1;
-    else if (outcome === "info") counter.unknown += 1;
-  } else if (kind === "get" && phase === "audit" && outcome === "ok") {
-    // Only one sibling will be kept, so assume the best case: the highest.
-    counter.found ??= Math.max(...siblings.map(Number));
-  }
+  return {
+    key: finalValue.key,
+    acknowledged: acknowledged.length,
+    unknown: increments.length - acknowledged.length,
+    checked,
+    lost,
+    found,
+    isTooHigh: found > initial + increments.length && resets.every(({ kind }) => kind === "delete"),
+    hasPuts,
+  };
+}
+
+/** Groups increments by the number of resets before them, and omits those that overlap a reset. */
+function groupByPeriod(increments: readonly Operation[], resets: readonly Operation[]) {
+  if (resets.length === 0) return new Map([[0, increments]]);
+  const starts = resets.map(({ invoked }) => invoked);
+  // A TTL delete has no response, but it precedes the writes with higher log positions.
+  const isReset = new Set(resets);
+  const ends = new ItemStates([...increments, ...resets]).all
+    .flatMap(({ write, until }) => (write && isReset.has(write) ? Math.min(getEffectDeadline(write), until) : []))
+    .sort((one, other) => one - other);
+  return groupBy(increments, (each) => {
+    const period = countBefore(ends, each.invoked);
+    return period === countBefore(starts, getEffectDeadline(each) + 1) ? period : undefined;
+  });
+}
+
+/** A put of the value that another increment produced overwrites that increment. */
+function countDuplicatePuts(increments: readonly Operation[]): number {
+  const values = new Set(increments.flatMap(({ kind, result }) => (kind === "update" ? [result] : [])));
+  const puts = increments.filter(({ kind }) => kind === "put");
+  const added = new Set(puts.map(({ argument }) => argument).filter((value) => !values.has(value)));
+  return puts.length - added.size;
 }

@@ -4,7 +4,7 @@
  */
 
 import type { Operation } from "../../sim/client/history.ts";
-import { fitsCounterBounds } from "./counter-bounds.ts";
+import { findLostAdditions } from "./counter-bounds.ts";
 import type { WrittenItem } from "./final-values.ts";
 
 /**
@@ -18,7 +18,8 @@ export function countOverwrittenAdditions({
   const finalValue = finalValues.at(-1);
   if (finalValue === undefined || !isMultiRegionCounter(writes)) return undefined;
   const sums = listAdditions(writes.filter(({ outcome }) => outcome !== "fail"));
-  if (sums === undefined) return fitsCounterBounds(writes, finalValue) ? 0 : 1;
+  const acknowledged = writes.filter(({ outcome }) => outcome === "ok");
+  if (sums === undefined) return findLostAdditions(writes, acknowledged, finalValue).length;
   return countMinLost(sums.added, sums.total - Number(finalValue.values[0] ?? 0));
 }
 

@@ -1,6 +1,8 @@
 /** Derives bounds on a counter's value from the increments that clients requested. */
 
 import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
+import { countBefore } from "../count-before.ts";
+import { type CounterWrites, classifyCounterWrites } from "./counters.ts";
 import { groupBy } from "../group-by.ts";
 import { splitHistoryByItem } from "./by-item.ts";
 import { getRegionlessItemName } from "./global-item-name.ts";
@@ -9,9 +11,8 @@ import { splitTransactions } from "./single-item-operations.ts";
 /** Groups operations by item, for the items whose only writes are increments by one. */
 export function groupByCounter(
   operations: readonly Operation[],
-  getName = ({ key }: Operation): string => key,
 ): ReadonlyMap<string, readonly Operation[]> {
-  const byKey = groupBy(splitTransactions(operations), getName);
+  const byKey = groupBy(splitTransactions(operations), ({ key }) => key);
   return new Map(
     [...byKey].filter(([, all]) => {
       const writes = all.filter((each) => isWrite(each) && !isZeroPreload(each));
@@ -33,20 +34,25 @@ export function countRepeatedIncrements(history: History): number | undefined {
   let count: number | undefined;
   const changedByJobs = new Set(history.finalState?.serviceWrites?.map(getRegionlessItemName));
   for (const { operations } of splitHistoryByItem(history)) {
-    for (const [name, counter] of groupByCounter(operations, getRegionlessItemName))
-      if (!changedByJobs.has(name)) count = (count ?? 0) + findLargestExcess(counter);
+    for (const [name, all] of groupBy(splitTransactions(operations), getRegionlessItemName)) {
+      const writes = classifyCounterWrites(all.filter((each) => isWrite(each) && each.outcome !== "fail"));
+      if (writes === undefined || changedByJobs.has(name)) continue;
+      const excess = findLargestExcess(all, writes.initial);
+      count = (count ?? 0) + Math.max(excess, countExcessAfterDeletes(writes, history));
+    }
   }
   return count;
 }
 
 /** A counter that existed before the run appears in the history as a put that no client sent. */
-export const isZeroPreload = ({ client, argument }: Operation): boolean =>
+const isZeroPreload = ({ client, argument }: Operation): boolean =>
   client === -1 && argument === 0;
 
-function findLargestExcess(operations: readonly Operation[]): number {
+function findLargestExcess(operations: readonly Operation[], initial: number): number {
   const startTimes = new Map<number, number>();
-  for (const { kind, outcome, request, retryOf = request, invoked } of operations) {
-    if (kind === "update" && outcome !== "fail" && !startTimes.has(retryOf))
+  for (const { kind, outcome, request, retryOf = request, invoked, client } of operations) {
+    const isIncrement = kind === "update" || (kind === "put" && client !== -1);
+ if (isIncrement && outcome !== "fail" && !startTimes.has(retryOf))
       startTimes.set(retryOf, invoked);
   }
   const starts = [...startTimes.values()].sort((one, other) => one - other);
@@ -56,8 +62,27 @@ function findLargestExcess(operations: readonly Operation[]): number {
   let [started, excess] = [0, 0];
   for (const { completed, result } of responses) {
     while (started < starts.length && starts[started]! <= completed!) started += 1;
-    excess = Math.max(excess, Number(result) - started);
+    excess = Math.max(excess, Number(result) - initial - started);
   }
+  return excess;
+}
+
+/**
+ * A delete resets the value and hides earlier repeats, so the increments after each delete are
+ * counted separately. This needs a single log in which nothing was rolled back.
+ */
+function countExcessAfterDeletes({ increments, resets, initial }: CounterWrites, { scopes }: History): number {
+  const isLogged = ({ kind, key, outcome, version }: Operation): boolean =>
+    kind === "update" && key === increments[0]!.key && (outcome !== "ok" || Boolean(version));
+  if (resets.length === 0 || scopes?.rolledBack?.size || !increments.every(isLogged)) return 0;
+  const getPosition = ({ version, position }: Operation): number => version || position || 0;
+  const deletes = resets.filter(({ key }) => key === increments[0]!.key).map(getPosition).filter(Boolean).sort((one, other) => one - other);
+  const periods = groupBy(increments, (each) => (getPosition(each) > 0 ? countBefore(deletes, getPosition(each)) : -1));
+  // An attempt without a position may belong to any period.
+  const unplaced = periods.get(-1) ?? [];
+  let excess = 0;
+  for (const [period, members] of periods)
+    excess += findLargestExcess([...unplaced, ...members].sort((one, other) => one.invoked - other.invoked), period === 0 ? initial : 0);
   return excess;
 }
 

@@ -1,7 +1,6 @@
 /** Metrics that show the effect of API choices, such as read consistency and conditional writes. */
 
 import type { History, Operation } from "../../sim/client/history.ts";
-import { mergeRegionalReplicas } from "../histories/history-rewrite.ts";
 import { countLostIncrements, countLostUpdates } from "../histories/no-lost-updates.ts";
 import { countRepeatedIncrements } from "../histories/repeated-increments.ts";
 import type { Measures } from "../property.ts";
@@ -26,7 +25,7 @@ export function computeRequestMetrics(history: History): Measures {
     level.reads += 1;
     if (units !== undefined) level.units = (level.units ?? 0) + units;
   }
-  const lost = countLostIncrements(mergeHistory(history));
+  const lost = countLostIncrements(history);
   const mayIncrement = ["update", "transact-write", "transaction"] as const;
   const repeats = mayIncrement.some((kind) => kinds.has(kind))
     ? countRepeatedIncrements(history)
@@ -84,9 +83,3 @@ const createReadUnits = (): ReadUnits => ({ reads: 0, units: undefined });
 
 const measureMeanUnits = (prefix: string, { reads, units }: ReadUnits): Measures =>
   units === undefined ? {} : { [`${prefix}UnitsEach`]: { value: units / reads, unit: "units" } };
-
-/** Most histories have no tenants, and are too long to copy for nothing. */
-const mergeHistory = (history: History): History =>
-  history.operations.some(({ tenant, item }) => tenant && item?.table?.startsWith(`${tenant}:`))
-    ? { ...history, operations: mergeRegionalReplicas(history.operations) }
-    : history;

@@ -16,6 +16,7 @@ export type TableFeature =
   | "sort keys"
   | "queries and scans"
   | "transactions"
+  | "puts to an atomic counter"
   | typeof attributeFeatures;
 
 export interface ListedSystem {
@@ -75,7 +76,7 @@ const databases = [
     isLeaderless: true,
     levels: ["ONE", "QUORUM"],
     allLevels: ["ONE", "QUORUM", "ALL"],
-    unsupported: ["sort keys", "queries and scans", attributeFeatures],
+    unsupported: ["sort keys", "queries and scans", "puts to an atomic counter", attributeFeatures],
     classified: "PA/EL (Abadi 2012)",
     load: (indexes) => import("./cassandra.ts").then(({ cassandra }) => cassandra({ indexes })),
   },

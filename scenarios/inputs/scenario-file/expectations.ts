@@ -56,9 +56,9 @@ const commonChecks: readonly Property[] = [
       "All reads and writes of a key, at any consistency level, appear to take effect one at a time, each between its request and its response.",
   },
   acknowledgedWritesSurvive,
-  ...[noObservableStaleReads, noLostUpdates, transactionsSerializable].map((check) =>
-    onRewrittenHistory(check, mergeRegionalReplicas),
-  ),
+  onRewrittenHistory(noObservableStaleReads, mergeRegionalReplicas),
+  noLostUpdates,
+  onRewrittenHistory(transactionsSerializable, mergeRegionalReplicas),
   recoversAfterHealing,
   allServed,
 ];

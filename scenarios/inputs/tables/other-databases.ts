@@ -66,6 +66,8 @@ function findObstacle(
     "sort keys": sort !== undefined && isImplicit,
     "conditions, updates or filters on attributes":
       requires ?? sets ?? returnsOld ?? (queries ?? scans)?.filterBy,
+    // CQL can only add to a counter column, and cannot add to any other column.
+    "puts to an atomic counter": mix.update && (mix.increment || mix.conditionalIncrement),
     transactions: mix.transactGet || mix.transactWrite,
   };
   const missing = unsupported.find((feature) => needs[feature]);

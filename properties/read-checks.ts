@@ -5,6 +5,8 @@ import type { IndexDefinition } from "./staleness/index-definition.ts";
 export interface ReadChecks {
   /** Names the level or setting that lets this run's reads be stale. */
   explainStaleReads?(run: RunConditions): string | undefined;
+  /** Explains why the final reads may miss a write that a replica has, if they may. */
+  explainWeakFinalReads?(run: RunConditions): string | undefined;
   /** Defaults to an index of whole items on each attribute that the workload queries. */
   listIndexes?(run: RunConditions): readonly IndexDefinition[];
 }

@@ -12,7 +12,7 @@ import { messageGroups } from "../message-groups.ts";
 import type { World } from "../property.ts";
 import type { Highlight, RoleStatus, SystemChecks } from "../system-checks.ts";
 import { describeDynamoCopies, listHeld } from "./copies.ts";
-import { explainStaleReads } from "./exemptions.ts";
+import { explainStaleReads, explainWeakFinalReads } from "./exemptions.ts";
 import { dynamoGuarantees } from "./guarantees.ts";
 import { dynamoDropsOnlyReplacedVersions } from "./invariants/dynamo-drops-only-replaced-versions.ts";
 import { dynamoKeepsAcknowledged } from "./invariants/dynamo-keeps-acknowledged.ts";
@@ -88,6 +88,7 @@ export const dynamoChecks: SystemChecks = {
   recorders: () => [recordDynamo(), recordDiskBacklog(node)],
   copies: (world) => describeDynamoCopies(world.playing(node)),
   explainStaleReads,
+  explainWeakFinalReads,
   recordVersions: recordDynamoVersions,
   faultTargets: {
     groups: { "load-balancers": groupByRole("load balancer", loadBalancer) },

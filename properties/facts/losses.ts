@@ -32,7 +32,10 @@ function listLosses(result: MeasuredWrites): readonly Loss[] {
   const writes = isRollback ? rolledBack : read("lost") - deletes;
   const overwritten = read("overwrittenUpdates");
   // A counter also lacks the updates that the other counts already include.
-  const lacking = Math.max(read("lostUpdates"), writes + overwritten === 0 ? read("lostIncrements") : 0);
+  const lacking = Math.max(
+    read("lostUpdates"),
+    writes + overwritten === 0 ? read("lostIncrements") : 0,
+  );
   const updates = lacking > writes + overwritten ? lacking : 0;
   const counts: Readonly<Record<LossKind, number>> = {
     "rolled-back": isRollback ? writes : 0,
@@ -59,7 +62,10 @@ function listLosses(result: MeasuredWrites): readonly Loss[] {
  * nothing but gets and puts can have changed it.
  */
 const isUpdateCountExact = ({ measures }: MeasuredWrites): boolean =>
-  measures.writeUnknown?.value === 0 && (measures.callsThatExist?.value ?? 0) <= 2 && !measures.expiredItems?.value && measures.transactionsPerSecond === undefined;
+  measures.writeUnknown?.value === 0 &&
+  (measures.callsThatExist?.value ?? 0) <= 2 &&
+  !measures.expiredItems?.value &&
+  measures.transactionsPerSecond === undefined;
 
 function explainLoss(
   kind: LossKind,

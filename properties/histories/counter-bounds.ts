@@ -33,8 +33,16 @@ function computeShortfall(writes: readonly Operation[], finalRead: FinalValue): 
     return Math.max(0, min - finalValue, hasUpperBound ? finalValue - max : 0);
   };
   return bases.reduce(
-    (least, base) => least === 0 ? 0 : Math.min(least, measure(Number(base.argument ?? 0), base.invoked, getEffectDeadline(base))),
-    mayBeUnset ? measure(0, Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY) : Number.POSITIVE_INFINITY,
+    (least, base) =>
+      least === 0
+        ? 0
+        : Math.min(
+            least,
+            measure(Number(base.argument ?? 0), base.invoked, getEffectDeadline(base)),
+          ),
+    mayBeUnset
+      ? measure(0, Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY)
+      : Number.POSITIVE_INFINITY,
   );
 }
 
@@ -42,10 +50,16 @@ function computeShortfall(writes: readonly Operation[], finalRead: FinalValue): 
  * Returns the writes that a counter's final value lacks. A sum does not show which ones are
  * missing, so the most recent ones are reported.
  */
-export function findLostAdditions(writes: readonly Operation[], acknowledged: readonly Operation[], finalValue: FinalValue): Operation[] {
+export function findLostAdditions(
+  writes: readonly Operation[],
+  acknowledged: readonly Operation[],
+  finalValue: FinalValue,
+): Operation[] {
   let missing = computeShortfall(writes, finalValue);
   if (missing === 0) return [];
-  const hasSubtractions = writes.some(({ kind, argument }) => kind === "update" && Number(argument) < 0);
+  const hasSubtractions = writes.some(
+    ({ kind, argument }) => kind === "update" && Number(argument) < 0,
+  );
   let first = acknowledged.length - 1;
   // The loss of one put can explain any difference.
   for (; first > 0 && !hasSubtractions && acknowledged[first]!.kind === "update"; first -= 1) {

@@ -29,7 +29,11 @@ export function classifyCounterWrites(writes: readonly Operation[]): CounterWrit
     if (kind === "delete" || (client === -1 && completed !== 0)) resets.push(write);
     else if (typeof argument !== "number") return undefined;
     else if (client === -1) initial = argument;
-    else if (kind === "update" ? argument === 1 : hasCounterKey(write) && argument >= 1 && argument <= initial + writes.length)
+    else if (
+      kind === "update"
+        ? argument === 1
+        : hasCounterKey(write) && argument >= 1 && argument <= initial + writes.length
+    )
       increments.push(write);
     else return undefined;
   }

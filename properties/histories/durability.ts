@@ -109,7 +109,7 @@ function checkItem(item: WrittenItem, { finalState }: History) {
     checkedUntil = Math.max(checkedUntil, finalValue.invoked);
     if (isSum) {
       const acknowledged = writes.filter((write) => isAcknowledgedBefore(write, finalValue));
- const missing = findLostAdditions(writes, acknowledged, finalValue);
+      const missing = findLostAdditions(writes, acknowledged, finalValue);
       // Two final values may lack the same number of additions but name different ones.
       if (missing.length > lost.size) lost = new Set(missing);
     } else {

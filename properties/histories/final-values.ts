@@ -35,6 +35,8 @@ export function listWrittenItems(history: History): Iterable<WrittenItem> {
   for (const write of finalState?.serviceWrites ?? []) items.get(write.key)?.writes.push(write);
   for (const read of findFinalReads(history).values()) {
     const { key, invoked, completed, siblings, result } = read;
+    if (finalState?.overridesFinalReads && finalState.read(getOperationItem(read)).length > 0)
+      continue;
     const finalValue = { key, invoked, completed, values: siblings ?? [result] };
     items.get(getRegionlessItemName(read))?.finalValues.push(finalValue);
   }

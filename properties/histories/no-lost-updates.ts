@@ -78,7 +78,8 @@ const sumLost = (counters: readonly Counter[]): number =>
 
 function listReadCounters(history: History): readonly Counter[] {
   const counters: Counter[] = [];
-  if (!history.operations.some((each) => each.parts !== undefined || hasCounterKey(each))) return counters;
+  if (!history.operations.some((each) => each.parts !== undefined || hasCounterKey(each)))
+    return counters;
   for (const part of splitHistoryByItem(history))
     for (const item of listWrittenItems(part)) {
       const counter = hasCounterKey(item.writes[0]!) && checkCounter(item, history);
@@ -94,14 +95,22 @@ function checkCounter(item: WrittenItem, { finalState }: History): Counter | und
   const { increments, resets, initial } = writes;
   const hasPuts = increments.some(({ kind }) => kind === "put");
   // Rows that expire leave no delete in the history.
-  if (hasPuts && increments[0]!.invoked + (finalState?.timeToLive ?? Number.POSITIVE_INFINITY) <= (finalState?.at ?? 0)) return undefined;
+  if (
+    hasPuts &&
+    increments[0]!.invoked + (finalState?.timeToLive ?? Number.POSITIVE_INFINITY) <=
+      (finalState?.at ?? 0)
+  )
+    return undefined;
   // Only one sibling will be kept, so assume the best case: the highest.
   const found = Math.max(...finalValue.values.map((value) => Number(value ?? 0)));
   const acknowledged = increments.filter(({ outcome }) => outcome === "ok");
   let [checked, lost] = [0, 0];
   for (const [period, members] of groupByPeriod(acknowledged, resets)) {
     const duplicates = countDuplicatePuts(members);
-    const due = period === resets.length ? members.filter((each) => getEffectDeadline(each) < finalValue.invoked).length : 0;
+    const due =
+      period === resets.length
+        ? members.filter((each) => getEffectDeadline(each) < finalValue.invoked).length
+        : 0;
     checked += hasPuts ? members.length : due;
     lost += Math.max(duplicates, (resets.length === 0 ? initial : 0) + due - Math.max(0, found));
   }
@@ -124,7 +133,9 @@ function groupByPeriod(increments: readonly Operation[], resets: readonly Operat
   // A TTL delete has no response, but it precedes the writes with higher log positions.
   const isReset = new Set(resets);
   const ends = new ItemStates([...increments, ...resets]).all
-    .flatMap(({ write, until }) => (write && isReset.has(write) ? Math.min(getEffectDeadline(write), until) : []))
+    .flatMap(({ write, until }) =>
+      write && isReset.has(write) ? Math.min(getEffectDeadline(write), until) : [],
+    )
     .sort((one, other) => one - other);
   return groupBy(increments, (each) => {
     const period = countBefore(ends, each.invoked);
@@ -134,7 +145,9 @@ function groupByPeriod(increments: readonly Operation[], resets: readonly Operat
 
 /** A put of the value that another increment produced overwrites that increment. */
 function countDuplicatePuts(increments: readonly Operation[]): number {
-  const values = new Set(increments.flatMap(({ kind, result }) => (kind === "update" ? [result] : [])));
+  const values = new Set(
+    increments.flatMap(({ kind, result }) => (kind === "update" ? [result] : [])),
+  );
   const puts = increments.filter(({ kind }) => kind === "put");
   const added = new Set(puts.map(({ argument }) => argument).filter((value) => !values.has(value)));
   return puts.length - added.size;

@@ -2,9 +2,9 @@
 
 import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
 import { countBefore } from "../count-before.ts";
-import { type CounterWrites, classifyCounterWrites } from "./counters.ts";
 import { groupBy } from "../group-by.ts";
 import { splitHistoryByItem } from "./by-item.ts";
+import { type CounterWrites, classifyCounterWrites } from "./counters.ts";
 import { getRegionlessItemName } from "./global-item-name.ts";
 import { splitTransactions } from "./single-item-operations.ts";
 
@@ -35,7 +35,9 @@ export function countRepeatedIncrements(history: History): number | undefined {
   const changedByJobs = new Set(history.finalState?.serviceWrites?.map(getRegionlessItemName));
   for (const { operations } of splitHistoryByItem(history)) {
     for (const [name, all] of groupBy(splitTransactions(operations), getRegionlessItemName)) {
-      const writes = classifyCounterWrites(all.filter((each) => isWrite(each) && each.outcome !== "fail"));
+      const writes = classifyCounterWrites(
+        all.filter((each) => isWrite(each) && each.outcome !== "fail"),
+      );
       if (writes === undefined || changedByJobs.has(name)) continue;
       const excess = findLargestExcess(all, writes.initial);
       count = (count ?? 0) + Math.max(excess, countExcessAfterDeletes(writes, history));
@@ -45,14 +47,13 @@ export function countRepeatedIncrements(history: History): number | undefined {
 }
 
 /** A counter that existed before the run appears in the history as a put that no client sent. */
-const isZeroPreload = ({ client, argument }: Operation): boolean =>
-  client === -1 && argument === 0;
+const isZeroPreload = ({ client, argument }: Operation): boolean => client === -1 && argument === 0;
 
 function findLargestExcess(operations: readonly Operation[], initial: number): number {
   const startTimes = new Map<number, number>();
   for (const { kind, outcome, request, retryOf = request, invoked, client } of operations) {
     const isIncrement = kind === "update" || (kind === "put" && client !== -1);
- if (isIncrement && outcome !== "fail" && !startTimes.has(retryOf))
+    if (isIncrement && outcome !== "fail" && !startTimes.has(retryOf))
       startTimes.set(retryOf, invoked);
   }
   const starts = [...startTimes.values()].sort((one, other) => one - other);
@@ -71,18 +72,30 @@ function findLargestExcess(operations: readonly Operation[], initial: number): n
  * A delete resets the value and hides earlier repeats, so the increments after each delete are
  * counted separately. This needs a single log in which nothing was rolled back.
  */
-function countExcessAfterDeletes({ increments, resets, initial }: CounterWrites, { scopes }: History): number {
+function countExcessAfterDeletes(
+  { increments, resets, initial }: CounterWrites,
+  { scopes }: History,
+): number {
   const isLogged = ({ kind, key, outcome, version }: Operation): boolean =>
     kind === "update" && key === increments[0]!.key && (outcome !== "ok" || Boolean(version));
   if (resets.length === 0 || scopes?.rolledBack?.size || !increments.every(isLogged)) return 0;
   const getPosition = ({ version, position }: Operation): number => version || position || 0;
-  const deletes = resets.filter(({ key }) => key === increments[0]!.key).map(getPosition).filter(Boolean).sort((one, other) => one - other);
-  const periods = groupBy(increments, (each) => (getPosition(each) > 0 ? countBefore(deletes, getPosition(each)) : -1));
+  const deletes = resets
+    .filter(({ key }) => key === increments[0]!.key)
+    .map(getPosition)
+    .filter(Boolean)
+    .sort((one, other) => one - other);
+  const periods = groupBy(increments, (each) =>
+    getPosition(each) > 0 ? countBefore(deletes, getPosition(each)) : -1,
+  );
   // An attempt without a position may belong to any period.
   const unplaced = periods.get(-1) ?? [];
   let excess = 0;
   for (const [period, members] of periods)
-    excess += findLargestExcess([...unplaced, ...members].sort((one, other) => one.invoked - other.invoked), period === 0 ? initial : 0);
+    excess += findLargestExcess(
+      [...unplaced, ...members].sort((one, other) => one.invoked - other.invoked),
+      period === 0 ? initial : 0,
+    );
   return excess;
 }
 

@@ -62,10 +62,12 @@ export const consistency: MetricRecords = {
       "Share of gets that missed a write that was acknowledged, in any Region, before the read started.",
   }),
   staleQueries: share("stale queries", harmful, compared, {
-    description: "Share of queries, scans and read transactions that omitted an item or returned an outdated one.",
+    description:
+      "Share of queries, scans and read transactions that omitted an item or returned an outdated one.",
   }),
   indexQueriesMissingItems: share("index queries missing an item", harmful, compared, {
-    description: "Share of the queries and scans of an index that omitted an item whose write was acknowledged before they started.",
+    description:
+      "Share of the queries and scans of an index that omitted an item whose write was acknowledged before they started.",
   }),
   staleShare: share("stale eventual reads", harmful, { states: "staleness" }),
   // This count omits lost writes that were overwritten later, so the label says "at the end".

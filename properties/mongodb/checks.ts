@@ -74,6 +74,10 @@ export const mongodbChecks: SystemChecks = {
   ],
   guarantees: mongodbGuarantees,
   readFinalState,
+  explainWeakFinalReads: ({ settings }) =>
+    settings.strongReads !== "linearizable" && settings.readPreference !== "primary"
+      ? "a secondary may serve the final reads"
+      : undefined,
   timing: mongodbTiming,
   recorders: () => [recordMongodb()],
   copies: describeMongodbCopies,

@@ -197,6 +197,8 @@ export interface FinalState {
    * The list is empty if no replica can report the item.
    */
   read(item: ItemKey): readonly (Value | undefined)[];
+  /** True if the final reads may be stale, so that only the replicas show what was lost. */
+  readonly overridesFinalReads?: boolean;
   /** If every write expires, the shortest time for which it is visible, in µs. */
   readonly timeToLive?: number;
   /** Puts and deletes that the system made itself and that are not among the operations. */

@@ -50,9 +50,11 @@ export function inspectFinalState(
   const isComplete = stopped === undefined;
   const invariants = monitor.findings(world);
   const finalState = isComplete && checks.readFinalState?.({ world, faults: assembled.schedule });
+  const overridesFinalReads =
+    isComplete && checks.explainWeakFinalReads?.(watch.describeRun()) !== undefined;
   history.finish({
     scopes: createOutageScopes(assembled, world, recorders, leaders),
-    ...(finalState && { finalState: { ...finalState, at: now } }),
+    ...(finalState && { finalState: { ...finalState, overridesFinalReads, at: now } }),
   });
   const run = { history: history.history(), world, marks };
   const { expect, guarantees, skipped } = selectChecks(scenarioCase, assembled, watch);
@@ -72,7 +74,16 @@ export function inspectFinalState(
     hasLocalVersions,
     ...(finalFindings && { finals: finalFindings }),
   };
-  return { expect, skipped, checkInputs, staleCause, indexes, getSystemMetrics, copyMetrics, systemFacts };
+  return {
+    expect,
+    skipped,
+    checkInputs,
+    staleCause,
+    indexes,
+    getSystemMetrics,
+    copyMetrics,
+    systemFacts,
+  };
 }
 
 type Inspection = ReturnType<typeof inspectFinalState>;

@@ -40,6 +40,8 @@ export const checkKeys: OptionKeys<SystemChecks> = {
   readFinalState: true,
   measureBacklog: true,
   explainStaleReads: true,
+  explainWeakFinalReads: true,
+  listIndexes: true,
   locateItems: true,
   faultTargets: true,
   hasLocalVersions: true,

@@ -205,6 +205,8 @@ export interface CaseRecording {
   readonly operations: readonly Operation[];
   /** The status of each role over time. */
   readonly postures: readonly StatusInterval[];
+  /** The names to show for zones, machines and roles, by ID, if any differ. */
+  readonly displayNames?: Readonly<Record<string, string>>;
   /** Short time windows of the run in full detail. */
   readonly windows: readonly Window[];
   /** An animation of the run's key steps. Absent if there is nothing to animate. */

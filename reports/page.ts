@@ -2,6 +2,7 @@
  * Renders a run as a single HTML file that opens from disk. The same seed produces the same bytes.
  */
 
+import { applyDisplayNames } from "../properties/display-names.ts";
 import { findLeadLabel, getCaseLabel, type Lead, selectLeadCases } from "../properties/lead.ts";
 import { describeOutcome } from "../properties/outcome/outcome.ts";
 import type { CaseRecording, RunRecording } from "../properties/result.ts";
@@ -52,7 +53,7 @@ export function renderReport(
     renderRunFacts(result, options?.reportOnly === true, options?.navigation === undefined),
     footer,
   ];
-  return renderChartPage(title, content, options).markup;
+  return applyDisplayNames(renderChartPage(title, content, options).markup, recording.cases);
 }
 
 /** Renders the panels of the selected case, followed by those that cover the whole run. */

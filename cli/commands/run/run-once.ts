@@ -1,3 +1,4 @@
+import { applyDisplayNames } from "../../../properties/display-names.ts";
 import { getCaseLabel } from "../../../properties/lead.ts";
 import {
   bytesText,
@@ -90,7 +91,8 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
       request.parameters,
       flags.prices,
     );
-  if (printsDetails) io.out.write(renderDetails(request, result, header, paint, width));
+  const withNames = (text: string) => applyDisplayNames(text, output.recording.cases);
+  if (printsDetails) io.out.write(withNames(renderDetails(request, result, header, paint, width)));
   if (bills !== undefined && !flags.json) io.out.write(renderBills(bills, paint, width));
   if (advice !== undefined && !flags.json) io.out.write(renderAdvice(advice, paint, width));
   if (folder !== undefined) {
@@ -106,7 +108,7 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
   io.out.write(
     flags.json
       ? formatJson(io, request, { ...result, ...(advice && { advice }) }, folder)
-      : renderSummary(io, request, summary, paint),
+      : withNames(renderSummary(io, request, summary, paint)),
   );
   return capacity?.missesTargets ? exitCode.broken : exitCode[result.verdict];
 }

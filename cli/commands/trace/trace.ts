@@ -1,3 +1,4 @@
+import { toDisplayName } from "../../../properties/display-names.ts";
 import { traceScenario } from "../../../scenarios/engine/run.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
@@ -144,29 +145,28 @@ function readSelection({ scenario, parameters, input }: RunRequest, flags: Flags
       `--until ${flags.until} is before --from ${flags.from}: expected a later time`,
     );
   }
-  const caseName = checkNames(scenario, { seed, changes, ...workloadOption }, flags);
+  const names = resolveNames(scenario, { seed, changes, ...workloadOption }, flags);
   return {
     seed,
     changes,
     ...workloadOption,
-    caseName,
+    ...names,
     ...(from === undefined ? {} : { from }),
     ...(until === undefined ? {} : { until }),
     ...(flags.request === undefined ? {} : { request: parseRequestId(flags.request) }),
-    ...(flags.role === undefined ? {} : { role: flags.role }),
   };
 }
 
 /**
- * Returns the name of the selected case.
+ * Returns the name of the selected case, and the address of the selected role.
  *
  * @throws UsageError if the scenario has no such case or role
  */
-function checkNames(
+function resolveNames(
   scenario: Scenario,
   run: Pick<Selection, "seed" | "changes" | "workload">,
   flags: Flags,
-): string {
+): Pick<Selection, "caseName" | "role"> {
   const cases = prepare(scenario, run);
   const requestedCase = flags.case ?? cases[0]?.name;
   // Accept a case name with or without its system prefix: "asking off" or "dynamodb, asking off".
@@ -177,11 +177,13 @@ function checkNames(
     const names = cases.map(({ name }) => name);
     throw new UsageError(`unknown case "${flags.case}"${didYouMean(flags.case ?? "", names)}`);
   }
-  const roles: readonly string[] = chosen.assembled.placements.map(({ address }) => address);
-  if (flags.role !== undefined && !roles.includes(flags.role)) {
+  if (flags.role === undefined) return { caseName: chosen.name };
+  const { placements, regions } = chosen.assembled;
+  const roles = placements.map(({ address }) => toDisplayName(address, regions));
+  const role = placements[roles.indexOf(toDisplayName(flags.role, regions))]?.address;
+  if (role === undefined)
     throw new UsageError(`unknown role "${flags.role}"${didYouMean(flags.role, roles)}`);
-  }
-  return chosen.name;
+  return { caseName: chosen.name, role };
 }
 
 function parseRequestId(text: string): number {

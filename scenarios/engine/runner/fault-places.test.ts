@@ -34,6 +34,40 @@ test("a group gives one machine fault for each machine, and one description", (t
   ]);
 });
 
+test("a place is accepted by its name or its ID, and described by its name", (t) => {
+  for (const [kind, name, id] of [
+    ["crash", "balancer-us-east-1-a", "balancer-us_east_1-a"],
+    ["pause", "clients-us-east-1-a", "clients-us_east_1-us_east_1-a"],
+    ["crash", "storage-eu-west-1-b", "storage-eu_west_1-b-1"],
+    ["crash", "control-eu-west-1", "control-eu_west_1"],
+    ["crash", "replicator-my-table-us-east-1-eu-west-1", "replicator-my-table-us_east_1-eu_west_1"],
+    ["outage", "eu-west-1-c", "eu_west_1-c"],
+  ] as const) {
+    for (const target of [name, id]) {
+      const source = onTable([{ at: "1s", [kind]: target, for: "1s" }], global);
+      t.deepEqual(listTargets(source), [id]);
+      t.true(listSummaries(source)[0]!.includes(name), name);
+    }
+  }
+});
+
+test("a group can be limited to a Region or a zone", (t) => {
+  const crash = (target: string) => onTable([{ at: "1s", crash: target }], global);
+  const source = crash("load-balancers:eu-west-1");
+  t.deepEqual(
+    listTargets(source),
+    ["a", "b", "c"].map((zone) => `balancer-eu_west_1-${zone}`),
+  );
+  t.deepEqual(listSummaries(source), ["every load balancer in eu-west-1 crashed"]);
+  t.deepEqual(listTargets(crash("routers:us-east-1-b")), ["router-us_east_1-b-1"]);
+  for (const [target, message] of [
+    ["routers:eu-west-2", /no such Region or zone; .*eu-west-1/],
+    ["control-plane:eu-west-1-b", /eu-west-1-b has no control plane/],
+    ["balancr-us-east-1-a", /balancer-us-east-1-a/],
+  ] as const)
+    t.throws(() => listTargets(crash(target)), { message });
+});
+
 test("stream servers and replicators are groups only where they exist", (t) => {
   const crash = (target: string) => [{ at: "1s", crash: target }];
   t.deepEqual(listTargets(onTable(crash("stream-servers"), { stream: "new-image" })), [

@@ -1,9 +1,10 @@
 /**
  * Resolves and validates the names in a fault schedule. A place is a machine or a zone. An alias of
- * a machine, a Region or a group such as "routers" stands for fixed places, and is resolved here. A
- * role such as "leader" depends on the time, so `role-probe.ts` resolves it.
+ * a machine, a Region or a group such as "routers" or "routers:us-east-1" stands for fixed places,
+ * and is resolved here. A role such as "leader" depends on the time, so `role-probe.ts` resolves it.
  */
 
+import { toDisplayName } from "../../../properties/display-names.ts";
 import type { MachineGroup } from "../../../properties/fault-target-checks.ts";
 import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { canGenerateKey } from "../../../sim/client/workload/key-membership.ts";
@@ -17,6 +18,7 @@ import {
 } from "../../../sim/faults/role-names.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { listFaultTargets, validateFaultTargets } from "../../../sim/faults/unknown-targets.ts";
+import { suggestNearest } from "../../../sim/parts/nearest.ts";
 import type { NamedPlaces, ProbeInput } from "./role-probe.ts";
 
 export interface PlacesInput extends ProbeInput {
@@ -29,11 +31,16 @@ type Fail = (name: string, hint: string) => never;
 export class FaultPlaces {
   private readonly input: PlacesInput;
   private readonly machines: ReadonlySet<string>;
+  /** The IDs of the machines and zones, by display name. */
+  private readonly ids: ReadonlyMap<string, string>;
   private readonly groups: ReadonlyMap<string, MachineGroup>;
 
   constructor(input: PlacesInput) {
     this.input = input;
     this.machines = new Set(input.simulation.machines.map(({ name }) => name));
+    this.ids = new Map(
+      [...this.machines, ...input.zones].map((id) => [toDisplayName(id, input.regions), id]),
+    );
     this.groups = new Map(Object.entries(getSystemChecks(input.system).faultTargets?.groups ?? {}));
   }
 
@@ -44,15 +51,30 @@ export class FaultPlaces {
 
   /** Returns undefined for a role or an unknown name. */
   find(name: string): NamedPlaces | undefined {
-    const single = this.isConcrete(name) ? name : this.findAliasedMachine(name);
+    const single = this.isConcrete(name)
+      ? name
+      : (this.ids.get(name) ?? this.findAliasedMachine(name));
     if (single !== undefined) return { places: [single] };
     const { regions = {}, simulation } = this.input;
     if (Object.hasOwn(regions, name)) return { places: regions[name]! };
-    const group = this.groups.get(name);
+    const [groupName = "", area] = name.split(/:(.*)/s);
+    const group = this.groups.get(groupName);
     if (group === undefined) return undefined;
     const hosts = new Set(simulation.placements.filter(group.has).map(({ machine }) => machine));
-    const places = [...this.machines].filter((machine) => hosts.has(machine));
-    return { places, title: `${places.length === 1 ? "the" : "every"} ${group.noun}` };
+    const zones = area === undefined ? undefined : (this.find(area)?.places ?? []);
+    const places = simulation.machines
+      .filter((machine) => hosts.has(machine.name) && (zones?.includes(machine.zone) ?? true))
+      .map((machine) => machine.name);
+    const title = `${places.length === 1 ? "the" : "every"} ${group.noun}`;
+    return { places, title: area === undefined ? title : `${title} in ${area}` };
+  }
+
+  /** The display names of these places, and those of their IDs that the user wrote. */
+  private listNames(ids: Iterable<string>, written: readonly string[]): readonly string[] {
+    return [...ids].flatMap((id) => [
+      toDisplayName(id, this.input.regions),
+      ...(written.includes(id) ? [id] : []),
+    ]);
   }
 
   private findAliasedMachine(name: string): string | undefined {
@@ -63,7 +85,9 @@ export class FaultPlaces {
     });
     // Systems name a zone's first machine of a kind either `router-a` or `router-a-1`.
     const candidates = [`${name}-1`, name.replace(/-1$/, ""), ...inRegion];
-    return candidates.find((each) => this.machines.has(each));
+    return candidates
+      .map((each) => this.ids.get(each) ?? each)
+      .find((each) => this.machines.has(each));
   }
 
   /** @throws RangeError if a fault has an unknown target, or a target of the wrong type */
@@ -92,17 +116,25 @@ export class FaultPlaces {
   /** Checks that each target is a known name for a machine or a zone, as its fault requires. */
   private validateTargetTypes(schedule: readonly FaultSpec[]): void {
     const { zones, regions = {} } = this.input;
-    const indirectNames = schedule
-      .flatMap(listFaultTargets)
-      .filter((name) => !this.isConcrete(name));
-    const zoneNames = [...zones, ...Object.keys(regions), ...zoneRoleNames];
+    const written = schedule.flatMap(listFaultTargets);
+    const indirectNames = written.filter((name) => !this.isConcrete(name));
+    const zoneNames = [
+      ...this.listNames(zones, written),
+      ...Object.keys(regions),
+      ...zoneRoleNames,
+    ];
     const machineNames = indirectNames.filter(
       (name) => !zoneNames.includes(name) && (this.find(name) ?? parseRoleName(name)) !== undefined,
     );
     const groupNames = indirectNames.length === 0 ? [] : [...this.groups.keys()];
     validateFaultTargets(schedule, {
       machines: [
-        ...new Set([...this.machines, ...machineRoleNames, ...groupNames, ...machineNames]),
+        ...new Set([
+          ...this.listNames(this.machines, written),
+          ...machineRoleNames,
+          ...groupNames,
+          ...machineNames,
+        ]),
       ],
       zones: [...new Set(zoneNames)],
       groups: otherZonesNames,
@@ -113,12 +145,22 @@ export class FaultPlaces {
     const role = parseRoleName(name);
     if (role?.kind === "leader" && role.key !== undefined)
       return this.validateKey(name, role.key, fail);
+    const [base = "", area] = name.split(/:(.*)/s);
+    const { zones, regions = {} } = this.input;
     for (const [groupName, { noun, suggestedFor: misnomers = [] }] of this.groups) {
-      if (name !== groupName && !misnomers.includes(name.toLowerCase())) continue;
+      if (base !== groupName && !misnomers.includes(base.toLowerCase())) continue;
       const [first] = this.find(groupName)!.places;
       if (first === undefined) fail(name, `, but this deployment has no ${noun}`);
-      if (name !== groupName)
-        fail(name, `; expected ${groupName}, or one of them such as ${first}`);
+      if (base !== groupName)
+        fail(
+          name,
+          `; expected ${groupName}, or one of them such as ${toDisplayName(first, regions)}`,
+        );
+      if (area === undefined) return;
+      const areas = [...new Set([...Object.keys(regions), ...this.listNames(zones, [area])])];
+      if (!areas.includes(area))
+        fail(name, `, but there is no such Region or zone; ${suggestNearest(area, areas)}`);
+      if (this.find(name)!.places.length === 0) fail(name, `, but ${area} has no ${noun}`);
     }
   }
 

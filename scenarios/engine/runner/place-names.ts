@@ -1,9 +1,11 @@
 /** Names the machines and zones of a fault for a reader. */
 
+import { type DisplayNames, toDisplayName } from "../../../properties/display-names.ts";
 import { joinWithAnd, type NamePlaces } from "../../../sim/faults/fault-formatting.ts";
 import { otherZonesNames, parseRoleName, zoneRoleNames } from "../../../sim/faults/role-names.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import type { Topology } from "../scenario.ts";
+import type { Assembled } from "./assemble.ts";
 import type { NamedPlaces } from "./role-probe.ts";
 
 /** Titles such as "the leader", by machine name. */
@@ -16,6 +18,19 @@ interface PlaceContext {
   readonly targets: readonly NamedPlaces[];
   /** The status of each machine when the fault began. */
   readonly titles: MachineTitles | undefined;
+}
+
+export function listDisplayNames({ regions, deployment, placements }: Assembled): {
+  readonly displayNames?: DisplayNames;
+} {
+  if (regions === undefined) return {};
+  const entries = [
+    ...deployment.machines.flatMap(({ name, zone }) => [name, zone]),
+    ...placements.map(({ address }) => address),
+  ]
+    .map((id) => [id, toDisplayName(id, regions)])
+    .filter(([id, name]) => id !== name);
+  return entries.length === 0 ? {} : { displayNames: Object.fromEntries(entries) };
 }
 
 /** A longer list of machines is replaced by its length. */
@@ -46,7 +61,10 @@ export function createPlaceNamer(context: PlaceContext): NamePlaces {
     return joinWithAnd([
       ...groups,
       ...nameMachines(machines, context),
-      ...nameAll("zone", zones),
+      ...nameAll(
+        "zone",
+        zones.map((zone) => toDisplayName(zone, context.regions)),
+      ),
       ...nameAll("Region", regions),
     ]);
   };
@@ -66,14 +84,15 @@ const nameAll = (noun: string, names: readonly string[]): readonly string[] =>
 /** Only a single machine gets its title. A list of titles would blur where a side of a fault ends. */
 function nameMachines(
   machines: readonly string[],
-  { targets, titles }: PlaceContext,
+  { targets, titles, regions }: PlaceContext,
 ): readonly string[] {
   const [first = ""] = machines;
   const title =
     targets.find(({ places, title }) => title && places.length === 1 && places[0] === first)
       ?.title ?? titles?.get(first);
-  if (machines.length === 1 && title !== undefined) return [`${title} (${first})`];
-  const names = machines.map(nameRole);
+  if (machines.length === 1 && title !== undefined)
+    return [`${title} (${toDisplayName(first, regions)})`];
+  const names = machines.map((machine) => nameRole(machine) ?? toDisplayName(machine, regions));
   return names.length > maxNamedMachines
     ? [`${names[0]} with ${counted(names.length - 1, "other machine")}`]
     : names;
@@ -92,10 +111,10 @@ const roleTitles = new Map([
 ]);
 
 /** The faults that a comparison shares between its systems still refer to roles. */
-function nameRole(name: string): string {
+function nameRole(name: string): string | undefined {
   const role = parseRoleName(name);
   if (role?.kind === "leader" && role.key !== undefined) return `the leader of ${role.key}`;
   if (role !== undefined && "index" in role)
     return `${role.kind === "index-leader" ? "the" : "every"} leader of index ${role.index}`;
-  return roleTitles.get(name) ?? name;
+  return roleTitles.get(name);
 }

@@ -22,6 +22,7 @@ import {
 import { type CaseSteps, finishCase } from "./case-steps.ts";
 import { evaluateCase } from "./case-verdict.ts";
 import { GuaranteeWatch } from "./guarantee-watch.ts";
+import { listDisplayNames } from "./place-names.ts";
 import { type Ending, finishRun } from "./run-ending.ts";
 import { type SelectedChecks, selectChecks } from "./select-checks.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
@@ -110,6 +111,7 @@ export function* startCase(
     ...(scratch && { scratch }),
     ...(maxEvents !== undefined && { maxEvents }),
   });
+  const names = listDisplayNames(assembled);
   // The preloaded items can be large, so they are kept only if their storage must be billed.
   const preloadedItems = meter === undefined ? [] : (assembled.deployment.stored ?? []);
   if (options.onlyOnce === true && !options.record) releaseInitialState(assembled);
@@ -162,7 +164,7 @@ export function* startCase(
     createMinimalRecording(result, assembled);
   const { trace } = simulation;
   return {
-    recording: { ...recording, ...(usage && { usage }) },
+    recording: { ...recording, ...names, ...(usage && { usage }) },
     trace,
     fingerprint,
     reached,

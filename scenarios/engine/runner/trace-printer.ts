@@ -4,6 +4,7 @@
  * ordinary runs store none.
  */
 
+import { applyDisplayNames } from "../../../properties/display-names.ts";
 import { describeAny } from "../../../sim/client/describe.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";
 import { describeFault } from "../../../sim/faults/schedule.ts";
@@ -13,6 +14,7 @@ import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration } from "../../../sim/kernel/time.ts";
 import type { Scenario } from "../scenario.ts";
 import type { Assembled } from "./assemble.ts";
+import { listDisplayNames } from "./place-names.ts";
 import { prepare } from "./prepare.ts";
 import { resultOnly, runCase } from "./run-case.ts";
 import { type Ending, getDecisionTime, repeatEnding } from "./run-ending.ts";
@@ -48,11 +50,13 @@ export function traceScenario(
   const { from = 0, until = Number.POSITIVE_INFINITY } = options;
   const roles = [...new Set(placements.map(({ role }) => role))];
   const filterLines = createLineFilter(options);
+  const names = [listDisplayNames(assembled)];
+  const writeLine = (line: string) => write(applyDisplayNames(line, names));
   const simulation = createSimulation({
     seed: options.seed,
     ...toSimulationOptions(assembled),
     mode: "fast",
-    observers: [createTracePrinter(roles, assembled, filterLines, from, write)],
+    observers: [createTracePrinter(roles, assembled, filterLines, from, writeLine)],
   });
   simulation.runUntil(at(Math.min(until, phases.loadEnds) as Duration));
   if (until <= phases.loadEnds) return;

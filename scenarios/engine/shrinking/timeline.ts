@@ -5,6 +5,7 @@
  */
 
 import type { StatusInterval } from "../../../properties/diagram-data.ts";
+import { applyDisplayNames } from "../../../properties/display-names.ts";
 import { countOf } from "../../../properties/number-text.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { recordStatuses } from "../../../properties/recorders/status-recorder.ts";
@@ -25,7 +26,7 @@ export function describeTimeline(
   script: Script,
   isNecessary: (faultIndex: number) => boolean,
 ): string[] {
-  const { operations, statuses, failure, end } = observeScript(target, script);
+  const { operations, statuses, failure, end, cases } = observeScript(target, script);
   const entries: TimelineEntry[] = [
     ...script.faults.map((fault, index) => ({
       at: fault.from,
@@ -39,7 +40,9 @@ export function describeTimeline(
     ...(failure?.at === undefined ? [] : [{ at: failure.at, text: "the check fails" }]),
   ].sort((one, other) => one.at - other.at);
   const width = formatInstant(entries.at(-1)?.at ?? 0).length;
-  return entries.map(({ at, text }) => `${formatInstant(at).padStart(width)}  ${text}`);
+  return entries.map(
+    ({ at, text }) => `${formatInstant(at).padStart(width)}  ${applyDisplayNames(text, cases)}`,
+  );
 }
 
 function observeScript(target: ShrinkTarget, script: Script) {
@@ -62,6 +65,7 @@ function observeScript(target: ShrinkTarget, script: Script) {
     statuses: statuses!.statuses(end),
     failure: properties.find((each) => isTargetFailure(each, property)),
     end,
+    cases: recording.cases,
   };
 }
 

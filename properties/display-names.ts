@@ -1,0 +1,30 @@
+/**
+ * The ID of a zone, machine or role spells "us-east-1" as "us_east_1", and a Region's clients have it
+ * twice. IDs seed random streams and appear in stored files, so only what users read and type differs.
+ */
+
+/** The names that differ from their IDs, by ID. */
+export type DisplayNames = Readonly<Record<string, string>>;
+
+/** @param regions the zones of each Region, by its name as the user wrote it */
+export function toDisplayName(id: string, regions: Readonly<Record<string, unknown>> = {}): string {
+  const findRegion = (word: string | undefined) =>
+    Object.keys(regions).find((region) => region.replaceAll("-", "_") === word);
+  const words = id.split("-");
+  if (/^clients?-/.test(id) && words.length > 3 && words[1] === words[2] && findRegion(words[1]))
+    words.splice(1, 1);
+  return words.map((word) => findRegion(word) ?? word).join("-");
+}
+
+/** Replaces each whole ID in a text about these cases. */
+export function applyDisplayNames(
+  text: string,
+  cases: readonly { readonly displayNames?: DisplayNames }[],
+): string {
+  const tables = cases.flatMap(({ displayNames }) => displayNames ?? []);
+  if (tables.length === 0) return text;
+  return text.replaceAll(
+    /[\w-]+/g,
+    (word) => tables.find((table) => Object.hasOwn(table, word))?.[word] ?? word,
+  );
+}

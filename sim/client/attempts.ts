@@ -30,6 +30,7 @@ import { planFirstStep, planFollowUp } from "./follow-up.ts";
 import { beginTransaction, onSessionResponse } from "./interactive.ts";
 import { itemName, toItemKey } from "./item-key.ts";
 import type { Done, Rejected, RequestId, Response } from "./operation.ts";
+import { planNextRound } from "./optimistic-locking.ts";
 import { scheduleThinkTime } from "./pacing.ts";
 import { buildRequest } from "./request-builder.ts";
 import { classifyError, computeBackoffRange, earnQuota, mayRepeat, spendQuota } from "./retry.ts";
@@ -51,7 +52,7 @@ export function startRequest(
     rememberWrittenItems(state, call);
     return startBatch(state, call, worker, effects);
   }
-  const step = planFirstStep(call);
+  const step = planFirstStep(call, state.setup.driver);
   const request: LogicalRequest =
     step.following === undefined
       ? { worker, phase: "load", first: undefined, attempt: 0, call: step.call }
@@ -135,6 +136,9 @@ function onErrorResponse(
   if (response.kind === "rejected" && response.found !== undefined) {
     rememberValue(state, logicalRequest.call, response.found);
   }
+  const write = response.kind === "rejected" && planNextRound(logicalRequest.call, response);
+  if (write && mayRetryAt(state.setup, at))
+    return startRequest(state, write, logicalRequest.worker, at, effects);
   const nextRound =
     response.kind === "rejected"
       ? retryCanceledTransaction(state, logicalRequest, response)

@@ -113,6 +113,8 @@ export interface ConditionalCall extends CallTarget {
   readonly requires?: Attributes;
   /** If the condition fails, the response includes the existing item. */
   readonly returnsOld?: true;
+  /** With optimistic locking, the number of this try, from 1. "unchanged" then reads the item first. */
+  readonly lockingRound?: number;
   readonly consistency?: Consistency;
   /** For a put whose key is first allocated from a counter. */
   readonly idFrom?: IdSource;

@@ -5,6 +5,8 @@ import type { Consistency, Request, RequestId, Response } from "./operation.ts";
 import type { RetryPolicy } from "./retry-policy.ts";
 
 export interface Driver {
+  /** The writes that cannot have a condition, so that optimistic locking fails without a read. */
+  readonly unconditionalWrites?: readonly ("put" | "update")[];
   /** Responses report consumed capacity units. A response without them consumed none. */
   readonly countsUnits?: true;
   /** The named read consistency levels and the guarantee of each. */

@@ -7,22 +7,31 @@
 import type { LocalTime } from "../kernel/time.ts";
 import { type Call, isPageCall, type WriteCall } from "./call.ts";
 import type { ClientState, LogicalRequest } from "./client-state.ts";
+import type { Driver } from "./driver.ts";
 import { toItemKey } from "./item-key.ts";
 import type { Done } from "./operation.ts";
+import { withExpectedValue } from "./optimistic-locking.ts";
 import { nextTransferStep } from "./transfer-steps.ts";
 import { type CreatedItem, rememberCreatedItem } from "./workload/created-items.ts";
 import { keyName } from "./workload/keys.ts";
 import { parseSetResponse } from "./workload/word-sets.ts";
 
 /** Returns the first request to send, which may allocate an ID or read the value to modify. */
-export function planFirstStep(call: Call): Pick<LogicalRequest, "call" | "following"> {
-  if (call.kind !== "put") return { call };
-  if (call.adds !== undefined || call.change !== undefined) {
+export function planFirstStep(
+  call: Call,
+  driver?: Driver,
+): Pick<LogicalRequest, "call" | "following"> {
+  if (call.kind !== "put" && call.kind !== "update") return { call };
+  const needsVersion =
+    call.lockingRound !== undefined &&
+    call.condition === "unchanged" &&
+    !driver?.unconditionalWrites?.includes(call.kind);
+  if (needsVersion || (call.kind === "put" && (call.adds ?? call.change) !== undefined)) {
     const bytes = call.key.length;
     const read: Call = { kind: "get", ...toItemKey(call), consistency: "strong", bytes };
     return { call: read, following: call };
   }
-  if (call.idFrom === undefined) return { call };
+  if (call.kind !== "put" || call.idFrom === undefined) return { call };
   const { counter } = call.idFrom;
   // The counter's value counts as 8 bytes.
   const bytes = counter.key.length + 8;
@@ -44,6 +53,9 @@ export function planFollowUp(
   const next = { worker, phase, first: undefined, attempt: 0 };
   const transferStep = nextTransferStep(call, response.value, first);
   if (transferStep !== undefined) return { ...next, call: transferStep };
+  if (following?.lockingRound !== undefined) {
+    return { ...next, call: withExpectedValue(following, response.value) };
+  }
   if (following?.kind === "put" && following.adds !== undefined) {
     return { ...next, call: following };
   }

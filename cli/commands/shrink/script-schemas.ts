@@ -108,7 +108,12 @@ const move = v.optional(
   }),
 );
 
-const writeOptions = { condition, consistency: v.optional(consistency), idFrom };
+const writeOptions = {
+  condition,
+  consistency: v.optional(consistency),
+  idFrom,
+  lockingRound: v.optional(count),
+};
 
 const step = v.variant(
   "kind",

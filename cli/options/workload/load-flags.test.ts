@@ -249,12 +249,12 @@ test("writes can have conditions on several attributes, and failed conditions st
 
 test("a client that receives the old item does not read it again before retrying", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
-  const load = ["--requests", "put-if-unchanged", "--keys", "20", "--json"];
-  const failed = async (...more: readonly string[]): Promise<number> =>
-    JSON.parse((await type(...twoSeconds, ...load, ...more)).out).cases[0].measures.conditionsFailed
+  const load = ["--requests", "put-if-unchanged", "--keys", "1", "--json"];
+  const countReads = async (...more: readonly string[]): Promise<number> =>
+    JSON.parse((await type(...twoSeconds, ...load, ...more)).out).cases[0].measures.billedReadUnits
       .value;
-  const [blind, told] = [await failed(), await failed("--old-item")];
-  t.true(told < 0.9 * blind, `${told} and ${blind}`);
+  const [without, withOldItem] = [await countReads(), await countReads("--old-item")];
+  t.true(withOldItem < 0.9 * without, `${withOldItem} and ${without}`);
 });
 
 test("a function with a batching window is invoked less often [long]", async (t) => {

@@ -13,6 +13,7 @@ import {
 import { maxPageBytes } from "../../../sim/systems/dynamodb/request-path/requests.ts";
 import { addIndexWrites, describeValues, type IndexModel } from "./index-entries.ts";
 import { computeCollisionChance, type KeyClass } from "./key-shares.ts";
+import { estimateLockingRetries } from "./locking-retries.ts";
 import type { Population, Turnover } from "./population.ts";
 import { sumBy } from "./timeline.ts";
 import { type Contention, type Costs, createCosts } from "./traffic.ts";
@@ -30,20 +31,27 @@ export interface RequestCounts {
   readonly update: number;
   readonly delete: number;
   readonly transactWrite: number;
+  /** The writes of optimistic locking that fail their condition and are repeated. */
+  readonly conflict: number;
   readonly read: number;
   readonly write: number;
 }
 
-export function countRequests({ mix, batch = 1 }: DrawnWorkload): RequestCounts {
+export function countRequests(workload: DrawnWorkload): RequestCounts {
+  const { mix, batch = 1, optimisticLocking, returnsOld } = workload;
   const unsupported = (["move", "transaction", "addToSet"] as const).find((kind) => mix[kind]);
   if (unsupported !== undefined) {
     throw new RangeError(`a plan does not support "${unsupported}" requests: use "quorate run"`);
   }
   const total = sumBy(Object.values(mix), (weight) => weight);
   const share = (...kinds: MixKind[]): number => sumBy(kinds, (kind) => mix[kind] ?? 0) / total;
+  const conflict = estimateLockingRetries(workload);
+  const lockingReads = optimisticLocking
+    ? share("conditionalPut", "conditionalUpdate") + (returnsOld ? 0 : conflict)
+    : 0;
   const reads = {
     get: share("get") * batch,
-    getForUpdate: share("increment", "conditionalIncrement"),
+    getForUpdate: share("increment", "conditionalIncrement") + lockingReads,
     query: share("query"),
     scan: share("scan"),
     transactGet: share("transactGet"),
@@ -54,6 +62,7 @@ export function countRequests({ mix, batch = 1 }: DrawnWorkload): RequestCounts 
     update: share("update", "conditionalUpdate", "increment", "conditionalIncrement"),
     delete: share("delete") * batch,
     transactWrite: share("transactWrite"),
+    conflict,
   };
   const sum = (counts: object): number => sumBy(Object.values(counts), (count) => count);
   return { ...reads, ...writes, read: sum(reads), write: sum(writes) };
@@ -141,7 +150,7 @@ function addWriteCosts(costs: Costs, model: CostModel, { hitRate }: Population):
   // A write whose condition fails costs as much as one that succeeds, except on a missing item.
   const [existingItemUnits, missingItemUnits] = [writeUnits(bytes, bytes), deleteUnits(0)];
   const nonTransactionUnits =
-    (counts.put + counts.putIfAbsent) * existingItemUnits +
+    (counts.put + counts.putIfAbsent + counts.conflict) * existingItemUnits +
     counts.update *
       (mayCreate
         ? existingItemUnits

@@ -60,6 +60,10 @@ export function listWorkloadCaveats(
       "The plan assumes that every compare-and-set succeeds. A failed one writes nothing to indexes or other Regions, so their units are an upper bound.",
     ],
     [
+      counts.conflict > 0.02 * counts.write || (!!workload.optimisticLocking && !!table.strong),
+      "The plan estimates the retries of optimistic locking at the peak rate, with the usual latency within one Region. Slower writes conflict more often.",
+    ],
+    [
       findMax(timeline.write) * (counts.transactWrite / (counts.write || 1)) >
         config.partitionWriteLimit,
       'The plan does not model the transaction ledger. In "run" it has three partitions, which delay transactions at this rate.',
@@ -119,7 +123,7 @@ export function listWorkloadCaveats(
     ],
     [
       counts.getForUpdate > 0 && isThrottled,
-      "The plan counts a read-then-put as two independent requests. In practice a throttled read prevents its put.",
+      "The plan counts a read-modify-write as two independent requests. In practice a throttled read prevents its write.",
     ],
     [
       keys.kind === "latest" &&

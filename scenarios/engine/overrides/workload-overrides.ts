@@ -188,6 +188,10 @@ function overrideWorkload(
     arrivals: divideArrivals(arrivals, (batch ?? 1) / itemsPerArrival),
     ...(batch === undefined ? {} : { batch }),
     mix: finalMix,
+    ...(requests &&
+      mix.conditionalPut + mix.conditionalUpdate > 0 && {
+        optimisticLocking: workload.optimisticLocking ?? true,
+      }),
     ...(requests?.transactions === undefined ? {} : { transactions: requests.transactions }),
     ...(isResized ? computeKeyAndValueSizes(itemBytes ?? computeMaxItemSize(workload), items) : {}),
   };

@@ -7,6 +7,7 @@ import type {
   LogicalRequest,
   PendingBatch,
 } from "../../../sim/client/client-state.ts";
+import { usesOptimisticLocking } from "../../../sim/client/optimistic-locking.ts";
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
@@ -122,6 +123,9 @@ const toOriginalBatch = ({ calls }: PendingBatch): BatchCall => ({
 /** True unless the request is a retry or a later step of a request that is already recorded. */
 function isFirstAttempt({ phase, attempt, pageOf, following, call }: LogicalRequest): boolean {
   if (phase !== "load" || attempt > 0 || pageOf !== undefined || isLaterStep(call)) return false;
+  const write = following ?? call;
+  if (usesOptimisticLocking(write))
+    return write.lockingRound === 1 && write.condition === "unchanged";
   const takesSteps = call.kind === "put" && (call.adds ?? call.change ?? call.idFrom) !== undefined;
   return following !== undefined || !takesSteps;
 }

@@ -172,9 +172,8 @@ function buildItemCall(
       return { kind, ...item, condition: undefined, bytes, ...idFrom };
     case "putIfAbsent":
       return { kind: "put", ...item, condition: { kind: "absent" }, bytes, ...idFrom };
-    // "unchanged" is a compare-and-set on the value that this client last saw.
     case "conditionalPut":
-      return { kind: "put", ...item, condition: "unchanged", bytes };
+      return { kind: "put", ...item, ...getCompareAndSet(workload), bytes };
     case "increment":
       return { kind: "put", ...item, condition: undefined, adds: 1, bytes };
     case "conditionalIncrement":
@@ -184,13 +183,16 @@ function buildItemCall(
     case "update":
       return { kind, ...item, condition: undefined, add: 1, bytes };
     case "conditionalUpdate":
-      return { kind: "update", ...item, condition: "unchanged", add: 1, bytes };
+      return { kind: "update", ...item, ...getCompareAndSet(workload), add: 1, bytes };
     case "delete":
       return { kind, ...item, condition: undefined, bytes: keyBytes };
     default:
       return assertNever(kind);
   }
 }
+
+const getCompareAndSet = ({ optimisticLocking }: DrawnWorkload) =>
+  ({ condition: "unchanged", ...(optimisticLocking && { lockingRound: 1 }) }) as const;
 
 function buildQuery(
   workload: DrawnWorkload,

@@ -50,6 +50,11 @@ export interface DrawnWorkload {
    * condition.
    */
   readonly returnsOld?: true;
+  /**
+   * A compare-and-set reads its item first, and starts over if its condition fails. By default, it
+   * is sent once, with the value that the client last saw.
+   */
+  readonly optimisticLocking?: boolean;
   /** Defaults to one item per transaction. */
   readonly transactions?: TransactionChoice;
   /** Number of items per batch of gets, puts or deletes. Defaults to no batching. */
@@ -109,7 +114,11 @@ export const isRecorded = (workload: Workload): workload is RecordedWorkload =>
   workload.arrivals.kind === "recorded";
 
 /** The options of a workload that do not depend on its arrival process. */
-export interface Load extends Pick<DrawnWorkload, "indexes" | "requires" | "sets" | "returnsOld"> {
+export interface Load
+  extends Pick<
+    DrawnWorkload,
+    "indexes" | "requires" | "sets" | "returnsOld" | "optimisticLocking"
+  > {
   /** Fraction of requests that are puts, with the rest gets. Specify either this or `mix`. */
   readonly writes?: number;
   readonly mix?: Partial<Mix>;
@@ -151,6 +160,7 @@ const generatedWorkloadKeys: OptionKeys<Omit<Load, "writes">> = {
   requires: true,
   sets: true,
   returnsOld: true,
+  optimisticLocking: true,
   mix: mixKeys,
   reads: { strong: true },
   queries: { ...pagingKeys, wants: true, backwards: true, index: indexQueryKeys },
@@ -243,6 +253,7 @@ function pickOptionalFields(load: Load): Partial<DrawnWorkload> {
     ...(load.requires && { requires: load.requires }),
     ...(load.sets && { sets: load.sets }),
     ...(load.returnsOld && { returnsOld: load.returnsOld }),
+    ...(load.optimisticLocking && { optimisticLocking: load.optimisticLocking }),
   };
 }
 

@@ -22,6 +22,8 @@ export function cassandraDriver(settings: readonly SettingInForce[]): Driver {
     LOCAL_SERIAL: isSingleDataCenter ? "linearizable" : "weaker",
   };
   return {
+    // An update increments a counter column, which lightweight transactions do not support.
+    unconditionalWrites: ["update"],
     reads: {
       strong: reads[String(getSetting("strongReads"))] ?? "weaker",
       eventual: "weaker",

@@ -7,6 +7,7 @@ import { ms, seconds } from "../../kernel/time.ts";
  * none is linearizable.
  */
 export const dynamoDriver: Driver = {
+  unconditionalWrites: ["put", "update"],
   reads: { strong: "weaker", eventual: "weaker" },
   retries: {
     retried: { ...plainRetries.retried, "too-few-replicas": "transient" },

@@ -13,6 +13,7 @@ import { acceptKeys } from "../../sim/parts/options.ts";
 const topologyKeys = {
   transport: true,
   fullMesh: true,
+  warmStart: true,
   preloadsOnlyTables: true,
   withinZone: true,
   acrossZones: true,

@@ -36,6 +36,8 @@ export interface Topology {
   readonly transport?: Transport;
   /** Servers exchange heartbeats even if they share no data, as they did up to version 0.2.0. */
   readonly fullMesh?: boolean;
+  /** The cluster is already serving at time 0, as in every scenario file. By default, it boots then. */
+  readonly warmStart?: boolean;
   /** Only a workload that names its table gets initial items, as up to version 0.3.0. */
   readonly preloadsOnlyTables?: boolean;
   /** The zones of each Region, by the name that users know, such as "us-east-1". */
@@ -245,14 +247,13 @@ export function mapScenario(scenario: Scenario, transform: (each: Scenario) => S
 export function withCaseSetup(scenario: Scenario, scenarioCase: CaseSetup): Scenario {
   const { topology, settle, drain, readsBackWrites } = scenarioCase;
   const { workload: _, ...withoutWorkload } = scenario;
-  const { transport, fullMesh, preloadsOnlyTables } = scenario.topology;
+  const { transport, fullMesh, warmStart, preloadsOnlyTables } = scenario.topology;
   const inherited = omitUndefined({ transport, fullMesh, preloadsOnlyTables });
   const hasOnlyTenants = topology?.zones.every(({ clients = 0 }) => clients === 0);
   return {
     ...(hasOnlyTenants ? withoutWorkload : scenario),
-    ...(topology && { topology: { ...inherited, ...topology } }),
-    ...(settle !== undefined && { settle }),
-    ...(drain !== undefined && { drain }),
+    ...(topology && { topology: { ...inherited, ...topology, ...omitUndefined({ warmStart }) } }),
+    ...omitUndefined({ settle, drain }),
     ...(readsBackWrites && { readsBackWrites }),
   };
 }

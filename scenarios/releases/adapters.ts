@@ -38,6 +38,7 @@ const release030: ReleaseAdapter = {
     ...scenario,
     topology: {
       ...scenario.topology,
+      warmStart: false,
       // A user's own system already received its initial items.
       preloadsOnlyTables: scenario.cases.every(({ system }) => findListedSystem(system.name)),
     },

@@ -166,6 +166,8 @@ export class Engine {
       else machineFaults.respawn(machine);
       return;
     }
+    const isBooting = run.now === 0 && machines.some(({ bootsInstantly }) => bootsInstantly);
+    if (isBooting && kind === eventKinds.faultBegins && faults.yieldToOtherEvents(target)) return;
     dispatcher.rest(faults.describe(target));
     if (kind === eventKinds.faultBegins) faults.begin(target);
     else faults.end(target);

@@ -17,6 +17,8 @@ interface ScheduledFault {
   begins: number | undefined;
   ends: number | undefined;
   inForce: boolean;
+  /** The event count when the fault last yielded. */
+  yieldedAt?: number;
 }
 
 /** Starts and ends faults at their scheduled times. */
@@ -59,6 +61,16 @@ export class FaultDriver {
     pending.queue.cancel(this.faults[index]!.begins!);
     this.begin(index);
     this.run.current = current;
+  }
+
+  /** Queues a due fault behind the other events of this instant. Returns false once there are none. */
+  yieldToOtherEvents(index: number): boolean {
+    const scheduled = this.faults[index]!;
+    const { pending, now, events } = this.run;
+    if (scheduled.yieldedAt === events || scheduled.fault.until <= now) return false;
+    scheduled.yieldedAt = events;
+    scheduled.begins = pending.add(now, eventKinds.faultBegins, index, noCause);
+    return true;
   }
 
   begin(index: number): void {

@@ -74,10 +74,12 @@ export class Interpreter {
     isCheckpoint: boolean,
   ): void {
     const { pending, now, current, draws } = this.run;
+    const { disk, bootsInstantly } = instance.machine;
+    const flushedAt = disk.flushed(now, bytes, draws);
     // A role's writes complete in order, so this one cannot finish before the previous one.
     const completionTime = Math.max(
       instance.log.lastDone,
-      instance.machine.disk.flushed(now, bytes, draws),
+      now === 0 && bootsInstantly ? now : flushedAt,
     );
     instance.log.lastDone = completionTime;
     instance.log.append(record, isCheckpoint);
@@ -103,7 +105,8 @@ export class Interpreter {
       const { delays } = instance;
       wait = draws?.timerDelay(timer, min, max, delays) ?? min + delays.below(max - min + 1);
     }
-    const { clock } = instance.machine;
+    const { clock, bootsInstantly } = instance.machine;
+    if (now === 0 && max === 1 && bootsInstantly) wait = 0;
     // The deadline is on the machine's monotonic clock. `whenCounted` converts it to simulation
     // time.
     const deadline = clock.count(now) + wait;

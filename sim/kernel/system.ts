@@ -40,6 +40,8 @@ export interface Plan {
   readonly stored?: readonly Stored[];
   /** Servers exchange heartbeats even if they share no data. Defaults to false. */
   readonly fullMesh?: boolean | undefined;
+  /** Proxies and consumers start as if they had long been running. Defaults to false. */
+  readonly warmStart?: boolean | undefined;
   /** The scenario selects datagrams, even if the deployment has `connections`. Defaults to false. */
   readonly usesDatagrams?: boolean;
 }

@@ -16,6 +16,11 @@ export interface MachineSpec {
    * those named "storage-..." count. Any machine with a `flush` time gets the other disk faults.
    */
   readonly keepsData?: true;
+  /**
+   * At time 0, the machine's messages, disk writes and timers of 1 µs take no time. The first
+   * election therefore ends before any request arrives and before any fault begins.
+   */
+  readonly bootsInstantly?: true;
   /** The latency of one append and flush. */
   readonly flush?: Distribution;
   /** The latency of one page read. */
@@ -99,3 +104,9 @@ const freezeSetup = <Setup extends object>(setup: Setup): Setup =>
 const setupPrototype = Object.freeze(Object.create(null) as object);
 
 export const isSetup = (value: object): boolean => Object.getPrototypeOf(value) === setupPrototype;
+
+export const withInstantBoot = (
+  machines: readonly MachineSpec[],
+  isEnabled = false,
+): readonly MachineSpec[] =>
+  isEnabled ? machines.map((machine) => ({ bootsInstantly: true, ...machine })) : machines;

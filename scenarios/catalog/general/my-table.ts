@@ -59,7 +59,7 @@ function createScenario(
     },
 
     ...deployment,
-    topology,
+    topology: { warmStart: true, ...topology },
     ...clients,
     faults: [],
     duration: seconds(10),

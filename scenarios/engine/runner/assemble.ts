@@ -129,9 +129,9 @@ export function assemble(
 
   const clients = clientGroups.reduce((sum, each) => sum + each.clients.length, 0);
   const stored = listInitialItems([workload, ...tenants.map((each) => each.workload)], topology);
-  const { fullMesh } = topology;
+  const { fullMesh, warmStart } = topology;
   const usesDatagrams = topology.transport === "datagrams";
-  const servers = system.deploy({ zones, clients, stored, fullMesh, usesDatagrams });
+  const servers = system.deploy({ zones, clients, stored, fullMesh, warmStart, usesDatagrams });
   const machines = [...servers.machines, ...createClientMachines(clientGroups)];
   const deployment = { ...servers, machines };
   const placements = [

@@ -96,6 +96,7 @@ export function readTopology(
   const topology = {
     zones: zones.map(({ name, machines, clients = 0 }) => ({ name, machines, clients })),
     ...region,
+    warmStart: true,
     ...(transport && { transport: transport.oneOf(transports, "connections or datagrams") }),
     ...(hasDataCenters && { regions: Object.fromEntries(names.map((name) => [name, [name]])) }),
     ...(hasDataCenters && !fields.dataCenters && { acrossZones: betweenRegions.near }),

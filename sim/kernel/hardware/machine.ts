@@ -56,7 +56,10 @@ export class Machine {
   /** The events that became due during the current pause. */
   held: DeferredEvent[] = [];
 
+  readonly bootsInstantly: boolean;
+
   constructor(spec: MachineSpec, streams: Streams) {
+    this.bootsInstantly = spec.bootsInstantly === true;
     this.name = spec.name;
     this.zone = spec.zone;
     this.endpoint = { machine: spec.name, zone: spec.zone };

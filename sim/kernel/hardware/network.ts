@@ -120,6 +120,7 @@ export class Network implements Wire {
     // unaffected.
     let arrival = now + (draws?.messageDelay(link, message) ?? link.delay(link.random));
     if (this.bandwidth > 0 && bytes > 0) arrival += this.transfer(link, bytes);
+    if (now === 0 && from.machine.bootsInstantly) arrival = now;
     const hasFilters = this.filters.length > 0;
     if (this.connections !== undefined && (hasFilters || !link.isHealthy))
       return this.connections.send(link, message, arrival - now);

@@ -86,7 +86,7 @@ export function fleet(options: FleetOptions): System {
     name: "dynamodb",
     settings: listDynamoDbSettings(config),
     ...(warnings.length > 0 && { warnings }),
-    deploy: ({ zones, stored = [], fullMesh = false }) =>
+    deploy: ({ zones, stored = [], fullMesh = false, warmStart = false }) =>
       deployRegions(groupZonesByRegion(zones, tables), {
         stored: selectPreloadedItems(stored, tables),
         config,
@@ -94,6 +94,7 @@ export function fleet(options: FleetOptions): System {
         routersPerZone,
         coldRouters,
         fullMesh,
+        warmStart,
         changingTables,
         updates,
         changes,

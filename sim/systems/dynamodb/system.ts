@@ -13,7 +13,13 @@ import type {
   Zone,
 } from "../../kernel/system.ts";
 import type { Duration } from "../../kernel/time.ts";
-import { asSetup, type MachineSpec, type Placement, place } from "../../kernel/topology.ts";
+import {
+  asSetup,
+  type MachineSpec,
+  type Placement,
+  place,
+  withInstantBoot,
+} from "../../kernel/topology.ts";
 import { noBallot } from "../../parts/ballot.ts";
 import { wholeRange } from "../../parts/key-range.ts";
 import { suggestNearest } from "../../parts/nearest.ts";
@@ -74,7 +80,7 @@ export const describeFirstLeader = (zone: string | undefined): SettingInForce =>
 const address = (kind: string, zone: string): Address => `${kind}-${zone}` as Address;
 
 function deploy(
-  { zones, stored = [] }: Plan,
+  { zones, stored = [], warmStart }: Plan,
   config: Config,
   { firstLeader, drains = [], zones: replicaZones }: DynamoOptions,
 ): Deployment {
@@ -127,7 +133,13 @@ function deploy(
   }
   const entry = Object.fromEntries(zones.map(({ name }) => [name, address("router", name)]));
   const connections = { timeout: config.connectionTimeout };
-  return { machines, placements, entry, connections, stored: initialItems };
+  return {
+    machines: withInstantBoot(machines, warmStart),
+    placements,
+    entry,
+    connections,
+    stored: initialItems,
+  };
 }
 
 function createInitialCheckpoint(members: readonly Address[], stored: readonly Stored[]) {

@@ -7,7 +7,7 @@ import { type Distribution, lognormal } from "../../kernel/random/distribution.t
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";
-import { type Placement, place } from "../../kernel/topology.ts";
+import { type Placement, place, withInstantBoot } from "../../kernel/topology.ts";
 import type { SecondaryIndex } from "../../parts/secondary-index.ts";
 import type { DisplayedSetting } from "../../parts/setting.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
@@ -69,7 +69,7 @@ const markUnused = (setting: DisplayedSetting): DisplayedSetting =>
 const formatList = (items: readonly string[]): string => items.join(",") || "none";
 
 function deploy(
-  { zones, stored = [] }: Plan,
+  { zones, stored = [], warmStart }: Plan,
   config: Config,
   indexes: readonly SecondaryIndex[],
 ): Deployment {
@@ -90,7 +90,7 @@ function deploy(
       ? layOutReplicaSet(storage.flat(), drivers, config)
       : layOutShardedCluster(storage, drivers, config);
   return {
-    machines: [...layout.machines, ...entries],
+    machines: withInstantBoot([...layout.machines, ...entries], warmStart),
     placements: [
       ...layout.sets.flatMap((set) =>
         placeMembers({ indexes, initialDocuments: listInitialDocuments(set, stored), ...set }),

@@ -16,6 +16,8 @@ interface ProxySetup {
   readonly servers: readonly Address[];
   /** The nearest server. */
   readonly near: Address;
+  /** The first primary, if the proxy already knows it when the run starts. */
+  readonly first?: Address;
   readonly config: Config;
 }
 
@@ -60,17 +62,20 @@ export const proxy: Role<ProxyState, RelationalMessage, never, ProxySetup> = {
   describe,
   poolsConnections: true,
 
-  start(self, setup, _disk, at, effects) {
+  start(self, setup, { restarted }, at, effects) {
     // Start at the clock value so that numbers are not reused after a restart. A proxy sends less
     // than one request per microsecond.
     const sequenceNumber = Math.max(0, at);
-    pollServers({ setup, turn: sequenceNumber, primary: undefined }, effects);
+    const { first, config } = setup;
+    const primary = restarted || first === undefined ? undefined : { address: first, timeline: 0 };
+    if (primary === undefined) pollServers({ setup, turn: sequenceNumber, primary }, effects);
+    else effects.setTimer("look", config.checkEvery, config.checkEvery);
     effects.setTimer("forget", duplicateWindow, duplicateWindow);
     return {
       self,
       setup,
-      primary: undefined,
-      isHeard: false,
+      primary,
+      isHeard: primary !== undefined,
       recent: new Set(),
       older: new Set(),
       turn: sequenceNumber,

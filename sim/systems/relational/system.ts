@@ -7,7 +7,7 @@ import { lognormal } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, Stored, System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";
-import { place } from "../../kernel/topology.ts";
+import { place, withInstantBoot } from "../../kernel/topology.ts";
 import { formatItemName } from "../../parts/item-name.ts";
 import { didYouMean } from "../../parts/nearest.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
@@ -86,7 +86,7 @@ function createSystem(options: Options, explicitNames: readonly string[]): Syste
  * primary and more copies would not make it faster.
  */
 function deploy(
-  { zones, stored = [] }: Plan,
+  { zones, stored = [], warmStart }: Plan,
   config: Config,
   layout: Layout,
   explicitNames: readonly string[],
@@ -131,7 +131,7 @@ function deploy(
   // Every server starts with a control file, so only a server that has lost its disk finds it empty.
   const disk = [{ kind: "control", isShutDown: false }] as const;
   return {
-    machines: [...storage, ...lockMachines, ...proxies],
+    machines: withInstantBoot([...storage, ...lockMachines, ...proxies], warmStart),
     placements: [
       ...[...storage, ...lockMachines].map(({ name: address }) =>
         place({ address, machine: address, role: server, setup, disk }),
@@ -140,7 +140,7 @@ function deploy(
         const localServer = storage.find((each) => each.zone === zone)?.name;
         const near =
           localServer !== undefined && dataServers.includes(localServer) ? localServer : first;
-        const proxySetup = { servers: dataServers, near, config };
+        const proxySetup = { servers: dataServers, near, config, ...(warmStart && { first }) };
         return place({ address, machine: address, role: proxy, setup: proxySetup });
       }),
     ],

@@ -3,12 +3,14 @@
  */
 
 import type { Deployment, Zone } from "../../../kernel/system.ts";
+import { withInstantBoot } from "../../../kernel/topology.ts";
 import { isTableInRegion, type RegionZones } from "../global-tables/regions.ts";
 import { layOut } from "../layout.ts";
 import { replica } from "../replication-group/replica.ts";
 import { controlMachines, controlPlacements } from "./control.ts";
 import { type DeploymentOptions, getZonalAddress } from "./deployment-options.ts";
 import { frontMachines, frontPlacements } from "./front.ts";
+import { withOpenShards } from "./open-shards.ts";
 import { replicatorMachines, replicatorPlacements } from "./replicators.ts";
 import { storageMachines, storagePlacements } from "./storage.ts";
 import { streamMachines, streamPlacements } from "./streams.ts";
@@ -30,9 +32,13 @@ export function deployRegions(
       entry: region.entry,
     };
   });
+  const placements = deployments.flatMap((each) => each.placements);
   return {
-    machines: deployments.flatMap(({ machines }) => machines),
-    placements: deployments.flatMap(({ placements }) => placements),
+    machines: withInstantBoot(
+      deployments.flatMap(({ machines }) => machines),
+      options.warmStart,
+    ),
+    placements: options.warmStart ? withOpenShards(placements) : placements,
     hostable: [replica],
     connections: { timeout: options.config.connectionTimeout },
     ...(options.stored.length === 0 ? {} : { stored: options.stored }),

@@ -20,7 +20,7 @@ import {
 import type { DynamoMessage } from "../../messages.ts";
 import { isResponse } from "../../request-path/requests.ts";
 import type { ShardInfo } from "../messages.ts";
-import { isRootShard } from "../shard-placement.ts";
+import { formatShardId, isRootShard } from "../shard-placement.ts";
 import { onBatchReplicated, onWorkDone } from "./batch-processing.ts";
 import { onIterator, onReadRejected, onRecords, pollShards } from "./polling.ts";
 import type {
@@ -35,7 +35,7 @@ export const streamConsumer: Role<ConsumerState, DynamoMessage, ConsumerRecord, 
   name: "stream-consumer",
   describe,
 
-  start(self, setup, { records }, at, effects) {
+  start(self, setup, { records, restarted }, at, effects) {
     const checkpoint = records[records.length - 1];
     const state: ConsumerState = {
       self,
@@ -53,6 +53,11 @@ export const streamConsumer: Role<ConsumerState, DynamoMessage, ConsumerRecord, 
         done: checkpointed,
         over: isFinished,
       });
+    }
+    for (const { partition, after } of restarted ? [] : (setup.openShards ?? [])) {
+      const shard = formatShardId(partition, after);
+      const iterator = { shard, after, issued: at };
+      state.readings.set(shard, { ...createShardReader(shard, undefined), iterator });
     }
     if (checkpoint !== undefined) effects.mark("consumer-resumed");
     syncShards(state, effects);

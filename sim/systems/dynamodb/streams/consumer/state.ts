@@ -13,6 +13,8 @@ export interface ConsumerSetup {
   readonly config: Config;
   readonly spec: ConsumerSpec;
   readonly servers: readonly Address[];
+  /** The shards for which the consumer already has an iterator when the run starts. */
+  readonly openShards?: readonly { readonly partition: string; readonly after: Lsn }[];
   /**
    * Set if this is DynamoDB's internal replicator for a global table instead of a customer's
    * consumer.

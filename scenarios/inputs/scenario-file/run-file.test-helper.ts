@@ -1,7 +1,12 @@
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
+import { runScenario } from "../../engine/run.ts";
 import { prepare } from "../../engine/runner/prepare.ts";
 import { resultOnly, runCase } from "../../engine/runner/run-case.ts";
 import { parseScenario } from "./scenario-file.ts";
+
+export const runFile = async (text: string) =>
+  runScenario(await parseScenario(text), { seed: 1, changes: {}, mode: "fast", record: false })
+    .recording;
 
 /** Runs each system of a file, and returns its result with the attempts of its workload. */
 export async function runEachSystem(text: string, seed = 1) {

@@ -5,16 +5,20 @@ import {
   countArrivals,
   drawThinkTime,
 } from "../../sim/client/workload/arrivals.ts";
+import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import type { Assembled } from "./runner/assemble.ts";
 import type { ClientGroup } from "./runner/client-placement.ts";
 
 export interface RunSize {
+  /** Each item of a batch counts as a request. */
   readonly requests: number;
+  readonly gsiUpdates: number;
   readonly events: number;
 }
 
 const eventsPerRequest = 14;
+const eventsPerGsiUpdate = 17;
 
 /** The messages and timers of an idle server in each heartbeat interval. */
 const eventsPerHeartbeat = 3.75;
@@ -26,14 +30,31 @@ const typicalLatency = 3_000;
 
 export function estimateRunSize({ clientGroups, deployment, phases, system }: Assembled): RunSize {
   const requests = clientGroups.reduce((sum, group) => sum + estimateRequests(group), 0);
+  const gsiUpdates = clientGroups.reduce(
+    (sum, group) => sum + estimateRequests(group) * countGsiUpdates(group.workload),
+    0,
+  );
   const servers = deployment.placements.filter(({ lazy }) => !lazy).length;
   const setting = system.settings.find(({ name }) => name === "heartbeat");
   const heartbeat = parseDuration(setting?.value ?? "") || typicalHeartbeat;
   const background = (servers * eventsPerHeartbeat * phases.loadEnds) / heartbeat;
-  return { requests, events: requests * eventsPerRequest + background };
+  const events = requests * eventsPerRequest + gsiUpdates * eventsPerGsiUpdate + background;
+  return { requests, gsiUpdates, events };
 }
 
-function estimateRequests({ workload: { arrivals }, from, until, clients }: ClientGroup): number {
+/** Returns the GSI updates per request, if each write changes every GSI of its table. */
+function countGsiUpdates(workload: Workload): number {
+  if (isRecorded(workload) || workload.table === undefined) return 0;
+  const { mix, indexes = [] } = workload;
+  const total = Object.values(mix).reduce((sum, weight) => sum + weight, 0);
+  const reads = mix.get + (mix.query ?? 0) + (mix.scan ?? 0) + (mix.transactGet ?? 0);
+  return (1 - reads / total) * indexes.filter(({ by }) => by !== undefined).length;
+}
+
+const estimateRequests = (group: ClientGroup): number =>
+  estimateArrivals(group) * (isRecorded(group.workload) ? 1 : (group.workload.batch ?? 1));
+
+function estimateArrivals({ workload: { arrivals }, from, until, clients }: ClientGroup): number {
   if (arrivals.kind === "recorded") return arrivals.log.times.length;
   if (arrivals.kind === "closed") {
     const workers = clients.length * arrivals.perClient;

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import test from "ava";
 import scenario from "../../../scenarios/catalog/general/my-table.ts";
 import healing from "../../../scenarios/catalog/operations/healing-time-by-size.ts";
+import { parseScenario } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
 import { type RunFlags, readRequest } from "./run-request.ts";
@@ -63,6 +64,22 @@ test("only a run that is slow or large gets a warning", (t) => {
   t.is(warn("1h", { maxEvents: "1000" }), undefined);
   t.is(warn("100s"), undefined);
   t.regex(warn("100s", { traceAll: true })!, /GB/);
+});
+
+test("the warning counts the items of batches and the updates of GSIs", async (t) => {
+  const io = memoryIo({ directory: ".", scenarios: new URL(import.meta.url) });
+  const warn = async (indexes: string) => {
+    const file = await parseScenario(`systems: dynamodb
+table: { wcu: 20000${indexes} }
+workload: { rate: 18000/s, requests: put, batch: 25, keys: 1G, items: 0 }
+duration: 3s`);
+    return warnAboutSize(readRequest(io, file, { seed: "1", report: false } as RunFlags));
+  };
+  t.is(await warn(""), undefined);
+  t.regex(
+    (await warn(", indexes: [{ partitionKey: type }, { partitionKey: user }]"))!,
+    /54,000 requests may take 2 minutes/,
+  );
 });
 
 test("half a day with infrequent heartbeats gets no warning", (t) => {

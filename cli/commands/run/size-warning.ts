@@ -5,6 +5,8 @@ import type { RunRequest } from "./run-request.ts";
 
 /** A fixed rate for a typical machine, so that the same command always prints the same warning. */
 const eventsPerSecond = 130_000;
+/** Storing and checking a GSI entry takes this long in addition to its events. */
+const secondsPerGsiUpdate = 0.0005;
 
 /** The sizes in `history.jsonl` and `history.txt` together, and in `trace.jsonl`. */
 const bytesPerRequest = 600;
@@ -22,10 +24,11 @@ export function warnAboutSize({
   let [requests, seconds, bytes] = [0, 0, 0];
   for (const { size } of previewCases(scenario, parameters.changes, input?.workload)) {
     const events = Math.min(size.events, parameters.maxEvents ?? size.events);
-    const sent = events === 0 ? 0 : size.requests * (events / size.events);
+    const share = events === 0 ? 0 : events / size.events;
+    const sent = size.requests * share;
     const traceLines = flags.traceAll ? events : Math.min(events, maxTraceRecords);
     requests += sent;
-    seconds += events / eventsPerSecond;
+    seconds += events / eventsPerSecond + size.gsiUpdates * share * secondsPerGsiUpdate;
     bytes += sent * bytesPerRequest + traceLines * bytesPerTraceLine;
   }
   const writesAllFiles = flags.report && !flags.reportOnly;

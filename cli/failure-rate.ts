@@ -22,7 +22,17 @@ export function estimateFailureRate(failed: number, runs: number): FailureRateIn
 /** Formats an interval: "fewer than 0.3 %" if no run failed, otherwise "1.2 % to 4 %". */
 export function formatFailureRate(broken: number, { low, high }: FailureRateInterval): string {
   if (broken > 0) return `${shareText(low)} to ${shareText(high)}`;
+  if (high >= 1) return "too few runs";
   // After very many runs, two decimal places would round the bound to zero.
   const bound = high < 0.0001 ? `${Number((100 * high).toPrecision(1))} %` : shareText(high);
   return `fewer than ${bound}`;
 }
+
+/** States the failure rate in a sentence. Up to three runs without a failure give no bound. */
+export const describeFailureRate = (broken: number, interval: FailureRateInterval): string =>
+  hasBound(broken, interval)
+    ? `with 95 % confidence, ${formatFailureRate(broken, interval)} of all seeds fail a check`
+    : "these runs are too few to estimate how many seeds fail a check";
+
+export const hasBound = (broken: number, { high }: FailureRateInterval): boolean =>
+  broken > 0 || high < 1;

@@ -42,7 +42,11 @@ export function summarizeSweep(view: SweepView): string {
 /** States the confidence bound on the failure rate, and how many planned runs were skipped. */
 export function describeSweepConfidence({ runs, planned, share }: SweepView): string {
   const remaining = planned - runs;
-  return `With 95% confidence, ${share} of all seeds fail a check.${remaining > 0 ? ` ${countText(remaining)} of ${countText(planned)} planned runs were not completed.` : ""}`;
+  const estimate =
+    share === undefined
+      ? "These runs are too few to estimate how many"
+      : `With 95% confidence, ${share} of all`;
+  return `${estimate} seeds fail a check.${remaining > 0 ? ` ${countText(remaining)} of ${countText(planned)} planned runs were not completed.` : ""}`;
 }
 
 const hasResult = ({ runs }: SweptScenario, targetResult: SeedResult): boolean =>

@@ -18,7 +18,7 @@ export interface SweepView {
   readonly runs: number;
   readonly planned: number;
   /** The 95% confidence bound on the share of failing seeds, such as "fewer than 0.3 %". */
-  readonly share: string;
+  readonly share?: string;
   readonly scenarios: readonly SweptScenario[];
   readonly failures: readonly FailureKind[];
   /** Checks that were expected to fail in a control run but passed on every seed. */

@@ -14,6 +14,7 @@ import { worstVerdict } from "./runner/case-verdict.ts";
 interface CaseCheck {
   readonly case: string;
   readonly property: string;
+  readonly label?: string;
 }
 
 type ScenarioCheck = CaseCheck & { readonly scenario: string };
@@ -58,7 +59,11 @@ export function seedVerdict({ cases }: Pick<RunResult, "cases">): Verdict {
 export function seedOutcome({ scenario, cases }: RunResult): SeedOutcome {
   const listChecks = (predicate: (result: PropertyResult) => boolean): CaseCheck[] =>
     cases.flatMap(({ name, properties }) =>
-      properties.filter(predicate).map((result) => ({ case: name, property: result.name })),
+      properties.filter(predicate).map((result) => ({
+        case: name,
+        property: result.name,
+        ...(result.label && { label: result.label }),
+      })),
     );
   return {
     scenario,

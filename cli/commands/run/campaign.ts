@@ -1,7 +1,7 @@
 import { describeSearchEvidence } from "../../../properties/evidence.ts";
 import { countText } from "../../../properties/number-text.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
-import { formatFailureRate } from "../../failure-rate.ts";
+import { describeFailureRate } from "../../failure-rate.ts";
 import type { Io } from "../../io.ts";
 import type { SeedRange } from "../../options/seed.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
@@ -78,9 +78,8 @@ function renderSummary({ flags }: RunRequest, campaign: Campaign, paint: Paint):
   const [first] = failing;
   if (flags.quiet)
     return first === undefined ? verdictLine : `replay: ${printable(first.replay)}\n${verdictLine}`;
-  const share = formatFailureRate(failures.broken, failureShare);
-  const confidence = `with 95 % confidence, ${share} of all seeds`;
+  const confidence = describeFailureRate(failures.broken, failureShare);
   const firstFailure =
     first && `first failure: ${printable(first.sentence)}\nreplay: ${printable(first.replay)}\n`;
-  return `\n${printable(confidence)} fail a check\n${verdictLine}${firstFailure ?? ""}`;
+  return `\n${printable(confidence)}\n${verdictLine}${firstFailure ?? ""}`;
 }

@@ -35,7 +35,11 @@ test("an unmet expectation fails with every flag [long]", async (t) => {
   ]) {
     const { code, out } = await type(`${run} ${flags}`);
     t.is(code, 1, flags);
-    t.regex(out, /verdict: broken — .*the longest write outage/, flags);
+    t.regex(
+      out,
+      /verdict: broken — "write outage at most 2\ss" fails: the longest write outage/,
+      flags,
+    );
   }
   for (const command of ["run", "sweep"])
     t.is((await type(`${command} a.yaml --seeds 1..2 --rate 10/s --jobs 1`)).code, 1, command);

@@ -2,6 +2,7 @@
 
 import { createHash } from "node:crypto";
 import type { SearchEvidence } from "../../../properties/evidence.ts";
+import { quoteCheckLabel } from "../../../properties/lead.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { RunResult } from "../../../properties/result.ts";
 import {
@@ -191,7 +192,7 @@ function describeVerdict(
   }
   if (unknown > 0) return `a check was undecided on ${unknown} of ${counted(runs, "seed")}.`;
   if (unfailedControl !== undefined) {
-    return `${unfailedControl.property} was expected to fail, but did not fail on any of ${counted(runs, "seed")}.`;
+    return `${quoteCheckLabel(unfailedControl.property, unfailedControl.label)} was expected to fail, but did not fail on any of ${counted(runs, "seed")}.`;
   }
   return `no check failed on any of ${counted(runs, "seed")}.`;
 }

@@ -9,7 +9,7 @@ import type {
   SweptScenario,
 } from "../../../reports/sweep/sweep-view.ts";
 import { formatScriptOperation } from "../../../scenarios/engine/shrinking/operation-text.ts";
-import { formatFailureRate } from "../../failure-rate.ts";
+import { formatFailureRate, hasBound } from "../../failure-rate.ts";
 import { formatSweepCommand, shellQuote } from "../../run-store/replay-command.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import {
@@ -48,7 +48,7 @@ export function renderSweepResults(
     ...(head.interrupted && { isInterrupted: true }),
     runs,
     planned,
-    share: formatFailureRate(broken, failureShare),
+    ...(hasBound(broken, failureShare) && { share: formatFailureRate(broken, failureShare) }),
     scenarios: head.scenarios.map(
       (name): SweptScenario => ({
         name,

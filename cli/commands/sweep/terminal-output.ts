@@ -3,7 +3,7 @@
 import { describeSearchEvidence } from "../../../properties/evidence.ts";
 import { quoteCheckLabel } from "../../../properties/lead.ts";
 import { countOf, countText, instantText } from "../../../properties/number-text.ts";
-import { formatFailureRate } from "../../failure-rate.ts";
+import { describeFailureRate, formatFailureRate } from "../../failure-rate.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Paint,
@@ -119,9 +119,7 @@ export function renderSweepVerdict(summary: Summary, paint: Paint): string {
     missingRuns > 0
       ? `${countText(missingRuns)} of ${countText(planned)} planned runs are not included in these results\n`
       : "",
-    verdict === "unknown"
-      ? ""
-      : `with 95 % confidence, ${formatFailureRate(broken, failureShare)} of all seeds fail a check\n`,
+    verdict === "unknown" ? "" : `${describeFailureRate(broken, failureShare)}\n`,
     renderVerdict(verdict, printable(sentence), paint),
   ]
     .map(normalizeSpaces)

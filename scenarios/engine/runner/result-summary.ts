@@ -2,6 +2,7 @@
 
 import type { CaseFacts, WriteFacts } from "../../../properties/facts/case-facts.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { quoteCheckLabel } from "../../../properties/lead.ts";
 import { countOf } from "../../../properties/number-text.ts";
 import {
   describeLoss,
@@ -11,7 +12,7 @@ import {
   describeSurvivors,
 } from "../../../properties/outcome/fact-text.ts";
 import { qualifyReason } from "../../../properties/outcome/loss.ts";
-import type { Measure } from "../../../properties/result.ts";
+import type { Measure, PropertyResult } from "../../../properties/result.ts";
 import type { Headline } from "../../../properties/system-checks.ts";
 import { withPlainSpaces } from "./answer.ts";
 import type { CaseVerdict } from "./case-verdict.ts";
@@ -19,6 +20,8 @@ import { expectationVerdict, finishesWithinEventLimit } from "./case-verdict.ts"
 
 /** Some reasons already end in a period. */
 const endSentence = (text: string): string => (text.endsWith(".") ? text : `${text}.`);
+
+const nameCheck = ({ name, label }: PropertyResult): string => quoteCheckLabel(name, label);
 
 export function summarizeCase(
   { verdict, properties }: CaseVerdict,
@@ -30,20 +33,22 @@ export function summarizeCase(
     (row) => expectationVerdict(row) === verdict && verdict !== "holds",
   );
   if (unmet !== undefined && verdict === "broken")
-    return endSentence(`${unmet.name}: ${unmet.reason}`);
+    return endSentence(
+      `${nameCheck(unmet)}${nameCheck(unmet) === unmet.name ? "" : " fails"}: ${unmet.reason}`,
+    );
   if (unmet?.name === finishesWithinEventLimit.name) {
     return endSentence(`The run stopped early, so its result is unknown: ${unmet.reason}`);
   }
   const expectedFailures = properties.filter(({ expected }) => expected === "broken");
   if (unmet !== undefined) {
     return unmet.expected === "broken"
-      ? endSentence(`${unmet.name} was expected to fail but did not: ${unmet.reason}`)
-      : endSentence(`The result of ${unmet.name} is unknown: ${unmet.reason}`);
+      ? endSentence(`${nameCheck(unmet)} was expected to fail but did not: ${unmet.reason}`)
+      : endSentence(`The result of ${nameCheck(unmet)} is unknown: ${unmet.reason}`);
   }
   const [failure] = expectedFailures;
   if (failure !== undefined)
     return endSentence(
-      `As expected, ${failure.name} fails: ${qualifyReason(failure, { measures })}`,
+      `As expected, ${nameCheck(failure)} fails: ${qualifyReason(failure, { measures })}`,
     );
   return withPlainSpaces(summarizeFacts(facts, measures, headline?.sentence?.(measures) ?? []));
 }

@@ -97,7 +97,8 @@ export const streams: MetricRecords = {
     "streamLag",
     ["P50", "P99", "Max"],
     time("stream lag", needs("stream"), lag, {
-      description: "Lag of the stream consumer of a single-Region table.",
+      description:
+        "Lag of the stream consumer. In a global table, the stream metrics describe the replication between Regions.",
     }),
   ),
   streamApplied: count("changes applied", needs("stream")),

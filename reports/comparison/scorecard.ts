@@ -54,7 +54,9 @@ export function createScorecard({ systems, deadline, faults }: Comparison): Scor
     .filter(isMeasured);
   const hasFaults = compared.some(({ figures: metrics }) => "availabilityDuringFaults" in metrics);
   const overall: Column = {
-    heading: hasFaults ? "Availability during the faults" : "Requests served",
+    heading: hasFaults
+      ? `Availability during ${sides.length > 0 ? "other" : "the"} faults`
+      : "Requests served",
     describe: (system) => describeAvailability(system, hasFaults),
   };
   // Without faults, a request fails because of a conflict or a limit, which is no outage.

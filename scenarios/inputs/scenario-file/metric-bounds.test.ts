@@ -123,6 +123,11 @@ workload: {rate: 30/s, requests: "put,query,scan,get", index: by-state}\n${fault
   }
 });
 
+test("the stream metrics of a global table can be bounded", async (t) => {
+  const { verdicts } = await check(globalTable, "streamApplied: {max: 0}");
+  t.deepEqual(verdicts, { streamApplied: "broken" });
+});
+
 test("only the metrics of the outage models have a label but no bound", (t) => {
   const unbounded = [...metricRecords.keys()].filter(
     (name) => findBoundedMetric(name) === undefined,

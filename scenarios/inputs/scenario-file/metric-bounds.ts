@@ -171,8 +171,8 @@ const features: Readonly<
     "a GSI that add-index creates during the run",
   ],
   stream: [
-    ({ stream, regions }) => stream !== undefined && regions === undefined,
-    "a single-Region table with a stream",
+    (table) => (table.regions === undefined ? table.stream !== undefined : isGlobalTable(table)),
+    "a single-Region table with a stream, or an eventually consistent global table",
   ],
   ttl: [({ expiry }) => expiry !== undefined, "a table with ttl"],
   regions: [isGlobalTable, "an eventually consistent global table: list two or more regions"],

@@ -51,6 +51,11 @@ function* checkStaleReads({ attempts, facts: { staleness }, measures }: CaseRun)
   const reported = Math.round(share * reads.length);
   if (reported < min) yield `too few stale reads: ${reported} reported, at least ${min} recounted`;
   if (reported > max) yield `too many stale reads: ${reported} reported, at most ${max} recounted`;
+  const queries = attempts.filter(({ page, range }) => page && range?.index).length;
+  const incomplete = Math.round((measures.indexQueriesMissingItems?.value ?? 0) * queries);
+  const recounted = countQueriesMissingItems(attempts);
+  if (incomplete < recounted)
+    yield `too few queries that miss an item: ${incomplete} reported, at least ${recounted} recounted`;
 }
 
 function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
@@ -118,14 +123,25 @@ function* checkWithoutFaults({ faults, facts, file, system, attempts, measures }
   const [loss] = facts.writes.losses;
   if (loss !== undefined && !isLastWriterWins && !hasRequest(file, /read-then-put/))
     yield `${loss.kind}: ${loss.count} writes lost`;
-  const queries = selectWorkload(attempts).filter(({ page, range }) => page && range?.index);
+  // The other indexes have 10,000 keys, so their queries are rightly empty.
+  const queries = attempts.filter(({ page, range }) => page && range?.index === "by-state");
   const puts = attempts.filter(({ kind, outcome }) => kind === "put" && outcome === "ok");
   const hasItems = file.workload.attributes?.state && new Set(puts.map(({ key }) => key)).size > 15;
   if (hasItems && queries.length > 15 && queries.every(({ page }) => page!.items.length === 0))
     yield `empty index: ${queries.length} queries returned nothing`;
-  const lag = measures.indexLagMax?.value ?? 0;
-  if (system.startsWith("dynamodb") && measures.indexStaleShare?.value && lag === 0)
-    yield "stale index: it has no lag";
+  if (!file.workload.index || listRegions(file).length > 0 || !system.startsWith("dynamodb"))
+    return;
+  // A replica of the index adds a few milliseconds to the lag.
+  const lag = 1e3 * ((measures.indexLagMax?.value ?? 0) + 50);
+  const writes = attempts.filter(isWrite);
+  const reads = attempts.filter(
+    ({ page, kind, outcome }) => page ?? (kind === "transact-get" && outcome === "ok"),
+  );
+  const recent = reads.filter(({ invoked }) =>
+    writes.some(({ completed }) => completed < invoked && completed > invoked - lag),
+  );
+  if ((measures.staleQueries?.value ?? 0) > recent.length / reads.length)
+    yield `stale without lag: only ${recent.length} of ${reads.length} queries closely follow a write`;
 }
 
 export const historyOracles: Readonly<Record<string, (run: CaseRun) => Iterable<string>>> = {

@@ -56,8 +56,8 @@ const tableRules: Record<string, KeyRule> = {
   "table.stream": { chance: 0.15 },
   "table.ttl": { value: oneOf("until") },
   "table.regions": {
-    when: hasDynamoDb,
-    chance: 0.3,
+    when: (file, { stream }) => hasDynamoDb(file) && !/^(keys-only|new-image|old)/.test(stream),
+    chance: 0.33,
     value: oneOf(regions, regions, regions.slice(0, 2)),
   },
   "table.consistency": {

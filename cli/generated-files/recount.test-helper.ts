@@ -3,6 +3,11 @@
  * cannot share a defect. Where the history alone cannot decide, a count is a range.
  */
 
+interface ItemKey {
+  readonly key: string;
+  readonly sort?: unknown;
+}
+
 interface Access {
   readonly kind: string;
   readonly key: string;
@@ -23,8 +28,8 @@ export interface Attempt extends Access {
   readonly siblings?: readonly unknown[];
   readonly parts?: readonly Access[];
   readonly range?: { index?: string; limit?: number; isPart?: true; startAfter?: string };
-  readonly page?: { items: { of?: { key: string; sort?: unknown } }[]; last?: string };
-  readonly item?: { key: string; sort?: unknown };
+  readonly page?: { items: (ItemKey & { of?: ItemKey })[]; last?: string };
+  readonly item?: ItemKey;
 }
 
 /** Returns the attempts of each case, in the order of their invocations. */
@@ -71,6 +76,11 @@ export const showsAvailability = (attempt: Attempt) =>
     attempt.error ?? "",
   );
 
+/** The name omits the table, so it is the same in every Region. */
+const toName = (item: ItemKey) => `${item.key} ${item.sort}`;
+
+const getItemName = ({ item, key }: Attempt) => toName(item ?? { key });
+
 /** Lists the writes that may have taken effect, with a transaction's writes as separate entries. */
 const listItemWrites = (attempts: readonly Attempt[]): Attempt[] =>
   attempts
@@ -83,10 +93,12 @@ const listItemWrites = (attempts: readonly Attempt[]): Attempt[] =>
  * which was acknowledged before the read began. It may be stale unless its write is the newest.
  */
 export function countStaleReads(attempts: readonly Attempt[], reads: readonly Attempt[]) {
-  const writesByKey = groupBy(listItemWrites(attempts), ({ key }) => key);
+  const writesByKey = groupBy(listItemWrites(attempts), getItemName);
   const counts = { min: 0, max: 0 };
   for (const read of reads) {
-    const writes = (writesByKey.get(read.key) ?? []).filter((it) => it.invoked <= read.completed);
+    const writes = (writesByKey.get(getItemName(read)) ?? []).filter(
+      (it) => it.invoked <= read.completed,
+    );
     const earlier = writes.filter((it) => it.outcome === "ok" && it.completed < read.invoked);
     if (earlier.length === 0) continue;
     const values = read.siblings ?? [read.result];
@@ -115,14 +127,13 @@ export function countStaleReads(attempts: readonly Attempt[], reads: readonly At
  * so only items that were written once and that another query of the same key returned are counted.
  */
 export function countQueriesMissingItems(attempts: readonly Attempt[]): number {
-  const toName = (item: Attempt["item"]) => `${item?.key} ${item?.sort}`;
-  const listItems = ({ page }: Attempt) => page!.items.map(({ of }) => toName(of));
-  const writesByItem = groupBy(listItemWrites(attempts), ({ item }) => toName(item));
+  const listItems = ({ page }: Attempt) => page!.items.map((item) => toName(item.of ?? item));
+  const writesByItem = groupBy(listItemWrites(attempts), getItemName);
   const queries = selectWorkload(attempts).filter(
     ({ kind, page, range }) =>
       kind === "query" && page && !page.last && range?.index && !range.isPart && !range.startAfter,
   );
-  return [...groupBy(queries, ({ key }) => key).values()].flatMap((sameKey) => {
+  return [...groupBy(queries, getItemName).values()].flatMap((sameKey) => {
     const members = [...new Set(sameKey.flatMap(listItems))];
     return sameKey.filter((query) => {
       const returned = new Set(listItems(query));

@@ -34,10 +34,9 @@ async function* checkExpectation({ file, seed, cases, rerun }: FileRun) {
   );
   const [metric, { value, unit }] = pickBySeed(shared, seed)!;
   const above = Math.ceil(2 * Math.abs(value)) + 1;
-  const bounds =
-    unit === "share"
-      ? { [value > 0.5 ? "max" : "min"]: value > 0.5 ? "25%" : "75%" }
-      : { min: unit === "ms" || unit === "s" ? `${above}${unit}` : above };
+  const bounds = unit.startsWith("share")
+    ? { [value > 0.5 ? "max" : "min"]: value > 0.5 ? "25%" : "75%" }
+    : { min: unit === "ms" || unit === "s" ? `${above}${unit}` : above };
   const [system, other] = listSystems(file);
   const flags = pickBySeed(
     [
@@ -95,6 +94,9 @@ function mayHaveNoEffect(file: FileData, path: readonly (string | number)[]): bo
     case "onDemand":
     case "start":
       return true;
+    case "wcu":
+    case "rcu":
+      return value === file.table[path.length > 2 || path[1] === "rcu" ? "wcu" : "rcu"];
     case "items":
       return value === (file.table ? 100 : 0);
     default:

@@ -1,0 +1,68 @@
+import test, { type ExecutionContext } from "ava";
+import { createTestCli } from "../commands.test-helper.ts";
+import { checkFile, oracleNames, shrinkFile } from "./check-file.test-helper.ts";
+import { type FileData, formatFile } from "./file-data.test-helper.ts";
+import { type FileRun, runFile } from "./file-run.test-helper.ts";
+import { generateFile } from "./generator.test-helper.ts";
+import { historyOracles } from "./history-oracles.test-helper.ts";
+
+test("generated files pass every oracle [long]", async (t) => {
+  const cli = createTestCli(t);
+  let rejected = 0;
+  for (let seed = 1; seed <= 12; seed += 1) {
+    const file = generateFile(seed);
+    const { rejection, failures } = await checkFile(cli, file, seed, oracleNames);
+    t.deepEqual(failures, [], `seed ${seed}\n${formatFile(file)}`);
+    if (rejection !== undefined) rejected += 1;
+  }
+  t.true(rejected <= 1);
+});
+
+async function runGlobalTable(t: ExecutionContext) {
+  const file = {
+    systems: ["dynamodb"],
+    table: { wcu: 100, regions: ["us-east-1", "us-west-2"] },
+    workload: { rate: "20/s", keys: 3 },
+    faults: [{ at: "3s", crash: "routers", for: "4s" }],
+    duration: "8s",
+  };
+  return ((await runFile(createTestCli(t), file, 1)) as FileRun).cases[0]!;
+}
+
+test("each history oracle notices a falsified result [long]", async (t) => {
+  const run = await runGlobalTable(t);
+  const falsifications: Record<string, (copy: FileData) => unknown> = {
+    verdict: (copy) => Object.assign(copy, { verdict: "broken" }),
+    served: ({ facts }) => Object.assign(facts.requests, { served: facts.requests.total }),
+    staleness: ({ measures }) => Object.assign(measures.staleReads, { value: 0 }),
+    outage: ({ measures }) => Object.assign(measures.longestOutage, { value: 100 }),
+    "healthy-start": (copy) => Object.assign(copy, { faults: [] }),
+    headline: ({ outcome }) => Object.assign(outcome, { tone: "good" }),
+    "no-faults": (copy) => {
+      Object.assign(copy, { faults: [], system: "mongodb" });
+      copy.facts.writes.losses.push({ kind: "missing", count: 1 });
+    },
+  };
+  for (const [name, oracle] of Object.entries(historyOracles)) {
+    const copy = structuredClone(run);
+    falsifications[name]!(copy);
+    t.deepEqual([...oracle(run)], [], name);
+    t.notDeepEqual([...oracle(copy)], [], name);
+  }
+});
+
+test("a failing file shrinks to the keys that cause the failure", async (t) => {
+  const crash = { at: "2s", crash: "leader" };
+  const file = {
+    systems: ["dynamo", "mongodb"],
+    table: { sortKey: "day" },
+    faults: [{ at: "1s", pause: "leader" }, crash],
+    duration: "5s",
+  };
+  const fails = async ({ systems = [], faults = [] }: FileData) =>
+    systems.includes("mongodb") && faults.some((fault: FileData) => fault.crash);
+  t.is(
+    formatFile(await shrinkFile(file, fails)),
+    "systems: [ mongodb ]\nfaults:\n  - { at: 2s, crash: leader }\nduration: 5s\n",
+  );
+});

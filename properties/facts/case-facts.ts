@@ -70,6 +70,8 @@ export interface OutageFacts {
   readonly isPartial?: true;
   /** Set if another side of a network partition without a single majority served writes meanwhile. */
   readonly isOneSide?: true;
+  /** Set if the run had a minority side, but not during this outage. */
+  readonly isOutsidePartition?: true;
   /** Set if some writes were acknowledged in that time and later rolled back. */
   readonly hasRolledBackWrites?: true;
   /** Set if a failover ended the outage. The phases add up to its length. */

@@ -39,9 +39,16 @@ export function measureOutages(
   const { minority } = outages;
   const isNoticeable = ({ length }: Outage): boolean => length >= getShortestOutage(usualLatency);
   const longest = selectLongest(outages);
+  const isOutsidePartition =
+    minority !== undefined &&
+    !history.scopes?.isolatedSides?.some(
+      ({ from, until, hasOtherClients }) =>
+        hasOtherClients && from < longest.until && longest.from < until,
+    );
   const outage = isNoticeable(longest) && {
     ...toOutageFacts(history, longest, false),
     ...describeExtent(outages, longest, isNoticeable),
+    ...(isOutsidePartition && { isOutsidePartition }),
     ...describeFailover(outages, longest, explain),
   };
   return {

@@ -78,7 +78,14 @@ export function describeOutages(facts: CaseFacts): string | undefined {
     const keys = describeKeys(each, facts);
     return `${formatLength(each)}${side}${keys ? ` (${keys})` : ""}`;
   };
-  return `writes ${state} for ${describeSide(outage, oneSide ?? " on the majority side")} and ${describeSide(minorityOutage, " on the minority side")}`;
+  const place = outage.isOutsidePartition
+    ? ` at another time (from ${lengthText(outage.from)})`
+    : " on the majority side";
+  const parts = [
+    describeSide(outage, oneSide ?? place),
+    describeSide(minorityOutage, " on the minority side"),
+  ];
+  return `writes ${state} for ${(outage.isOutsidePartition ? parts.reverse() : parts).join(" and ")}`;
 }
 
 /** Returns undefined if the outage affected all keys. */

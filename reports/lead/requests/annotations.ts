@@ -132,7 +132,8 @@ export function createOutageRow(view: CaseView, scale: PlotScale, isCompared: bo
 /** Returns the words before the length. `isOutage` is false for a stall too brief to count as one. */
 function describeOutage({ recording }: CaseView, isOutage: boolean): string {
   const { outage, minorityOutage, leadership } = getCaseFacts(recording.result);
-  const side = minorityOutage === undefined ? "" : " on the majority side";
+  const side =
+    minorityOutage === undefined || outage?.isOutsidePartition ? "" : " on the majority side";
   if (!isOutage) return `longest write stall${side}:`;
   const keys = leadership && outage?.partitions ? " on one partition" : " to some keys";
   if (outage?.isOneSide) return `no write succeeded${outage.isPartial ? keys : ""} on one side for`;

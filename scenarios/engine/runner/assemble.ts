@@ -40,6 +40,7 @@ import { buildNetworkSpec } from "./network-spec.ts";
 import type { Phases } from "./phases.ts";
 import { addRandomFaults, listRandomFaultWarnings } from "./random-faults.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
+import { watchPartition } from "./unused-partitions.ts";
 import { validateWorkloadSupport } from "./workload-support.ts";
 
 /** @throws RangeError if an expectation has no check, or has a check of an unknown kind */
@@ -200,7 +201,7 @@ function planPhases(
 
 function planFaults(
   scenario: Scenario,
-  { faults: planned = scenario.faults, modified }: Case,
+  { faults: planned = scenario.faults, modified, column }: Case,
   context: FaultContext,
   servers: Deployment,
 ) {
@@ -215,7 +216,10 @@ function planFaults(
     origins,
     ...(isRandom && { randomFaults: drawnCount + (scenario.guidedFaults ?? 0) }),
     faultWarnings: listRandomFaultWarnings(scenario, servers),
-    faults: schedule.map(createRunFault),
+    // Random partitions often block nothing, so only those of a scenario file are reported.
+    faults: schedule.map((spec) =>
+      column && !isRandom ? watchPartition(createRunFault(spec), spec) : createRunFault(spec),
+    ),
   };
 }
 

@@ -28,6 +28,7 @@ import { summarizeCase } from "./result-summary.ts";
 import { collectSystemMetrics, measureCase, measureFinalCopies } from "./run-metrics.ts";
 import { selectChecks } from "./select-checks.ts";
 import { collectSystemFacts } from "./system-facts.ts";
+import { describeUnusedPartitions } from "./unused-partitions.ts";
 export interface SimulatedCase {
   readonly scenarioCase: Case;
   readonly assembled: Assembled;
@@ -141,7 +142,12 @@ export function buildCaseResult(
     ...(missedFaults > 0 && { missedFaults }),
   };
   const networkWarnings = listNetworkWarnings(network, schedule);
-  const warnings = [...(system.warnings ?? []), ...faultWarnings, ...networkWarnings];
+  const warnings = [
+    ...(system.warnings ?? []),
+    ...faultWarnings,
+    ...networkWarnings,
+    ...describeUnusedPartitions(assembled, Math.min(simulation.now, assembled.phases.loadEnds)),
+  ];
   return {
     name,
     system: system.name,

@@ -98,7 +98,7 @@ export function listIsolatedSides(
   });
 }
 
-const isNetworkPartition = (spec: FaultSpec): spec is NetworkPartition =>
+export const isNetworkPartition = (spec: FaultSpec): spec is NetworkPartition =>
   spec.kind === "cut" || spec.kind === "one-way-cut" || spec.kind === "bridge";
 
 /** If a system does not identify its storage nodes, every server counts as one. */

@@ -122,3 +122,22 @@ test("throttling does not join the outages of two network partitions [long]", as
   t.regex(text, / [12]\.\d+ s on the minority side/);
   t.notRegex(text, /at least/);
 });
+
+test("an outage after a network partition is not attributed to its majority side", async (t) => {
+  const { text } = await run(
+    "systems: [dynamodb]",
+    "workload: { rate: 20/s }",
+    "faults: [{ at: 2s, isolate: c, for: 2s }, { at: 10s, crash: followers, for: 8s }]",
+    "duration: 25s",
+  );
+  t.regex(text, / s on the minority side and [78]\.\d+ s at another time \(from 10[.\d]* s\)$/);
+});
+
+test("a partition between machines that never communicate is reported", async (t) => {
+  const listWarnings = async (groups: string) => {
+    const faults = `faults: [{ at: 1s, partition: ${groups}, for: 1s }]`;
+    return (await runFile(`systems: [mongodb]\n${faults}\nduration: 3s`)).result.cases[0]!.warnings;
+  };
+  t.regex(String(await listWarnings("[clients-a, clients-b]")), /no message was sent across it/);
+  t.is(await listWarnings("[clients-a, leader]"), undefined);
+});

@@ -198,7 +198,7 @@ export interface Figure extends CheckDescription {
   judge(
     caseMetrics: Measures,
     earlierCases: ReadonlyMap<string, Measures>,
-    facts?: Pick<CaseFacts, "requests">,
+    facts?: Pick<CaseFacts, "requests" | "minorityOutage" | "endsInOutage">,
   ): Finding;
 }
 

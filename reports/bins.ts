@@ -1,6 +1,7 @@
 /** Divides a run into equal time bins for time-series charts. */
 
 import type { Operation } from "../sim/client/history.ts";
+import { getClientOutcome } from "../sim/client/request-classes.ts";
 import { computeQuantiles, type Quantiles } from "./quantile.ts";
 
 /** A time interval in µs, from `from` up to but excluding `until`. */
@@ -33,7 +34,7 @@ export function chooseBinWidth({ from, until }: Span, maxBins: number): number {
 }
 
 /** A single attempt, or a request including all its attempts. */
-export type TimedOutcome = Pick<Operation, "invoked" | "completed" | "outcome">;
+export type TimedOutcome = Pick<Operation, "invoked" | "completed" | "outcome" | "neededHealing">;
 
 /**
  * Returns the time at which an attempt ended for its client, or its start time if it never ended.
@@ -64,7 +65,9 @@ export function groupIntoBins<Item extends TimedOutcome>(
 function summarizeBin(operations: readonly TimedOutcome[], from: number, width: number): Bin {
   let [ok, unknown] = [0, 0];
   const latencies: number[] = [];
-  for (const { outcome, invoked, completed } of operations) {
+  for (const operation of operations) {
+    const { invoked, completed } = operation;
+    const outcome = getClientOutcome(operation);
     // The outcome "info" means that the result is unknown.
     if (outcome === "info") unknown += 1;
     if (outcome !== "ok") continue;

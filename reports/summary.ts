@@ -3,8 +3,10 @@
 import type { Operation, Outcome } from "../sim/client/history.ts";
 import {
   classifyRequest,
+  getClientOutcome,
   type RequestClass,
   requestClasses,
+  stillWaiting,
 } from "../sim/client/request-classes.ts";
 import { computeCallerLatencies } from "../sim/client/request-latency.ts";
 import type { Span } from "./bins.ts";
@@ -76,7 +78,7 @@ export function summarizeOperations(
 
 function summarizeClass(name: RequestClass, operations: readonly Operation[]): ClassSummary {
   const tally: Record<Outcome, number> = { ok: 0, info: 0, fail: 0 };
-  for (const { outcome } of operations) tally[outcome] += 1;
+  for (const each of operations) tally[getClientOutcome(each)] += 1;
   return {
     name,
     attempted: operations.length,
@@ -90,12 +92,15 @@ function summarizeClass(name: RequestClass, operations: readonly Operation[]): C
 }
 
 function countErrors(operations: readonly Operation[]): readonly ErrorCount[] {
-  const getError = ({ error }: Operation): string => error ?? "no answer";
-  const unsuccessful = operations.filter(({ outcome }) => outcome !== "ok");
-  return [...groupBy(unsuccessful, (each) => `${each.outcome} ${getError(each)}`).values()]
+  const getError = ({ error, neededHealing }: Operation): string =>
+    neededHealing ? stillWaiting : (error ?? "no answer");
+  const unsuccessful = operations.filter((each) => getClientOutcome(each) !== "ok");
+  return [
+    ...groupBy(unsuccessful, (each) => `${getClientOutcome(each)} ${getError(each)}`).values(),
+  ]
     .map((group) => ({
       error: getError(group[0]!),
-      outcome: group[0]!.outcome,
+      outcome: getClientOutcome(group[0]!),
       count: group.length,
     }))
     .sort((one, other) => other.count - one.count || (one.error < other.error ? -1 : 1));

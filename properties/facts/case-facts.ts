@@ -28,6 +28,8 @@ export interface CaseFacts extends SystemFacts {
   readonly outage?: OutageFacts;
   /** The longest write outage of clients that a network partition separated from the majority. */
   readonly minorityOutage?: OutageFacts;
+  /** Writes outside a minority side were still failing at the end, so no limit on outages is met. */
+  readonly endsInOutage?: true;
   /** The sides of the network partitions that have clients. Absent unless there are two or three. */
   readonly sides?: readonly SideFacts[];
   /** Absent for a leaderless system. */

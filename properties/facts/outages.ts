@@ -34,7 +34,7 @@ export const getShortestOutage = (usualLatency: number): number =>
 export function measureOutages(
   history: History,
   { loadEnds, usualLatency, explain }: OutageContext,
-): Pick<CaseFacts, "outage" | "minorityOutage"> & { readonly metrics: Measures } {
+): Pick<CaseFacts, "outage" | "minorityOutage" | "endsInOutage"> & { readonly metrics: Measures } {
   const outages = findOutages(history, 0 as SimTime, loadEnds);
   const { minority } = outages;
   const isNoticeable = ({ length }: Outage): boolean => length >= getShortestOutage(usualLatency);
@@ -53,6 +53,7 @@ export function measureOutages(
   };
   return {
     ...(outage && { outage }),
+    ...(outages.ongoing && { endsInOutage: true }),
     ...(minority &&
       isNoticeable(minority) && { minorityOutage: toOutageFacts(history, minority, true) }),
     metrics: {

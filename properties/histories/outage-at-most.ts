@@ -1,5 +1,10 @@
 import type { History } from "../../sim/client/history.ts";
-import { findOutages, listWriteRequests, selectLongest } from "../../sim/client/outage.ts";
+import {
+  findOutages,
+  listWriteRequests,
+  minOutage,
+  selectLongest,
+} from "../../sim/client/outage.ts";
 import { isServed } from "../../sim/client/request-classes.ts";
 import {
   type Duration,
@@ -31,6 +36,8 @@ export const outageAtMost = (
   judge: (history) => checkOutage(history, 0 as SimTime, length, scope),
 });
 
+export const ongoingOutageText = "but writes were still unavailable when the workload ended";
+
 /** Compares the longest write outage from `start` on with a limit. */
 export function checkOutage(
   history: History,
@@ -41,11 +48,15 @@ export function checkOutage(
   const writes = listWriteRequests(history).filter(({ invoked }) => invoked >= start);
   const lastSent = writes.reduce((last, { invoked }) => Math.max(last, invoked), 0) as SimTime;
   const outages = findOutages(history, start, history.scopes?.loadEnds ?? lastSent);
-  const { length, from } = scope === "whole-table" ? outages.table : selectLongest(outages);
+  const { length, from, isUnfinished } =
+    scope === "whole-table" ? outages.table : selectLongest(outages);
+  const isOpen = isUnfinished && length >= minOutage;
+  const isOngoing = scope === "whole-table" ? outages.ongoing === "table" : outages.ongoing;
   const checked = writes.length;
   const side = outages.minority === undefined ? "" : " outside the minority side";
-  const reason = `the longest write outage${side} was ${formatRoundedDuration(length, limit)}, starting at ${toSeconds(from)} s`;
+  const reason = `the longest write outage${side} was ${isOpen ? "at least " : ""}${formatRoundedDuration(length, limit)}, starting at ${toSeconds(from)} s`;
   if (length > limit) return { verdict: "broken", checked, reason, at: from };
+  if (isOngoing) return { verdict: "unknown", checked, reason: `${reason}, ${ongoingOutageText}` };
   if (writes.some(isServed)) return { verdict: "holds", checked, reason };
   const when = start === 0 ? "" : ` after ${toSeconds(start)} s`;
   return { verdict: "unknown", checked: 0, reason: `no write was acknowledged${when}` };

@@ -7,7 +7,11 @@ import {
   isWrite,
   type Operation,
 } from "../../sim/client/history.ts";
-import { classifyFailure, isThrottled } from "../../sim/client/request-classes.ts";
+import {
+  classifyFailure,
+  getClientOutcome,
+  isThrottled,
+} from "../../sim/client/request-classes.ts";
 import { groupBy } from "../group-by.ts";
 import type { Measure } from "../result.ts";
 import { computeLatencyMetrics } from "./latencies.ts";
@@ -15,7 +19,7 @@ import { computeRateMetrics } from "./request-rates.ts";
 
 const toCount = (value: number): Measure => ({ value, unit: "count" });
 
-const isOk = ({ outcome }: Operation): boolean => outcome === "ok";
+const isOk = (attempt: Operation): boolean => getClientOutcome(attempt) === "ok";
 
 /** Counts throttled attempts, in total and by reason. Returns no metrics if there were none. */
 export function computeThrottlingMetrics(

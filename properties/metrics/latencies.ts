@@ -1,4 +1,5 @@
 import type { Operation } from "../../sim/client/history.ts";
+import { getClientOutcome } from "../../sim/client/request-classes.ts";
 import { CallerLatencyTracker } from "../../sim/client/request-latency.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
 import type { Measure } from "../result.ts";
@@ -29,8 +30,8 @@ export class LatencyTally {
   /** If the attempt succeeded, returns the time of its request's first attempt. */
   add(attempt: Operation): number | undefined {
     const since = this.tracker.add(attempt);
-    const { outcome, invoked, completed = invoked } = attempt;
-    if (outcome !== "ok") return undefined;
+    const { invoked, completed = invoked } = attempt;
+    if (getClientOutcome(attempt) !== "ok") return undefined;
     if (since !== invoked) this.attempts ??= this.served.copy();
     this.attempts?.add(completed - invoked);
     if (since !== undefined) this.served.add(completed - since);

@@ -40,7 +40,10 @@ export interface Observed {
  */
 export const computeRunMetrics = (observed: Observed): Measures => measureRun(observed).measures;
 
-export type ClientFacts = Pick<CaseFacts, "requests" | "outage" | "minorityOutage">;
+export type ClientFacts = Pick<
+  CaseFacts,
+  "requests" | "outage" | "minorityOutage" | "endsInOutage"
+>;
 
 /** Like `computeRunMetrics`, but also returns the facts that come from the same pass. */
 export function measureRun(observed: Observed): { measures: Measures; facts: ClientFacts } {
@@ -61,7 +64,7 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
   const writeMetrics = writes.metrics("write");
   const measures = {
     ...outageMetrics,
-    acknowledged: toCount(writes.outcomes.ok + transactions.itemsWritten),
+    acknowledged: toCount(tally.acknowledgedWrites + transactions.itemsWritten),
     ...measureLostWrites(history),
     // Without single-item writes, the transactions are the workload's writes.
     ...("writeAttempts" in writeMetrics ? writeMetrics : transactions.latency.metrics("write")),

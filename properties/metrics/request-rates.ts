@@ -1,7 +1,7 @@
 /** The rates at which requests to tables were offered, admitted and throttled. */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { isThrottled } from "../../sim/client/request-classes.ts";
+import { getClientOutcome, isThrottled } from "../../sim/client/request-classes.ts";
 import type { Measure } from "../result.ts";
 import { quantile } from "./quantile.ts";
 
@@ -40,7 +40,7 @@ export class RateTally {
   }
 
   private count(operation: Operation): void {
-    const { kind, outcome, invoked, completed = invoked } = operation;
+    const { kind, invoked, completed = invoked } = operation;
     this.first ??= operation;
     this.lastInvoked = invoked;
     const wasThrottled = isThrottled(operation);
@@ -51,7 +51,7 @@ export class RateTally {
     if (kind !== "get" && !isWrite(operation)) return;
     const counts = kind === "get" ? this.reads : this.writes;
     counts.offered += 1;
-    if (outcome === "ok") counts.admitted += 1;
+    if (getClientOutcome(operation) === "ok") counts.admitted += 1;
     if (wasThrottled) counts.throttled += 1;
   }
 

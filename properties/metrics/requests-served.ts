@@ -4,9 +4,11 @@ import type { Operation } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
 import {
   classifyFailure,
+  getClientOutcome,
   isServed,
   isThrottled,
   mayWrite,
+  stillWaiting,
 } from "../../sim/client/request-classes.ts";
 import type { FailureCount, RequestFacts } from "../facts/case-facts.ts";
 import type { Measure } from "../property.ts";
@@ -78,11 +80,11 @@ export class ServedTally {
       ...(throttled > 0 && { requestsThrottled: toCount(throttled) }),
       ...countByReason(
         "Refused",
-        failures.filter(({ outcome }) => outcome === "fail"),
+        failures.filter((last) => getClientOutcome(last) === "fail"),
       ),
       ...countByReason(
         "Unanswered",
-        failures.filter(({ outcome }) => outcome === "info"),
+        failures.filter((last) => getClientOutcome(last) === "info"),
       ),
       retries: toCount(retries),
     };
@@ -95,8 +97,8 @@ function countByReason(
 ): Measures {
   if (lastAttempts.length === 0) return {};
   const counts = new Map<string, number>();
-  for (const { throttle, error = "time-out" } of lastAttempts) {
-    const name = `${label.toLowerCase()}${throttle?.reason ?? toPascalCase(error)}`;
+  for (const { throttle, neededHealing, error = "time-out" } of lastAttempts) {
+    const name = `${label.toLowerCase()}${throttle?.reason ?? toPascalCase(neededHealing ? stillWaiting : error)}`;
     counts.set(name, (counts.get(name) ?? 0) + 1);
   }
   const reasons = [...counts].sort(([one], [other]) => (one < other ? -1 : 1));

@@ -1,7 +1,7 @@
 /** Accumulates the counts, rates and latencies of a workload in one pass over its operations. */
 
 import { isPaged, isStrong, isWrite, type Operation } from "../../sim/client/history.ts";
-import { mayWrite } from "../../sim/client/request-classes.ts";
+import { getClientOutcome, mayWrite } from "../../sim/client/request-classes.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
 import type { Measure } from "../result.ts";
 import { LatencyTally } from "./latencies.ts";
@@ -20,7 +20,7 @@ class RequestClassTally {
   }
 
   add(attempt: Operation): void {
-    this.outcomes[attempt.outcome] += 1;
+    this.outcomes[getClientOutcome(attempt)] += 1;
     const since = this.latency.add(attempt);
     if (since !== undefined) this.aroundFaults.add(since, attempt.completed!);
   }
@@ -55,6 +55,7 @@ export function tallyWorkload(
     rates: new RateTally(),
     /** The latencies of the attempts that changed data. */
     writeLatencies: new CountedValues(),
+    acknowledgedWrites: 0,
     succeeded: 0,
     succeededPuts: 0,
     /** Write transactions, both single-request and interactive. */
@@ -87,7 +88,8 @@ export function tallyWorkload(
     tally.served.add(operation);
     tally.rates.add(operation);
     if (operation.tenant !== undefined) tally.hasTenants = true;
-    if (outcome !== "ok") continue;
+    if (outcome === "ok" && isWrite(operation)) tally.acknowledgedWrites += 1;
+    if (getClientOutcome(operation) !== "ok") continue;
     tally.succeeded += 1;
     if (mayWrite(operation)) tally.writeLatencies.add(completed - operation.invoked);
     if (kind === "put") tally.succeededPuts += 1;

@@ -11,7 +11,7 @@ import type {
   TransactionCharged,
   TransactionSteps,
 } from "../../sim/client/facts.ts";
-import type { History, PartOperation } from "../../sim/client/history.ts";
+import type { History, Operation, PartOperation } from "../../sim/client/history.ts";
 import { toItemKey } from "../../sim/client/item-key.ts";
 import type { Done, PartDone, Rejected } from "../../sim/client/operation.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
@@ -47,12 +47,14 @@ export interface HistoryRecorder {
  * order
  * @param scratch storage for finished operations; if omitted, they all stay in memory
  * @param sizeOf the item size function from the system's checks
+ * @param needsHealing decides `neededHealing` for each attempt as it completes
  */
 export function recordHistory(
   commits?: CommitReader,
   scratch?: Scratch,
   driver: Driver = plainDriver,
   sizeOf?: ItemSizer,
+  needsHealing?: (attempt: Operation) => boolean,
 ): HistoryRecorder {
   const builder = new HistoryBuilder(scratch, driver, sizeOf);
   let finished: History | undefined;
@@ -75,8 +77,11 @@ export function recordHistory(
       }),
       onNote(from, fact, now) {
         if (isInvoked(fact)) builder.recordInvocation(from, fact, now);
-        else if (isCompleted(fact)) builder.recordCompletion(fact, now);
-        else if (isExpired(fact)) builder.recordExpiry(from, fact, now);
+        else if (isCompleted(fact)) {
+          const attempt = needsHealing && builder.open.get(fact.request);
+          builder.recordCompletion(fact, now);
+          if (attempt && needsHealing(attempt)) attempt.neededHealing = true;
+        } else if (isExpired(fact)) builder.recordExpiry(from, fact, now);
         else if (isTransactionCharged(fact)) builder.recordTransactionCharge(fact);
         else if (isTransactionSteps(fact)) {
           const operation = builder.open.get(fact.request);

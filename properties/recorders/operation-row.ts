@@ -140,6 +140,7 @@ function fitsInRow(operation: Operation): boolean {
   const { siblings, range, page, parts, token, reasons } = operation;
   return (
     outcome !== "info" &&
+    operation.neededHealing === undefined &&
     completed !== undefined &&
     typeof argument !== "string" &&
     typeof result !== "string" &&

@@ -110,6 +110,11 @@ export interface Operation {
    */
   readonly replayed?: true;
   readonly error: RejectReason | FailReason | "time-out" | undefined;
+  /**
+   * The response came only after the run had healed a permanent fault. It counts for consistency
+   * and durability, but the request does not count as served.
+   */
+  readonly neededHealing?: true;
   /** The batch that contained this attempt. */
   readonly batch?: RequestId;
   /** The client's tenant, if the scenario has tenants. */

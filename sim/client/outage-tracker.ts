@@ -6,6 +6,9 @@ import { EarliestFirst } from "../parts/earliest-first.ts";
 /** In µs. A shorter pause between writes is reported as an outage only if it fails a check. */
 export const minOutage = 250_000;
 
+/** In µs. A write that is served this soon after the workload was only in flight. */
+const maxInFlight = 1_000_000;
+
 export interface Outage {
   readonly from: SimTime;
   readonly until: SimTime;
@@ -74,13 +77,20 @@ export class OutageTracker {
     if (servedAt !== undefined && servedAt >= this.from) this.servedTimes.put(servedAt, servedAt);
   }
 
-  finish(): { readonly longest: Outage; readonly longestOfSeveral: Outage } {
+  finish() {
     this.endWaitsUpTo(this.until);
     const hasRecovered =
       this.lastDeclinedAt >= this.waitEnd + minOutage &&
       this.options.faults.every(({ until }) => until <= this.lastDeclinedAt);
+    const length = Math.min(this.waitEnd, this.until) - (this.waitStart ?? this.until);
+    // Writes must have failed until near the end, and not merely have been in flight at the end.
+    const isOngoing =
+      !hasRecovered &&
+      this.waitingRequests >= 2 &&
+      length >= Math.max(minOutage, this.until - this.waitEnd) &&
+      (this.servedTimes.time ?? Number.POSITIVE_INFINITY) > this.until + maxInFlight;
     this.endWait(this.until, !hasRecovered);
-    return { longest: this.longest, longestOfSeveral: this.longestOfSeveral };
+    return { longest: this.longest, longestOfSeveral: this.longestOfSeveral, isOngoing };
   }
 
   /** Decides whether the outage ended with the gap before this write, in which none was pending. */

@@ -22,6 +22,8 @@ export interface Outages {
   readonly minority?: Outage;
   /** The longest outage on each side, if there is no single majority side with clients. */
   readonly equalSides: readonly Outage[];
+  /** Set if writes to the whole table, or to a part of it, were still failing at the end. */
+  readonly ongoing?: "table" | "part";
 }
 
 /** Returns the workload's writes and write transactions, and the reads that `startsWrite` selects. */
@@ -85,13 +87,15 @@ export function findOutages(history: History, from: SimTime, until: SimTime): Ou
       if (side.clients.has(attempt.process)) tracker.add(write, partition);
     if (!isOnMinoritySide(scopes, attempt)) table.add(write, partition);
   }
+  const sides = sideTrackers.map(({ side, tracker }) => ({ side, ...tracker.finish() }));
   const finishSides = (hasOtherClients: boolean) =>
-    sideTrackers
+    sides
       .filter(({ side }) => side.hasOtherClients === hasOtherClients)
-      .map(({ tracker }) => selectSideOutage(tracker.finish()))
+      .map(selectSideOutage)
       .filter(({ length }) => length > 0);
   const minorityOutages = finishSides(true);
   return {
+    ...(sides.some(({ side, ongoing }) => ongoing && !side.hasOtherClients) && { ongoing: "part" }),
     ...table.finish(),
     equalSides: finishSides(false),
     ...(minorityOutages.length > 0 && { minority: minorityOutages.reduce(pickLonger) }),
@@ -172,7 +176,7 @@ function surveyAttempts(attempts: readonly Operation[]) {
   return { retries, hasDelays };
 }
 
-type TableOutages = Pick<Outages, "table" | "partitions">;
+type TableOutages = Pick<Outages, "table" | "partitions" | "ongoing">;
 
 /** Follows the writes of one group of clients, to the whole table and to each of its partitions. */
 class TableTracker {
@@ -198,12 +202,14 @@ class TableTracker {
   }
 
   finish(): TableOutages {
+    const table = this.table.finish();
+    const partitions = [...this.partitions].map(([name, each]) => ({ name, ...each.finish() }));
     return {
-      table: this.table.finish().longest,
+      ...(partitions.some(({ isOngoing }) => isOngoing) && { ongoing: "part" }),
+      ...(table.isOngoing && { ongoing: "table" }),
+      table: table.longest,
       // One delayed write does not show that its partition was unavailable.
-      partitions: new Map(
-        [...this.partitions].map(([name, each]) => [name, each.finish().longestOfSeveral]),
-      ),
+      partitions: new Map(partitions.map(({ name, longestOfSeveral }) => [name, longestOfSeveral])),
     };
   }
 }

@@ -69,8 +69,22 @@ export const mayWrite = ({
     : writeKinds[kind];
 
 /** A failed condition counts as served, because the database evaluated the request. */
-export const isServed = ({ outcome, error }: Pick<Operation, "outcome" | "error">): boolean =>
-  outcome === "ok" || error === "condition-failed";
+export const isServed = ({
+  outcome,
+  error,
+  neededHealing,
+}: Pick<Operation, "outcome" | "error" | "neededHealing">): boolean =>
+  (outcome === "ok" || error === "condition-failed") && neededHealing === undefined;
+
+/** Returns the outcome that the client would have seen if permanent faults had never healed. */
+export const getClientOutcome = ({
+  outcome,
+  neededHealing,
+}: Pick<Operation, "outcome" | "neededHealing">): Operation["outcome"] =>
+  neededHealing ? "info" : outcome;
+
+/** The failure reason of an attempt with `neededHealing`. */
+export const stillWaiting = "still-waiting";
 
 /**
  * "throttled" exceeded a capacity limit. "aborted" conflicted with another request. "rejected" is
@@ -134,11 +148,12 @@ export interface Failure {
   readonly reason: string;
 }
 
-type Response = Pick<Operation, "outcome" | "error" | "throttle" | "reasons">;
+type Response = Pick<Operation, "outcome" | "error" | "throttle" | "reasons" | "neededHealing">;
 
 /** Returns undefined if the attempt was served. */
 export function classifyFailure(response: Response): Failure | undefined {
   if (isServed(response)) return undefined;
+  if (response.neededHealing) return { cause: "failed", reason: stillWaiting };
   const { error = "time-out", throttle, reasons = [] } = response;
   for (const [reason, cause] of reasons.length === 0 ? [] : causesByCancellation) {
     if (reasons.includes(reason)) return { cause, reason };

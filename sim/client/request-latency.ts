@@ -2,7 +2,7 @@
 
 import type { Operation } from "./history.ts";
 import type { RequestId } from "./operation.ts";
-import { isServed } from "./request-classes.ts";
+import { getClientOutcome, isServed } from "./request-classes.ts";
 
 export interface CallerLatencies {
   /** Latencies of successful requests in µs, in the order of their successful attempts. */
@@ -48,13 +48,14 @@ export class CallerLatencyTracker {
   private readonly open = new Map<RequestId, { readonly startedAt: number; latency: number }>();
 
   /** If the attempt succeeded, returns the time of its request's first attempt. */
-  add({ request, retryOf, invoked, completed, outcome }: Operation): number | undefined {
+  add(attempt: Operation): number | undefined {
+    const { request, retryOf, invoked, completed } = attempt;
     if (completed === undefined) return undefined;
     const { open } = this;
     const firstAttemptId = retryOf ?? request;
     const earlier = retryOf === undefined ? undefined : open.get(firstAttemptId);
     const startedAt = earlier?.startedAt ?? invoked;
-    if (outcome === "ok") {
+    if (getClientOutcome(attempt) === "ok") {
       if (open.size > 0) open.delete(firstAttemptId);
       return startedAt;
     }
@@ -85,7 +86,7 @@ export function groupAttemptsByRequest(attempts: readonly Operation[]): readonly
   const requests = new Map<RequestId, CallerRequest>();
   const firstAttempts = new Map<RequestId, Operation>();
   for (const attempt of attempts) {
-    const { request, retryOf, completed, outcome } = attempt;
+    const { request, retryOf, completed } = attempt;
     const earlier = retryOf === undefined ? undefined : requests.get(retryOf);
     if (retryOf === undefined || earlier === undefined) {
       const firstAttemptId = retryOf ?? request;
@@ -96,7 +97,7 @@ export function groupAttemptsByRequest(attempts: readonly Operation[]): readonly
     requests.set(retryOf, {
       invoked: earlier.invoked,
       completed: completed ?? earlier.completed,
-      outcome,
+      outcome: getClientOutcome(attempt),
       attempts: [...(earlier.attempts ?? [firstAttempts.get(retryOf)!]), attempt],
     });
   }

@@ -4,6 +4,7 @@ import { scaleLog } from "d3-scale";
 import { lengthText } from "../../../properties/number-text.ts";
 import type { CaseResult } from "../../../properties/result.ts";
 import { isWrite } from "../../../sim/client/history.ts";
+import { isServed } from "../../../sim/client/request-classes.ts";
 import { groupBy } from "../../collections.ts";
 import { drawGridLine, findEnclosingDecades } from "../../drawing/axis.ts";
 import type { PlotScale } from "../../drawing/frame.ts";
@@ -30,7 +31,7 @@ export function computeLatencySeries(
     writeLatencyAfterFaultsP50: after,
   }: CaseResult["measures"],
 ): LatencySeries {
-  const succeeded = requests.filter(({ last }) => last.outcome === "ok");
+  const succeeded = requests.filter(({ last }) => isServed(last));
   const writes = succeeded.filter(({ last }) => isWrite(last));
   const requestsByBin = groupBy(writes.length > 0 ? writes : succeeded, ({ invoked }) =>
     Math.floor(invoked / binWidth),

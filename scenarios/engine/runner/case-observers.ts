@@ -2,12 +2,14 @@
 
 import { recordCoverage } from "../../../properties/coverage/coverage-recorder.ts";
 import { recordLeadership } from "../../../properties/facts/leadership.ts";
+import { watchForcedHealing } from "../../../properties/recorders/forced-healing.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { monitorInvariants } from "../../../properties/recorders/invariant-monitor.ts";
 import { getSystemChecks, getSystemDriver } from "../../../properties/system-checks.ts";
 import type { Completed, Invoked } from "../../../sim/client/facts.ts";
 import { toItemKey } from "../../../sim/client/item-key.ts";
 import type { RequestId } from "../../../sim/client/operation.ts";
+import { getFaultEnd } from "../../../sim/faults/schedule.ts";
 import type { Observer, World } from "../../../sim/kernel/observer.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
@@ -70,13 +72,25 @@ export function observeCase(
 }
 
 /** Starts a client history that already has the writes of the preloaded items. */
-export function startHistory({ system, deployment }: Assembled, scratch?: Scratch) {
+export function startHistory(
+  { system, deployment, origins, phases: { loadEnds } }: Assembled,
+  scratch?: Scratch,
+) {
+  const permanentStarts = [...(origins ?? [])]
+    .filter(
+      ([spec, { written }]) => getFaultEnd(spec) >= loadEnds && getFaultEnd(written) > loadEnds,
+    )
+    .map(([{ from }]) => from)
+    .filter((from) => from < loadEnds);
   const checks = getSystemChecks(system);
   const history = recordHistory(
     checks.readCommits?.(),
     scratch,
     getSystemDriver(system),
     checks.sizeOf,
+    permanentStarts.length > 0
+      ? watchForcedHealing(Math.max(...permanentStarts), loadEnds)
+      : undefined,
   );
   recordPreloadedItems(deployment.stored ?? [], history.observer);
   return history;

@@ -187,7 +187,7 @@ function collectEvidence(
   let [requestsServed, writesAttempted] = [0, 0];
   for (const operation of history.operations) {
     if (operation.phase !== "load") continue;
-    if (operation.outcome === "ok") requestsServed += 1;
+    if (operation.outcome === "ok" && !operation.neededHealing) requestsServed += 1;
     for (const part of operation.parts ?? [operation]) if (isWrite(part)) writesAttempted += 1;
   }
   const started = schedule.filter(({ from }) => from < Math.min(now, phases.loadEnds));

@@ -1,5 +1,6 @@
 /** Reads one entry of `expect.metrics`, and builds the check of its bounds. */
 
+import { ongoingOutageText } from "../../../properties/histories/outage-at-most.ts";
 import {
   findMetricRecord,
   getMetricLabel,
@@ -59,7 +60,7 @@ export function readMetricBounds(entry: Entry): FileExpectation {
     label: `${region === undefined ? "" : `${region}: `}${getMetricLabel(name)} ${range}`,
     statement: `${capitalize(range)} for this metric: ${lowerFirst(describeMetric(name, metric))}`,
     source: "the scenario file",
-    judge(measures): Finding {
+    judge(measures, _earlierCases, facts): Finding {
       const measure = findMeasure(measures, name, metric, region);
       if (measure === undefined)
         return {
@@ -71,6 +72,12 @@ export function readMetricBounds(entry: Entry): FileExpectation {
       // Converting units can cause a rounding error.
       const isMet = value >= atLeast * (1 - 1e-12) && value <= atMost * (1 + 1e-12);
       const reason = `measured ${measureText(measure)}, expected ${range}`;
+      const limitsOutage = name === "longestOutage" ? max : name === "ninesPerMonth" && min;
+      const isOpen =
+        (limitsOutage && facts?.endsInOutage) ||
+        (name === "minorityOutage" && max && facts?.minorityOutage?.isUnfinished);
+      if (isMet && isOpen)
+        return { verdict: "unknown", checked: 1, reason: `${reason}, ${ongoingOutageText}` };
       return { verdict: isMet ? "holds" : "broken", checked: 1, reason };
     },
   };

@@ -1,0 +1,44 @@
+/**
+ * A run heals every fault when the workload ends, so that its final reads can succeed. A request
+ * that was waiting for a permanent fault to end then gets a response that it would never have had.
+ */
+
+import type { Operation } from "../../sim/client/history.ts";
+import type { RequestId } from "../../sim/client/operation.ts";
+import { minOutage } from "../../sim/client/outage.ts";
+import { classifyFailure, classifyRequest } from "../../sim/client/request-classes.ts";
+
+/**
+ * Returns a function that takes each attempt as it completes, and is true if it needed the healing.
+ *
+ * @param from the start of the last permanent fault
+ */
+export function watchForcedHealing(
+  from: number,
+  healedAt: number,
+): (attempt: Operation) => boolean {
+  const failingSince = new Map<RequestId, number>();
+  /** By client and request class, the longest wait that ended although the faults were active. */
+  const longestWaits = new Map<string, number>();
+  const blockedClients = new Set<number>();
+  return (attempt) => {
+    const { request, retryOf, client, phase, invoked, completed = invoked } = attempt;
+    if (phase !== "load") return false;
+    const failure = classifyFailure(attempt);
+    const since = failingSince.get(retryOf ?? request) ?? invoked;
+    if (failure?.cause === "failed") failingSince.set(retryOf ?? request, since);
+    else failingSince.delete(retryOf ?? request);
+    if (failure !== undefined) return false;
+    const group = `${client} ${classifyRequest(attempt)}`;
+    const [wait, longestWait] = [completed - since, longestWaits.get(group) ?? 0];
+    if (completed < healedAt) {
+      if (since >= from && wait > longestWait) longestWaits.set(group, wait);
+      return false;
+    }
+    // This is the next step of an earlier request, such as the write of a read-modify-write.
+    if (since >= healedAt && blockedClients.has(client)) return true;
+    const isBlocked = wait > 2 * longestWait && (wait >= minOutage || since < invoked);
+    if (isBlocked) blockedClients.add(client);
+    return isBlocked;
+  };
+}

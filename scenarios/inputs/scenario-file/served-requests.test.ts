@@ -1,0 +1,42 @@
+/** Which requests count as served, and what a result says about the others. */
+
+import test from "ava";
+import { describeOutcome, formatHeadline } from "../../../properties/outcome/outcome.ts";
+import { withPlainSpaces } from "../../engine/runner/answer.ts";
+import { runFile } from "./run-file.test-helper.ts";
+
+async function run(...lines: readonly string[]) {
+  const { result } = await runFile(lines.join("\n"));
+  const { facts, measures } = result.cases[0]!;
+  const outcome = describeOutcome(result);
+  const headline = withPlainSpaces(formatHeadline(outcome));
+  return { ...result, measures, requests: facts!.requests!, tone: outcome.tone, headline };
+}
+
+const runMongodb = (fault: string, expect = "{ metrics: { requestsServed: { min: 99% } } }") =>
+  run(
+    "systems: [mongodb]",
+    "workload: { rate: 10/s, writes: 100% }",
+    `faults: [{ at: 5s, ${fault} }]`,
+    "duration: 20s",
+    `expect: ${expect}`,
+  );
+
+test("requests that wait for a permanent fault to heal are not served", async (t) => {
+  const { verdict, requests, measures } = await runMongodb("crash: followers");
+  t.is(verdict, "broken");
+  t.true(Math.abs(measures.requestsServed!.value - 0.25) < 0.06);
+  t.is(measures.writeOk!.value, requests.served);
+  t.like(requests.failures, [{ reason: "still-waiting", count: requests.total - requests.served }]);
+  t.is(measures.acknowledged!.value, requests.total);
+});
+
+test("late responses count if the fault was due to end, or only slowed them [long]", async (t) => {
+  for (const fault of ["crash: followers, for: 15s", "slow-link: 400ms"])
+    t.is((await runMongodb(fault)).measures.requestsServed!.value, 1, fault);
+});
+
+test("an outage that has not ended cannot meet an upper limit [long]", async (t) => {
+  for (const expect of ["{ maxOutage: 1min }", "{ metrics: { longestOutage: { max: 1min } } }"])
+    t.is((await runMongodb("crash: followers", expect)).verdict, "unknown", expect);
+});

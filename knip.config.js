@@ -9,7 +9,7 @@ export default {
     "cli/fixtures/*.ts",
     "scripts/real-servers/worker.ts",
     "scripts/browser-modules/*.js",
-    "scripts/{ava-setup,check-programs,declare-tests,import-compiled,loader-hooks,register}.js",
+    "scripts/{ava-setup,check-programs,declare-tests,import-compiled,register}.js",
     "docs/your-own-code/*.js",
     ".ci/{own-code,released-names}.js",
     "bench/{main,sdk-process,sweep-process}.ts",

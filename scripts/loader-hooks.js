@@ -1,9 +1,12 @@
+/** These hooks work both synchronously and on a loader thread. */
+
 import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { output, toCompiledUrl } from "./paths.js";
 
 /** @type {import("node:module").ResolveHook} */
-export async function resolve(specifier, context, nextResolve) {
+export function resolve(specifier, context, nextResolve) {
   if (specifier.startsWith(".") && context.parentURL?.startsWith(output.href)) {
     return {
       url: new URL(specifier, context.parentURL).href,
@@ -11,7 +14,12 @@ export async function resolve(specifier, context, nextResolve) {
       shortCircuit: true,
     };
   }
-  const resolved = await nextResolve(specifier, context);
+  const resolved = nextResolve(specifier, context);
+  return resolved instanceof Promise ? resolved.then(redirect) : redirect(resolved);
+}
+
+/** @param {import("node:module").ResolveFnOutput} resolved */
+function redirect(resolved) {
   const url = toCompiledUrl(resolved.url);
   return url === resolved.url ? resolved : { url, format: "module" };
 }
@@ -21,11 +29,12 @@ export async function resolve(specifier, context, nextResolve) {
  *
  * @type {import("node:module").LoadHook}
  */
-export async function load(url, context, nextLoad) {
+export function load(url, context, nextLoad) {
   if (!/^file:.*\.m?ts$/.test(url)) return nextLoad(url, context);
-  const { transform } = await import("esbuild");
+  /** @type {typeof import("esbuild")} */
+  const { transformSync } = createRequire(import.meta.url)("esbuild");
   const sourcefile = fileURLToPath(url);
-  const { code } = await transform(readFileSync(sourcefile, "utf8"), {
+  const { code } = transformSync(readFileSync(sourcefile, "utf8"), {
     loader: "ts",
     sourcefile,
     sourcemap: "inline",

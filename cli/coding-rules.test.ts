@@ -100,6 +100,32 @@ test("counts in messages use the correct singular or plural: 1 item, 2 items", (
   t.deepEqual(found, []);
 });
 
+/** Matches a search in a variable that holds prose. Replacing text is not covered. */
+const prose = "\\b(?:message|note|remark|sentence|warning|caveat|headline)";
+const proseSearch = new RegExp(
+  `${prose}\\??\\.(?:includes|startsWith|endsWith|match|matchAll|search|indexOf|split)\\(|\\.(?:test|exec)\\([\\w.]*${prose}\\)`,
+);
+
+test("no code searches our own notes or error messages; add a field to the note or error", (t) => {
+  const found = [...pure, ...["aws", "api", "cli"].flatMap(filesUnder)].filter(
+    (file) =>
+      !bundledScripts.test(file) &&
+      proseSearch.test(withoutComments(readFileSync(root + file, "utf8"))),
+  );
+  const allowed = {
+    "cli/catalog/user-scenario/user-code-error.ts": "errors of Node.js",
+    "cli/command.ts": "errors of commander",
+    "cli/commands/sweep/redis/connect.ts": "errors of Redis",
+    "cli/options/fault-flags.ts": "errors of the YAML parser",
+    "cli/run-store/stored-table.ts": "notes that earlier releases stored",
+    "reports/browser/playground.ts": "final punctuation",
+    "scenarios/engine/model-checker/explore.ts": "the check's name in a model's result",
+    "scenarios/inputs/scenario-file/document.ts": "errors of the YAML parser",
+    "sim/kernel/check-mode/checked.ts": "errors of V8",
+  };
+  t.deepEqual(found.sort(compare), Object.keys(allowed));
+});
+
 test("no file in the deterministic folders exceeds its size limit", (t) => {
   const long = pure
     .map((file) => ({ file, lines: readFileSync(root + file, "utf8").split("\n").length - 1 }))

@@ -7,8 +7,8 @@ import { printable } from "./terminal/printable.ts";
  * 254.
  */
 export class UsageError extends Error {
-  constructor(message: string) {
-    super(printable(message));
+  constructor(message: string, options?: ErrorOptions) {
+    super(printable(message), options);
     this.name = "UsageError";
   }
 }
@@ -24,7 +24,7 @@ export function withUsageErrors<Result>(parse: () => Result): Result {
 
 /** Converts a RangeError, which describes invalid input, to a usage error. Others are unchanged. */
 export const toUsageError = (error: unknown): unknown =>
-  error instanceof RangeError ? new UsageError(error.message) : error;
+  error instanceof RangeError ? new UsageError(error.message, { cause: error }) : error;
 
 /** Calls `work`, and reports its RangeError as a usage error. */
 export function withRangeErrorsAsUsage<Result>(work: () => Result): Result {

@@ -5,6 +5,7 @@ import { findIneffectiveFaults } from "../../scenarios/engine/runner/ineffective
 import { type PrepareOptions, prepare } from "../../scenarios/engine/runner/prepare.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { isObject } from "../../scenarios/inputs/parsing.ts";
+import { FaultError } from "../../sim/faults/fault-error.ts";
 import { readSchedule, readTimeline } from "../../sim/faults/read-schedule.ts";
 import { isTimelineEntry } from "../../sim/faults/timeline-entry.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
@@ -105,13 +106,14 @@ export function validateUserSchedule(
   options: PrepareOptions,
 ): void {
   const { entries } = schedule;
-  const nameFaultAt = (index: number) => nameFault(schedule, index);
   try {
     rejectLateFaults(schedule, checkChanges(scenario, options.changes, options.workload));
   } catch (error) {
-    if (!(error instanceof UsageError) || entries === undefined) throw error;
+    const cause = error instanceof UsageError && error.cause;
+    if (!(cause instanceof FaultError && cause.location && entries)) throw error;
+    const { index, kind } = cause.location;
     throw new UsageError(
-      error.message.replace(/^Fault (\d+)/, (_, number) => nameFaultAt(number - 1)),
+      `${nameFault(schedule, index)}${kind ? ` (${kind})` : ""}${cause.detail}.`,
     );
   }
   rejectIneffectiveFaults(schedule, () =>

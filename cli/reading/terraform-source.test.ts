@@ -67,9 +67,9 @@ resource "aws_appautoscaling_policy" "writes" {
   target_tracking_scaling_policy_configuration { target_value = 55 }
 }`,
   });
-  const { noteDetails, ...table } = described;
+  const { noteDetails, ...fields } = described;
   t.like(noteDetails, [{ subject: "var.stage" }, { subject: "var.indexes" }]);
-  t.deepEqual(table, {
+  t.deepEqual(fields, {
     name: "orders",
     partitionKey: "id",
     capacity: {

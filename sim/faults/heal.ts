@@ -2,6 +2,7 @@
 
 import type { Duration } from "../kernel/time.ts";
 import { oneOf } from "../parts/nearest.ts";
+import { FaultError, type FaultLocation, withKind } from "./fault-error.ts";
 import { formatExactDuration } from "./fault-formatting.ts";
 import { endOfWorkload } from "./fault-interval.ts";
 import { otherZonesNames, parseRoleName } from "./role-names.ts";
@@ -14,19 +15,23 @@ export interface Heal {
   /** "all", kinds of fault, or targets as the faults name them. */
   readonly names: readonly string[];
   /** The start of an error message. */
-  readonly where: string;
+  readonly where: FaultLocation;
 }
 
 /** @throws RangeError that starts with `where` */
-export function readHeal({ heal, at, ...rest }: RawFault, where: string): Heal {
-  const location = `${where} (heal)`;
+export function readHeal({ heal, at, ...rest }: RawFault, where: FaultLocation): Heal {
+  const location = withKind(where, "heal");
   const [unknown] = Object.keys(rest);
   if (unknown !== undefined)
-    throw new RangeError(`${location}: there is no field "${unknown}"; expected only at and heal.`);
+    throw new FaultError(location, `: there is no field "${unknown}"; expected only at and heal`, [
+      unknown,
+    ]);
   const names = [heal === true ? "all" : heal].flat();
   if (names.length === 0 || !names.every((name) => typeof name === "string")) {
-    throw new RangeError(
-      `${location}: "heal" is ${JSON.stringify(heal)}; expected all, a kind of fault, or the target of an earlier fault.`,
+    throw new FaultError(
+      location,
+      `: "heal" is ${JSON.stringify(heal)}; expected all, a kind of fault, or the target of an earlier fault`,
+      ["heal"],
     );
   }
   return { at: parseTime(at, "at", location) as Duration, names, where: location };
@@ -49,10 +54,12 @@ export function applyHeal(faults: readonly FaultSpec[], { at, names, where }: He
       .filter((target) => !otherZonesNames.includes(target));
     const valid = new Set(["all", ...targets, ...active.map(({ kind }) => kind)]);
     const time = formatExactDuration(at);
-    throw new RangeError(
+    throw new FaultError(
+      where,
       active.length === 0
-        ? `${where} has no effect, because no fault is active at ${time}; expected an earlier fault that has not ended.`
-        : `${where} refers to "${unmatched}", which no fault that is active at ${time} names; expected ${oneOf([...valid])}.`,
+        ? ` has no effect, because no fault is active at ${time}; expected an earlier fault that has not ended`
+        : ` refers to "${unmatched}", which no fault that is active at ${time} names; expected ${oneOf([...valid])}`,
+      active.length === 0 ? [] : [unmatched],
     );
   }
   return faults.map((spec) =>

@@ -8,6 +8,7 @@ import { connectionResetKind } from "./connection-reset.ts";
 import { crashKind } from "./crash.ts";
 import { cutKind } from "./cut.ts";
 import { duplicationKind } from "./duplication.ts";
+import { FaultError, type FaultLocation } from "./fault-error.ts";
 import { killKind } from "./kill.ts";
 import { lostUnsyncedWritesKind } from "./lost-unsynced-writes.ts";
 import { oneWayCutKind } from "./one-way-cut.ts";
@@ -59,15 +60,19 @@ export const faultKindNames = Object.keys(faultKinds) as readonly FaultKindName[
  *
  * @throws RangeError with the closest match if it is unknown
  */
-export function parseFaultKind(name: unknown, where: string): FaultKindName {
+export function parseFaultKind(name: unknown, where: FaultLocation): FaultKindName {
   const kind = faultKindNames.find((known) => known === name);
   if (kind !== undefined) return kind;
   if (typeof name !== "string") {
-    throw new RangeError(
-      `${where}: "kind" is ${JSON.stringify(name) ?? "missing"}; expected one of ${faultKindNames.join(", ")}.`,
+    throw new FaultError(
+      where,
+      `: "kind" is ${JSON.stringify(name) ?? "missing"}; expected one of ${faultKindNames.join(", ")}`,
+      ["kind"],
     );
   }
-  throw new RangeError(
-    `${where}: there is no kind "${name}"; ${suggestNearest(name, faultKindNames)}.`,
+  throw new FaultError(
+    where,
+    `: there is no kind "${name}"; ${suggestNearest(name, faultKindNames)}`,
+    ["kind", name],
   );
 }

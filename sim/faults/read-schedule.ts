@@ -1,3 +1,4 @@
+import { FaultError, type FaultLocation, withKind } from "./fault-error.ts";
 import type { Field } from "./field.ts";
 import { applyHeal, type Heal, readHeal } from "./heal.ts";
 import { parseFaultKind } from "./kinds.ts";
@@ -43,7 +44,7 @@ export function readTimeline(
   const heals: (Heal & { readonly index: number })[] = [];
   const faults = entries.flatMap((entry, index) =>
     attempt(index, () => {
-      const where = `Fault ${index + 1}`;
+      const where = { index };
       if (!isHeal(entry)) return readFaults(entry, where).map((spec) => ({ spec, index }));
       heals.push({ ...readHeal(entry, where), index });
       return [];
@@ -63,17 +64,19 @@ const isHeal = (entry: unknown): entry is RawFault =>
  *
  * @throws RangeError that starts with `where`
  */
-export function readFaults(data: unknown, where: string): FaultSpec[] {
+export function readFaults(data: unknown, where: FaultLocation): FaultSpec[] {
   if (typeof data !== "object" || data === null || Array.isArray(data)) {
-    throw new RangeError(`${where} is ${formatValue(data)}; expected an object with a "kind".`);
+    throw new FaultError(where, ` is ${formatValue(data)}; expected an object with a "kind"`);
   }
   if (isHeal(data))
-    throw new RangeError(`${where}: "heal" is not supported here; expected "for" on the fault.`);
+    throw new FaultError(where, ': "heal" is not supported here; expected "for" on the fault', [
+      "heal",
+    ]);
   const entry = data as RawFault;
   return (isTimelineEntry(entry) ? expandTimelineEntry(entry, where) : [entry]).map((fault) => {
     const kind = parseFaultKind(fault.kind, where);
     const shape = getFaultKind({ kind });
-    const location = `${where} (${kind})`;
+    const location = withKind(where, kind);
     return parseFaultSpec(shape, convertUnits(fault, shape.fields, location), location);
   });
 }
@@ -82,7 +85,7 @@ export function readFaults(data: unknown, where: string): FaultSpec[] {
 function convertUnits(
   fault: RawFault,
   fields: Readonly<Record<string, Field<unknown>>>,
-  where: string,
+  where: FaultLocation,
 ): RawFault {
   const converted = { ...fault };
   for (const [name, { unit }] of Object.entries(fields)) {

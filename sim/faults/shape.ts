@@ -1,5 +1,6 @@
 import type { Fault } from "../kernel/fault.ts";
 import { suggestNearest } from "../parts/nearest.ts";
+import { FaultError, type FaultLocation } from "./fault-error.ts";
 import type { NamePlaces } from "./fault-formatting.ts";
 import { type FaultInterval, toSimTimes } from "./fault-interval.ts";
 import type { Field } from "./field.ts";
@@ -56,7 +57,7 @@ type RawFields = Readonly<Record<string, unknown>>;
 export function parseFaultSpec<Spec extends { readonly kind: string }>(
   shape: FaultShape<Spec>,
   input: object,
-  where: string = shape.kind,
+  where: FaultLocation = shape.kind,
 ): Spec {
   const fields: Readonly<Record<string, Field<unknown>>> = shape.fields;
   rejectUnknownFields(Object.keys(input), Object.keys(fields), where);
@@ -68,27 +69,37 @@ export function parseFaultSpec<Spec extends { readonly kind: string }>(
   // Every field has been validated, so the record has the fault's type.
   const spec = parsed as unknown as Spec;
   const inconsistency = shape.clash?.(spec);
-  if (inconsistency !== undefined) throw new RangeError(`${where}: ${inconsistency}.`);
+  if (inconsistency !== undefined) throw new FaultError(where, `: ${inconsistency}`);
   return spec;
 }
 
 function rejectUnknownFields(
   fieldNames: readonly string[],
   known: readonly string[],
-  where: string,
+  where: FaultLocation,
 ): void {
   for (const name of fieldNames) {
     if (name === "kind" || known.includes(name)) continue;
-    throw new RangeError(`${where}: there is no field "${name}"; ${suggestNearest(name, known)}.`);
+    throw new FaultError(where, `: there is no field "${name}"; ${suggestNearest(name, known)}`, [
+      name,
+    ]);
   }
 }
 
-function readField(name: string, field: Field<unknown>, input: RawFields, where: string): unknown {
+function readField(
+  name: string,
+  field: Field<unknown>,
+  input: RawFields,
+  where: FaultLocation,
+): unknown {
   const value = input[name];
   if (value === undefined && field.whenAbsent.kind === "default") return field.whenAbsent.value;
   if (value === undefined && field.whenAbsent.kind === "left-out") return undefined;
   const result = field.read(value);
   if ("value" in result) return result.value;
   const actualText = value === undefined ? "missing" : JSON.stringify(value);
-  throw new RangeError(`${where}: "${name}" is ${actualText}; expected ${result.expected}.`);
+  throw new FaultError(where, `: "${name}" is ${actualText}; expected ${result.expected}`, [
+    name,
+    value,
+  ]);
 }

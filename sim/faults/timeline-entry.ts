@@ -5,6 +5,7 @@
 
 import { parseDuration } from "../parts/duration-text.ts";
 import { suggestNearest } from "../parts/nearest.ts";
+import { FaultError, type FaultLocation, withKind } from "./fault-error.ts";
 import { endOfWorkload } from "./fault-interval.ts";
 import type { Field } from "./field.ts";
 import { type FaultKindName, faultKindNames, faultKinds } from "./kinds.ts";
@@ -51,10 +52,10 @@ export const isTimelineEntry = (entry: RawFault): boolean =>
  *
  * @throws RangeError that starts with `where`
  */
-export function expandTimelineEntry(entry: RawFault, where: string): readonly RawFault[] {
+export function expandTimelineEntry(entry: RawFault, where: FaultLocation): readonly RawFault[] {
   const action = findAction(entry, where);
   const kind = kindAliases[action] ?? (action as FaultKindName);
-  const location = `${where} (${action})`;
+  const location = withKind(where, action);
   const fault = {
     kind,
     ...readInterval(entry, kind, location),
@@ -82,7 +83,7 @@ function readOptions(
   entry: RawFault,
   action: string,
   kind: FaultKindName,
-  where: string,
+  where: FaultLocation,
 ): RawFault {
   const fields = getFields(kind);
   const optionNames = listEntryFields(kind).slice(1);
@@ -91,19 +92,21 @@ function readOptions(
   for (const [name, value] of Object.entries(entry)) {
     if (name === action) continue;
     if (!known.includes(name))
-      throw new RangeError(
-        `${where}: there is no field "${name}"; ${suggestNearest(name, known)}.`,
-      );
+      throw new FaultError(where, `: there is no field "${name}"; ${suggestNearest(name, known)}`, [
+        name,
+      ]);
     if (optionNames.includes(name)) options[name] = normalize(value, fields[name]!, name, where);
   }
   return options;
 }
 
-function rejectSingleSide(value: unknown, where: string): void {
+function rejectSingleSide(value: unknown, where: FaultLocation): void {
   const sides = [value].flat();
   if (sides.length !== 1 || typeof sides[0] !== "string") return;
-  throw new RangeError(
-    `${where} has only one side, "${value}"; expected isolate: ${value}, or two or more sides such as [a, [b, c]].`,
+  throw new FaultError(
+    where,
+    ` has only one side, "${value}"; expected isolate: ${value}, or two or more sides such as [a, [b, c]]`,
+    [sides[0]],
   );
 }
 
@@ -114,30 +117,36 @@ export function listEntryFields(kind: FaultKindName): readonly string[] {
   return names.includes(kind) ? [kind, ...names.filter((name) => name !== kind)] : names;
 }
 
-function findAction(entry: RawFault, where: string): string {
+function findAction(entry: RawFault, where: FaultLocation): string {
   const [action, another] = Object.keys(entry).filter((key) => timelineActions.includes(key));
   if (another !== undefined) {
-    throw new RangeError(
-      `${where} has both "${action}" and "${another}"; expected one fault per entry.`,
+    throw new FaultError(
+      where,
+      ` has both "${action}" and "${another}"; expected one fault per entry`,
+      [another],
     );
   }
   if (action !== undefined) return action;
   const unknown = Object.keys(entry).find((key) => !timeKeys.includes(key));
   const actions = [...timelineActions, "heal"];
   if (unknown === undefined)
-    throw new RangeError(`${where} names no fault; expected one of ${actions.join(", ")}.`);
+    throw new FaultError(where, ` names no fault; expected one of ${actions.join(", ")}`);
   const similar = Object.hasOwn(similarActions, unknown) ? similarActions[unknown]! : unknown;
-  throw new RangeError(
-    `${where}: there is no fault "${unknown}"; ${suggestNearest(similar, actions)}.`,
+  throw new FaultError(
+    where,
+    `: there is no fault "${unknown}"; ${suggestNearest(similar, actions)}`,
+    [unknown],
   );
 }
 
 /** Without `for` or `until`, a restart is immediate and any other fault lasts to the end. */
-function readInterval(entry: RawFault, kind: FaultKindName, where: string): RawFault {
+function readInterval(entry: RawFault, kind: FaultKindName, where: FaultLocation): RawFault {
   const from = parseTime(entry.at, "at", where);
   if (!("until" in faultKinds[kind].fields)) return { from };
   if (entry.for !== undefined && entry.until !== undefined) {
-    throw new RangeError(`${where} has both "for" and "until"; expected only one of them.`);
+    throw new FaultError(where, ' has both "for" and "until"; expected only one of them', [
+      "until",
+    ]);
   }
   if (entry.for === undefined && entry.until === undefined) {
     return { from, until: kind === "restart" ? from : endOfWorkload };
@@ -145,13 +154,20 @@ function readInterval(entry: RawFault, kind: FaultKindName, where: string): RawF
   const name = entry.for === undefined ? "until" : "for";
   const until = parseTime(entry[name], name, where) + (name === "for" ? from : 0);
   if (until > from || (until === from && kind === "restart")) return { from, until };
-  throw new RangeError(
-    `${where}: "${name}" is ${JSON.stringify(entry[name])}; expected the fault to end after it starts at ${entry.at}.`,
+  throw new FaultError(
+    where,
+    `: "${name}" is ${JSON.stringify(entry[name])}; expected the fault to end after it starts at ${entry.at}`,
+    [name, entry[name]],
   );
 }
 
 /** Accepts a single place for a list of places, and requires a unit for times. */
-function normalize(value: unknown, { unit }: Field<unknown>, name: string, where: string): unknown {
+function normalize(
+  value: unknown,
+  { unit }: Field<unknown>,
+  name: string,
+  where: FaultLocation,
+): unknown {
   if (isTimeUnit(unit)) return parseTime(value, name, where);
   if (unit === "places") return toList(value);
   return unit.endsWith("groups of places") && Array.isArray(value) ? value.map(toList) : value;
@@ -162,7 +178,7 @@ const toList = (value: unknown): unknown => (typeof value === "string" ? [value]
 export const isTimeUnit = (unit: string): boolean => unit === "µs" || unit === "µs since the start";
 
 /** Parses a time such as "10s" or "-50ms". A plain number other than 0 would be ambiguous. */
-export function parseTime(value: unknown, name: string, where: string): number {
+export function parseTime(value: unknown, name: string, where: FaultLocation): number {
   if (value === 0) return 0;
   const text = typeof value === "string" ? value.trim() : "";
   const length = parseDuration(text.replace(/^[-+]/, ""));
@@ -170,7 +186,9 @@ export function parseTime(value: unknown, name: string, where: string): number {
   if (length !== undefined && !(isNegative && timeKeys.includes(name))) {
     return isNegative ? -length : length;
   }
-  throw new RangeError(
-    `${where}: "${name}" is ${JSON.stringify(value) ?? "missing"}; expected a time with a unit, such as 10s, 500ms or 2min.`,
+  throw new FaultError(
+    where,
+    `: "${name}" is ${JSON.stringify(value) ?? "missing"}; expected a time with a unit, such as 10s, 500ms or 2min`,
+    [name, value],
   );
 }

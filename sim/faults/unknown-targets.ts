@@ -1,4 +1,5 @@
 import { suggestNearest } from "../parts/nearest.ts";
+import { FaultError, type FaultLocation } from "./fault-error.ts";
 import type { Field } from "./field.ts";
 import { faultKinds, parseFaultKind } from "./kinds.ts";
 import type { FaultSpec } from "./schedule.ts";
@@ -18,17 +19,16 @@ export interface Targets {
  */
 export function validateFaultTargets(schedule: readonly FaultSpec[], known: Targets): void {
   for (const [index, spec] of schedule.entries()) {
-    const kind = parseFaultKind(spec?.kind, `Fault ${index + 1}`);
+    const kind = parseFaultKind(spec?.kind, { index });
     for (const [name, field] of Object.entries<Field<unknown>>(faultKinds[kind].fields)) {
       if (field.names === undefined) continue;
-      const where = `Fault ${index + 1} (${kind}): "${name}"`;
       // A spec has exactly the fields of its shape.
       const value = (spec as unknown as Readonly<Record<string, unknown>>)[name];
       const allowed = Array.isArray(value)
         ? known
         : { machines: known.machines, zones: known.zones };
       for (const target of flattenStrings(value))
-        requireKnownTarget(target, field.names, allowed, where);
+        requireKnownTarget(target, field.names, allowed, { index, kind }, name);
     }
   }
 }
@@ -37,7 +37,8 @@ function requireKnownTarget(
   target: string,
   targetType: "machine" | "zone" | "place",
   { machines, zones, groups = [] }: Targets,
-  where: string,
+  where: FaultLocation,
+  field: string,
 ): void {
   const known = { machine: machines, zone: zones, place: [...zones, ...machines, ...groups] }[
     targetType
@@ -45,12 +46,17 @@ function requireKnownTarget(
   if (known.includes(target)) return;
   const kind = targetType === "place" ? "machine or zone" : targetType;
   if (targetType === "machine" && zones.includes(target)) {
-    throw new RangeError(
-      `${where} refers to the zone "${target}"; expected a machine, or the fault "zone-outage".`,
+    throw new FaultError(
+      where,
+      `: "${field}" refers to the zone "${target}"; expected a machine, or the fault "zone-outage"`,
+      [field, target],
     );
   }
   const hint = known.length === 0 ? "none exists" : suggestNearest(target, known);
-  throw new RangeError(`${where} refers to the unknown ${kind} "${target}"; ${hint}.`);
+  throw new FaultError(where, `: "${field}" refers to the unknown ${kind} "${target}"; ${hint}`, [
+    field,
+    target,
+  ]);
 }
 
 /**

@@ -56,9 +56,13 @@ const listPrefixes = (name: string): readonly string[] =>
  * Returns the end of an error about an unknown name: `: did you mean run?`, or `: expected list,
  * run or replay` if no name is close.
  */
-export function didYouMean(input: string, valid: readonly string[]): string {
+export const didYouMean = (input: string, valid: readonly string[]): string =>
+  `: ${suggestName(input, valid)}`;
+
+/** Like `didYouMean`, without the colon. */
+export function suggestName(input: string, valid: readonly string[]): string {
   const name = findNearestName(input, valid);
-  return name === undefined ? `: expected ${oneOf(valid)}` : `: did you mean ${name}?`;
+  return name === undefined ? `expected ${oneOf(valid)}` : `did you mean ${name}?`;
 }
 
 /** A clause for an error message: `the nearest is "crash"`, or the valid names if none is close. */

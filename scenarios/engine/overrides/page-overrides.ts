@@ -3,6 +3,7 @@
 import type { IndexQueries } from "../../../sim/client/workload/page-choice.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import { suggestNearest } from "../../../sim/parts/nearest.ts";
+import { addIndexToFile, OptionError } from "./option-error.ts";
 
 export interface PageOverrides {
   /** Queries and scans filter on one value of this attribute. */
@@ -23,13 +24,22 @@ export function overrideQueriesAndScans(
   if ([filter, segments, index, limit].every((each) => each === undefined)) return {};
   const { attributes = [], queries, scans, mix } = workload;
   if (limit !== undefined && !mix.query) {
-    throw new RangeError("--limit applies only to queries: add --requests query");
+    throw new OptionError(
+      ["limit"],
+      "--limit applies only to queries",
+      "add --requests query",
+      "add requests: query",
+    );
   }
   const attributeNames = attributes.map(({ name }) => name);
   if (filter !== undefined && !attributeNames.includes(filter)) {
     const expected =
       attributeNames.length === 0 ? "a table with an index" : `one of ${attributeNames.join(", ")}`;
-    throw new RangeError(`no item has the attribute "${filter}": expected ${expected}`);
+    throw new OptionError(
+      ["filter", filter],
+      `no item has the attribute "${filter}"`,
+      `expected ${expected}`,
+    );
   }
   const shared = {
     ...(filter !== undefined && { filterBy: filter }),
@@ -54,16 +64,29 @@ function selectIndex({ indexes = [], mix, reads }: DrawnWorkload, name: string):
     const names = indexes.map((each) => each.name);
     const hint =
       names.length === 0 ? "use my-table with a --table that has one" : suggestNearest(name, names);
-    throw new RangeError(`the table has no index "${name}": ${hint}`);
+    throw new OptionError(
+      ["index", name],
+      `the table has no index "${name}"`,
+      hint,
+      names.length === 0 ? addIndexToFile : hint,
+    );
   }
   if (!mix.query && !mix.scan) {
-    throw new RangeError("--index applies only to queries and scans: add --requests query");
+    throw new OptionError(
+      ["index"],
+      "--index applies only to queries and scans",
+      "add --requests query",
+      "add requests: query",
+    );
   }
   const isLocal = index.by === undefined;
   if (isLocal) return { ...index, reads };
   if (reads === "strong" && !mix.get) {
-    throw new RangeError(
-      `${name} is a GSI, which does not support strongly consistent reads: remove --reads strong`,
+    throw new OptionError(
+      ["index"],
+      `${name} is a GSI, which does not support strongly consistent reads`,
+      "remove --reads strong",
+      "remove reads: strong",
     );
   }
   return index;

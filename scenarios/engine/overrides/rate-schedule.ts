@@ -8,6 +8,7 @@ import {
 } from "../../../sim/client/workload/arrivals.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../sim/parts/duration-text.ts";
+import { OptionError } from "./option-error.ts";
 
 /** A period with a constant or linearly changing rate, in requests per second over all clients. */
 export interface RateSegment {
@@ -56,23 +57,29 @@ const maxSegments = 100_000;
 
 function validateCycle(segments: readonly RateSegment[], length: Duration | undefined): Duration {
   if (countUntimed(segments) > 0) {
-    throw new RangeError(
-      "--rate repeats, but a phase has no duration: give each one a duration, as in 100/s:55min,5000/s:5min,repeat",
+    throw new OptionError(
+      ["rate"],
+      "--rate repeats, but a phase has no duration",
+      "give each one a duration, as in 100/s:55min,5000/s:5min,repeat",
     );
   }
   const cycle = sumLengths(segments);
   const subject = `--rate repeats every ${formatDuration(cycle)}`;
   if (length === undefined)
-    throw new RangeError(`${subject} without an end: give the workload a --length`);
+    throw new OptionError(["rate"], `${subject} without an end`, "give the workload a --length");
   if (length < cycle) {
-    throw new RangeError(
-      `${subject}, but the workload lasts only ${formatDuration(length)}: give it a longer --length`,
+    throw new OptionError(
+      ["rate"],
+      `${subject}, but the workload lasts only ${formatDuration(length)}`,
+      "give it a longer --length",
     );
   }
   const count = Math.ceil(length / cycle) * segments.length;
   if (count <= maxSegments) return length;
-  throw new RangeError(
-    `${subject}, which makes ${countText(count)} phases: expected at most ${countText(maxSegments)}; lengthen the phases or shorten --length`,
+  throw new OptionError(
+    ["rate"],
+    `${subject}, which makes ${countText(count)} phases`,
+    `expected at most ${countText(maxSegments)}; lengthen the phases or shorten --length`,
   );
 }
 

@@ -10,6 +10,7 @@ import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { canGenerateKey } from "../../../sim/client/workload/key-membership.ts";
 import { listKnownKeys } from "../../../sim/client/workload/keys.ts";
 import { isRecorded } from "../../../sim/client/workload/workload.ts";
+import { FaultError } from "../../../sim/faults/fault-error.ts";
 import {
   machineRoleNames,
   otherZonesNames,
@@ -94,7 +95,7 @@ export class FaultPlaces {
   validate(schedule: readonly FaultSpec[]): void {
     for (const [index, spec] of schedule.entries()) {
       const fail: Fail = (name, hint) => {
-        throw new RangeError(`Fault ${index + 1} (${spec.kind}) refers to "${name}"${hint}.`);
+        throw new FaultError({ index, kind: spec.kind }, ` refers to "${name}"${hint}`, [name]);
       };
       for (const name of listFaultTargets(spec))
         if (!this.isConcrete(name)) this.validateKeyOrGroup(name, fail);
@@ -108,8 +109,9 @@ export class FaultPlaces {
     const index = schedule.findIndex(({ kind }) => kind === "step-down");
     if (index === -1) return;
     if (simulation.placements.some(({ role, setup }) => role.acceptsStepDown?.(setup))) return;
-    throw new RangeError(
-      `Fault ${index + 1} (step-down) needs an elected leader, but ${system.name} has none; expected restart or crash.`,
+    throw new FaultError(
+      { index, kind: "step-down" },
+      ` needs an elected leader, but ${system.name} has none; expected restart or crash`,
     );
   }
 

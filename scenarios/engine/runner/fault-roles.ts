@@ -4,6 +4,7 @@
  * Reports, replays and shrinking then see only places: the names of machines and zones.
  */
 
+import { FaultError } from "../../../sim/faults/fault-error.ts";
 import { endOfWorkload } from "../../../sim/faults/fault-interval.ts";
 import { isOpenCrash } from "../../../sim/faults/heal.ts";
 import { parseFaultKind } from "../../../sim/faults/kinds.ts";
@@ -46,7 +47,7 @@ export function resolveFaultTargets(
   firstIndex = 0,
 ): ReadonlyMap<FaultSpec, FaultOrigin> {
   const places = new FaultPlaces(context);
-  for (const [index, spec] of schedule.entries()) parseFaultKind(spec?.kind, `Fault ${index + 1}`);
+  for (const [index, spec] of schedule.entries()) parseFaultKind(spec?.kind, { index });
   places.validate(schedule);
   let faults = mergeRestarts(
     schedule.flatMap((spec, index) => {
@@ -135,9 +136,9 @@ function replaceNames(
   const names = listFaultTargets(spec);
   if (names.every((name) => places.isConcrete(name)))
     return [{ spec: moveToDriverClock(spec, places), origin }];
-  const where = `Fault ${origin.index + 1} (${spec.kind})`;
+  const where = { index: origin.index, kind: spec.kind };
   const failAt = (name: string) => (problem: string) => {
-    throw new RangeError(`${where} refers to "${name}"${problem}.`);
+    throw new FaultError(where, ` refers to "${name}"${problem}`, [name]);
   };
   const targets = new Map<string, NamedPlaces>();
   const isOtherZones = (name: string) => otherZonesNames.includes(name) && !places.isConcrete(name);
@@ -146,7 +147,7 @@ function replaceNames(
   const namedPlaces = [...targets.values()].flatMap((target) => target.places);
   const others = zones.filter((zone) => !namedPlaces.includes(zone));
   if (others.length === 0 && names.some(isOtherZones))
-    throw new RangeError(`${where} leaves no zone on its other side.`);
+    throw new FaultError(where, " leaves no zone on its other side");
   const findPlaces = (name: string) => targets.get(name)?.places ?? others;
   const specs =
     "machine" in spec || "zone" in spec

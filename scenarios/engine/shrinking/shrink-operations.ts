@@ -35,7 +35,7 @@ export const keepMentioned: ShrinkPass = (failure, _target, trials) => {
 
 /**
  * Returns two candidate lists: the requests that the failed check names, and all requests for their
- * keys or for keys in the failure message.
+ * keys.
  */
 function guessRelevant({
   script: { operations },
@@ -43,7 +43,7 @@ function guessRelevant({
 }: FailingScript): (readonly ScriptOperation[])[] {
   const ids = new Set<number>(found.operations);
   const named = operations.filter((each) => each.ids?.some((id) => ids.has(id)));
-  const keys = new Set([...named.flatMap(listKeys), ...found.reason.split(/[^\w-]+/)]);
+  const keys = new Set(named.flatMap(listKeys));
   return [named, operations.filter((each) => listKeys(each).some((key) => keys.has(key)))];
 }
 

@@ -1,8 +1,22 @@
+import { FaultError } from "../../../sim/faults/fault-error.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/duration-text.ts";
 import { findNearestName, suggestNearest } from "../../../sim/parts/nearest.ts";
 import { InputError, isObject } from "../parsing.ts";
 import type { ParsedDocument, Path } from "./document.ts";
+
+/** An error about one value of a scenario file. */
+export class EntryError extends InputError {
+  readonly path: Path;
+  /** The message without the position. */
+  readonly reason: string;
+
+  constructor(position: string, path: Path, reason: string) {
+    super(`${position}: ${reason}`);
+    this.path = path;
+    this.reason = reason;
+  }
+}
 
 /** A value of a scenario file together with its position. Its readers throw `InputError`. */
 export class Entry {
@@ -28,7 +42,7 @@ export class Entry {
   }
 
   fail(message: string, part: "key" | "value" = "value"): never {
-    throw new InputError(this.describe(message, part));
+    throw new EntryError(this.document.locate(this.path, part), this.path, message);
   }
 
   expected(what: string): never {
@@ -117,29 +131,37 @@ export class Entry {
     return parsed ?? this.expected("a duration with a unit, such as 500ms, 30s or 2min");
   }
 
-  /**
-   * Runs `work`, and adds this value's position to any user-facing error. If the message quotes a
-   * nested key or value, the error points at that instead.
-   */
-  attempt<Result>(work: () => Result, reword = (message: string) => message): Result {
+  /** Runs `work`, and adds this value's position to any user-facing error. */
+  attempt<Result>(work: () => Result): Result {
     try {
       return work();
     } catch (error) {
       if (!(error instanceof RangeError || error instanceof InputError)) throw error;
-      return this.failAtQuoted(reword(error.message));
+      return this.failWith(error);
     }
   }
 
-  failAtQuoted(message: string): never {
-    // Ignore the hint at the end of the message, because it quotes valid names.
-    const [cause = ""] = message.split(/; (?:the nearest|expected)|: (?:did you mean|expected)/);
-    const descendants = this.descendants();
-    const withoutLists = cause.replace(/\[.*\]/, "");
-    for (const [, word] of [...withoutLists.matchAll(/"([^"]+)"/g)].reverse()) {
-      descendants.find(({ value }) => value === word)?.fail(message);
-      descendants.find(({ path }) => path.at(-1) === word)?.fail(message, "key");
+  /** Reports an error at this value. The position replaces the number of a fault. */
+  failWith(error: Error, prefix = ""): never {
+    if (!(error instanceof FaultError)) return this.fail(prefix + error.message);
+    const kind = error.location?.kind;
+    const subject = kind === "heal" ? "the heal" : `the ${kind ? `${kind} ` : ""}fault`;
+    return this.failAt(error.path, prefix + subject + error.detail);
+  }
+
+  /**
+   * Fails at the nested key or text that the path leads to. A step that the file lacks is skipped,
+   * because a short form such as `crash: a` omits the field's name.
+   */
+  failAt(path: readonly unknown[], message: string, part: "key" | "value" = "value"): never {
+    if (path.length === 0) return this.fail(message, part);
+    const [step, ...rest] = path;
+    if (typeof step === "string") {
+      const nested = this.descendants();
+      [this, ...nested].find(({ value }) => value === step)?.failAt(rest, message);
+      nested.find((each) => each.path.at(-1) === step)?.failAt(rest, message, "key");
     }
-    return this.fail(message);
+    return this.failAt(rest, message, part);
   }
 
   private children(): readonly Entry[] {

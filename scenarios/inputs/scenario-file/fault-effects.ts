@@ -21,12 +21,13 @@ export function rejectMissingIndexes(faults: readonly FileFault[], table: Descri
       if (role?.kind !== "index-leader" && role?.kind !== "index-leaders") continue;
       const start = `the fault refers to "${target}", but the table has no`;
       if (indexes.length === 0) {
-        entry.failAtQuoted(
+        entry.failAt(
+          [target],
           `${start} index: expected leader, or a line such as table: {indexes: [{name: by-state, partitionKey: state}]}`,
         );
       }
       if (role.index !== undefined && !indexes.includes(role.index))
-        entry.failAtQuoted(`${start} such index; ${suggestNearest(role.index, indexes)}`);
+        entry.failAt([target], `${start} such index; ${suggestNearest(role.index, indexes)}`);
     }
   }
 }

@@ -21,17 +21,9 @@ export function readFaultTimeline(list: Entry | undefined): readonly FileFault[]
     if (!isObject(entry.value)) entry.expected(`a fault such as ${example}`);
   return readTimeline(
     entries.map(({ value }) => value),
-    (index, work) => entries[index]!.attempt(work, rewordFaultError),
+    (index, work) => entries[index]!.attempt(work),
   ).map(({ spec, index }) => ({ spec, entry: entries[index]! }));
 }
-
-/** Removes the fault's number, which the position replaces. */
-export const rewordFaultError = (message: string): string =>
-  message
-    .replace(/^Fault \d+(?: \(([^)]+)\))?/, (_, kind) =>
-      kind === "heal" ? "the heal" : `the ${kind ? `${kind} ` : ""}fault`,
-    )
-    .replace(/\.$/, "");
 
 const getLastMoment = ({ spec }: FileFault): Duration =>
   getFaultEnd(spec) === endOfWorkload ? spec.from : getFaultEnd(spec);

@@ -5,13 +5,5 @@ export const toKey = (flag: string) =>
 /** Rewrites a message about flags so that it names the keys. */
 export const withKeyNames = (message: string): string =>
   message
-    .replace(
-      /pass one with --table|use my-table with a --table that has one/,
-      "add it under table.indexes",
-    )
     .replace("(--index-coverage)", "(coverage)")
-    .replaceAll(
-      /(add|remove) --([a-z-]+) (\w[\w-]*)$/g,
-      (_, verb, flag, value) => `${verb} ${toKey(flag)}: ${value}`,
-    )
     .replaceAll(/(?<![\w-])--([a-z][a-z-]*)/g, (_, flag) => toKey(flag));

@@ -1,18 +1,17 @@
 /** Table and workload options as keys of a scenario file. */
 
+import { OptionError } from "../../engine/overrides/option-error.ts";
 import { isObject } from "../parsing.ts";
 import { describeOption, type OptionRecord } from "../workload/option-record.ts";
 import { requestKinds } from "../workload/request-kinds.ts";
 import {
   allOptions,
   type FlagName,
-  parseWorkloadFlags,
-  toFlagName,
   type WorkloadFlagValues,
   workloadFlagNames,
 } from "../workload/workload-flag-parser.ts";
 import { type Entry, suggest } from "./entry.ts";
-import { toKey, withKeyNames } from "./key-names.ts";
+import { withKeyNames } from "./key-names.ts";
 import { limits } from "./limits.ts";
 
 export type OptionEntries = Readonly<Partial<Record<FlagName, Entry>>>;
@@ -58,10 +57,9 @@ export function readOptions(entries: OptionEntries): WorkloadFlagValues {
     const entry = entries[name];
     const text = entry && readText(entry, name);
     if (entry === undefined || text === undefined) return [];
-    entry.attempt(
-      () => parseWorkloadFlags({ [name]: text }),
-      (message) => message.replace(toFlagName(name), entry.key),
-    );
+    const { parse, expected } = allOptions[name];
+    if (entry.attempt((): unknown => parse(text)) === undefined)
+      entry.failAt([text], `invalid ${entry.key} "${text}": expected ${expected}`);
     return [[name, text] as const];
   });
   const texts = Object.fromEntries(present);
@@ -113,7 +111,7 @@ function rejectUnknownRequests(entry: Entry): void {
   }
 }
 
-/** Runs `work`, rewrites the flag names in its errors as keys, and points at the first such key. */
+/** Runs `work`, rewrites the flag names in its errors as keys, and points at the option. */
 export function applyOptions<Result>(
   entries: OptionEntries,
   fallback: Entry,
@@ -123,10 +121,11 @@ export function applyOptions<Result>(
     return work();
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    const [cause = ""] = error.message.split(": ");
-    const named = [...cause.matchAll(/--([a-z-]+)/g)]
-      .map(([, flag]) => entries[toKey(flag!) as FlagName])
-      .find((entry) => entry !== undefined);
-    return (named ?? fallback).failAtQuoted(withKeyNames(error.message));
+    if (!(error instanceof OptionError)) return fallback.fail(withKeyNames(error.message));
+    const [option, ...rest] = error.path;
+    const message = withKeyNames(error.fileMessage);
+    return (
+      entries[option as FlagName]?.failAt(rest, message) ?? fallback.failAt(error.path, message)
+    );
   }
 }

@@ -3,6 +3,7 @@
 import { leadPictures } from "../../../properties/lead.ts";
 import { getSettingValues, getSystemDriver } from "../../../properties/system-checks.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
+import { FaultError } from "../../../sim/faults/fault-error.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
 import { computeSettleTime } from "../../comparison/base-case.ts";
@@ -19,7 +20,7 @@ import { parseScenarioDocument } from "./document.ts";
 import { Entry } from "./entry.ts";
 import { bindExpectations, readExpectations } from "./expectations.ts";
 import { type AssembledSystem, checkFaultEffects, rejectMissingIndexes } from "./fault-effects.ts";
-import { type FileFault, rewordFaultError } from "./faults.ts";
+import type { FileFault } from "./faults.ts";
 import { type FileSetup, readFileSetup } from "./file-setup.ts";
 import { reportIgnoredOptions } from "./ignored-options.ts";
 import { type LayoutSetting, listLayoutSettings } from "./layout.ts";
@@ -264,8 +265,7 @@ function assembleCase(
     };
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    const [, faultNumber] = /^Fault (\d+)/.exec(error.message) ?? [];
-    const entry = faults[Number(faultNumber) - 1]?.entry ?? fallback;
-    return entry.failAtQuoted(`${heading}: ${rewordFaultError(error.message)}`);
+    const fault = error instanceof FaultError ? faults[error.location?.index ?? -1] : undefined;
+    return (fault?.entry ?? fallback).failWith(error, `${heading}: `);
   }
 }

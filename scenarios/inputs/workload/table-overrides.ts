@@ -1,4 +1,4 @@
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { suggestName } from "../../../sim/parts/nearest.ts";
 import type {
   DescribedCapacity,
   DescribedIndex,
@@ -7,6 +7,7 @@ import type {
   DescribedTable,
   DescribedUpdate,
 } from "../../engine/described-table.ts";
+import { addIndexToFile, OptionError } from "../../engine/overrides/option-error.ts";
 
 /** The provisioned capacity of every GSI, or of the named ones. */
 export type IndexCapacity =
@@ -61,8 +62,10 @@ export function applyTableOverrides<Table extends Partial<DescribedTable>>(
   const capacity = resolveCapacity(table.capacity, overrides);
   validateIndexFlags(table, capacity ?? table.capacity, overrides);
   if (overrides.function !== undefined && table.regions !== undefined) {
-    throw new RangeError(
-      "--function does not support global tables: expected a table in a single Region",
+    throw new OptionError(
+      ["function"],
+      "--function does not support global tables",
+      "expected a table in a single Region",
     );
   }
   const sizeFactor = stored !== undefined && table.bytes ? stored / table.bytes : 1;
@@ -105,41 +108,54 @@ function validateIndexFlags(
   overrides: TableOverrides,
 ): void {
   const { indexWcu, indexRcu, queriedIndex } = overrides;
+  const unitsOption = indexWcu === undefined ? "indexRcu" : "indexWcu";
+  const warmOption = overrides.indexWarmWcu === undefined ? "indexWarmRcu" : "indexWarmWcu";
   const requirements = [
-    [indexWcu ?? indexRcu, "--index-wcu and --index-rcu require", "global"],
-    [
-      overrides.indexWarmWcu ?? overrides.indexWarmRcu,
-      "--index-warm-wcu and --index-warm-rcu require",
-      "global",
-    ],
-    [overrides.projection, "--projection requires"],
-    [overrides.indexCoverage, "--index-coverage requires"],
-    [queriedIndex, "--index requires"],
+    [unitsOption, "--index-wcu and --index-rcu require", "global"],
+    [warmOption, "--index-warm-wcu and --index-warm-rcu require", "global"],
+    ["projection", "--projection requires"],
+    ["indexCoverage", "--index-coverage requires"],
+    ["index", "--index requires"],
   ] as const;
-  for (const [value, flag, kind] of requirements) {
-    if (value === undefined) continue;
+  for (const [option, flag, kind] of requirements) {
+    if ((option === "index" ? queriedIndex : overrides[option]) === undefined) continue;
     if (indexes.length === 0) {
-      throw new RangeError(`${flag} a table with an index: pass one with --table`);
+      throw new OptionError(
+        [option],
+        `${flag} a table with an index`,
+        "pass one with --table",
+        addIndexToFile,
+      );
     }
     if (kind !== undefined && !indexes.some((index) => index.kind === kind)) {
-      throw new RangeError(`${flag} a table with a GSI: an LSI uses the table's capacity`);
+      throw new OptionError(
+        [option],
+        `${flag} a table with a GSI`,
+        "an LSI uses the table's capacity",
+      );
     }
   }
   const names = indexes.map(({ name }) => name);
   if (queriedIndex !== undefined && !names.includes(queriedIndex)) {
-    throw new RangeError(
-      `the table has no index "${queriedIndex}"${didYouMean(queriedIndex, names)}`,
+    throw new OptionError(
+      ["index", queriedIndex],
+      `the table has no index "${queriedIndex}"`,
+      suggestName(queriedIndex, names),
     );
   }
   const globals = indexes.filter(({ kind }) => kind === "global").map(({ name }) => name);
   for (const units of [indexWcu, indexRcu]) {
     for (const name of units !== undefined && "byName" in units ? units.byName.keys() : []) {
       if (globals.includes(name)) continue;
-      throw new RangeError(`the table has no GSI "${name}"${didYouMean(name, globals)}`);
+      throw new OptionError([name], `the table has no GSI "${name}"`, suggestName(name, globals));
     }
   }
   if ((indexWcu ?? indexRcu) !== undefined && capacity?.mode !== "provisioned") {
-    throw new RangeError("--index-wcu and --index-rcu require a provisioned table: add --wcu");
+    throw new OptionError(
+      [unitsOption],
+      "--index-wcu and --index-rcu require a provisioned table",
+      "add --wcu",
+    );
   }
 }
 

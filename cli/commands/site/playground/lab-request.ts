@@ -12,6 +12,7 @@ import { runWithObservers } from "../../../../scenarios/engine/run.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/assemble.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError } from "../../../../scenarios/inputs/parsing.ts";
+import { EntryError } from "../../../../scenarios/inputs/scenario-file/entry.ts";
 import { parseSeed } from "../../../options/seed.ts";
 import { listScenarioTableLines } from "../../run/table-lines.ts";
 import { type Catalog, loadCatalogScenario } from "./lab-catalog.ts";
@@ -100,7 +101,8 @@ async function loadFile({ state, edits }: LabRequest): Promise<LoadedScenario> {
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       // The position refers to a text that the user does not see.
-      throw new InputError(`cannot apply the change: ${error.message.replace(/^\S+:\d+: /, "")}`);
+      const reason = error instanceof EntryError ? error.reason : error.message;
+      throw new InputError(`cannot apply the change: ${reason}`);
     }
   }
   const faultEntries = (file.setup.fields.faults?.value ?? []) as readonly unknown[];

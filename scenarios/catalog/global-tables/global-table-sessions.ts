@@ -134,7 +134,7 @@ export default scenario({
     ],
   },
 
-  topology: createMultiRegionTopology(regions),
+  topology: { ...createMultiRegionTopology(regions), warmStart: true },
   client: { timeout: seconds(3) },
   faults: [],
   duration: seconds(6),

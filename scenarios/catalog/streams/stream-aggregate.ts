@@ -93,7 +93,7 @@ export default scenario({
   claims: ["S2"],
   figures: { S2: ["streamApplied", "streamReplayed", "streamLagP50", "streamLagP99"] },
 
-  topology: threeZones({ clients: 2 }),
+  topology: { ...threeZones({ clients: 2 }), warmStart: true },
   workload: openLoop({
     arrivals: poisson({ perSecond: 120 }),
     mix: { update: 0.5, put: 0.3, delete: 0.2 },

@@ -52,7 +52,7 @@ export interface ComparedSystem {
   /** The system's metrics by name. */
   readonly figures: Measures;
   readonly linearizable: LinearizabilityResult;
-  /** The request types that the system does not support. It then has no metrics. */
+  /** The request types that the system does not support. See `notComparable`. */
   readonly unsupported: readonly string[];
   /** The checks of the client history. Linearizability is reported separately. */
   readonly checks: readonly ComparedCheck[];

@@ -54,7 +54,8 @@ export const consistency: MetricRecords = {
     },
   ),
   divergentKeysAtEnd: count("keys that still differ at the end", harmful, compared, {
-    description: "Items on which replicas still disagree after all faults have ended.",
+    description:
+      "Items on which replicas still disagree after all faults have ended. Above 200,000 operations, only scenario files and `compare` measure it.",
   }),
   staleReads: share("stale reads", harmful, compared, {
     states: "staleness",

@@ -44,6 +44,7 @@ export interface SimulatedCase {
 export function inspectFinalState(
   { scenarioCase, assembled, simulation, observers, stopped }: SimulatedCase,
   watch: GuaranteeWatch,
+  isCompared: boolean,
 ) {
   const { monitor, history, recorders, leaders, faults } = observers;
   const { world, marks, now } = simulation;
@@ -65,7 +66,9 @@ export function inspectFinalState(
   const finalFindings =
     isComplete && runFinalChecks({ expect: [...expect, ...guarantees] }, run, watch.findings);
   const getSystemMetrics = collectSystemMetrics(simulation, history, recorders);
-  const copyMetrics = isComplete ? measureFinalCopies(checks.copies?.(world)) : {};
+  // The copies of a long request log's items do not fit in memory. A file may bound their metric.
+  const listsCopies = isCompared || scenarioCase.column || run.history.operations.length <= 200_000;
+  const copyMetrics = isComplete && listsCopies ? measureFinalCopies(checks.copies?.(world)) : {};
   const systemFacts = collectSystemFacts(recorders, run, faults.bands());
   const { hasLocalVersions } = checks;
   const checkInputs = {

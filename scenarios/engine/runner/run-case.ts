@@ -132,7 +132,7 @@ export function* startCase(
   );
 
   const run = { scenarioCase, assembled, simulation, observers, stopped, workloadTraffic };
-  const inspection = inspectFinalState(run, watch);
+  const inspection = inspectFinalState(run, watch, options.onMeasured !== undefined);
   const { expect, checkInputs } = inspection;
   const promises =
     options.onMeasured && selectChecks({ ...scenarioCase, expect: [] }, assembled, watch);

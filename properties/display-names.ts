@@ -21,7 +21,7 @@ export function applyDisplayNames(
   text: string,
   cases: readonly { readonly displayNames?: DisplayNames }[],
 ): string {
-  const tables = cases.flatMap(({ displayNames }) => displayNames ?? []);
+  const tables = cases.flatMap(({ displayNames }) => (displayNames ? [displayNames] : []));
   if (tables.length === 0) return text;
   return text.replaceAll(
     /[\w-]+/g,

@@ -1,5 +1,6 @@
 /** Handles a playground request: applies its edits, runs the scenario and renders the result. */
 
+import { applyDisplayNames } from "../../../../properties/display-names.ts";
 import { selectLeadCases } from "../../../../properties/lead.ts";
 import { describeOutcome, formatHeadline } from "../../../../properties/outcome/outcome.ts";
 import type { RunRecording } from "../../../../properties/result.ts";
@@ -67,6 +68,12 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
   const tableLines = listScenarioTableLines(scenario, () => result.cases).map(
     ([name, text]) => markup`<p>${name !== "" && markup`<b>${name}</b> `}${text}</p>`,
   );
+  // The page's script finds places by the IDs in data attributes.
+  const toHtml = (part: { readonly markup: string }) =>
+    part.markup
+      .split(/( data-[\w-]+="[^"]*")/)
+      .map((text, index) => (index % 2 === 0 ? applyDisplayNames(text, recording.cases) : text))
+      .join("");
   return {
     state: { ...state, seed: String(seed) },
     controls: file
@@ -80,13 +87,13 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
     replay: `${result.replay}${!file && faultEntries ? " --faults faults.json" : ""}`,
     headline: formatHeadline(describeOutcome(result)),
     html: {
-      cluster: renderCluster(assembled, nodes, partitions).markup,
-      lanes: renderLanes(nodes, partitions, faults, duration).markup,
-      notes:
-        markup`${renderEvents(partitions)}${tableLines}${notes.map((note) => markup`<p>${note}</p>`)}`
-          .markup,
-      faults: renderFaultList(faults).markup,
-      result: renderResult(recording, !file || file.setup.fields.question !== undefined).markup,
+      cluster: toHtml(renderCluster(assembled, nodes, partitions)),
+      lanes: toHtml(renderLanes(nodes, partitions, faults, duration)),
+      notes: toHtml(
+        markup`${renderEvents(partitions)}${tableLines}${notes.map((note) => markup`<p>${note}</p>`)}`,
+      ),
+      faults: toHtml(renderFaultList(faults)),
+      result: toHtml(renderResult(recording, !file || file.setup.fields.question !== undefined)),
     },
   };
 }

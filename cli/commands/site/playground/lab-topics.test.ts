@@ -115,8 +115,8 @@ test.serial(
     await settle(page);
     await click(2, "Partition Region eu-west-1");
     await click(4, "Heal Region eu-west-1");
-    await click(6, "Partition zone us_east_1-b");
-    await click(8, "Crash storage-eu_west_1-a-1");
+    await click(6, "Partition zone us-east-1-b");
+    await click(8, "Crash storage-eu-west-1-a-1");
     t.is(await page.locator(".lab-fault").count(), 3);
     t.is(await replayDownload(t, page), await getFingerprint());
     const error = await follow(linkTo(`${smallFile}table: tables.yaml#Orders`));

@@ -23,6 +23,7 @@ export type {
   AnswerSource,
   Figures,
   ScenarioAnswer,
+  WithCallableAnswer,
 } from "../../scenarios/engine/runner/answer.ts";
 export type {
   CaseFingerprint,

@@ -19,7 +19,7 @@ import { omitUndefined } from "../../sim/parts/omit-undefined.ts";
 import { validateOptions } from "../../sim/parts/options.ts";
 import type { Topic } from "../catalog/topics.ts";
 import type { DeployedTable, DescribedTable } from "./described-table.ts";
-import type { AnswerSource } from "./runner/answer.ts";
+import { type AnswerSource, makeCallable, type WithCallableAnswer } from "./runner/answer.ts";
 import { scenarioKeys } from "./scenario-keys.ts";
 import { removeInternalIds } from "./source-text.ts";
 
@@ -260,13 +260,8 @@ export function withCaseSetup(scenario: Scenario, scenarioCase: CaseSetup): Scen
 
 export const defaultSettle = seconds(10);
 
-const defaults = {
-  question: "",
-  source: "",
-  claims: [],
-  faults: [],
-  seeds: { first: 1, count: 100 },
-};
+const seeds = { first: 1, count: 100 };
+const defaults = { question: "", source: "", claims: [], faults: [], seeds };
 
 /** A scenario in which the fields that have a default may be left out. */
 export type ScenarioInput = Omit<Scenario, keyof typeof defaults> & Partial<Scenario>;
@@ -276,10 +271,11 @@ export type ScenarioInput = Omit<Scenario, keyof typeof defaults> & Partial<Scen
  *
  * @throws RangeError for an unknown field
  */
-export function scenario(value: ScenarioInput): Scenario {
+export function scenario(value: ScenarioInput): Scenario & WithCallableAnswer {
   const defined = readScenario({
     ...defaults,
     ...value,
+    ...(value.answer && { answer: makeCallable(value.answer) }),
     source: removeInternalIds(value.source ?? ""),
   });
   if (defined.swarm === undefined) return defined;

@@ -2,7 +2,7 @@ import { replicasConverge } from "../../../properties/dynamodb/finals/replicas-c
 import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
-import { about } from "../../engine/runner/answer.ts";
+import { about, type WithCallableAnswer } from "../../engine/runner/answer.ts";
 import { holds, reached, type Scenario, scenario } from "../../engine/scenario.ts";
 import { assignClients } from "../../inputs/tables/table-topology.ts";
 import { createTableWorkload, defaultTable } from "../../inputs/tables/table-workload.ts";
@@ -15,7 +15,7 @@ import { deployTable } from "../../systems/dynamodb/table-deployment.ts";
 function createScenario(
   overrides: Partial<DescribedTable>,
   changes: Readonly<Record<string, string>> = {},
-): Scenario {
+): Scenario & WithCallableAnswer {
   const table = { ...defaultTable, ...overrides };
   if (table.everywhere && (table.regions === undefined || table.strong !== undefined)) {
     throw new RangeError(

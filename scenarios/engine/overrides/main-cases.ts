@@ -1,4 +1,4 @@
-import type { AnswerPart } from "../runner/answer.ts";
+import { type AnswerPart, hasParts } from "../runner/answer.ts";
 import type { Case, Expectation, Scenario } from "../scenario.ts";
 import { isRequiredCase } from "./modified-case.ts";
 import { isSound } from "./under-random-faults.ts";
@@ -18,7 +18,7 @@ export function withoutControlRuns(scenario: Scenario): Scenario {
     parts.filter(({ cases }) => cases.length > 0);
   return {
     ...rest,
-    ...(typeof answer === "object" && {
+    ...(hasParts(answer) && {
       answer: {
         outcome: keepNamed(answer.outcome),
         result: keepNamed(answer.result),

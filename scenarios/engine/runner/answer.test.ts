@@ -1,8 +1,9 @@
 import test from "ava";
 import type { RunResult } from "../../../properties/result.ts";
 import { scenarioFiles } from "../../baselines/scenario-names.test-helper.ts";
+import leaderCrash from "../../catalog/failover/leader-crash.ts";
 import type { Scenario } from "../scenario.ts";
-import { type Answer, about, buildAnswer } from "./answer.ts";
+import { type Answer, about, buildAnswer, type Figures } from "./answer.ts";
 import { listUnknownLeadNames, validateAnswer } from "./lead.ts";
 
 const count = (value: number) => ({ value, unit: "count" });
@@ -18,6 +19,28 @@ const cases = [
   },
   { name: "dynamodb, without", system: "dynamodb", measures: { lost: count(1), hits: count(100) } },
 ];
+
+test("a function extends a built-in answer by calling it, and the answer keeps its fields", (t) => {
+  const answer = (figures: Figures) => [leaderCrash.answer({ ...figures })[0], "Mine."] as const;
+  const measures = {
+    longestOutage: { value: 1_500_000, unit: "µs" },
+    acknowledged: count(9),
+    lost: count(0),
+  };
+  t.deepEqual(buildAnswer({ answer }, [{ ...cases[0]!, measures }]), [
+    "A follower took over after 1.50 s, with durability not checked.",
+    "Mine.",
+  ]);
+  t.is(buildAnswer({ answer }, cases), undefined);
+  t.deepEqual(
+    leaderCrash.answer({ figure: () => "2 s", counted: () => "3 writes", value: () => 3 }),
+    [
+      "A follower took over after 2 s, with 3 writes lost.",
+      "A write is acknowledged only after a second replica has it.",
+    ],
+  );
+  t.deepEqual(Object.keys(leaderCrash.answer), ["result", "cause"]);
+});
 
 test("a sentence is dropped if its case did not run or lacks a figure, and the others stay", (t) => {
   const answer = {
@@ -89,6 +112,11 @@ for (const [name, file] of scenarioFiles) {
   test(`every part of the answer of ${name} names its cases, and one has a measured figure`, async (t) => {
     const { default: scenario }: { default: Scenario } = await import(file.href);
     validateAnswer(scenario);
+    const ownFigures = { figure: () => "1", counted: () => "1", value: () => 1 };
+    t.regex(
+      (scenario.answer as (figures: Figures) => readonly string[])(ownFigures).join(""),
+      /\.$/,
+    );
     const { outcome = [], result, cause = [] } = scenario.answer as Answer;
     const parts = [...outcome, ...result, ...cause];
     if (scenario.cases.length > 1) t.true(parts.every((part) => part.cases.length > 0));

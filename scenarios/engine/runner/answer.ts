@@ -89,6 +89,56 @@ export type ScenarioAnswer = readonly [answer: string, cause: string];
 /** A function is one text about all cases. */
 export type AnswerSource = Answer | ((figures: Figures) => ScenarioAnswer);
 
+/**
+ * The answer that `scenario()` returns is a function, and keeps any fields of `Answer`. A precise type
+ * would reject programs that assign another `Scenario` to the same variable.
+ */
+export interface WithCallableAnswer {
+  // biome-ignore lint/suspicious/noExplicitAny: see above
+  readonly answer?: any;
+}
+
+export const hasParts = (answer: AnswerSource | undefined): answer is Answer =>
+  typeof answer === "function" ? "result" in answer : typeof answer === "object";
+
+/** An invalid answer is returned unchanged, for `validateAnswer` to report. */
+export function makeCallable(answer: AnswerSource): AnswerSource {
+  if (typeof answer !== "object" || !Array.isArray(answer.result)) return answer;
+  const call = (figures: Figures): ScenarioAnswer =>
+    runRenderers.get(figures.figure)?.(answer) ?? [
+      renderFromFigures(answer.result, figures),
+      renderFromFigures(answer.cause ?? [], figures),
+    ];
+  return Object.defineProperties(call, Object.getOwnPropertyDescriptors(answer));
+}
+
+/** Finds the run behind a `Figures`. The key is its method, which survives destructuring. */
+const runRenderers = new WeakMap<Figures["figure"], (answer: Answer) => ScenarioAnswer>();
+
+/** A program's own `Figures` has only metrics, so a part that needs other facts is dropped. */
+function renderFromFigures(parts: readonly AnswerPart[], figures: Figures): string {
+  const texts = parts.flatMap(({ cases, text }) => {
+    if (typeof text === "string") return text;
+    let isMissing = false;
+    const omit = <Value>(placeholder: Value): Value => {
+      isMissing = true;
+      return placeholder;
+    };
+    const bindCase = (name?: string): CaseFigures => ({
+      figure: (metric) => figures.figure(metric, name),
+      counted: (metric, noun) => figures.counted(metric, noun, name),
+      value: (metric) => figures.value(metric, name) ?? omit(0),
+      outage: () => `writes unavailable for ${figures.figure("longestOutage", name)}`,
+      loss: () => `${figures.counted("lost", "acknowledged write", name)} lost`,
+      failover: () => omit(""),
+      finding: () => omit(""),
+    });
+    const rendered = cases.length === 0 ? text(bindCase()) : text(...cases.map(bindCase));
+    return isMissing ? [] : rendered;
+  });
+  return texts.join(" ");
+}
+
 type AnsweredCase = Pick<CaseResult, "name" | "system" | "measures"> & Partial<CaseResult>;
 
 /** Returns undefined if the scenario has no answer, or no sentence of it applies to these cases. */
@@ -97,7 +147,7 @@ export function buildAnswer(
   cases: readonly AnsweredCase[],
 ): ScenarioAnswer | undefined {
   if (answer === undefined) return undefined;
-  if (typeof answer === "function") return callAnswerFunction(answer, cases);
+  if (!hasParts(answer)) return callAnswerFunction(answer, cases);
   const [result, cause] = [answer.result, answer.cause ?? []].map((parts) =>
     renderParts(parts, cases).texts.join(" "),
   );
@@ -197,14 +247,20 @@ function callAnswerFunction(
     isMissing ||= result?.measures[metric] === undefined;
     return result === undefined ? "" : withPlainSpaces(text(createCaseFigures(result).figures));
   };
-  const sentences = answer({
+  const figures: Figures = {
     figure: (metric, name) =>
       format(metric, name, ({ figure }) =>
         isZeroAmount(findCase(name)?.measures[metric]) ? "none" : figure(metric),
       ),
     counted: (metric, noun, name) => format(metric, name, ({ counted }) => counted(metric, noun)),
     value: (metric, name) => findCase(name)?.measures[metric]?.value,
+  };
+  runRenderers.set(figures.figure, (called) => {
+    const built = buildAnswer({ answer: called }, cases);
+    isMissing ||= built === undefined;
+    return built ?? ["", ""];
   });
+  const sentences = answer(figures);
   return isMissing ? undefined : sentences;
 }
 

@@ -13,7 +13,7 @@ import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { findNearestName, suggestNearest } from "../../../sim/parts/nearest.ts";
 import { validateOptions } from "../../../sim/parts/options.ts";
 import type { Scenario } from "../scenario.ts";
-import { type AnswerPart, isNamed, renderParts } from "./answer.ts";
+import { type Answer, type AnswerPart, hasParts, isNamed, renderParts } from "./answer.ts";
 
 /** Replaces case names with indexes. If the run lacks one of the cases, the default cases are used. */
 export function resolveLead(
@@ -97,8 +97,7 @@ export function listUnknownLeadNames(
     (name) => !cases.some((each) => isNamed(each, name)),
   );
   const names = [...(lead?.metrics ?? []), ...labels].flatMap((name) => String(name).split("|"));
-  const parts =
-    typeof answer === "object" ? [answer.outcome ?? [], answer.result, answer.cause ?? []] : [];
+  const parts = hasParts(answer) ? [answer.outcome ?? [], answer.result, answer.cause ?? []] : [];
   const answerNames = renderParts(parts.flat(), cases).unknownNames;
   return [...new Set([...names, ...answerNames])]
     .filter((name) => !metrics.includes(name))
@@ -147,8 +146,9 @@ const listCaseNames = (cases: Scenario["cases"]): readonly string[] =>
  * @throws RangeError with the nearest name if a case does not exist
  */
 export function validateAnswer({ answer, cases }: Pick<Scenario, "answer" | "cases">): void {
-  if (typeof answer !== "object") return;
-  validateOptions("answer", answer, { outcome: true, result: true, cause: true });
+  if (!hasParts(answer)) return;
+  const given: Answer = typeof answer === "function" ? { ...(answer as Answer) } : answer;
+  validateOptions("answer", given, { outcome: true, result: true, cause: true });
   const valid = listCaseNames(cases);
   // `result` is required, so it is checked even if it is missing.
   const fields = { result: undefined, ...(answer as object) };

@@ -19,7 +19,7 @@ import {
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import type { CaseResult, RunResult } from "../../../properties/result.ts";
 import type { Case, Scenario } from "../scenario.ts";
-import { buildAnswer, renderParts, withPlainSpaces } from "./answer.ts";
+import { buildAnswer, hasParts, renderParts, withPlainSpaces } from "./answer.ts";
 
 type RunCases = Pick<RunResult, "verdict" | "lead" | "cases">;
 
@@ -73,7 +73,7 @@ export const listOverriddenSettings = (
   );
 
 function buildSubject({ answer }: Scenario, run: RunCases): RunResult["subject"] {
-  if (typeof answer !== "object") return undefined;
+  if (!hasParts(answer)) return undefined;
   const passed = run.cases.filter((each) => !lacksExpectedFailure(each));
   const { texts, topics } = renderParts(answer.outcome ?? [], passed);
   const main = passed.indexOf(run.cases[selectLeadCases(run)[0] ?? 0]!);

@@ -1,6 +1,5 @@
 /** Moves a scenario to another database, for `quorate run --system`. */
 
-import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import {
   computeSettleTime,
@@ -29,11 +28,8 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
   const listed = scenario.cases.find(
     ({ column }) => column?.name.toLowerCase() === spec.toLowerCase(),
   );
-  // A file can list one system at several levels, each with its own settings and expectations.
-  const selected = listed ? { ...scenario, cases: [listed] } : scenario;
-  // `loadContenders` would replace an entry that has an injected bug with the default system.
-  if (listed && !isSound(listed)) return selected;
-  const contender = (await loadContenders(selected, [spec], () => undefined))[0]!;
+  if (listed !== undefined) return selectFileCase(scenario, listed, spec);
+  const contender = (await loadContenders(scenario, [spec], () => undefined))[0]!;
   const { ownCase, name } = contender;
   // A user's own case for this system keeps its workload, faults and expectations.
   const isUsersCase = ownCase !== undefined && scenario.topic === undefined;
@@ -54,6 +50,7 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
     file === undefined || isUsersCase
       ? base.expect.filter(({ isRequired }) => isRequired)
       : file.bindExpectations({ system: column.system, ...column.setup }, name);
+  if (ownCase?.column && level === undefined) return selectFileCase(scenario, ownCase, name);
   const portedCase: Case = {
     system: column.system,
     ...column.setup,
@@ -80,6 +77,12 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
     settle: computeSettleTime(scenario, [column.system]),
     cases: [portedCase],
   };
+}
+
+/** Runs one entry of a file exactly as the whole file does. The case is named after its level. */
+function selectFileCase(scenario: Scenario, { name: _, ...listed }: Case, spec: string): Scenario {
+  const [, level] = spec.split(/:(.*)/s);
+  return { ...scenario, omitted: [], cases: [{ ...listed, ...(level && { name: level }) }] };
 }
 
 const unappliedSettings = {

@@ -30,12 +30,18 @@ const current: ReleaseAdapter = {
   adaptScenario: (scenario) => scenario,
 };
 
+/** With `--system`, which appends "@SYSTEM" to the name, a file's table had no settle time of its own. */
+const withSharedSettleTime = (scenario: Scenario): Scenario =>
+  /@[^/\\.]+$/.test(scenario.name)
+    ? { ...scenario, cases: scenario.cases.map(({ settle: _, ...each }) => each) }
+    : scenario;
+
 // Each adapter extends that of the next release, so a new difference is added only to the newest.
 
 const release030: ReleaseAdapter = {
   ...current,
   adaptScenario: (scenario) => ({
-    ...scenario,
+    ...withSharedSettleTime(scenario),
     topology: {
       ...scenario.topology,
       warmStart: false,

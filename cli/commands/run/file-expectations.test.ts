@@ -37,7 +37,7 @@ test("an unmet expectation fails with every flag [long]", async (t) => {
     t.is(code, 1, flags);
     t.regex(
       out,
-      /verdict: broken — "write outage at most 2\ss" fails: the longest write outage/,
+      /verdict: broken — .*"write outage at most 2\ss" fails: the longest write outage/,
       flags,
     );
   }
@@ -77,6 +77,16 @@ duration: 4s`,
   // Cassandra does not guarantee this check at ONE.
   t.is((await type(`${run} --system cassandra:ONE --rate 20/s`)).code, 1);
   t.is((await type(`${run} --system cassandra:ALL`)).code, 0);
+});
+
+test("flags that repeat the file give the same run [long]", async (t) => {
+  const type = withFile(
+    t,
+    'systems: dynamodb\nworkload: { rate: "40/s:1s,10/s", keys: 9, shards: 3 }\nduration: 2s',
+  );
+  const fingerprint = async (flags: string) =>
+    JSON.parse((await type(`run a.yaml --seed 1 --no-report --json${flags}`)).out).fingerprint;
+  t.is(await fingerprint(" --system dynamodb --keys 9 --rate 40/s:1s,10/s"), await fingerprint(""));
 });
 
 test("no flag removes a system that has an injected bug [long]", async (t) => {

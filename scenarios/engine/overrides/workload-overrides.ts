@@ -26,8 +26,9 @@ import {
   rejectUnusedConditions,
 } from "../runner/attribute-overrides.ts";
 import type { Case, Scenario, Tenant } from "../scenario.ts";
+import { isRequiredCase } from "./modified-case.ts";
 import { overrideQueriesAndScans, type PageOverrides } from "./page-overrides.ts";
-import { buildArrivals, type RateSegment, resolveLength } from "./rate-schedule.ts";
+import { buildArrivals, hasOwnLength, type RateSegment, resolveLength } from "./rate-schedule.ts";
 import { truncateCaseFaults, truncateFaults } from "./shorten-scenario.ts";
 import { prepareForOtherWorkload } from "./workload-replacement.ts";
 
@@ -68,7 +69,11 @@ export interface RequestOverrides {
 export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOverrides): Scenario {
   const { cases, workload, compared, ...rest } = prepareForOtherWorkload(scenario);
   if (overrides.clients === 0) throw new RangeError("expected at least 1 client, got 0");
-  const length = resolveLength(overrides.rate ?? [], overrides.length);
+  // As in a scenario file itself, a rate without a total length fills the file's duration.
+  const keepsDuration = cases.some(isRequiredCase) && !hasOwnLength(overrides.rate);
+  const ownLength =
+    keepsDuration && cases.every((each) => !each.duration) ? scenario.duration : undefined;
+  const length = resolveLength(overrides.rate ?? [], overrides.length ?? ownLength);
   const override = (original: Workload, duration: Duration, effective = overrides): DrawnWorkload =>
     overrideWorkload(scenario.name, original, effective, duration);
   // The tenants of a user's table are its Regions, which share one workload.
@@ -210,10 +215,12 @@ function chooseDefaultKeys(
   return requests && isInsertOnly && isPreloaded && keys.kind === "zipf" ? latest(keys) : keys;
 }
 
-const overrideKeys = (
-  defaultKeys: KeyChoice,
-  { keys = defaultKeys, shards }: WorkloadOverrides,
-): KeyChoice => (shards === undefined ? keys : sharded({ into: shards, keys }));
+/** Replaces the keys and the number of their shards independently. */
+function overrideKeys(current: KeyChoice, overrides: WorkloadOverrides): KeyChoice {
+  const own = current.kind === "sharded" ? current : undefined;
+  const { keys = own?.keys ?? current, shards = own?.into } = overrides;
+  return shards === undefined ? keys : sharded({ into: shards, keys });
+}
 
 const readKinds: ReadonlySet<string> = new Set<MixKind>(["get", "query", "scan", "transactGet"]);
 

@@ -308,6 +308,8 @@ export interface RunCapacity extends CapacityAnswer {
   readonly monthlyCost?: number;
   /** True if `--max-throttled` or `--max-cost` was exceeded. */
   readonly missesTargets: boolean;
+  /** Set for a scenario file, whose question may be another one: the case that has the table. */
+  readonly caseName?: string;
 }
 
 export interface RunRecording {

@@ -41,6 +41,8 @@ export interface CaseFacts extends SystemFacts {
   readonly queries?: readonly QueryFacts[];
   /** The number of the scenario's faults that would have started after the workload ended. */
   readonly missedFaults?: number;
+  /** The table of a scenario file fails its workload in this run, or later if the load continues. */
+  readonly failsCapacity?: "now" | "later";
 }
 
 /** Requests are counted once, by the result of their last attempt. */

@@ -97,9 +97,18 @@ function chooseLabel(result: MeasuredCase, aspects: Aspects, earlyStop: Label | 
     earlyStop ??
     toLabel(otherChecks.find(({ check }) => check.expected === "holds")) ??
     (missedFaults === undefined ? undefined : { tone: "unknown", text: missedFaults }) ??
+    labelCapacityFailure(aspects) ??
     findLesserHarm(aspects) ??
     labelHarmlessCase(result, aspects)
   );
+}
+
+/** Burst capacity and queues can hide an overload for the whole of a short run. */
+function labelCapacityFailure(aspects: Aspects): Label | undefined {
+  const { failsCapacity } = aspects.facts;
+  if (!failsCapacity) return undefined;
+  const label = failsCapacity === "now" ? findLesserHarm(aspects) : undefined;
+  return { text: "the table cannot sustain this load", ...label, tone: "bad" };
 }
 
 const toLabel = (harm: Harm | undefined): Label | undefined =>

@@ -17,11 +17,23 @@ export type { CaseOutcome, Outcome, OutcomeEntry, OutcomeTone } from "./outcome-
 
 type Headline = Pick<Outcome, "label" | "tone" | "cause" | "detail">;
 
+/** Returns the capacity answer if it answers the scenario's question, as it does in `my-table`. */
+export const findHeadlineAnswer = ({ capacity }: RunResult): RunCapacity | undefined =>
+  capacity?.caseName === undefined ? capacity : undefined;
+
+/** Names the capacity answer, so that its "Yes" is not read as the answer to a file's question. */
+export function nameCapacityAnswer(result: RunResult): string {
+  const subject = result.cases.find(({ name }) => name === result.capacity?.caseName);
+  if (subject === undefined) return "answer";
+  return `capacity answer${result.cases.length > 1 ? ` (${getCaseLabel(result, subject)})` : ""}`;
+}
+
 /** Returns the outcome of each case, and a headline for the run. */
 export function describeOutcome(result: RunResult): Outcome {
   const findings = result.cases.map(examineCase);
   const cases = findings.map(({ outcome }) => outcome);
-  const { capacity, subject, verdict } = result;
+  const { subject, verdict } = result;
+  const capacity = findHeadlineAnswer(result);
   const isAboutTable = capacity !== undefined && verdict === "holds";
   const [index = 0] = isAboutTable ? [0] : selectLeadCases(result);
   const main = findings[index];

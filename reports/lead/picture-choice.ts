@@ -2,7 +2,7 @@
 
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import type { LeadPicture } from "../../properties/lead.ts";
-import { describeCaseOutcome } from "../../properties/outcome/outcome.ts";
+import { describeCaseOutcome, findHeadlineAnswer } from "../../properties/outcome/outcome.ts";
 import type { CaseRecording, RunResult } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { isThrottled } from "../../sim/client/request-classes.ts";
@@ -16,7 +16,7 @@ const minThrottledShare = 0.01;
 /** `main` is the case that the headline describes. */
 export function rankPictures(result: RunResult, main: CaseRecording): readonly LeadPicture[] {
   // A user's table asks for the throttling picture only because that is its usual subject.
-  const ignoresRequest = result.capacity !== undefined && hasOtherSubject(main);
+  const ignoresRequest = findHeadlineAnswer(result) !== undefined && hasOtherSubject(main);
   const requestedPicture = ignoresRequest ? undefined : result.lead?.picture;
   return [
     ...new Set<LeadPicture>([
@@ -63,7 +63,8 @@ function inferPictures(run: RunResult, main: CaseRecording): readonly LeadPictur
   const faultCount = result.faults.length;
   const throttled = operations.filter(isThrottled).length;
   const isAboutCapacity =
-    (run.capacity !== undefined && !hasOtherSubject(main)) ||
+    ((findHeadlineAnswer(run) ?? result.facts?.failsCapacity) !== undefined &&
+      !hasOtherSubject(main)) ||
     throttled > (faultCount === 0 ? 0 : operations.length * minThrottledShare);
   const sidesWithClients = impact?.sides.filter(({ clients }) => clients.length > 0) ?? [];
   const { examples } = main;

@@ -5,6 +5,8 @@ import { describeVerdict } from "../../properties/outcome/expectations.ts";
 import {
   describeCaseOutcome,
   describeOutcome,
+  findHeadlineAnswer,
+  nameCapacityAnswer,
   toneColors,
 } from "../../properties/outcome/outcome.ts";
 import { hasInjectedBug } from "../../properties/outcome/violations.ts";
@@ -14,7 +16,7 @@ import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { groupFaults } from "../lead/requests/events.ts";
 import { timeId } from "../links.ts";
 import { renderAnnouncements } from "./announcements.ts";
-import { renderOutcomeBadge } from "./verdict-badge.ts";
+import { capitalizeFirst, renderOutcomeBadge } from "./verdict-badge.ts";
 
 /**
  * Renders the scenario's question, the outcome for the application, and the answer. Whether the
@@ -24,7 +26,7 @@ export function renderBanner(result: RunResult, cases: readonly CaseView[]): Mar
   const { verdict } = result;
   const mainCase = cases[selectLeadCases(result)[0] ?? 0];
   const link = renderViolationLink(cases, mainCase);
-  const isCapacityAnswer = verdict === "holds" && result.capacity !== undefined;
+  const isCapacityAnswer = verdict === "holds" && findHeadlineAnswer(result) !== undefined;
   const note = markup`${isCapacityAnswer ? "No consistency check failed" : describeVerdict(result)}${link && markup` · ${link}`}`;
   const isExpected = verdict === "holds";
   return markup`<header>
@@ -66,12 +68,16 @@ export function renderOutcomeHeadline(
     markup`<p class="answer"${result.cause !== undefined && markup` data-label="Answer"`}>${answer}</p>`,
     (cause ?? faults) !== undefined &&
       markup`<p class="cause"${cause !== undefined && markup` data-label="Why"`}>${cause} ${faults !== undefined && markup`<span class="soft">${faults}</span>`}</p>`,
+    result.capacity?.caseName !== undefined &&
+      markup`<p class="cause">${capitalizeFirst(nameCapacityAnswer(result))}: ${result.capacity.sentence}</p>`,
   ];
   return markup`<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}">${paragraphs}</div>`;
 }
 
 /** For a user's table, the capacity answer replaces the sentence. The label already has its "Yes" or "No". */
-function selectSentences({ capacity, verdict, sentence, cause }: RunResult) {
+function selectSentences(result: RunResult) {
+  const { verdict, sentence, cause } = result;
+  const capacity = findHeadlineAnswer(result);
   if (capacity === undefined || verdict !== "holds") return [sentence, cause] as const;
   return [getExplanation(capacity), undefined] as const;
 }

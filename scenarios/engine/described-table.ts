@@ -61,6 +61,8 @@ export interface DeployedTable extends DescribedTable {
   readonly partitions?: number;
   /** The user described no table, so this one is as large as the workload needs. */
   readonly isImplicit?: true;
+  /** The workload of a scenario file as flags, from which the table's capacity is planned. */
+  readonly workloadOptions?: Readonly<Record<string, string>>;
 }
 
 export interface DeployedIndex extends DescribedIndex {
@@ -168,7 +170,11 @@ const capacityKeys: OptionKeys<DescribedCapacity> = {
   scaling: { read: scalingKeys, write: scalingKeys },
 };
 
+/** The keys of a scenario file's table that a plan also models. */
+const [partitionKeys, updatedIndexKeys] = [{ partitions: false }, { index: false }];
+
 export const describedTableKeys: OptionKeys<DescribedTable> = {
+  ...partitionKeys,
   name: true,
   partitionKey: true,
   sortKey: true,
@@ -188,6 +194,7 @@ export const describedTableKeys: OptionKeys<DescribedTable> = {
   everywhere: true,
   capacity: capacityKeys,
   indexes: {
+    ...partitionKeys,
     name: true,
     kind: true,
     partitionKey: true,
@@ -207,6 +214,6 @@ export const describedTableKeys: OptionKeys<DescribedTable> = {
     partial: true,
     poison: true,
   },
-  updates: { at: true, onDemand: true, read: true, write: true },
+  updates: { ...updatedIndexKeys, at: true, onDemand: true, read: true, write: true },
   strong: { witness: true },
 };

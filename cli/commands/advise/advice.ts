@@ -9,6 +9,7 @@ import {
   type CapacityAdvice,
   type TestedFix,
 } from "../../../scenarios/capacity/advice.ts";
+import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
 import {
   formatRunOptions,
@@ -39,13 +40,14 @@ export function computeAdvice(
   parameters: RunParameters,
   priceFile?: string,
 ): Advice {
-  const { seed, changes, table: tableFile, workload } = parameters;
+  const { scenario, seed, changes, table: tableFile, workload } = parameters;
   const isPlanned = (changes.admission ?? "gac") === "gac";
   const addCommand = ({ what, flags, load, ...outcome }: TestedFix): FixResult => ({
     what,
     flags: formatWorkloadArgs(flags).map(shellQuote).join(" "),
     replay: [
-      isPlanned ? "npx quorate plan" : "npx quorate run my-table",
+      isPlanned ? "npx quorate plan" : "npx quorate run",
+      ...(isPlanned && !isDataFile(scenario) ? [] : [shellQuote(scenario)]),
       ...(seed === 1 && isPlanned ? [] : [`--seed ${seed}`]),
       formatRunOptions({
         changes,

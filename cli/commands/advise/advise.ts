@@ -1,6 +1,9 @@
 import { resolve } from "node:path";
 import { Option } from "commander";
+import { tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { findScenario } from "../../catalog/catalog.ts";
+import { isDataFile } from "../../catalog/user-scenario/path.ts";
+import { readScenarioText } from "../../catalog/user-scenario/scenario-text.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
@@ -9,6 +12,7 @@ import { parseScale } from "../../options/scale-flag.ts";
 import { type SdkFlag, sdkOption, sdkSetting } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { collect, parseChanges } from "../../options/settings.ts";
+import { planScenarioFile } from "../../options/workload/file-plan.ts";
 import {
   type LoadFlags,
   readTableAndWorkload,
@@ -48,7 +52,10 @@ interface Flags extends LoadFlags, SdkFlag {
 export const adviseCommand: CommandFactory = (io, done) =>
   withLoadFlags(
     createCommand(io, "advise", "recommend a DynamoDB configuration for a workload")
-      .argument("[what]", "the folder or config.json of a my-table run, or a workload file")
+      .argument(
+        "[what]",
+        "the folder or config.json of a my-table run, a scenario file or a workload file",
+      )
       .option(
         "--max-throttled <share>",
         "the share of requests that may be throttled after retries; default 0.1%",
@@ -74,7 +81,11 @@ export const adviseCommand: CommandFactory = (io, done) =>
       const { maxThrottled } = readTargets(flags);
       const { parameters, input, notes } = await readAdviceRequest(io, source, flags);
       const prices = flags.prices === undefined ? undefined : readPrices(io, flags.prices);
-      const options = toPlanOptions({ parameters, input, prices });
+      const given = toPlanOptions({ parameters, input, prices });
+      const file = isDataFile(parameters.scenario)
+        ? planScenarioFile(given, await findScenario(io, parameters.scenario))
+        : undefined;
+      const options = file?.options ?? given;
       const progress = createProgress(io, true);
       let advice: Advice;
       try {
@@ -87,12 +98,17 @@ export const adviseCommand: CommandFactory = (io, done) =>
       } finally {
         progress.done();
       }
-      const inputNotes = [...notes, ...describeUserTable(parameters), ...describeInput(input)];
+      const inputNotes = [
+        ...notes,
+        ...describeUserTable({ ...parameters, ...(file && { table: file.table }) }),
+        ...describeInput(input),
+      ];
       const skipped = input === undefined || "metrics" in input ? [] : describeSkippedLines(input);
       advice = {
         ...advice,
         notes: [...inputNotes, ...advice.notes],
         warnings: [
+          ...(file?.warnings ?? []),
           ...skipped.map(([, text]) => `The advice leaves out ${text}`),
           ...advice.warnings,
         ],
@@ -125,10 +141,12 @@ async function readAdviceRequest(
   const run = source === undefined ? undefined : readStoredRunFile(io, source);
   if (run === undefined) {
     const { seed, seedFrom } = chooseSeed(io, flags.seed);
-    const scale = parseScale({ ...flags, ...(source !== undefined && { workload: source }) });
-    const input = source === undefined ? undefined : readInput(io, source, scale, overrides);
+    const [scenario, workload] =
+      source !== undefined && isScenarioFile(io, source) ? [source] : ["my-table", source];
+    const scale = parseScale({ ...flags, ...(workload !== undefined && { workload }) });
+    const input = workload === undefined ? undefined : readInput(io, workload, scale, overrides);
     const parameters: RunParameters = {
-      scenario: "my-table",
+      scenario,
       seed: seedFrom === "drawn" ? 1 : seed,
       mode: "fast",
       changes: parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]),
@@ -155,6 +173,19 @@ async function readAdviceRequest(
     input: workload && readInput(io, workload.from, workload.scale, parameters),
     notes: hasOverridingFlags ? [ignoredFlagsNote] : [],
   };
+}
+
+/** CloudWatch metrics and request logs can be JSON or YAML too, but have no key `systems`. */
+function isScenarioFile(io: Io, path: string): boolean {
+  if (!isDataFile(path)) return false;
+  try {
+    const text = readScenarioText(resolve(io.directory, path), path, []);
+    return /^systems\s*:/m.test(text) || Object.hasOwn(tryParseJson(text) ?? {}, "systems");
+  } catch (error) {
+    // The reader of workload files reports its own errors.
+    if (error instanceof UsageError) return false;
+    throw error;
+  }
 }
 
 const readInput = (

@@ -5,6 +5,7 @@ import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
 import { listInputWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import { testOppositeAssumptions } from "../../../scenarios/capacity/opposite-assumptions.ts";
 import { type PlanOptions, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import type { OutputFlags } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { readTargets, type TargetFlags } from "../../options/capacity-targets.ts";
@@ -12,6 +13,7 @@ import { parseScale } from "../../options/scale-flag.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { parseChanges } from "../../options/settings.ts";
+import { type FilePlan, planScenarioFile } from "../../options/workload/file-plan.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { readWorkloadFile } from "../../options/workload-input.ts";
 import {
@@ -38,6 +40,8 @@ export interface PlanRequest {
   readonly options: PlanOptions;
   /** The same input as the parameters of `run my-table`. */
   readonly parameters: RunParameters;
+  /** Set if a scenario file gives the table and workload. `parameters` then has only the flags. */
+  readonly file?: FilePlan;
   readonly targets: CapacityTargets;
   /** Sentences about how the workload file was read. */
   readonly inputNotes: readonly string[];
@@ -47,7 +51,7 @@ export interface PlanRequest {
 }
 
 /** @throws UsageError for invalid input */
-export function readPlanRequest(io: Io, flags: PlanFlags): PlanRequest {
+export function readPlanRequest(io: Io, flags: PlanFlags, scenario?: Scenario): PlanRequest {
   const targets = readTargets(flags);
   const changes = parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]);
   const { seed } = chooseSeed(io, flags.seed ?? "1");
@@ -60,17 +64,20 @@ export function readPlanRequest(io: Io, flags: PlanFlags): PlanRequest {
       ? undefined
       : readWorkloadFile(io, flags.workload, { scale, flags: load, table });
   const hasMetrics = input !== undefined && "metrics" in input;
+  const options: PlanOptions = {
+    load,
+    changes,
+    seed,
+    ...(table && { table }),
+    ...(input && (hasMetrics ? { metrics: input.metrics, scale } : { workload: input.workload })),
+    ...(flags.prices !== undefined && { prices: readPrices(io, flags.prices) }),
+  };
+  const file = scenario && planScenarioFile(options, scenario);
   return {
-    options: {
-      load,
-      changes,
-      seed,
-      ...(table && { table }),
-      ...(input && (hasMetrics ? { metrics: input.metrics, scale } : { workload: input.workload })),
-      ...(flags.prices !== undefined && { prices: readPrices(io, flags.prices) }),
-    },
+    options: file?.options ?? options,
+    ...(file && { file }),
     parameters: {
-      scenario: "my-table",
+      scenario: scenario?.name ?? "my-table",
       seed,
       mode: "fast",
       changes,
@@ -99,13 +106,15 @@ export function runPlan(request: PlanRequest): PlanResult {
   return withRangeErrorsAsUsage(() => {
     const plan = withUsageErrors(() => planCapacity(options));
     const opposites = testOppositeAssumptions(options, plan, targets);
-    return { plan, opposites, warnings: listInputWarnings(options, plan, request.skippedLines) };
+    const warnings = listInputWarnings(options, plan, request.skippedLines);
+    return { plan, opposites, warnings: [...(request.file?.warnings ?? []), ...warnings] };
   });
 }
 
-export const formatPlanCommand = ({ parameters, flags }: PlanRequest): string =>
+export const formatPlanCommand = ({ parameters, file, flags }: PlanRequest): string =>
   [
     "npx quorate plan",
+    file === undefined ? "" : shellQuote(parameters.scenario),
     formatRunOptions(parameters),
     flags.seed === undefined ? "" : `--seed ${parameters.seed}`,
     flags.prices === undefined ? "" : `--prices ${shellQuote(flags.prices)}`,
@@ -117,9 +126,11 @@ export const formatPlanCommand = ({ parameters, flags }: PlanRequest): string =>
 
 /** Returns the `run` command that simulates the plan's worst moment message by message. */
 export function formatWorstMomentCommand(
-  { parameters }: PlanRequest,
+  { parameters, file }: PlanRequest,
   { worstMoment }: CapacityPlan,
-): string {
+): string | undefined {
+  // The command needs table flags, which `run` does not accept with a scenario file.
+  if (file !== undefined) return undefined;
   const { workload: _, ...withoutFile } = parameters;
   const changes = { ...parameters.changes, ...worstMoment.changes };
   return replayCommand({ ...withoutFile, load: worstMoment.load, changes });

@@ -45,25 +45,26 @@ export interface PlanDisplay {
   readonly quiet: boolean;
   /** The path of the page, if one was written. */
   readonly report: string | undefined;
-  readonly worstMomentCommand: string;
+  readonly worstMomentCommand: string | undefined;
 }
 
 export function renderAnswerLine(
   answer: CapacityAnswer,
   paint: Paint,
   warnings: readonly string[] = [],
+  name = "answer",
 ): string {
   const { isYes } = answer;
   const color = paint.verdict[isYes ? "holds" : "broken"];
   return [
-    `answer: ${color(paint.bold(getAnswerWord(isYes)))} ${printable(getExplanation(answer))}\n`,
+    `${printable(name)}: ${color(paint.bold(getAnswerWord(isYes)))} ${printable(getExplanation(answer))}\n`,
     ...warnings.map((warning) => `${paint.bold("warning:")} ${printable(warning)}\n`),
   ].join("");
 }
 
 /** Quiet output keeps the notes and caveats, because they qualify the answer. */
 export function renderPlanSummary(
-  { parameters, inputNotes }: PlanRequest,
+  { parameters, file, inputNotes }: PlanRequest,
   { plan, opposites }: PlanResult,
   { paint, width, quiet, report, worstMomentCommand }: PlanDisplay,
 ): string {
@@ -72,12 +73,18 @@ export function renderPlanSummary(
   const [warned] = listTableWarnings(userTable);
   const isNew = (note: string): boolean => note !== warned;
   if (quiet) {
-    const tableNotes = labelFirst("table", parameters.table?.described.notes?.filter(isNew) ?? []);
+    const tableNotes = labelFirst(
+      "table",
+      (file ?? parameters).table?.described.notes?.filter(isNew) ?? [],
+    );
     const lines = [...tableNotes, ...labelFirst("workload", inputNotes), ...caveats];
     return lines.length === 0 ? "" : renderFields(lines, width);
   }
   const { month } = plan.bill;
-  const tableLines = describeUserTable(parameters).filter(isNew);
+  const tableLines = describeUserTable({
+    ...parameters,
+    ...(file && { table: file.table }),
+  }).filter(isNew);
   const lines: readonly Field[] = [
     ...labelFirst("limit", plan.limits.slice(0, 5).map(describeLimit)),
     ...labelFirst("Regions", describeRegions(plan)),
@@ -103,7 +110,9 @@ export function renderPlanSummary(
     "",
     renderResources(plan, paint, width),
     renderFields(lines, width),
-    `A plan does not check consistency. To see its worst moment, at ${formatLongTime(plan.worstMoment.at)}, message by message:\n${printable(worstMomentCommand)}\n`,
+    worstMomentCommand === undefined
+      ? "A plan does not check consistency; `quorate run` does.\n"
+      : `A plan does not check consistency. To see its worst moment, at ${formatLongTime(plan.worstMoment.at)}, message by message:\n${printable(worstMomentCommand)}\n`,
   ].join("\n");
 }
 

@@ -2,6 +2,7 @@ import { mkdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { Option } from "commander";
 import { formatPlanAnswer } from "../../../properties/capacity-answer.ts";
+import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { type CommandFactory, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
@@ -30,6 +31,7 @@ export const planCommand: CommandFactory = (io, done) =>
     new Option("--quiet", "print only the answer and any warnings"),
     new Option("--no-color", "disable colors, like the NO_COLOR environment variable"),
   ])
+    .argument("[scenario]", "a scenario file in YAML or JSON, whose table and workload to plan")
     .addHelpText(
       "after",
       formatExamples({
@@ -37,11 +39,17 @@ export const planCommand: CommandFactory = (io, done) =>
         output: ["answer: No. …"],
       }),
     )
-    .action(async (flags: PlanFlags) => done(await planAndPrint(io, flags)));
+    .action(async (file: string | undefined, flags: PlanFlags) =>
+      done(await planAndPrint(io, file, flags)),
+    );
 
-async function planAndPrint(io: Io, flags: PlanFlags): Promise<ExitCode> {
+async function planAndPrint(io: Io, file: string | undefined, flags: PlanFlags): Promise<ExitCode> {
   const page = flags.report ? choosePage(io, flags.out) : undefined;
-  const request = readPlanRequest(io, flags);
+  const request = readPlanRequest(
+    io,
+    flags,
+    file === undefined ? undefined : await loadFile(io, file),
+  );
   const result = runPlan(request);
   const { plan, opposites, warnings } = result;
   const answer = formatPlanAnswer(plan, request.targets, opposites);
@@ -71,6 +79,16 @@ async function planAndPrint(io: Io, flags: PlanFlags): Promise<ExitCode> {
   return missesTargets(request.targets, plan.throttledShare, plan)
     ? exitCode.broken
     : exitCode.holds;
+}
+
+async function loadFile(io: Io, file: string) {
+  if (!isDataFile(file)) {
+    throw new UsageError(
+      `"${file}" is not a scenario file: expected a name that ends in .yaml or .json; other files need --table or --workload`,
+    );
+  }
+  const { loadDataFile } = await import("../../catalog/user-scenario/load-data-file.ts");
+  return loadDataFile(io.directory, file);
 }
 
 /** The folder is checked first, so that a plan is not computed in vain. */

@@ -1,4 +1,4 @@
-/** Decides for `run my-table` whether the table serves the workload, both now and long-term. */
+/** Decides for `my-table` or a scenario file whether the table serves the workload, both now and long-term. */
 
 import {
   formatPlanAnswer,
@@ -12,29 +12,82 @@ import {
   groupFailures,
   sumFailures,
 } from "../../../properties/outcome/fact-text.ts";
-import type { CaseResult, RunCapacity, RunResult } from "../../../properties/result.ts";
-import { planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
+import type { CaseResult, RunCapacity, RunRecording } from "../../../properties/result.ts";
+import { type PlanOptions, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import { finishesWithinEventLimit } from "../../../scenarios/engine/runner/case-verdict.ts";
+import { chooseLead } from "../../../scenarios/engine/runner/lead.ts";
+import type { Case } from "../../../scenarios/engine/scenario.ts";
 import { InputError } from "../../../scenarios/inputs/parsing.ts";
-import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { missesTargets } from "../../options/capacity-targets.ts";
 import { toDemand } from "../../options/scenario-options.ts";
 import { checkChanges } from "../../options/settings.ts";
+import { addFileOptions, listFileTables, toEndlessLoad } from "../../options/workload/file-plan.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { RunRequest } from "./run-request.ts";
 
-/** Returns undefined for a scenario that is not about the user's table. */
-export function answerCapacity(request: RunRequest, result: RunResult): RunCapacity | undefined {
+type CapacityRequest = Pick<
+  RunRequest,
+  "scenario" | "input" | "prices" | "targets" | "isAboutTable"
+> & {
+  readonly parameters: Pick<RunRequest["parameters"], "seed" | "changes" | "load" | "table">;
+};
+
+/** Adds the answer to a run of the user's table. Any other run is returned unchanged. */
+export function withCapacityAnswer(
+  request: CapacityRequest,
+  recording: RunRecording,
+): RunRecording {
+  const { result } = recording;
+  if (request.isAboutTable) {
+    const capacity = answerCapacity(request, result.cases[0]!);
+    return capacity ? { ...recording, result: { ...result, capacity } } : recording;
+  }
+  const positions = listFileTables(request.scenario);
+  const answers = result.cases.map((each, position) => {
+    const answer = positions.includes(position)
+      ? answerCapacity(request, each, position)
+      : undefined;
+    return answer && { ...answer, caseName: each.name };
+  });
+  const capacity = answers.find((each) => each?.isYes === false) ?? answers.find(Boolean);
+  if (capacity === undefined) return recording;
+  const cases = result.cases.map(
+    (each, position): CaseResult =>
+      answers[position]?.isYes === false ? markCapacityFailure(each) : each,
+  );
+  const { lead: _, ...rest } = result;
+  const lead = chooseLead(request.scenario, cases);
+  return {
+    ...recording,
+    result: { ...rest, ...(lead && { lead }), cases, capacity },
+    cases: recording.cases.map((each, position) => ({ ...each, result: cases[position]! })),
+  };
+}
+
+function markCapacityFailure(result: CaseResult): CaseResult {
+  const facts = getCaseFacts(result);
+  const isVisible = facts.requests?.failures.some(
+    ({ cause }) => cause === "throttled" || result.faults.length === 0,
+  );
+  return { ...result, facts: { ...facts, failsCapacity: isVisible ? "now" : "later" } };
+}
+
+/** @param position the position of the case in a scenario file */
+function answerCapacity(
+  request: CapacityRequest,
+  mainCase: CaseResult,
+  position?: number,
+): RunCapacity | undefined {
   const { scenario, parameters, input, targets = {} } = request;
-  const [mainCase] = result.cases;
-  if (!request.isAboutTable || mainCase === undefined) return undefined;
   const length = checkChanges(scenario, parameters.changes, input?.workload);
   const run = summarizeOutcome(mainCase, length);
-  const planOrError = tryPlan(request, length);
+  const planOrError = tryPlan(request, length, position);
   const plan = planOrError instanceof Error ? undefined : planOrError;
   // A stopped run counts its pending requests as timeouts, and omits the rest of the workload.
   const isStopped = mainCase.properties.some(({ name }) => name === finishesWithinEventLimit.name);
-  const usesPlanOnly = isStopped || run.requests === 0;
+  const isDisturbed =
+    position !== undefined && failedForOtherReasons(scenario.cases[position]!, mainCase, run);
+  const usesPlanOnly = isStopped || isDisturbed || run.requests === 0;
   if (usesPlanOnly && plan === undefined) return undefined;
   const longTermThrottledShare =
     plan !== undefined && (isStopped || plan.length > length) ? plan.throttledShare : 0;
@@ -42,19 +95,32 @@ export function answerCapacity(request: RunRequest, result: RunResult): RunCapac
   const { isYes, sentence } = usesPlanOnly
     ? formatPlanAnswer(plan!, targets)
     : formatRunAnswer(run, plan, targets);
-  const stoppedEarlyNote = isStopped
+  const planNote = isStopped
     ? " The run stopped early, so this answer comes from a plan alone."
-    : "";
+    : isDisturbed
+      ? " This answer comes from a plan, which leaves out the timeline's faults and backfills."
+      : "";
   return {
     isYes,
     sentence:
       planOrError instanceof Error
         ? `${sentence} The cost, and whether this load can last, were not checked: ${planOrError.message}.`
-        : `${sentence}${stoppedEarlyNote}`,
+        : `${sentence}${planNote}`,
     throttledShare,
     ...(plan && { monthlyCost: plan.monthlyCost }),
     missesTargets: missesTargets(targets, Math.max(throttledShare, longTermThrottledShare), plan),
   };
+}
+
+/** True if a fault or a new GSI explains the failed requests, which then say nothing about capacity. */
+function failedForOtherReasons({ table }: Case, result: CaseResult, run: RunOutcome): boolean {
+  const hasTimeline = result.faults.length > 0 || table!.indexes.some(({ addedAt }) => addedAt);
+  const { throttling = [] } = getCaseFacts(result);
+  const isAtLimit = throttling.some(
+    ({ limit, affects }) =>
+      affects !== "index-updates" && limit !== "fallback" && limit !== "backlog",
+  );
+  return hasTimeline && (run.throttled > 0 ? !isAtLimit : run.failed > 0);
 }
 
 function summarizeOutcome(result: CaseResult, length: number): RunOutcome {
@@ -80,26 +146,25 @@ const oneDayMicros = 86_400e6;
  * queues hide an overload in a short run. Returns the error if a plan does not support the options.
  */
 function tryPlan(
-  { parameters, input, prices, targets }: RunRequest,
+  { scenario, parameters, input, prices, targets }: CapacityRequest,
   length: number,
+  position: number | undefined,
 ): CapacityPlan | Error {
-  const { load = {}, changes, seed } = parameters;
-  const overrides = parseWorkloadFlags(load).load;
-  const [phase, ...laterPhases] = overrides.rate ?? [];
-  const isConstant = laterPhases.length === 0 && phase?.from === phase?.to;
-  const extendedLoad = {
-    ...load,
-    ...(isConstant && phase && { rate: load.rate!.split(":")[0]! }),
-    length: `${Math.max(isConstant ? oneDayMicros : 0, length)}us`,
+  const given: PlanOptions = {
+    ...toDemand(parameters.load, input?.workload),
+    changes: parameters.changes,
+    seed: parameters.seed,
+    ...(parameters.table && { table: parameters.table.described }),
+    ...(prices && { prices }),
+  };
+  const options = position === undefined ? given : addFileOptions(given, scenario, position);
+  const endless = toEndlessLoad(options.load!);
+  const load = {
+    ...(endless ?? options.load),
+    length: `${Math.max(endless ? oneDayMicros : 0, length)}us`,
   };
   try {
-    return planCapacity({
-      ...toDemand(input ? load : extendedLoad, input?.workload),
-      changes,
-      seed,
-      ...(parameters.table && { table: parameters.table.described }),
-      ...(prices && { prices }),
-    });
+    return planCapacity(input ? options : { ...options, load });
   } catch (error) {
     if (!(error instanceof RangeError || error instanceof InputError)) throw error;
     if ((targets?.maxCost ?? targets?.maxThrottled) === undefined) return error;

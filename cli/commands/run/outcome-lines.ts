@@ -3,6 +3,7 @@
 import { examineCase } from "../../../properties/outcome/case-outcome.ts";
 import {
   describeOutcome,
+  findHeadlineAnswer,
   formatHeadline,
   listTableHarms,
   type OutcomeTone,
@@ -22,7 +23,7 @@ export const paintOutcome = (tone: OutcomeTone, text: string, paint: Paint): str
  */
 export function renderOutcomeLine(result: RunResult, paint: Paint): string {
   const outcome = describeOutcome(result);
-  const isCapacityOnly = result.capacity !== undefined && result.verdict === "holds";
+  const isCapacityOnly = findHeadlineAnswer(result) !== undefined && result.verdict === "holds";
   if (isCapacityOnly && listTableHarms(examineCase(result.cases[0]!)).length === 0) return "";
   return `outcome: ${paint.bold(paintOutcome(outcome.tone, formatHeadline(outcome), paint))}\n`;
 }

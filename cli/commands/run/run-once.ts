@@ -7,7 +7,7 @@ import {
   plainText,
   valueText,
 } from "../../../properties/number-text.ts";
-import { describeOutcome } from "../../../properties/outcome/outcome.ts";
+import { describeOutcome, nameCapacityAnswer } from "../../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../../properties/result.ts";
 import { listUnknownLeadNames } from "../../../scenarios/engine/runner/lead.ts";
 import { findNearestName } from "../../../sim/parts/nearest.ts";
@@ -32,7 +32,7 @@ import { computeAdvice } from "../advise/advice.ts";
 import { renderAdvice } from "../advise/advice-summary.ts";
 import { renderAnswerLine } from "../plan/plan-summary.ts";
 import { renderBills } from "./bill-block.ts";
-import { answerCapacity } from "./capacity-verdict.ts";
+import { withCapacityAnswer } from "./capacity-verdict.ts";
 import { renderCaseDetails } from "./case-details.ts";
 import { renderRunHeader, renderShortHeader } from "./header.ts";
 import { renderOutcomeLine, verdictLine } from "./outcome-lines.ts";
@@ -77,12 +77,8 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
       io.err.write(`quorate: warning: ${printable(text)}\n`);
   }
   const bills = isBilled(request) ? billRun(request, output.recording.cases) : undefined;
-  const capacity = answerCapacity(request, output.recording.result);
-  const result = {
-    ...output.recording.result,
-    ...(bills && { bill: bills }),
-    ...(capacity && { capacity }),
-  };
+  const answered = withCapacityAnswer(request, output.recording);
+  const result = { ...answered.result, ...(bills && { bill: bills }) };
   const adviceOptions = { maxThrottled: request.targets?.maxThrottled, skipsLatency: !flags.json };
   const advice =
     flags.advise &&
@@ -97,7 +93,7 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
   if (advice !== undefined && !flags.json) io.out.write(renderAdvice(advice, paint, width));
   if (folder !== undefined) {
     const minimalRun = shrinkForReport(io, request, result);
-    const recording = { ...output.recording, result, ...(minimalRun && { leastRun: minimalRun }) };
+    const recording = { ...answered, result, ...(minimalRun && { leastRun: minimalRun }) };
     const bytes = storeRun(io, folder, request, { ...output, recording });
     if (bytes > largeFolderBytes && !flags.reportOnly) {
       const note = `This run wrote ${bytesText(bytes)}. --report-only skips the history and trace files.\n`;
@@ -110,7 +106,7 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
       ? formatJson(io, request, { ...result, ...(advice && { advice }) }, folder)
       : withNames(renderSummary(io, request, summary, paint)),
   );
-  return capacity?.missesTargets ? exitCode.broken : exitCode[result.verdict];
+  return result.capacity?.missesTargets ? exitCode.broken : exitCode[result.verdict];
 }
 
 function renderDetails(
@@ -187,7 +183,10 @@ function renderSummary(
   paint: Paint,
 ): string {
   const { flags, input } = request;
-  const answer = result.capacity === undefined ? "" : renderAnswerLine(result.capacity, paint);
+  const answer =
+    result.capacity === undefined
+      ? ""
+      : renderAnswerLine(result.capacity, paint, [], nameCapacityAnswer(result));
   const outcome = renderOutcomeLine(result, paint);
   const verdict = answer + verdictLine(result, paint);
   const metrics = [

@@ -92,6 +92,15 @@ export interface PlanInput {
   readonly changes: Readonly<Record<string, string>>;
 }
 
+/** A strongly consistent table is modeled with one capacity, which the clients of all Regions share. */
+export const withSharedCapacity = <Table extends DescribedTable>({
+  everywhere,
+  ...table
+}: Table) => ({
+  ...table,
+  ...(everywhere && table.strong === undefined && { everywhere }),
+});
+
 const day = 86_400_000_000 as Duration;
 
 /** With a value of 0, nothing would be served, or partitions would split without end. */

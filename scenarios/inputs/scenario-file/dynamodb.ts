@@ -9,6 +9,7 @@ import { indexTablesByName } from "../../../sim/systems/dynamodb/deployment/depl
 import { expandGlobalTables } from "../../../sim/systems/dynamodb/global-tables/regions.ts";
 import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
 import { withIndexTables } from "../../../sim/systems/dynamodb/tables.ts";
+import { withSharedCapacity } from "../../capacity/plan/options.ts";
 import { hasAutoScaling, withStartingCapacity } from "../../capacity/plan/starting-capacity.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import type { Case } from "../../engine/scenario.ts";
@@ -23,6 +24,7 @@ import type { Entry } from "./entry.ts";
 import type { FileSetup } from "./file-setup.ts";
 import { applyOptions } from "./options.ts";
 import { toTableTopology } from "./regions.ts";
+import { toPlanFlags } from "./workload.ts";
 
 interface DeployedSystem {
   readonly system: SystemUnderTest;
@@ -51,7 +53,12 @@ export function deployFileTable(
   const deployment = applyOptions({}, fields.table ?? entry, () =>
     deployTable(startTable(setup, changes), { topology: toTableTopology(layout), changes }),
   );
-  return { system: deployment.system, workload: load.workload, deployment };
+  const table = { ...deployment.table, workloadOptions: toPlanFlags(load, setup.table) };
+  return {
+    system: deployment.system,
+    workload: load.workload,
+    deployment: { ...deployment, table },
+  };
 }
 
 /** Rejects a fault between two Regions of a strongly consistent table, which AWS may route around. */
@@ -119,8 +126,7 @@ function startTable(
   changes: Readonly<Record<string, string>>,
 ): DeployedTable {
   if (!hasAutoScaling(table)) return table;
-  const { clients: _, ...options } = load.options;
-  const { updates, ...initial } = table;
-  const demand = { load: { ...options, length: `${load.duration}us` } };
-  return { ...withStartingCapacity(initial, demand, changes), ...(updates && { updates }) };
+  const { updates: _, ...initial } = withSharedCapacity(table);
+  const demand = { load: toPlanFlags(load, table) };
+  return { ...table, ...withStartingCapacity(initial, demand, changes) };
 }

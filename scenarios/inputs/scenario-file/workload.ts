@@ -38,6 +38,29 @@ const plainWorkload = openLoop({
   keys: uniformKeys({ keys: 100 }),
 });
 
+/** Returns the flags that give `plan` this workload. A plan has the defaults of `my-table`. */
+export function toPlanFlags(
+  { options, duration }: FileWorkload,
+  table: DeployedTable,
+): WorkloadFlagValues {
+  const { clients, ...others } = options;
+  const plainFlags = {
+    rate: "50/s",
+    keys: "100",
+    items: "0",
+    itemBytes: "900B",
+    ...(!options.requests && { writes: "0.5" }),
+    ...(!options.index && { reads: "strong" }),
+  };
+  return {
+    ...(table.isImplicit && plainFlags),
+    ...others,
+    // A plan has a fixed number of clients in each Region.
+    ...(clients && !table.everywhere && { clients }),
+    length: `${duration}us`,
+  };
+}
+
 function createBaseWorkload(table: DeployedTable): DrawnWorkload {
   const workload = createTableWorkload(table);
   if (!table.isImplicit) return workload;

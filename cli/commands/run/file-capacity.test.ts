@@ -1,0 +1,90 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { createTestCli } from "../../commands.test-helper.ts";
+
+function withFile(t: ExecutionContext, text: string) {
+  const { directory, type } = createTestCli(t).with({
+    scenarios: new URL("../../../scenarios/catalog/", import.meta.url),
+  });
+  writeFileSync(join(directory, "a.yaml"), text);
+  const run = (line: string) => type(...line.split(" "));
+  const json = async (line: string) => {
+    const { out, err } = await run(`${line} --seed 1 --json --no-report`);
+    t.not(out, "", err);
+    return JSON.parse(out);
+  };
+  return { directory, run, json };
+}
+
+const burst = `table: { wcu: 100, start: in-service }
+workload: { rate: 300/s, writes: 100%, keys: 100 }
+duration: 1s
+systems: `;
+const flags = "--wcu 100 --start in-service --rate 300/s --writes 1 --keys 100";
+
+test("a table that lives on burst capacity gets the answer of my-table [long]", async (t) => {
+  const { directory, run, json } = withFile(t, `${burst}[dynamo, dynamodb]`);
+  const { capacity, outcome } = await json("run a.yaml --jobs 1");
+  t.is(capacity.sentence, (await json(`run my-table ${flags} --length 1s`)).capacity.sentence);
+  // 30,000 saved units last for 150 s at a shortfall of 200 WCU.
+  t.regex(capacity.sentence, /^No\..*starting after 2\.5\d?\smin/);
+  t.like(outcome, {
+    tone: "bad",
+    label: "The table cannot sustain this load",
+    caseName: "dynamodb",
+  });
+  const { code, out } = await run("run a.yaml --seed 1 --system dynamodb --out run");
+  t.is(code, 0);
+  t.regex(out, /^outcome: ✖ .*\ncapacity answer: No\./m);
+  t.regex(readFileSync(join(directory, "run/report.html"), "utf8"), /Capacity answer: No\./);
+  t.true((await json("run a.yaml --system dynamodb --rate 50/s")).capacity.isYes);
+});
+
+test("throttling is as severe as in my-table, and a fault is no lack of capacity [long]", async (t) => {
+  const run = (rest: string) =>
+    withFile(
+      t,
+      `systems: dynamodb\nworkload: { rate: 20/s, writes: 1, keys: 20 }\nclient: { attempts: 1 }\nduration: 4s\n${rest}`,
+    ).json("run a.yaml");
+  const { outcome } = await run("table: { wcu: 5 }");
+  t.is(outcome.tone, "bad");
+  t.regex(outcome.label, /throttled/);
+  t.like(await run("table: { wcu: 500 }\nfaults: [{ at: 1s, crash: leader }]"), {
+    outcome: { tone: "degraded" },
+    capacity: { isYes: true },
+  });
+});
+
+test("plan and advise read a scenario file, and name what they leave out [long]", async (t) => {
+  const { json } = withFile(
+    t,
+    `${burst}[mongodb, dynamodb]\nsettings: { burstSeconds: 100 }\nfaults: [{ at: 0.5s, crash: follower }]`,
+  );
+  const plan = await json("plan a.yaml");
+  t.deepEqual(plan.limits, (await json(`plan ${flags} --set burstSeconds=100`)).limits);
+  t.is(plan.warnings[0], "A plan does not model these parts of a.yaml: faults, system mongodb.");
+  t.false(plan.answer.isYes);
+  t.true((await json("plan a.yaml --length 10s")).answer.isYes);
+  const [fix] = (await json("advise a.yaml")).cures;
+  t.regex(fix.replay, /^npx quorate plan a\.yaml /);
+  t.true((await json(fix.replay.replace("npx quorate ", ""))).answer.isYes);
+});
+
+test("a strongly consistent table with auto scaling can be planned [long]", async (t) => {
+  const { json } = withFile(
+    t,
+    `systems: dynamodb
+table: { wcu: 10..200, regions: [us-east-1, us-east-2, us-west-2], consistency: strong }
+workload: { rate: 20/s, keys: 50 }`,
+  );
+  const { answer, caveats } = await json("plan a.yaml");
+  t.true(answer.isYes);
+  t.notRegex(caveats.join(), /settings/);
+});
+
+test("plan rejects a file that it cannot model", async (t) => {
+  const { run } = withFile(t, "systems: mongodb");
+  t.regex((await run("plan a.yaml")).err, /models only dynamodb/);
+  t.regex((await run("plan log.csv")).err, /not a scenario file.*--workload/);
+});

@@ -1,0 +1,105 @@
+/** Turns the DynamoDB table and the workload of a scenario file into the options of a plan. */
+
+import { type PlanOptions, withSharedCapacity } from "../../../scenarios/capacity/plan/options.ts";
+import { hasOwnLength } from "../../../scenarios/engine/overrides/rate-schedule.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import {
+  parseWorkloadFlags,
+  type WorkloadFlagValues,
+} from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
+import type { UserTable } from "../../run-store/stored-table.ts";
+import { UsageError, withUsageErrors } from "../../usage-error.ts";
+import { previewCases } from "../settings.ts";
+
+/** Returns the positions of the cases that run a table that a scenario file describes. */
+export const listFileTables = ({ cases }: Scenario): readonly number[] =>
+  cases.flatMap(({ table }, position) =>
+    table?.workloadOptions && !table.isImplicit ? [position] : [],
+  );
+
+/** Returns a constant load without its length, and undefined for any other load. */
+export function toEndlessLoad({
+  length: _,
+  ...load
+}: WorkloadFlagValues): WorkloadFlagValues | undefined {
+  const [phase, ...laterPhases] = parseWorkloadFlags(load).load.rate ?? [];
+  if (laterPhases.length > 0 || phase?.from !== phase?.to) return undefined;
+  return { ...load, ...(phase && { rate: load.rate!.split(":")[0]! }) };
+}
+
+/** @param options those of the command line, which override the file */
+export function addFileOptions(
+  options: PlanOptions,
+  scenario: Scenario,
+  position: number,
+): PlanOptions {
+  const {
+    workloadOptions = {},
+    isImplicit: _,
+    ...table
+  } = withSharedCapacity(scenario.cases[position]!.table!);
+  const { load = {}, changes, workload, metrics } = options;
+  const { length, writes, ...own } = workloadOptions;
+  const { rate } = withUsageErrors(() => parseWorkloadFlags(load)).load;
+  const merged = { ...own, ...(writes && !load.requests && { writes }), ...load };
+  const timed = hasOwnLength(rate)
+    ? merged
+    : (toEndlessLoad(merged) ?? { ...merged, length: length! });
+  // The deployment sets these itself, so a plan must not report them as the user's.
+  const timeouts = table.strong ? ["client.timeout", ...Object.keys(crossRegionTimeouts)] : [];
+  const unplanned = ["firstLeader", "bug", "client.sockets", ...timeouts];
+  const settings = previewCases(scenario, {})
+    [position]!.settings.filter(({ name, isDefault }) => !isDefault && !unplanned.includes(name))
+    .map(({ name, value }) => [name, value]);
+  return {
+    ...options,
+    table: { ...table, indexes: table.indexes.map(({ addedAt: _, ...index }) => index) },
+    load: (workload ?? metrics) ? load : { ...timed, ...load },
+    changes: { ...Object.fromEntries(settings), ...changes },
+  };
+}
+
+export interface FilePlan {
+  readonly options: PlanOptions;
+  readonly table: UserTable;
+  /** Sentences about the parts of the file that the plan leaves out or changes. */
+  readonly warnings: readonly string[];
+}
+
+/** @throws UsageError if the file has no DynamoDB table, or if the options have another one */
+export function planScenarioFile(given: PlanOptions, scenario: Scenario): FilePlan {
+  const { name, cases, faults } = scenario;
+  const position = cases.findIndex(({ table }) => table?.workloadOptions);
+  if (position < 0)
+    throw new UsageError(`a plan models only dynamodb, which ${name} does not list under systems`);
+  if (given.table)
+    throw new UsageError(
+      `--table cannot be combined with a scenario file: use the key table in ${name}`,
+    );
+  const options = addFileOptions(given, scenario, position);
+  const { table, expect } = cases[position]!;
+  const omitted = [
+    faults.length > 0 && "faults",
+    expect.some(({ property }) => property.name !== "serves-requests") && "expectations",
+    ...cases.map(({ column }, other) => other !== position && `system ${column?.name}`),
+  ].filter(Boolean);
+  const { load = {}, workload, metrics } = options;
+  const isExtended =
+    !(workload ?? metrics ?? load.length) && !hasOwnLength(parseWorkloadFlags(load).load.rate);
+  const warnings = [
+    omitted.length > 0 && `A plan does not model these parts of ${name}: ${omitted.join(", ")}.`,
+    ...table!.indexes.map(
+      (index) =>
+        index.addedAt !== undefined &&
+        `The plan has GSI ${index.name} from the start, without its backfill.`,
+    ),
+    isExtended &&
+      "The plan continues the file's constant load for a day; --length sets another duration.",
+  ];
+  return {
+    options,
+    table: { from: name, described: table! },
+    warnings: warnings.filter((each) => each !== false),
+  };
+}

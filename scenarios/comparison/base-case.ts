@@ -66,7 +66,9 @@ export function listWorkloads(scenario: Scenario): readonly Workload[] {
 export function listOwnCases(scenario: Scenario): readonly Case[] {
   const { compared, cases } = scenario;
   if (!isBuiltIn(scenario))
-    return [...(compared === undefined ? [] : [compared]), ...cases].filter(isSound);
+    return [...(compared === undefined ? [] : [compared]), ...cases].filter(
+      (each) => each.column !== undefined || isSound(each),
+    );
   const usesTables = listWorkloads(scenario).some(({ table }) => table !== undefined);
   return usesTables || hasOwnSetup(scenario) ? [findBaseCase(scenario)] : [];
 }

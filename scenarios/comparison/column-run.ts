@@ -89,15 +89,29 @@ export function runColumn(
   }).recording;
   const { regions, strong } = column.setup.table ?? {};
   const hasAsyncRegions = regions !== undefined && strong === undefined;
-  const context = { ...setup, ...details.availability.partitions, assembled, hasAsyncRegions };
+  const isListed = column.ownCase?.column !== undefined;
+  const context = {
+    ...setup,
+    ...details.availability.partitions,
+    assembled,
+    hasAsyncRegions,
+    isListed,
+  };
   const summary = summarizeSystemRun(name, context, details, result);
+  const missingFeatures = [
+    ...(column.setup.lacks ?? []),
+    ...(isListed ? summary.unsupported : []).map((feature) => ({
+      feature,
+      reason: `no ${feature} (counted as not served)`,
+    })),
+  ];
   const notes = [...column.notes, ...describeShortFault(assembled, summary.leadership)];
   return {
     ...withExpectations(summary, details.expect, result),
     fingerprint: result.fingerprint,
     ...(!setup.script && !summary.notComparable && { sentRequests: identifySentRequests(sent) }),
     setup: { ...describeSetup(assembled, column), ...describeLevel(setup.scenario, column), notes },
-    ...(column.setup.lacks && { missingFeatures: column.setup.lacks }),
+    ...(missingFeatures.length > 0 && { missingFeatures }),
     ...(lacks.length === 0 ? {} : { lacks }),
   };
 }

@@ -64,7 +64,12 @@ test("a client that restarts does not replay its earlier requests", async (t) =>
   const file = await parseScenario(
     "systems: [dynamodb-partition]\nfaults: [{ at: 2s, outage: c, for: 1s }]\nduration: 4s",
   );
-  const plan = planComparison({ ...file }, await loadContenders(file, undefined), { seed: 1 }, file);
+  const plan = planComparison(
+    { ...file },
+    await loadContenders(file, undefined),
+    { seed: 1 },
+    file,
+  );
   const { requests, systems } = plan.finish([plan.run(0)]);
   const windows = systems[0]!.course.flatMap((series) => series.windows);
   t.true(windows.reduce((sum, { asked }) => sum + asked, 0) < requests.count);
@@ -109,6 +114,23 @@ duration: 3s`,
   );
   t.like(first, { writeAvailabilityMinority: 0, writeAvailabilityMajority: 1 });
   t.is(result.cases[0]!.measures.minorityWritesServed!.value, 0);
+});
+
+test("a listed system that rejects a request type has the metrics of its run", async (t) => {
+  const file = `systems: [cassandra]
+workload: { rate: 10/s, requests: "put,transact-get" }
+duration: 2s`;
+  const { first, comparison } = await runBoth(t, file);
+  t.true(first.availability! < 0.8);
+  t.like(comparison.systems[0], { missingFeatures: [{ feature: "transact-get" }] });
+});
+
+test("an entry with an injected bug has a column", async (t) => {
+  const file =
+    "systems: [{ system: dynamodb-partition, settings: { bug: follower-acks-before-persist } }]\nduration: 1s";
+  const { comparison } = await runBoth(t, file);
+  t.is(comparison.systems.length, 1);
+  await runBoth(t, file, "dynamodb-partition");
 });
 
 test("a check that a file expects is not reported as a guarantee", async (t) => {

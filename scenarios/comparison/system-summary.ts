@@ -24,7 +24,12 @@ import { isAnsweredRead } from "./consistency.ts";
 import { hasWritten, isUnsupported } from "./requests.ts";
 
 type ColumnContext = ColumnRun["world"] &
-  ClientPartitions & { readonly deadline: number; readonly window: number };
+  ClientPartitions & {
+    readonly deadline: number;
+    readonly window: number;
+    /** A file lists the system, so it has the metrics of `run` even if it lacks a request type. */
+    readonly isListed?: boolean;
+  };
 
 /**
  * Builds the summary: the metrics, the failed checks and the availability timeline. A system that
@@ -49,13 +54,14 @@ export function summarizeSystemRun(
   const load = history.operations.filter(({ phase }) => phase === "load");
   const requests = [...iterateRequests(load)];
   const unsupported = listUnsupportedKinds(requests);
+  const isComparable = unsupported.length === 0 || world.isListed;
   // Only invariants are meaningful for a workload that the system cannot run.
   const failedChecks = result.properties
-    .filter(({ kind }) => unsupported.length === 0 || kind === "invariant")
+    .filter(({ kind }) => isComparable || kind === "invariant")
     .filter(({ verdict, expected }) => verdict === "broken" && expected === "holds")
     .filter((check) => !expect.some(({ property }) => property.name === check.name))
     .map(({ name: checkName, reason }) => `${checkName}: ${reason}`);
-  if (unsupported.length > 0) {
+  if (!isComparable) {
     const reason = explainUnsupported(requests, unsupported);
     return { ...createEmptySummary(name, reason), unsupported, broken: failedChecks };
   }

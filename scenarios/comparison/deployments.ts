@@ -6,6 +6,7 @@
 import type { SystemUnderTest } from "../../properties/system-checks.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
+import { resolveClientSettings } from "../engine/runner/client-settings.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { describeImplicitTable } from "../inputs/tables/implicit-table.ts";
 import { adaptTable } from "../inputs/tables/other-databases.ts";
@@ -28,6 +29,7 @@ export type FileColumn = NonNullable<Case["column"]> & {
     readonly hasSettings: boolean;
     /** The table that the file defines or, if it defines none, one sized for the workload. */
     readonly table: DeployedTable;
+    readClient(system: SystemUnderTest): Readonly<Record<string, string>>;
     /** Deploys that table on DynamoDB. It requires three zones, or Regions. */
     deployTable(): Promise<TableDeployment>;
     /** Returns the file's shared expectations. One that the system lacks is always unknown. */
@@ -65,27 +67,18 @@ export async function deploySystem(
   const topologySettings = fileDefaults.layout
     .filter(({ systems, name }) => systems.includes(system.name) && hasSetting(system, name))
     .map(({ name, value }) => [name, value]);
+  const client = deployed.deployment?.client ?? {};
+  const texts = fileDefaults.readClient(system);
   return {
     ...deployed,
     system: system.with(Object.fromEntries(topologySettings)) as SystemUnderTest,
     deployment: {
       ...deployed.deployment,
-      client: { ...deployed.deployment?.client, ...(await findFileClient(scenario, fileDefaults)) },
+      client:
+        Object.keys(texts).length === 0 ? client : resolveClientSettings(system, { client }, texts),
     },
     unlisted: { lacksSettings: fileDefaults.hasSettings },
   };
-}
-
-/** Returns the base case's client settings, without those that come with a DynamoDB table. */
-async function findFileClient(
-  scenario: Scenario,
-  file: FileColumn["forOthers"],
-): Promise<Case["client"]> {
-  const { client = {}, table } = findBaseCase(scenario);
-  const added: Readonly<Record<string, unknown>> = table ? (await file.deployTable()).client : {};
-  return Object.fromEntries(
-    Object.entries(client).filter(([name, value]) => added[name] !== value),
-  );
 }
 
 const hasSetting = ({ settings }: SystemUnderTest, name: string): boolean =>

@@ -87,6 +87,15 @@ expect: { metrics: { staleShare: { max: 2% } } }`,
   t.like(comparison.systems[0], { broken: [], expectations: [{ verdict: "broken" }] });
 });
 
+test("a counter that the workload deletes has no lost increments", async (t) => {
+  const { first } = await runBoth(
+    t,
+    "systems: [dynamodb]\nworkload: { rate: 20/s, keys: 5, requests: { add-one: 3, delete: 1 } }\nduration: 5s",
+  );
+  t.is(first.lostIncrements ?? 0, 0);
+  t.is(first.lost, 0);
+});
+
 test("traffic is counted during the workload, and every compared metric can be bounded", async (t) => {
   const { first, result } = await runBoth(
     t,
@@ -145,6 +154,16 @@ expect: { holds: [linearizable] }`,
     linearizable: { result: "not-seen" },
     expectations: [{ verdict: "holds" }],
   });
+});
+
+test("a system that a file does not list gets only the shared client settings", async (t) => {
+  const file = "systems: [dynamodb]\nclient: { timeout: 3s }\nduration: 1s";
+  const { comparison } = await runBoth(t, file, "postgres:on");
+  const settings = Object.entries(comparison.systems[0]!.setup!.settings);
+  t.deepEqual(
+    settings.filter(([name]) => name.startsWith("client.")),
+    [["client.timeout", "3s"]],
+  );
 });
 
 const allSystems =

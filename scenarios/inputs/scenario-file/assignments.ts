@@ -74,7 +74,7 @@ function listEntries({ settings, client }: SettingSections) {
 }
 
 /** Maps every name that the system accepts to Quorate's name for the setting. */
-function listSettingNames({ system }: FileSystem): ReadonlyMap<string, string> {
+function listSettingNames({ system }: Pick<FileSystem, "system">): ReadonlyMap<string, string> {
   const client = describeClientSettings(system, resolveClientSettings(system, {}, {}));
   const names = [...system.settings, ...client].flatMap(({ name, native = [] }) => {
     const prefix = name.startsWith(clientPrefix) ? clientPrefix : "";
@@ -117,7 +117,19 @@ function rejectUnknownNames(sections: SettingSections, systems: readonly FileSys
 
 export const removeClientPrefix = (name: string): string => name.slice(clientPrefix.length);
 
-function readSections(sections: SettingSections, system: FileSystem): readonly Assignment[] {
+/** Selects the shared client settings that a system has, although the file does not list it. */
+export const readSharedClient = (client: Entry | undefined, system: FileSystem["system"]) =>
+  Object.fromEntries(
+    readSections({ client }, { system }).map(({ name, value }) => [
+      removeClientPrefix(name),
+      value,
+    ]),
+  );
+
+function readSections(
+  sections: SettingSections,
+  system: Pick<FileSystem, "system">,
+): readonly Assignment[] {
   const names = listSettingNames(system);
   const found: Assignment[] = [];
   for (const { entry, name } of listEntries(sections)) {

@@ -14,7 +14,7 @@ import { prepare } from "../../engine/runner/prepare.ts";
 import { type Case, type Scenario, scenario } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
 import { assignClients } from "../tables/table-topology.ts";
-import { assignSettings } from "./assignments.ts";
+import { assignSettings, readSharedClient } from "./assignments.ts";
 import { type ConfiguredSystem, configureSystem } from "./configure-system.ts";
 import { parseScenarioDocument } from "./document.ts";
 import { Entry } from "./entry.ts";
@@ -109,6 +109,7 @@ export async function parseScenarioFile(
     layout: layoutSettings.map(({ entry: _, ...setting }) => setting),
     hasSettings: fields.settings !== undefined,
     table: setup.table,
+    readClient: (system) => readSharedClient(fields.client, system),
     bindExpectations: (deployed, heading) =>
       bindExpectations(expectations, deployed, heading, false),
     deployTable: async () =>

@@ -9,9 +9,6 @@ export type IndexEntry = Pick<PageItem, "key" | "sort">;
 export interface IndexDefinition {
   readonly table: string | undefined;
   readonly name: string;
-  /** The entries lack some attributes. */
-  readonly isPartial?: boolean;
-  /** The entries lack the item's value too. */
   readonly isKeysOnly?: boolean;
   /** Returns undefined if the attributes of the put or update give the item no entry. */
   findEntry(write: Operation): IndexEntry | undefined;

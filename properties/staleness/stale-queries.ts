@@ -174,7 +174,7 @@ class View {
     const [first, last] = [pages[0]!, pages.at(-1)!];
     const { filter, invoked } = first;
     const { index, isPart, startAfter, wanted = { kind: "all" } } = first.range!;
-    const isPredictable = !isPart || (filter !== undefined && this.index?.isPartial !== true);
+    const isPredictable = !isPart || (filter !== undefined && this.index?.isKeysOnly !== true);
     if (!isPredictable || startAfter !== undefined || (index && !this.index)) return undefined;
     const isScan = first.kind === "scan";
     const { key } = getOperationItem(first);

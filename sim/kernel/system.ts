@@ -42,6 +42,8 @@ export interface Plan {
   readonly fullMesh?: boolean | undefined;
   /** Proxies and consumers start as if they had long been running. Defaults to false. */
   readonly warmStart?: boolean | undefined;
+  /** Clients filter the results of an index. Defaults to false. */
+  readonly filtersIndexes?: boolean;
   /** The scenario selects datagrams, even if the deployment has `connections`. Defaults to false. */
   readonly usesDatagrams?: boolean;
 }

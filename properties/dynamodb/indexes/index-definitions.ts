@@ -16,7 +16,6 @@ export const listIndexes = ({ world }: RunConditions): readonly IndexDefinition[
         (index): IndexDefinition => ({
           table,
           name: index.name,
-          isPartial: (index.projection ?? "all") !== "all",
           isKeysOnly: index.projection === "keys-only",
           findEntry(write) {
             const { key, sort } = getOperationItem(write);

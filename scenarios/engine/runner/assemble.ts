@@ -132,7 +132,19 @@ export function assemble(
   const stored = listInitialItems([workload, ...tenants.map((each) => each.workload)], topology);
   const { fullMesh, warmStart } = topology;
   const usesDatagrams = topology.transport === "datagrams";
-  const servers = system.deploy({ zones, clients, stored, fullMesh, warmStart, usesDatagrams });
+  const filtersIndexes = clientGroups.some(
+    ({ workload: each }) =>
+      "mix" in each && [each.queries, each.scans].some((pages) => pages?.index && pages.filterBy),
+  );
+  const servers = system.deploy({
+    filtersIndexes,
+    zones,
+    clients,
+    stored,
+    fullMesh,
+    warmStart,
+    usesDatagrams,
+  });
   const machines = [...servers.machines, ...createClientMachines(clientGroups)];
   const deployment = { ...servers, machines };
   const placements = [

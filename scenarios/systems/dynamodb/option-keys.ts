@@ -50,6 +50,7 @@ const tableKeys: OptionKeys<TableSpec> = {
     sort: true,
     tableKeys: true,
     coverage: true,
+    isFilterable: false,
     bytes: true,
     documents: true,
     partitions: true,

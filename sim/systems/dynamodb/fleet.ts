@@ -86,11 +86,11 @@ export function fleet(options: FleetOptions): System {
     name: "dynamodb",
     settings: listDynamoDbSettings(config),
     ...(warnings.length > 0 && { warnings }),
-    deploy: ({ zones, stored = [], fullMesh = false, warmStart = false }) =>
+    deploy: ({ zones, stored = [], fullMesh = false, warmStart = false, filtersIndexes }) =>
       deployRegions(groupZonesByRegion(zones, tables), {
         stored: selectPreloadedItems(stored, tables),
         config,
-        tables,
+        tables: filtersIndexes ? tables.map(withFilterableIndexes) : tables,
         routersPerZone,
         coldRouters,
         fullMesh,
@@ -143,3 +143,10 @@ function createLedgerTables(
     createLedgerSpec(transactionOptions.ledgerPartitions, region),
   );
 }
+
+const withFilterableIndexes = (table: TableSpec): TableSpec => ({
+  ...table,
+  ...(table.indexes && {
+    indexes: table.indexes.map((index) => ({ ...index, isFilterable: true })),
+  }),
+});

@@ -147,6 +147,8 @@ export interface IndexSpec {
   readonly projection?: "all" | "keys-only" | { readonly bytes: number };
   /** The names of the table's key attributes. Needed only if `key` or `sort` includes one. */
   readonly tableKeys?: TableKeyNames;
+  /** Entries store their named attributes, which only a filter reads. Defaults to false. */
+  readonly isFilterable?: boolean;
   /** For a sparse index, the fraction of items that are in it, chosen by key. Defaults to 1. */
   readonly coverage?: number;
   /** For a GSI, the initial size in bytes, as for a table. Defaults to 0. */

@@ -8,7 +8,11 @@ import { itemKey } from "../../../parts/primary-key.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import { streamSince } from "../derived.ts";
 import { formatRegionalTableName } from "../global-tables/regions.ts";
-import { buildIndexEntryKey, projectIndexEntry } from "../index-propagation/entries.ts";
+import {
+  buildIndexEntryKey,
+  projectAttributes,
+  projectIndexEntry,
+} from "../index-propagation/entries.ts";
 import type { DiskRecord, Item } from "../messages/records.ts";
 import type { Route } from "../messages/routing.ts";
 import { indexTable, isGlobal, type TableSpec } from "../tables.ts";
@@ -85,7 +89,7 @@ export function groupItemsByPartition(
         bytes: entry.bytes,
         lsn,
         // `source` is the log position of the table write that produced the entry.
-        extras: { source: lsn },
+        extras: { source: lsn, ...projectAttributes(index, item) },
       });
     }
   }

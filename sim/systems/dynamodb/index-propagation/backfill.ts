@@ -19,7 +19,7 @@ import { logGroupCommand } from "../replication-group/group-commands.ts";
 import { buggy, nextLsn, type ReplicaState } from "../replication-group/state.ts";
 import { getValueLsn } from "../replication-group/transactions/write-timestamps.ts";
 import { reportBackfill } from "./activation.ts";
-import { buildIndexEntryKey, projectIndexEntry } from "./entries.ts";
+import { buildIndexEntryKey, projectAttributes, projectIndexEntry } from "./entries.ts";
 import { queueIndexWrite } from "./entry-sender.ts";
 import { formatBegunMarker, formatScannedMarker } from "./index-lifecycle.ts";
 import type { IndexQueue } from "./index-queues.ts";
@@ -122,7 +122,16 @@ function sendItem(
   const { value, bytes } = entry;
   const key = buildIndexEntryKey(index, entry, item);
   const initialFields = { scanned: true, request: undefined, refused: 0 };
-  const write = { feed: queueIndex, source, item, key, value, bytes, ...initialFields };
+  const write = {
+    feed: queueIndex,
+    source,
+    item,
+    key,
+    value,
+    bytes,
+    ...initialFields,
+    ...projectAttributes(index, image),
+  };
   const skipsDelay = true;
   queueIndexWrite(state, write, skipsDelay, effects);
 }

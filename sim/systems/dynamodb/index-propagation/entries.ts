@@ -63,6 +63,18 @@ export function projectIndexEntry(
   return { partition, sort: sortKey, value: isKeysOnly ? "" : value, bytes };
 }
 
+/** Returns the fields of an entry that a filter can test. */
+export function projectAttributes(
+  { isFilterable, projection, key, sort }: IndexSpec,
+  { extras }: Image,
+): { readonly attributes: Attributes } | undefined {
+  if (!isFilterable || extras?.attributes === undefined) return undefined;
+  const projected = Object.entries(extras.attributes).filter(
+    ([name]) => projection !== "keys-only" || [key, sort].flat().includes(name),
+  );
+  return { attributes: Object.fromEntries(projected) };
+}
+
 export function computeEntryChange(
   index: IndexSpec,
   storedKey: string,

@@ -45,14 +45,14 @@ function send(state: ReplicaState, slot: number, effects: ReplicaEffects): void 
   const routers = setup.derived?.routers ?? [];
   const router = routers[(propagating?.router ?? 0) % routers.length];
   if (propagating === undefined || pendingWrite === undefined || router === undefined) return;
-  const { feed: queueIndex, key, value, bytes, source, expired } = pendingWrite;
+  const { feed: queueIndex, key, value, bytes, source, expired, attributes } = pendingWrite;
   const table = propagating.feeds[queueIndex]?.name ?? "";
   state.ownRequests += 1;
   const request = createInternalRequestId(state.self, state.ownRequests);
   pendingWrite.request = request;
   propagating.asked.set(request, slot);
   const baseWrite = { kind: "index-write", request, key, table, value, bytes, source } as const;
-  const write = { ...baseWrite, extras: {} };
+  const write = { ...baseWrite, extras: attributes ? { attributes } : {} };
   effects.send(router, expired === undefined ? write : { expired, ...write }, bytes);
   const { indexPatience } = setup.config;
   effects.setTimer(formatTimerName(slot), indexPatience, indexPatience);

@@ -1,6 +1,6 @@
 /** The state that a leader keeps for each GSI to which it propagates changes. */
 
-import type { RequestId, Throttle } from "../../../client/operation.ts";
+import type { Attributes, RequestId, Throttle } from "../../../client/operation.ts";
 import type { Value } from "../../../parts/condition.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import type { SlotPool } from "../../../parts/slot-pool.ts";
@@ -18,6 +18,7 @@ export interface PendingIndexWrite {
   /** Undefined removes the entry. */
   readonly value: Value | undefined;
   readonly bytes: number;
+  readonly attributes?: Attributes;
   /** Set if the entry is removed because TTL deleted its item. */
   readonly expired?: true;
   /** True if the entry comes from a backfill scan instead of the log. */

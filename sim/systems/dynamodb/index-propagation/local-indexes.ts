@@ -22,7 +22,7 @@ import type { LsiState } from "../replication-group/state-types.ts";
 import { listPreparedParts } from "../replication-group/transactions/prepared-parts.ts";
 import { getValueLsn } from "../replication-group/transactions/write-timestamps.ts";
 import { type IndexSpec, isGlobal } from "../tables.ts";
-import { buildIndexEntryKey, type Image, projectIndexEntry } from "./entries.ts";
+import { buildIndexEntryKey, type Image, projectAttributes, projectIndexEntry } from "./entries.ts";
 
 const listLsis = ({ setup }: ReplicaState): readonly IndexSpec[] =>
   (setup.derived?.table.indexes ?? []).filter((index) => !isGlobal(index));
@@ -124,6 +124,12 @@ function addOrRemoveItem(
     const { value, bytes: size } = projected;
     const source = getValueLsn(item);
     if (sign === -1) remove(indexEntries, entry);
-    else insert(indexEntries, entry, { value, bytes: size, lsn: item.lsn, extras: { source } });
+    else
+      insert(indexEntries, entry, {
+        value,
+        bytes: size,
+        lsn: item.lsn,
+        extras: { source, ...projectAttributes(index, item) },
+      });
   }
 }

@@ -34,6 +34,7 @@ import {
   computeEntryChange,
   countEntryWrites,
   type EntryChange,
+  projectAttributes,
   projectIndexEntry,
 } from "./entries.ts";
 import { handleIndexWriteResponse, queueIndexWrite } from "./entry-sender.ts";
@@ -170,6 +171,7 @@ function sendChange(
       key: buildIndexEntryKey(queue.index, after, item),
       value,
       bytes,
+      ...projectAttributes(queue.index, record),
     });
   }
   for (const entry of entries) queueIndexWrite(state, entry, hasWaited, effects);

@@ -14,7 +14,7 @@ import { boundClockSkew } from "../reordered-writes.ts";
 import { listQueriedIndexes } from "../staleness/index-definition.ts";
 import type { Highlight, RoleStatus, SystemChecks } from "../system-checks.ts";
 import { describeCassandraCopies } from "./copies.ts";
-import { explainWeakFinalReads, findStalenessCause } from "./exemptions.ts";
+import { explainRingChange, explainWeakFinalReads, findStalenessCause } from "./exemptions.ts";
 import { cassandraGuarantees } from "./guarantees.ts";
 import { cassandraAgreedWritesAreSeen } from "./invariants/cassandra-agreed-writes-are-seen.ts";
 import { cassandraBatchesAreAtomic } from "./invariants/cassandra-batches-are-atomic.ts";
@@ -127,7 +127,8 @@ export const cassandraChecks: SystemChecks = {
           .join())
     );
   },
-  explainWeakFinalReads,
+  // A ring change without streaming hides rows from clients until an operator repairs them.
+  explainWeakFinalReads: (run) => (explainRingChange(run) ? undefined : explainWeakFinalReads(run)),
   explainStaleReads: findStalenessCause,
   // A table with a counter column cannot have an index.
   listIndexes: ({ workloads }) => listQueriedIndexes(workloads, false),

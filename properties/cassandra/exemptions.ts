@@ -38,7 +38,7 @@ const boundTimestampError = (run: RunConditions): number =>
 export const explainTtl = (run: RunConditions): string | undefined =>
   getConfig(run).timeToLive > 0 ? "rows expire by TTL" : undefined;
 
-function explainRingChange({ world }: RunConditions): string | undefined {
+export function explainRingChange({ world }: RunConditions): string | undefined {
   const { ring, hasUsedStaleRing } = getTracker(world);
   if (ring.unsafeChanges > 0) return "the ring changed without moving all of its data";
   return hasUsedStaleRing

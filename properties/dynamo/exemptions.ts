@@ -129,7 +129,9 @@ export function explainConflicts(run: RunConditions): string | undefined {
   const causes = [
     skew > 0 && "clock skew let an earlier write win",
     (repeated?.size ?? 0) > 0 && "a write that was forwarded twice replaced a later one",
-    !isLastWriterWins && deleted.size > 0 && "concurrent writes and deletes have no order",
+    !isLastWriterWins &&
+      deleted.size > 0 &&
+      "a delete removes only the versions that its client had read",
   ];
   return causes.filter(Boolean).join(", or ");
 }

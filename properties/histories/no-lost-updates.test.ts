@@ -58,3 +58,18 @@ test("the verdict is unknown without final reads or without counters", (t) => {
   t.is(judge("client-1 put k=1 0..5 ok", "audit get k -> 1 90..91 ok").verdict, "unknown");
   t.is(countLostIncrements(historyOf("client-1 put k=1 0..5 ok")), undefined);
 });
+
+test("increments can be lost before and after a delete, but not by it", (t) => {
+  const count = (second: number, final: number) =>
+    countLostIncrements(
+      historyOf(
+        "client-1 put counter-0=1 0..5 ok",
+        `client-2 put counter-0=${second} 6..9 ok`,
+        "client-1 delete counter-0 10..12 ok",
+        "client-1 put counter-0=1 13..14 ok",
+        "client-1 add 1 to counter-0 -> 2 15..16 ok",
+        `audit get counter-0 -> ${final} 90..91 ok`,
+      ),
+    );
+  t.deepEqual([count(2, 2), count(1, 2), count(1, 1)], [0, 1, 2]);
+});

@@ -8,6 +8,7 @@ import {
   indexAcknowledgedWrites,
 } from "../staleness/acknowledged-writes.ts";
 import { classifyFreshness } from "../staleness/freshness-by-value.ts";
+import { listStaleReads } from "../staleness/stale-reads.ts";
 import { findItemsWithoutPositions } from "./positions.ts";
 import { groupWritesByItem } from "./possible-writes.ts";
 import { splitTransactions } from "./single-item-operations.ts";
@@ -25,10 +26,19 @@ export const noStaleReads: HistoryProperty = {
   statement: "No read misses a write of its key that was acknowledged before the read began.",
   source: "claims R1, R3; developer guide, read consistency",
 
-  judge({ operations }) {
+  judge(history) {
+    const { operations, finalState } = history;
     const reads = operations.filter(isCheckedRead);
     if (reads.length === 0) return { verdict: "unknown", checked: 0, reason: "no read succeeded" };
-    const results = reads.map(createFreshnessClassifier(operations));
+    const proven = new Set(listStaleReads(history));
+    const classify = createFreshnessClassifier(operations);
+    const results = reads.map((read) => {
+      const result = classify(read);
+      if (result !== "fresh" && proven.has(read.request)) return "stale";
+      // A row that expires leaves no delete in the history, so it only seems to be missing.
+      const mayHaveExpired = read.result === undefined && finalState?.timeToLive !== undefined;
+      return result === "stale" && mayHaveExpired ? "fresh" : result;
+    });
     const stale = reads.filter((_, index) => results[index] === "stale");
     const undecided = results.filter((freshness) => freshness === "unknown").length;
     const checked = reads.length - undecided;

@@ -18,7 +18,10 @@ export function resolve(specifier, context, nextResolve) {
   return resolved instanceof Promise ? resolved.then(redirect) : redirect(resolved);
 }
 
-/** @param {import("node:module").ResolveFnOutput} resolved */
+/**
+ * @param {import("node:module").ResolveFnOutput} resolved
+ * @returns {import("node:module").ResolveFnOutput}
+ */
 function redirect(resolved) {
   const url = toCompiledUrl(resolved.url);
   return url === resolved.url ? resolved : { url, format: "module" };

@@ -20,7 +20,9 @@ export const onRewrittenHistory = (
  */
 export const mergeRegionalReplicas = (operations: readonly Operation[]): readonly Operation[] =>
   operations.map((operation) => {
-    const { tenant, parts } = operation;
+    const { phase, item, parts } = operation;
+    // Preloaded items and TTL deletes have a Region, but no tenant.
+    const tenant = phase === "service" ? item?.table?.split(":")[0] : operation.tenant;
     if (tenant === undefined) return operation;
     const merged = withoutRegion(operation, `${tenant}:`);
     return parts

@@ -29,6 +29,17 @@ expect: { violated: [no-stale-reads], metrics: { staleShare: { max: 2% } } }`,
   t.is(outcome.consistency!.detail, "Regions replicate asynchronously");
 });
 
+test("a read of a preloaded item of a global table is linearizable [long]", async (t) => {
+  const { verdict } = await run(
+    "dynamodb",
+    `${twoRegions}
+duration: 3s
+workload: { rate: 5/s, keys: 100, reads: strong, writes: 30% }
+expect: { holds: [linearizable, no-stale-reads] }`,
+  );
+  t.is(verdict, "holds");
+});
+
 test("strong reads can be stale across Regions [long]", async (t) => {
   const workload = "workload: { rate: 20/s, keys: 3, writes: 50%, reads: strong }";
   const { metric, facts } = await run("dynamodb", `${twoRegions}\n${workload}`);

@@ -107,7 +107,7 @@ test("the lag of a GSI whose leader is isolated leads the outcome [long]", async
   const { rows, headline, facts, measures } = await run(
     dynamodb,
     `table: {indexes: [{${byState}, partitions: 1}]}`,
-    "workload: {rate: 20/s, requests: {put: 1, query: 1}, index: by-state}",
+    "workload: {rate: 20/s, requests: {put: 1, query: 1}, index: by-state, attributes: {state: 3}}",
     "faults: [{at: 2s, isolate: index-leader, for: 4s}]",
     "duration: 8s",
   );

@@ -1,5 +1,7 @@
 /** What `replay` changes to run a stored file as the release that wrote it did. */
 
+import type { Workload } from "../../sim/client/workload/workload.ts";
+import { mapWorkloads } from "../engine/overrides/map-workloads.ts";
 import type { RunOptions } from "../engine/run.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import type { ParseScenarioOptions } from "../inputs/scenario-file/scenario-file.ts";
@@ -36,12 +38,18 @@ const withSharedSettleTime = (scenario: Scenario): Scenario =>
     ? { ...scenario, cases: scenario.cases.map(({ settle: _, ...each }) => each) }
     : scenario;
 
+function withoutLocking(scenario: Scenario): Scenario {
+  const disable = (workload: Workload) => ({ ...workload, optimisticLocking: false });
+  const cases = scenario.cases.map((each) => mapWorkloads(each, disable));
+  return { ...mapWorkloads(scenario, disable), cases };
+}
+
 // Each adapter extends that of the next release, so a new difference is added only to the newest.
 
 const release030: ReleaseAdapter = {
   ...current,
   adaptScenario: (scenario) => ({
-    ...withSharedSettleTime(scenario),
+    ...withoutLocking(withSharedSettleTime(scenario)),
     topology: {
       ...scenario.topology,
       warmStart: false,

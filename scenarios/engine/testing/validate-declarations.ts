@@ -65,6 +65,7 @@ export const driverKeys: OptionKeys<Driver> = {
   isolation: true,
   locksReads: true,
   ignoresSortKeys: true,
+  unconditionalWrites: true,
   reportsOutcomes: true,
   retries: true,
 };

@@ -24,6 +24,8 @@ export const unitsAgree: HistoryProperty = {
     const expected = computeExpectedUnits(history);
     let certain = 0;
     for (const [operation, units] of expected) {
+      // An initial item is in the history as a put that no client sent or paid for.
+      if (operation.phase === "service" && operation.kind === "put") continue;
       const { request, kind, key, completed, invoked } = operation;
       if (units.length === 1) certain += 1;
       const consumed = (operation.units ?? 0) - (operation.localIndexUnits ?? 0);

@@ -11,6 +11,7 @@ import {
   type LogCursors,
   readNewlyCommitted,
 } from "../recorders/committed-records.ts";
+import { readInitialItems } from "../recorders/initial-items.ts";
 import { owns } from "../rules/key-range.ts";
 
 /**
@@ -32,6 +33,7 @@ export const itemsMatchTheLog: Invariant = {
     const cursors: LogCursors = new Map();
     const tables = new Map<string, WritesByKey>();
     const positions = new Map<string, number>();
+    const initialized = new Set<string>();
     return countingWatcher((step, count) => {
       const { who: actor, event, effects } = step.by(replica)!;
       const { address, state } = actor;
@@ -42,6 +44,8 @@ export const itemsMatchTheLog: Invariant = {
       const { table = "", kind } = state.setup;
       const writes: WritesByKey = tables.get(table) ?? new Map();
       tables.set(table, writes);
+      for (const [name, item] of readInitialItems(initialized, state))
+        writes.set(name.slice(table.length + 1), [item]);
       for (const record of readNewlyCommitted(cursors, state).filter(isItemRecord)) {
         if (!writes.has(record.key)) writes.set(record.key, []);
         writes.get(record.key)!.push(record);
@@ -61,7 +65,9 @@ export const itemsMatchTheLog: Invariant = {
  * The committed writes of each key, in log order. The order holds across splits, because a child
  * partition continues the log positions of its parent.
  */
-type WritesByKey = Map<string, LogRecord[]>;
+type WritesByKey = Map<string, Write[]>;
+
+type Write = Item & Pick<LogRecord, "deleteStamp">;
 
 /** Lists the keys written after `since`, or all keys if the log cannot show which ones changed. */
 function listKeys(
@@ -97,7 +103,7 @@ function compareItem(
   return `stores ${describeItem(item)} under ${JSON.stringify(key)}, expected ${describeItem(write)}`;
 }
 
-function isResultOf(item: Item | undefined, write: LogRecord | undefined): boolean {
+function isResultOf(item: Item | undefined, write: Write | undefined): boolean {
   // A tombstone may have been purged, unless a transaction is prepared on it.
   if (item === undefined)
     return write?.value === undefined && write?.extras?.transaction === undefined;

@@ -1,3 +1,4 @@
+import { preloadLsn } from "../../../sim/systems/dynamodb/deployment/preloaded-items.ts";
 import { streamName, streamSince } from "../../../sim/systems/dynamodb/derived.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaSetup } from "../../../sim/systems/dynamodb/replication-group/setup.ts";
@@ -52,7 +53,8 @@ export const propagatedPositionsAreDurable: Invariant = {
       for (const { name, queue, deletionMarker } of consumers.get(state.setup)!) {
         if (deletionMarker !== undefined && state.followed?.has(deletionMarker)) continue;
         const label = name === streamName ? "the stream" : name;
-        const logged = state.followed?.get(name) ?? splitLsn;
+        // Initial items have no log record, so a replica that joins later cannot miss one.
+        const logged = state.followed?.get(name) ?? (splitAt === preloadLsn ? splitAt : splitLsn);
         if (state.log.first > logged + 1)
           return `${actor.address} would resume ${label} at position ${logged + 1} as leader, but its log starts at position ${state.log.first}`;
         const position = Math.max(logged, state.following?.get(name) ?? 0);

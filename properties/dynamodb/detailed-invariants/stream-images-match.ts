@@ -5,6 +5,7 @@ import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
 import { withStream } from "../groups/replica-filters.ts";
 import { followCommitted, isItemRecord } from "../recorders/committed-records.ts";
+import { readInitialItems } from "../recorders/initial-items.ts";
 
 export const streamImagesMatch: Invariant = {
   kind: "invariant",
@@ -24,10 +25,13 @@ export const streamImagesMatch: Invariant = {
     // log position.
     const values = new Map<string, Value | undefined>();
     const images = new Map<string, string>();
+    const initialized = new Set<string>();
     return countingWatcher((step, count) => {
       const { who: actor, effects } = step.by(replica)!;
       const { table, partition, derived: derivedData } = actor.state.setup;
       const view = derivedData?.table.stream?.view ?? "keys-only";
+      for (const [name, { value }] of readInitialItems(initialized, actor.state))
+        values.set(name, value);
       for (const { key, lsn, value } of readCommitted(step)?.records.filter(isItemRecord) ?? []) {
         const before = view.includes("old") ? values.get(`${table} ${key}`) : undefined;
         images.set(

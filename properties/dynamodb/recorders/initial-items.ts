@@ -11,11 +11,13 @@ import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-gro
  */
 export function readInitialItems(
   visited: Set<string>,
-  { setup, items }: Readonly<ReplicaState>,
+  { setup, items, committed }: Readonly<ReplicaState>,
 ): readonly (readonly [name: string, item: Item])[] {
-  const { table, partition = "", born: splitLsn = 0 } = setup;
+  const { table = "", partition = "", born: splitLsn = 0 } = setup;
   // A partition split off after the preload has no initial items of its own.
   if (splitLsn > preloadLsn || visited.has(partition)) return noItems;
+  // A replica that was wiped before its first start does not have them.
+  if (committed < splitLsn) return noItems;
   visited.add(partition);
   return listSortedEntries(items).map(([key, item]) => [`${table} ${key}`, item]);
 }

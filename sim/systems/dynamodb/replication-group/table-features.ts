@@ -61,7 +61,9 @@ export function rejectIfIndexQueueFull(
   effects: ReplicaEffects,
 ): boolean {
   reportIfStalled(state, write, currentItem, at, effects);
-  const throttle = isNewWrite(write) ? findIndexBackPressure(state) : undefined;
+  // A write from another Region adds to the queue too. Its replicator retries it.
+  const throttle =
+    isNewWrite(write) || write.kind === "replicate" ? findIndexBackPressure(state) : undefined;
   if (throttle === undefined) return false;
   effects.mark("throttled-by-index");
   const response = { kind: "rejected", request: write.request, reason: "throttled" } as const;

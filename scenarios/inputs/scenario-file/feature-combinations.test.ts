@@ -1,0 +1,18 @@
+import test from "ava";
+import { runEachSystem } from "./run-file.test-helper.ts";
+
+test("GSI back pressure also holds back the writes of other Regions [long]", async (t) => {
+  const [run] = await runEachSystem(`
+systems: [dynamodb]
+table: { regions: [us-east-1, eu-west-1], wcu: 200, indexes: [{ partitionKey: state, wcu: 5 }] }
+settings: { indexBacklogLeast: 20 }
+workload: { rate: 30/s, requests: put, keys: 1000, items: 0 }
+duration: 6s`);
+  t.deepEqual(run!.failures, []);
+  t.true(run!.metric("refusedByIndex") > 0);
+});
+
+test("Cassandra cannot overwrite a counter", async (t) => {
+  const text = "systems: [cassandra]\nworkload: { requests: [add-one, read-then-put] }";
+  await t.throwsAsync(runEachSystem(text), { message: /no overwrites of counters/ });
+});

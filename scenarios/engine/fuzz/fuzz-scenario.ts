@@ -26,8 +26,13 @@ export interface FuzzRun
  * Generates a run from the random stream alone, so the run cannot depend on which bug is injected.
  * A protocol that must tolerate lost, duplicated and reordered messages as well as connection resets
  * copies `transport` to its topology. Odd seeds get datagrams, and even seeds get connections.
+ * `variationStream` is independent of `random`, so a draw from it leaves the rest of the run as it is.
  */
-export type FuzzGenerator = (random: RandomStream, transport?: Transport) => FuzzRun;
+export type FuzzGenerator = (
+  random: RandomStream,
+  transport?: Transport,
+  variationStream?: RandomStream,
+) => FuzzRun;
 
 /** How many runs a seed may draw to find one that accepts the user's settings. */
 const maxDraws = 50;
@@ -35,9 +40,10 @@ const maxDraws = 50;
 export function fuzzScenario(target: string, generator: FuzzGenerator): Scenario {
   const generate: NonNullable<Scenario["generate"]> = (seed, changes) => {
     const random = createStreams(seed)("fuzz");
+    const variationStream = createStreams(seed)("fuzz-variations");
     const transport = seed % 2 === 0 ? "connections" : "datagrams";
     for (let draws = 1; ; draws += 1) {
-      const run = generator(random, transport);
+      const run = generator(random, transport, variationStream);
       const triggered = pick(random, ["never", "never", "also", "only"] as const);
       const drawnScenario = createDrawnScenario(target, run, random, triggered);
       try {

@@ -10,12 +10,19 @@ import { type Duration, ms, seconds, toMs } from "../../../sim/kernel/time.ts";
 import { drawRingDegradation, listStorageMachines } from "../../engine/fuzz/draw-degradation.ts";
 import { drawNetwork } from "../../engine/fuzz/draw-network.ts";
 import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
+import {
+  addClientZone,
+  addReadThenPut,
+  getSetting,
+  type Variation,
+  withVariations,
+} from "../../engine/fuzz/variations.ts";
 import type { Topology } from "../../engine/scenario.ts";
 import { cassandra } from "../cassandra.ts";
 import { drawCluster, drawConnectionSettings } from "./fuzz/cluster.ts";
 import { drawTenants } from "./fuzz/tenants.ts";
 
-export const drawCassandraRun: FuzzGenerator = (random, transport = "datagrams") => {
+const drawBaseRun: FuzzGenerator = (random, transport = "datagrams") => {
   const duration = ms(pick(random, [1_200, 2_000, 2_500]));
   const { zones, config } = drawCluster(random, duration);
   const tenants = drawTenants(random, zones, config, duration);
@@ -61,6 +68,20 @@ export const drawCassandraRun: FuzzGenerator = (random, transport = "datagrams")
     system: cassandra({ ...config, ...drawConnectionSettings(random, transport) }),
   };
 };
+
+/** Adds a third data center with its own replication factor, or a rack without nodes. */
+const addZone: Variation = (run, random) => {
+  if (getSetting(run, "zonesAre") !== "data-centres") return addClientZone(run, random);
+  if (getSetting(run, "joining") !== "0" || !oneIn(random, 3)) return run;
+  const zones = [
+    ...run.topology.zones,
+    { name: "c", machines: drawInteger(random, 1, 2), clients: 0 },
+  ];
+  const replication = zones.map(({ name, machines }) => `${name}:${machines}`).join(",");
+  return { ...run, system: run.system.with({ replication }), topology: { ...run.topology, zones } };
+};
+
+export const drawCassandraRun = withVariations(drawBaseRun, [addZone, addReadThenPut]);
 
 /**
  * Repeatedly isolates a random machine for 40 ms. Such brief failures leave a write or a Paxos

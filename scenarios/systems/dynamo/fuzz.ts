@@ -13,9 +13,10 @@ import { type Config, configure } from "../../../sim/systems/dynamo/settings.ts"
 import { drawRingDegradation } from "../../engine/fuzz/draw-degradation.ts";
 import { drawNetwork } from "../../engine/fuzz/draw-network.ts";
 import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
+import { addClientZone, addReadThenPut, withVariations } from "../../engine/fuzz/variations.ts";
 import { dynamo } from "../dynamo.ts";
 
-export const drawDynamoRun: FuzzGenerator = (random, transport = "datagrams") => {
+const drawBaseRun: FuzzGenerator = (random, transport = "datagrams") => {
   const duration = ms(pick(random, [1_000, 1_500]));
   const config = drawConfig(random, duration);
   const machines = Math.max(3, config.copies + config.joining + random.below(3));
@@ -52,6 +53,8 @@ export const drawDynamoRun: FuzzGenerator = (random, transport = "datagrams") =>
     },
   };
 };
+
+export const drawDynamoRun = withVariations(drawBaseRun, [addClientZone, addReadThenPut]);
 
 /**
  * Draws the settings. Read repair and anti-entropy are each off in some runs, so that they cannot

@@ -22,6 +22,10 @@ test("40 generated runs pass [long]", (t) => {
   );
 });
 
+test("a replica may join a partition that has only initial items to propagate [long]", (t) => {
+  t.is(run(380).verdict, "holds");
+});
+
 for (const [bug, check] of [
   ["ballot-forgotten-in-a-crash", "votes-are-valid"],
   ["lease-forgotten-in-a-crash", "leases-are-granted"],
@@ -36,6 +40,7 @@ for (const [bug, check] of [
   ["delete-stamp-not-checked", "stamps-rise"],
   ["split-forgets-transactions", "transactions-are-atomic"],
   ["read-ahead-of-the-old-lease", "quorum-reads-respect-leases"],
+  ["witness-reports-stale-position", "linearizable"],
 ] as const) {
   test(`${check} finds ${bug} [long]`, (t) => {
     const finds = (seed: number): boolean =>

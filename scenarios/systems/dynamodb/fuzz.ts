@@ -2,7 +2,7 @@
 
 import { dynamodbChecks } from "../../../properties/dynamodb/checks.ts";
 import { detailedInvariants } from "../../../properties/dynamodb/detailed-invariants.ts";
-import { pick } from "../../../properties/generators/draw.ts";
+import { oneIn, pick } from "../../../properties/generators/draw.ts";
 import {
   connectionFaultKinds,
   randomFaultKinds,
@@ -10,8 +10,10 @@ import {
 import { type SystemChecks, underTest } from "../../../properties/system-checks.ts";
 import { dynamodbDriver } from "../../../sim/systems/dynamodb/driver.ts";
 import type { FuzzGenerator, FuzzRun } from "../../engine/fuzz/fuzz-scenario.ts";
+import { addStepDowns, type Variation, withVariations } from "../../engine/fuzz/variations.ts";
 import type { Transport } from "../../engine/scenario.ts";
 import { drawCapacityRun } from "./fuzz/capacity-run.ts";
+import { drawCombinedRun } from "./fuzz/combined-run.ts";
 import { drawFailoverRun } from "./fuzz/failover-run.ts";
 import { drawGroupRun } from "./fuzz/group-run.ts";
 import { drawGlobalTableRun, drawStrongTableRun } from "./fuzz/multi-region-runs.ts";
@@ -25,7 +27,7 @@ const checks: SystemChecks = {
   recorders: () => [],
 };
 
-export const drawDynamodbRun = combineGenerators([
+const drawBaseRun = combineGenerators([
   [drawTableRun, 12],
   [drawGroupRun, 6],
   [drawCapacityRun, 8],
@@ -34,6 +36,11 @@ export const drawDynamodbRun = combineGenerators([
   [drawAnyTransactionRun, 5],
   [drawFailoverRun, 4],
 ]);
+
+const replaceWithCombinedRun: Variation = (run, random) =>
+  oneIn(random, 6) ? completeRun(drawCombinedRun(random), run.topology.transport!) : run;
+
+export const drawDynamodbRun = withVariations(drawBaseRun, [replaceWithCombinedRun, addStepDowns]);
 
 export function combineGenerators(
   weights: readonly (readonly [FuzzGenerator, number])[],

@@ -10,11 +10,18 @@ import { drawClientsAndFaults } from "../../engine/fuzz/draw-degradation.ts";
 import { drawNetwork } from "../../engine/fuzz/draw-network.ts";
 import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
 import { drawSharedItemTenants } from "../../engine/fuzz/shared-item-tenants.ts";
+import {
+  addClientZone,
+  addStepDowns,
+  getSetting,
+  type Variation,
+  withVariations,
+} from "../../engine/fuzz/variations.ts";
 import { mongodb } from "../mongodb.ts";
 
 type Layout = Omit<Options, "priorities"> & { readonly priorities?: Record<string, number> };
 
-export const drawMongodbRun: FuzzGenerator = (random, transport = "datagrams") => {
+const drawBaseRun: FuzzGenerator = (random, transport = "datagrams") => {
   const isSharded = oneIn(random, 4);
   const zones = ["a", "b", "c", "d", "e"].slice(
     0,
@@ -75,6 +82,20 @@ export const drawMongodbRun: FuzzGenerator = (random, transport = "datagrams") =
     ...drawClientsAndFaults(random, zones, ms(lengthMs), [200, 400, 800]),
   };
 };
+
+/** Puts several members of a replica set in the first zone, which may then hold a majority. */
+const addMembers: Variation = (run, random) => {
+  if (getSetting(run, "shards") !== "0" || !oneIn(random, 6)) return run;
+  const [first, ...others] = run.topology.zones;
+  const zones = [{ ...first!, machines: drawInteger(random, 2, 3) }, ...others];
+  return { ...run, topology: { ...run.topology, zones } };
+};
+
+export const drawMongodbRun = withVariations(drawBaseRun, [
+  addMembers,
+  addClientZone,
+  addStepDowns,
+]);
 
 const drawTimeouts = (random: RandomStream, electionMs: number): Options => ({
   electionTimeout: ms(electionMs),

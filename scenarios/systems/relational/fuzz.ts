@@ -10,15 +10,18 @@ import { drawClientsAndFaults } from "../../engine/fuzz/draw-degradation.ts";
 import { drawNetwork } from "../../engine/fuzz/draw-network.ts";
 import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
 import { drawSharedItemTenants, indexedAttribute } from "../../engine/fuzz/shared-item-tenants.ts";
+import { addClientZone, addStepDowns, withVariations } from "../../engine/fuzz/variations.ts";
 import { relational } from "../relational.ts";
 import { drawContentionRun } from "./contention.ts";
 
-export const drawRelationalRun: FuzzGenerator = (random, transport = "datagrams") => {
+const drawBaseRun: FuzzGenerator = (random, transport = "datagrams") => {
   const run = oneIn(random, 8)
     ? drawContentionRun(random)
     : addPatroni(random, drawFailoverSetup(random));
   return { ...run, topology: { ...run.topology, transport } };
 };
+
+export const drawRelationalRun = withVariations(drawBaseRun, [addClientZone, addStepDowns]);
 
 export function drawFailoverSetup(random: RandomStream) {
   const zones = ["a", "b", "c", "d", "e"].slice(0, pick(random, [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]));

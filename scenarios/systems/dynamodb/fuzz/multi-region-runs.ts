@@ -26,7 +26,7 @@ import { drawClientSettings, drawFleetSettings } from "./settings.ts";
 const baseTable: TableSpec = { name: "orders", capacity: { mode: "on-demand" }, partitions: 1 };
 
 /** The network delay between Regions, scaled down like the timers. */
-const regionDelay = lognormal({ median: ms(4), p99: ms(9) });
+export const regionDelay = lognormal({ median: ms(4), p99: ms(9) });
 
 /**
  * Generates a random fuzz scenario for an eventually consistent global table whose two Regions

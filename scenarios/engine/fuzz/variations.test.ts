@@ -1,0 +1,16 @@
+import test from "ava";
+import { prepare } from "../runner/prepare.ts";
+import { fuzzGenerators } from "./databases.ts";
+import { fuzzScenario } from "./fuzz-scenario.ts";
+
+for (const [name, generator] of fuzzGenerators) {
+  test(`fuzz runs of ${name} start with and without items [long]`, (t) => {
+    const { generate } = fuzzScenario(name, generator);
+    const hasItems = Array.from({ length: 20 }, (_, seed) => {
+      const { swarm: _swarm, ...scenario } = generate!(seed, {});
+      const { stored = [] } = prepare(scenario, { seed, changes: {} })[0]!.assembled.deployment;
+      return stored.length > 0;
+    });
+    t.deepEqual([hasItems.includes(true), hasItems.includes(false)], [true, true]);
+  });
+}

@@ -15,6 +15,7 @@ import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError } from "../../../../scenarios/inputs/parsing.ts";
 import { EntryError } from "../../../../scenarios/inputs/scenario-file/entry.ts";
 import { parseSeed } from "../../../options/seed.ts";
+import { withCapacityAnswer } from "../../run/capacity-verdict.ts";
 import { listScenarioTableLines } from "../../run/table-lines.ts";
 import { type Catalog, loadCatalogScenario } from "./lab-catalog.ts";
 import { listNodes } from "./lab-cluster.ts";
@@ -48,11 +49,15 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
   const changes = state.lease === undefined ? {} : { [leaseSetting]: state.lease };
   const options = { seed, changes, mode: "fast", record: true, hashStates: false } as const;
   const observed: { assembled: Assembled; fleet: ReturnType<typeof recordFleet> }[] = [];
-  const { recording } = runWithObservers(scenario, options, (assembled) => {
+  const output = runWithObservers(scenario, options, (assembled) => {
     const fleet = recordFleet(assembled);
     observed.push({ assembled, fleet });
     return fleet.observers;
   });
+  const recording = withCapacityAnswer(
+    { scenario, parameters: options, input: undefined },
+    output.recording,
+  );
   const { result } = recording;
   const caseIndex = file ? 0 : (selectLeadCases(result)[0] ?? 0);
   const { assembled, fleet } = observed[caseIndex]!;

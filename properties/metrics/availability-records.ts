@@ -42,7 +42,7 @@ export const availability: MetricRecords = {
   availabilityMajorityAfter: share("served after partition, majority side", compared),
   availabilityDuringFaults: share("served during faults", compared, {
     description:
-      "Share of requests served within the deadline during faults, apart from those on a side of a network partition.",
+      "Share of the requests sent during any fault that were served within the deadline.",
   }),
   availabilityAfterFaults: share("served after faults", compared),
   availability: share("served overall", compared, {

@@ -134,8 +134,8 @@ function findPeriod(
   );
   const side = partition && findPartitionSide(partition, zoneOf.get(process) ?? "");
   if (isHealed) {
-    const metric = side ? sideMetrics[side].after : "availabilityAfterFaults";
-    return { until: Number.POSITIVE_INFINITY, metrics: [metric] };
+    const metrics = ["availabilityAfterFaults", ...(side ? [sideMetrics[side].after] : [])];
+    return { until: Number.POSITIVE_INFINITY, metrics };
   }
   if (side === undefined) {
     const until = faults.reduce(
@@ -146,7 +146,7 @@ function findPeriod(
   }
   const { from, until } = partition!;
   const { all, write, read } = sideMetrics[side];
-  const metrics = [all, mayWrite(request) ? write : read];
+  const metrics = ["availabilityDuringFaults", all, mayWrite(request) ? write : read];
   if (side === "majority" && takeovers.some((at) => from < at && at <= invoked))
     metrics.push("availabilityMajorityAfterFailover");
   return { until, metrics };

@@ -123,10 +123,16 @@ export const describeExpectations = (
     return `${text}${seed === undefined ? "" : ` on seed ${seed}`}: ${reason}`;
   });
 
-/** Lists the violated checks other than linearizability, each with its evidence. */
-export const listViolatedChecks = ({ checks }: ComparedSystem): readonly string[] =>
+/** Lists the violated checks with their evidence, except linearizability and unmet expectations. */
+export const listViolatedChecks = ({
+  checks,
+  expectations = [],
+}: ComparedSystem): readonly string[] =>
   checks
     .filter(({ verdict }) => verdict === "broken")
+    .filter(
+      ({ name }) => !expectations.some((each) => each.name === name && each.verdict === "broken"),
+    )
     .map((check) => `violates "${getCheckLabel(check)}": ${check.reason}`);
 
 /**

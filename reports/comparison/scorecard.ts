@@ -54,13 +54,12 @@ export function createScorecard({ systems, deadline, faults }: Comparison): Scor
     .filter(isMeasured);
   const hasFaults = compared.some(({ figures: metrics }) => "availabilityDuringFaults" in metrics);
   const overall: Column = {
-    heading: hasFaults
-      ? `Availability during ${sides.length > 0 ? "other" : "the"} faults`
-      : "Requests served",
+    heading: hasFaults ? "Availability during the faults" : "Requests served",
     describe: (system) => describeAvailability(system, hasFaults),
   };
+  const sidesCoverFaults = sides.length > 0 && faults.every(({ name }) => name === "cut");
   // Without faults, a request fails because of a conflict or a limit, which is no outage.
-  const availabilityColumns = hasFaults ? [...sides, overall] : sides;
+  const availabilityColumns = hasFaults && !sidesCoverFaults ? [...sides, overall] : sides;
   const deadlineText = lengthText(deadline * 1_000);
   const columns = [
     ...(availabilityColumns.length === 0 ? [overall] : availabilityColumns),

@@ -122,6 +122,7 @@ faults: [{ at: 1s, isolate: c, for: 1s }]
 duration: 3s`,
   );
   t.like(first, { writeAvailabilityMinority: 0, writeAvailabilityMajority: 1 });
+  t.true(first.availabilityDuringFaults! < 0.9, "this share includes both sides");
   t.is(result.cases[0]!.measures.minorityWritesServed!.value, 0);
 });
 

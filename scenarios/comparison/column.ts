@@ -69,7 +69,12 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
       ? getComparisonProfile(system).fitZones?.(zones, getSettingValues(system))
       : undefined;
   const { topology: deployedTopology = shared.topology } = deployed;
-  const topology = { ...deployedTopology, zones: resized?.zones ?? deployedTopology.zones };
+  const { warmStart } = scenario.topology;
+  const topology = {
+    ...deployedTopology,
+    ...(warmStart !== undefined && { warmStart }),
+    zones: resized?.zones ?? deployedTopology.zones,
+  };
   const layout = mapLayoutWorkloads({ ...shared, topology }, (each) =>
     withDefaultTable(adaptWorkload(each, level, getSystemDriver(system)), contender.table),
   );

@@ -31,7 +31,7 @@ const banned: readonly (readonly [pattern: RegExp, instead: string, except?: Reg
     "the event queue",
     // These files import a system's code on demand, before a run starts. The playground's scripts
     // wait for their worker and simulate nothing themselves.
-    /^scenarios\/(comparison\/(contenders|port-scenario|deployments)|systems\/databases|inputs\/(tables\/other-databases|scenario-file\/(scenario-file|systems)))\.ts$|^reports\/(browser\/(playground|plan-tab)[\w-]*|page-scripts\.generated)\.ts$/,
+    /^scenarios\/(comparison\/(contenders|port-scenario|deployments)|releases\/adapters|systems\/databases|inputs\/(tables\/other-databases|scenario-file\/(scenario-file|systems)))\.ts$|^reports\/(browser\/(playground|plan-tab)[\w-]*|page-scripts\.generated)\.ts$/,
   ],
   [/\bset(Timeout|Interval|Immediate)\b|\bqueueMicrotask\b/, "effects.setTimer", bundledScripts],
   [

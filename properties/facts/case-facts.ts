@@ -49,6 +49,8 @@ export interface CaseFacts extends SystemFacts {
 export interface RequestFacts {
   readonly total: number;
   readonly served: number;
+  /** An estimate of the requests that stopped clients did not send. They are not part of `total`. */
+  readonly notSent?: number;
   /** The most frequent failure comes first. */
   readonly failures: readonly FailureCount[];
   /** The attempts that were throttled, even if a retry succeeded. */

@@ -95,6 +95,11 @@ export const availability: MetricRecords = {
     shown: "if-nonzero",
     states: "availability",
   }),
+  requestsNotSent: count("requests not sent", harmful, zeroIfAbsent, compared, {
+    topic: "outcome",
+    shown: "if-nonzero",
+    description: "Estimated requests that clients did not send because a fault had stopped them.",
+  }),
   requestsThrottled: count("requests throttled", needs("table"), harmful, zeroIfAbsent, {
     topic: "throttling",
     states: "availability",

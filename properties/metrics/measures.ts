@@ -31,6 +31,8 @@ export interface Observed {
   readonly faults?: readonly Span[];
   /** The staleness and session metrics of the history, if the caller has already computed them. */
   readonly staleness?: Readonly<Record<string, Measure>> | undefined;
+  /** The requests that stopped clients did not send. */
+  readonly notSent?: number;
   readonly explainOutage?: OutageContext["explain"];
 }
 
@@ -47,7 +49,7 @@ export type ClientFacts = Pick<
 
 /** Like `computeRunMetrics`, but also returns the facts that come from the same pass. */
 export function measureRun(observed: Observed): { measures: Measures; facts: ClientFacts } {
-  const { history, loadEnds, spans, faults = [] } = observed;
+  const { history, loadEnds, spans, faults = [], notSent = 0 } = observed;
   const operations = listWorkloadOperations(history.operations);
   const tally = tallyWorkload(operations, faults, loadEnds);
   const { writes, strongReads, eventualReads, succeededPuts, transactions } = tally;
@@ -55,7 +57,8 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
     value: (count * 1_000_000) / loadEnds,
     unit: "1/s",
   });
-  const requests = tally.served.facts();
+  const sent = tally.served.facts();
+  const requests = sent && { ...sent, ...(notSent > 0 && { notSent }) };
   const { metrics: outageMetrics, ...outages } = measureOutages(history, {
     loadEnds,
     usualLatency: estimateUsualLatency(tally, requests, faults.length > 0),
@@ -77,6 +80,7 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
     ...(observed.staleness ??
       computeStalenessMetrics(history.operations.filter(({ phase }) => phase !== "audit"))),
     ...tally.served.metrics(),
+    ...(notSent > 0 && { requestsNotSent: toCount(notSent) }),
     ...measureMessages(observed, tally.succeeded),
     ...tally.rates.metrics(),
     ...(tally.hasPages && computePagingMetrics(operations)),

@@ -2,7 +2,7 @@
 
 import type { CaseFacts } from "../facts/case-facts.ts";
 import { countOf, lengthText, shareText } from "../number-text.ts";
-import { countFailures, describeOutages, groupFailures } from "./fact-text.ts";
+import { countFailures, describeOutages, describeUnsent, groupFailures } from "./fact-text.ts";
 import { degraded, type Harm, type MeasuredCase, readMetric } from "./findings.ts";
 import type { Availability } from "./outcome-types.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
@@ -48,14 +48,22 @@ export function describeAvailability(
       (measuredTexts.length === 0 || check.name === "recovers-after-healing"),
   );
   const problems = [...checks.map(({ text }) => text), ...measuredTexts];
-  const details =
-    problems.length === 0 && longestWait >= notableWait ? [describeWait(longestWait)] : problems;
+  const unsent = [describeUnsent(requests) ?? []].flat();
+  const details = [
+    ...(problems.length === 0 && longestWait >= notableWait
+      ? [describeWait(longestWait)]
+      : problems),
+    ...unsent,
+  ];
   const mainHarms = [
     ...checks.slice(0, 1),
     ...outages,
     ...listFailureHarms(facts, outages.length > 0),
   ];
   const harms = mainHarms.length > 0 ? mainHarms : findMinorHarm(facts, retriedTexts);
+  // A harm with a cause stays last, because the label prints the cause at its end.
+  const position = harms.at(-1)?.cause === undefined ? harms.length : -1;
+  harms.splice(position, 0, ...unsent.map((text) => degraded(text, "availability")));
   return {
     entry: {
       tone: harms[0]?.tone ?? "good",

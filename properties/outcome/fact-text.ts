@@ -48,12 +48,19 @@ export function describeReasons(failures: readonly FailureCount[]): string {
 }
 
 /** For example, "9,054 of 9,070 requests served, 16 failed (9 no-answer, 7 no-leader)". */
-export function describeRequests({ total, served, failures }: RequestFacts, noun = ""): string {
+export function describeRequests(requests: RequestFacts, noun = ""): string {
+  const { total, served, failures, notSent } = requests;
   const causes = groupFailures(failures, "cause").map(
     ({ name, count, members }) => `${countText(count)} ${name} (${describeReasons(members)})`,
   );
+  if (notSent) causes.push(`about ${countText(notSent)} more not sent by stopped clients`);
   return [`${countText(served)} of ${countText(total)}${noun} served`, ...causes].join(", ");
 }
+
+export const describeUnsent = ({ total, notSent }: RequestFacts): string | undefined =>
+  notSent === undefined
+    ? undefined
+    : `about ${shareText(notSent / (total + notSent))} of the workload not sent by stopped clients`;
 
 /** For example, "1.50 s" or "at least 12 s". */
 export const formatOutageLength = ({ from, until, isUnfinished }: OutageFacts): string =>

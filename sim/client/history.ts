@@ -224,6 +224,8 @@ export interface OutageScopes {
   readonly rolledBack?: ReadonlySet<RequestId>;
   /** True if the leader had not failed yet, so a rolled-back write of that time starts no outage. */
   precedesFailure?(time: number): boolean;
+  /** Returns the first time from `after` on at which a fault stopped this client. */
+  findClientStop?(client: string, after: number): number | undefined;
   /** The periods in which faults were active. */
   readonly faults?: readonly { readonly from: number; readonly until: number }[];
   /** @deprecated A takeover no longer ends an outage, so this is not called. */

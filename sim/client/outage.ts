@@ -116,12 +116,17 @@ function toPendingWrite(
   const servedAt = isServedDurably && mayWrite(attempt) ? completed : undefined;
   const { next, followsFailure = false } = retries.get(request) ?? {};
   const isServedAtOnce = isServedDurably && completed - invoked < minOutage;
+  const stoppedAt = isServedAtOnce ? undefined : scopes.findClientStop?.(attempt.process, invoked);
   let last = attempt;
   for (let retry = next; retry; retry = retries.get(retry.request)?.next) last = retry;
   const isResolved = !hasFailed(last) && !scopes.rolledBack?.has(last.request);
   return {
     invoked,
-    pendingUntil: Math.max(completed, next?.invoked ?? 0),
+    // A client that has stopped is no longer waiting for the database.
+    pendingUntil: Math.min(
+      Math.max(completed, next?.invoked ?? 0),
+      stoppedAt ?? Number.POSITIVE_INFINITY,
+    ),
     servedAt,
     resolvedAt: isResolved ? (last.completed ?? until) : Number.POSITIVE_INFINITY,
     startsWaiting: !followsFailure && !isServedAtOnce,

@@ -55,7 +55,10 @@ export function inspectFinalState(
   const overridesFinalReads =
     isComplete && checks.explainWeakFinalReads?.(watch.describeRun()) !== undefined;
   history.finish({
-    scopes: createOutageScopes(assembled, world, recorders, leaders),
+    scopes: {
+      ...createOutageScopes(assembled, world, recorders, leaders),
+      findClientStop: observers.clientStops.findStop,
+    },
     ...(finalState && { finalState: { ...finalState, overridesFinalReads, at: now } }),
   });
   const run = { history: history.history(), world, marks };
@@ -113,6 +116,7 @@ export function measureHistory(
     [measureSides(sideFacts), availability.metrics, copyMetrics, ...getSystemMetrics()],
     staleness.metrics,
     observers.leaders,
+    observers.clientStops.countUnsent(history),
     workloadTraffic,
   );
   return { measures, clientFacts: facts, staleness, sides, sideFacts, availability };

@@ -60,7 +60,8 @@ function summarizeFacts(
 ): string {
   const { requests, writes, leadership } = facts;
   const hasWrites = measures.writeAttempts !== undefined || writes.acknowledged > 0;
-  const isAboutRequests = requests !== undefined && (requests.failures.length > 0 || !hasWrites);
+  const isAboutRequests =
+    requests !== undefined && (requests.failures.length > 0 || requests.notSent || !hasWrites);
   const parts = [
     isAboutRequests && describeRequests(requests, " requests"),
     hasWrites && describeWrites(writes),

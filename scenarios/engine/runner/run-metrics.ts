@@ -50,6 +50,7 @@ export function measureCase(
   systemMetrics: readonly Measures[],
   staleness?: Measures,
   leaders?: LeadershipRecorder,
+  notSent = 0,
   { sent, bytes = 0 }: Traffic = world.traffic(),
 ): { readonly measures: Measures; readonly facts: ClientFacts & Pick<CaseFacts, "leadership"> } {
   const spans = new Map(clientGroups.map(({ tenant = "", from, until }) => [tenant, until - from]));
@@ -58,6 +59,7 @@ export function measureCase(
   const { measures: commonMetrics, facts } = measureRun({
     explainOutage: leaders?.explain,
     spans,
+    notSent,
     staleness,
     history,
     faults: toFaultBands(faults, loadEnds),

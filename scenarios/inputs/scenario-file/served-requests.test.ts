@@ -40,3 +40,24 @@ test("an outage that has not ended cannot meet an upper limit [long]", async (t)
   for (const expect of ["{ maxOutage: 1min }", "{ metrics: { longestOutage: { max: 1min } } }"])
     t.is((await runMongodb("crash: followers", expect)).verdict, "unknown", expect);
 });
+
+test("the requests of a Region that is down are reported as not sent [long]", async (t) => {
+  const { measures, headline, sentence } = await run(
+    "systems: [dynamodb]",
+    "table: { regions: [us-east-1, us-west-2] }",
+    "workload: { rate: 20/s, keys: 1000 }",
+    "faults: [{ at: 10s, outage: us-east-1, for: 1min }]",
+    "duration: 90s",
+  );
+  t.true(Math.abs(measures.requestsNotSent!.value - 600) < 50);
+  t.regex(headline, /about 3[234][.\d]* % of the workload not sent/);
+  t.regex(sentence, /served 100 % of sent requests: about 3[234][.\d]* %/);
+});
+
+test("stopped clients degrade the outcome, but are no outage of the database", async (t) => {
+  for (const kind of ["crash", "pause"]) {
+    const { tone, headline } = await runMongodb(`${kind}: clients-b, for: 12s`);
+    t.is(tone, "degraded");
+    t.regex(headline, /^About (19|20)[.\d]* % of the workload not sent by stopped clients;/);
+  }
+});

@@ -168,3 +168,10 @@ test("writes from before the leader failed start no outage, even if they are rol
   const precedesFailure = (time: number) => time < 2_000_000;
   t.like(measure(attempts, { rolledBack, precedesFailure }).outage, { from: 2_000_000 });
 });
+
+test("prompt reads neither start nor divide an outage", (t) => {
+  const reads = served(1_000_000, 3_000_000, { kind: "get" });
+  const scopes = { startsWrite: () => true };
+  t.is(measure(around(reads), scopes).outage, undefined);
+  t.deepEqual(measure(around([...reads, ...twoFailures]), scopes).outage, joined);
+});

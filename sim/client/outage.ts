@@ -116,6 +116,8 @@ function toPendingWrite(
   const servedAt = isServedDurably && mayWrite(attempt) ? completed : undefined;
   const { next, followsFailure = false } = retries.get(request) ?? {};
   const isServedAtOnce = isServedDurably && completed - invoked < minOutage;
+  // No write may follow a read, so only a read that is slow or fails can start an outage.
+  if (isServedAtOnce && !mayWrite(attempt) && !followsFailure) return undefined;
   const stoppedAt = isServedAtOnce ? undefined : scopes.findClientStop?.(attempt.process, invoked);
   let last = attempt;
   for (let retry = next; retry; retry = retries.get(retry.request)?.next) last = retry;

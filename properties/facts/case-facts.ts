@@ -53,6 +53,10 @@ export interface RequestFacts {
   readonly notSent?: number;
   /** The most frequent failure comes first. */
   readonly failures: readonly FailureCount[];
+  /** The unserved requests that had attempts left, but whose client's retry quota was empty. */
+  readonly retriesDenied?: number;
+  /** The retries that failed their condition after an earlier attempt had taken effect. */
+  readonly ownWriteConflicts?: number;
   /** The attempts that were throttled, even if a retry succeeded. */
   readonly throttledAttempts: number;
   /** The longest time from a request's first attempt to its last response. */

@@ -1,5 +1,5 @@
 import type { Operation } from "../../sim/client/history.ts";
-import { getClientOutcome } from "../../sim/client/request-classes.ts";
+import { isServed } from "../../sim/client/request-classes.ts";
 import { CallerLatencyTracker } from "../../sim/client/request-latency.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
 import type { Measure } from "../result.ts";
@@ -8,9 +8,9 @@ type Measures = Record<string, Measure>;
 
 /**
  * Computes latency percentiles, omitting any without samples:
- * - `<prefix>Latency…`: successful requests, from the first attempt to the last response.
+ * - `<prefix>Latency…`: served requests, from the first attempt to the last response.
  * - `<prefix>WaitServedOrNot…`: the same, including requests that were rejected or abandoned.
- * - `<prefix>AttemptLatency…`: individual successful attempts.
+ * - `<prefix>AttemptLatency…`: individual served attempts.
  *
  * @param attempts all attempts, in order of invocation
  */
@@ -31,7 +31,7 @@ export class LatencyTally {
   add(attempt: Operation): number | undefined {
     const since = this.tracker.add(attempt);
     const { invoked, completed = invoked } = attempt;
-    if (getClientOutcome(attempt) !== "ok") return undefined;
+    if (!isServed(attempt)) return undefined;
     if (since !== invoked) this.attempts ??= this.served.copy();
     this.attempts?.add(completed - invoked);
     if (since !== undefined) this.served.add(completed - since);

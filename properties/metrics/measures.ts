@@ -6,7 +6,7 @@
 import type { History } from "../../sim/client/history.ts";
 import type { Traffic } from "../../sim/kernel/observer.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import type { CaseFacts } from "../facts/case-facts.ts";
+import type { CaseFacts, RequestFacts } from "../facts/case-facts.ts";
 import { measureOutages, type OutageContext } from "../facts/outages.ts";
 import { assessDurability } from "../histories/durability.ts";
 import type { Measures } from "../property.ts";
@@ -18,6 +18,8 @@ import { selectMetrics } from "./metric-labels.ts";
 import { computeSessionMetrics } from "./session-metrics.ts";
 import { listWorkloadOperations } from "./workload-operations.ts";
 import { tallyWorkload } from "./workload-tally.ts";
+
+export type UnsentRequests = Pick<RequestFacts, "notSent" | "retriesDenied">;
 
 export interface Observed {
   readonly history: History;
@@ -31,8 +33,7 @@ export interface Observed {
   readonly faults?: readonly Span[];
   /** The staleness and session metrics of the history, if the caller has already computed them. */
   readonly staleness?: Readonly<Record<string, Measure>> | undefined;
-  /** The requests that stopped clients did not send. */
-  readonly notSent?: number;
+  readonly unsent?: UnsentRequests;
   readonly explainOutage?: OutageContext["explain"];
 }
 
@@ -49,7 +50,7 @@ export type ClientFacts = Pick<
 
 /** Like `computeRunMetrics`, but also returns the facts that come from the same pass. */
 export function measureRun(observed: Observed): { measures: Measures; facts: ClientFacts } {
-  const { history, loadEnds, spans, faults = [], notSent = 0 } = observed;
+  const { history, loadEnds, spans, faults = [], unsent = {} } = observed;
   const operations = listWorkloadOperations(history.operations);
   const tally = tallyWorkload(operations, faults, loadEnds);
   const { writes, strongReads, eventualReads, succeededPuts, transactions } = tally;
@@ -58,7 +59,7 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
     unit: "1/s",
   });
   const sent = tally.served.facts();
-  const requests = sent && { ...sent, ...(notSent > 0 && { notSent }) };
+  const requests = sent && { ...sent, ...unsent };
   const { metrics: outageMetrics, ...outages } = measureOutages(history, {
     loadEnds,
     usualLatency: estimateUsualLatency(tally, requests, faults.length > 0),
@@ -80,7 +81,7 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
     ...(observed.staleness ??
       computeStalenessMetrics(history.operations.filter(({ phase }) => phase !== "audit"))),
     ...tally.served.metrics(),
-    ...(notSent > 0 && { requestsNotSent: toCount(notSent) }),
+    ...(unsent.notSent !== undefined && { requestsNotSent: toCount(unsent.notSent) }),
     ...measureMessages(observed, tally.succeeded),
     ...tally.rates.metrics(),
     ...(tally.hasPages && computePagingMetrics(operations)),

@@ -25,6 +25,9 @@ const toCount = (value: number): Measure => ({ value, unit: "count" });
 export class ServedTally {
   private readonly total = { all: 0, servedWrites: 0, retries: 0, throttledAttempts: 0 };
   private longestWait = 0;
+  private ownWriteConflicts = 0;
+  /** The requests with an attempt that was committed although its client got no response. */
+  private readonly committed = new Set<RequestId>();
   /** The requests that have not been served. Most requests never appear here. */
   private readonly unserved = new Map<RequestId, { since: number; last: Operation }>();
 
@@ -38,7 +41,11 @@ export class ServedTally {
     // An interactive transaction includes its client's think time.
     if (operation.kind !== "transaction")
       this.longestWait = Math.max(this.longestWait, completed - since);
+    if (operation.outcome === "info" && operation.position !== undefined)
+      this.committed.add(retryOf ?? request);
     if (isServed(operation)) {
+      if (operation.outcome === "fail" && this.committed.has(retryOf ?? request))
+        this.ownWriteConflicts += 1;
       if (mayWrite(operation)) total.servedWrites += 1;
       if (retryOf !== undefined) unserved.delete(retryOf);
     } else {
@@ -64,6 +71,7 @@ export class ServedTally {
       failures: [...counts.values()].sort((one, other) => other.count - one.count),
       throttledAttempts,
       longestWait: this.longestWait,
+      ...(this.ownWriteConflicts > 0 && { ownWriteConflicts: this.ownWriteConflicts }),
     };
   }
 

@@ -2,7 +2,14 @@
 
 import type { CaseFacts } from "../facts/case-facts.ts";
 import { countOf, lengthText, shareText } from "../number-text.ts";
-import { countFailures, describeOutages, describeUnsent, groupFailures } from "./fact-text.ts";
+import {
+  countFailures,
+  describeDeniedRetries,
+  describeOutages,
+  describeOwnWriteConflicts,
+  describeUnsent,
+  groupFailures,
+} from "./fact-text.ts";
 import { degraded, type Harm, type MeasuredCase, readMetric } from "./findings.ts";
 import type { Availability } from "./outcome-types.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
@@ -48,12 +55,14 @@ export function describeAvailability(
       (measuredTexts.length === 0 || check.name === "recovers-after-healing"),
   );
   const problems = [...checks.map(({ text }) => text), ...measuredTexts];
-  const unsent = [describeUnsent(requests) ?? []].flat();
+  const clientTexts = [describeUnsent, describeOwnWriteConflicts].flatMap(
+    (describe) => describe(requests) ?? [],
+  );
   const details = [
     ...(problems.length === 0 && longestWait >= notableWait
       ? [describeWait(longestWait)]
       : problems),
-    ...unsent,
+    ...clientTexts,
   ];
   const mainHarms = [
     ...checks.slice(0, 1),
@@ -63,7 +72,7 @@ export function describeAvailability(
   const harms = mainHarms.length > 0 ? mainHarms : findMinorHarm(facts, retriedTexts);
   // A harm with a cause stays last, because the label prints the cause at its end.
   const position = harms.at(-1)?.cause === undefined ? harms.length : -1;
-  harms.splice(position, 0, ...unsent.map((text) => degraded(text, "availability")));
+  harms.splice(position, 0, ...clientTexts.map((text) => degraded(text, "availability")));
   return {
     entry: {
       tone: harms[0]?.tone ?? "good",
@@ -85,8 +94,10 @@ function listFailureHarms({ requests, throttling }: CaseFacts, hasOutage: boolea
   const { failures, total } = requests!;
   return groupFailures(failures, "cause")
     .filter(({ count }, index) => (index === 0 && !hasOutage) || count / total >= notableShare)
-    .map(({ name, count }) => {
-      const cause = name === "throttled" ? describeThrottlingCauses(throttling) : undefined;
+    .map(({ name, count }, index, { length }) => {
+      const limit = name === "throttled" ? describeThrottlingCauses(throttling) : undefined;
+      const quota = index === length - 1 && describeDeniedRetries(requests!);
+      const cause = [limit, quota].filter(Boolean).join("; ") || undefined;
       return degraded(`${shareText(count / total)} of requests ${name}`, "availability", cause);
     });
 }

@@ -57,6 +57,16 @@ export function describeRequests(requests: RequestFacts, noun = ""): string {
   return [`${countText(served)} of ${countText(total)}${noun} served`, ...causes].join(", ");
 }
 
+export const describeDeniedRetries = ({ retriesDenied }: RequestFacts): string | undefined =>
+  retriesDenied === undefined
+    ? undefined
+    : `the retry quota ran out for ${countOf(retriesDenied, "request")}`;
+
+export const describeOwnWriteConflicts = ({ ownWriteConflicts: count }: RequestFacts) =>
+  count === undefined
+    ? undefined
+    : `${countOf(count, "write")} took effect but then failed a condition when retried`;
+
 export const describeUnsent = ({ total, notSent }: RequestFacts): string | undefined =>
   notSent === undefined
     ? undefined

@@ -25,6 +25,7 @@ import {
   createInvokedFact,
   toAttemptOutcome,
 } from "./fact-builders.ts";
+import type { RetryDenied } from "./facts.ts";
 import { getNextFinalReadItem, mayRetryAt, rememberWrittenItems } from "./final-reads.ts";
 import { planFirstStep, planFollowUp } from "./follow-up.ts";
 import { beginTransaction, onSessionResponse } from "./interactive.ts";
@@ -241,6 +242,8 @@ function retryOrGiveUp(
     const backoff = computeBackoffRange(settings, errorClass, logicalRequest.attempt);
     return sendAfterBackoff(state, timer, retry, backoff, effects);
   }
+  if (shouldRetry && isRepeatable && logicalRequest.phase === "load")
+    effects.note({ kind: "retry-denied", requests: 1 } as RetryDenied);
   const reread = rereadAccount(logicalRequest.call);
   if (reread === undefined) return finishRequest(state, logicalRequest, at, effects);
   // A money transfer never gives up. It reads the account again to learn the outcome.

@@ -13,6 +13,7 @@ import {
   type PendingBatch,
 } from "./client-state.ts";
 import { createCompletedFact, createInvokedFact, toAttemptOutcome } from "./fact-builders.ts";
+import type { RetryDenied } from "./facts.ts";
 import { mayRetryAt } from "./final-reads.ts";
 import type { Batched, RequestId, Response } from "./operation.ts";
 import { scheduleThinkTime } from "./pacing.ts";
@@ -128,6 +129,8 @@ function retryBatch(
     mayRetryAt(state.setup, at) &&
     attempt < settings.attempts;
   const quotaSpent = shouldRetry ? spendQuota(state, errorClass) : undefined;
+  if (shouldRetry && quotaSpent === undefined)
+    effects.note({ kind: "retry-denied", requests: batch.calls.length } as RetryDenied);
   if (errorClass === "final" || quotaSpent === undefined) return finishBatch(state, batch, effects);
   const { worker, round, calls } = batch;
   const next = { calls: incrementAttempts(calls), worker, attempt, round, paid: quotaSpent };

@@ -79,6 +79,12 @@ export interface Completed {
   readonly throttle?: Throttle;
 }
 
+/** Recorded when a client gives up requests only because its retry quota is empty. */
+export interface RetryDenied {
+  readonly kind: "retry-denied";
+  readonly requests: number;
+}
+
 /** Recorded by a system when it completes a transaction that no client is waiting for. */
 export interface TransactionCharged {
   readonly kind: "transaction-charged";

@@ -5,7 +5,7 @@ import type { RequestId } from "./operation.ts";
 import { getClientOutcome, isServed } from "./request-classes.ts";
 
 export interface CallerLatencies {
-  /** Latencies of successful requests in µs, in the order of their successful attempts. */
+  /** Latencies of served requests in µs, including failed conditions, in order of last attempt. */
   readonly answered: readonly number[];
   /** Latencies of requests that were rejected or abandoned. */
   readonly others: readonly number[];
@@ -55,7 +55,7 @@ export class CallerLatencyTracker {
     const firstAttemptId = retryOf ?? request;
     const earlier = retryOf === undefined ? undefined : open.get(firstAttemptId);
     const startedAt = earlier?.startedAt ?? invoked;
-    if (getClientOutcome(attempt) === "ok") {
+    if (isServed(attempt)) {
       if (open.size > 0) open.delete(firstAttemptId);
       return startedAt;
     }

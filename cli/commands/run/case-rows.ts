@@ -9,7 +9,9 @@ import {
 } from "../../../properties/metrics/metric-labels.ts";
 import { countOf, countText, measureText } from "../../../properties/number-text.ts";
 import {
+  describeDeniedRetries,
   describeOutages,
+  describeOwnWriteConflicts,
   describePhases,
   describeRequests,
 } from "../../../properties/outcome/fact-text.ts";
@@ -93,11 +95,15 @@ function listAvailability(facts: CaseFacts, { conditionsFailed }: Measures): rea
   const conditions = conditionsFailed
     ? `; ${countOf(conditionsFailed.value, "write")} failed a condition`
     : "";
+  const retryTexts = [describeDeniedRetries(requests), describeOwnWriteConflicts(requests)].filter(
+    Boolean,
+  );
   const outages = describeOutages(facts);
   const phases = outage && describePhases(outage);
   const failovers = leadership?.failovers ?? 0;
   const lines: readonly (Field | false)[] = [
     ["requests", describeRequests(requests) + retries + conditions],
+    retryTexts.length > 0 && ["retries", retryTexts.join("; ")],
     outages !== undefined && ["outage", outages],
     phases !== undefined && ["cause", phases],
     failovers > 0 && ["failovers", countText(failovers)],

@@ -22,7 +22,7 @@ import { startRecording } from "./case-recording.ts";
 import { recordFaultBands } from "./fault-bands.ts";
 import { selectInvariants } from "./select-checks.ts";
 import { listSystemRoles } from "./system-roles.ts";
-import { recordClientStops } from "./unsent-requests.ts";
+import { recordUnsentRequests } from "./unsent-requests.ts";
 export type CaseObservers = ReturnType<typeof observeCase>;
 
 export function observeCase(
@@ -44,7 +44,7 @@ export function observeCase(
   const report = options.record
     ? startRecording(assembled, recorders, options.seed, monitor)
     : undefined;
-  const clientStops = recordClientStops(assembled.clientGroups);
+  const unsent = recordUnsentRequests(assembled.clientGroups);
   const hashes = recordFingerprint();
   const leaders = recordLeadership(checks, roles);
   const faults = recordFaultBands(assembled, getWorld);
@@ -53,7 +53,7 @@ export function observeCase(
   const all: readonly Observer[] = [
     monitor.observer,
     { onMark: (_from, name, now) => void lastMarked.set(name, now) },
-    ...[history, clientStops, leaders, hashes, faults, ...recorders, coverage, meter].flatMap(
+    ...[history, unsent, leaders, hashes, faults, ...recorders, coverage, meter].flatMap(
       (each) => each?.observer ?? [],
     ),
     ...(report?.observers ?? []),
@@ -67,7 +67,7 @@ export function observeCase(
     meter,
     report,
     hashes,
-    clientStops,
+    unsent,
     leaders,
     faults,
     lastMarked,

@@ -57,7 +57,7 @@ export function inspectFinalState(
   history.finish({
     scopes: {
       ...createOutageScopes(assembled, world, recorders, leaders),
-      findClientStop: observers.clientStops.findStop,
+      findClientStop: observers.unsent.findStop,
     },
     ...(finalState && { finalState: { ...finalState, overridesFinalReads, at: now } }),
   });
@@ -116,7 +116,7 @@ export function measureHistory(
     [measureSides(sideFacts), availability.metrics, copyMetrics, ...getSystemMetrics()],
     staleness.metrics,
     observers.leaders,
-    observers.clientStops.countUnsent(history),
+    observers.unsent.count(history),
     workloadTraffic,
   );
   return { measures, clientFacts: facts, staleness, sides, sideFacts, availability };

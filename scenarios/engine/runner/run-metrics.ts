@@ -2,7 +2,11 @@
 
 import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
 import type { LeadershipRecorder } from "../../../properties/facts/leadership.ts";
-import { type ClientFacts, measureRun } from "../../../properties/metrics/measures.ts";
+import {
+  type ClientFacts,
+  measureRun,
+  type UnsentRequests,
+} from "../../../properties/metrics/measures.ts";
 import { computeNines } from "../../../properties/metrics/nines.ts";
 import { computeRequestMetrics } from "../../../properties/metrics/request-metrics.ts";
 import type { Measures } from "../../../properties/property.ts";
@@ -50,7 +54,7 @@ export function measureCase(
   systemMetrics: readonly Measures[],
   staleness?: Measures,
   leaders?: LeadershipRecorder,
-  notSent = 0,
+  unsent: UnsentRequests = {},
   { sent, bytes = 0 }: Traffic = world.traffic(),
 ): { readonly measures: Measures; readonly facts: ClientFacts & Pick<CaseFacts, "leadership"> } {
   const spans = new Map(clientGroups.map(({ tenant = "", from, until }) => [tenant, until - from]));
@@ -59,7 +63,7 @@ export function measureCase(
   const { measures: commonMetrics, facts } = measureRun({
     explainOutage: leaders?.explain,
     spans,
-    notSent,
+    unsent,
     staleness,
     history,
     faults: toFaultBands(faults, loadEnds),

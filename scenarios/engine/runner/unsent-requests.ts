@@ -1,5 +1,7 @@
-/** Estimates the requests that clients did not send because a fault had stopped their machines. */
+/** Counts what a history lacks: the requests of stopped clients, and retries beyond the quota. */
 
+import type { UnsentRequests } from "../../../properties/metrics/measures.ts";
+import type { RetryDenied } from "../../../sim/client/facts.ts";
 import type { History } from "../../../sim/client/history.ts";
 import { getEntryTime, listClientEntries } from "../../../sim/client/request-log/recorded-load.ts";
 import { countArrivals } from "../../../sim/client/workload/arrivals.ts";
@@ -9,11 +11,15 @@ import type { ClientGroup } from "./client-placement.ts";
 
 type Period = { readonly from: number; until: number };
 
-export function recordClientStops(groups: readonly ClientGroup[]) {
+export function recordUnsentRequests(groups: readonly ClientGroup[]) {
   const clients = groups.flatMap((group) => group.clients);
   const stops = new Map(clients.map(({ machine }) => [machine, [] as Period[]]));
   const machines = new Map<string, string>(clients.map((each) => [each.address, each.machine]));
+  let retriesDenied = 0;
   const observer: Observer = {
+    onNote(_from, fact) {
+      if (fact.kind === "retry-denied") retriesDenied += (fact as RetryDenied).requests;
+    },
     onMachine(machine, change, now) {
       const periods = stops.get(machine);
       const open = periods?.find(({ until }) => until > now);
@@ -26,8 +32,12 @@ export function recordClientStops(groups: readonly ClientGroup[]) {
     observer,
     findStop: (client: string, after: number): number | undefined =>
       stops.get(machines.get(client) ?? "")?.find(({ from }) => from >= after)?.from,
-    countUnsent: (history: History): number =>
-      Math.round(groups.reduce((sum, group) => sum + estimateUnsent(group, stops, history), 0)),
+    count(history: History): UnsentRequests {
+      const notSent = Math.round(
+        groups.reduce((sum, group) => sum + estimateUnsent(group, stops, history), 0),
+      );
+      return { ...(notSent > 0 && { notSent }), ...(retriesDenied > 0 && { retriesDenied }) };
+    },
   };
 }
 

@@ -61,3 +61,33 @@ test("stopped clients degrade the outcome, but are no outage of the database", a
     t.regex(headline, /^About (19|20)[.\d]* % of the workload not sent by stopped clients;/);
   }
 });
+
+test("the outcome says that the retry quota ran out [long]", async (t) => {
+  const { cases, requests, headline } = await run(
+    "systems:",
+    "  - { system: dynamodb, label: quota, client: { attempts: 10 } }",
+    "  - { system: dynamodb, label: no quota, client: { attempts: 2, throttlingCost: 0 } }",
+    "table: { rcu: 100 }",
+    "workload: { rate: [50/s:5s, 500/s:3s, 50/s], requests: get, reads: strong, clients: 1 }",
+    "duration: 20s",
+  );
+  t.is(requests.retriesDenied, requests.total - requests.served);
+  t.regex(headline, /the retry quota ran out for \d+ requests/);
+  t.is(cases[1]!.facts!.requests!.retriesDenied, undefined);
+});
+
+test("retries that meet their own write are explained, and count in the latency [long]", async (t) => {
+  const { requests, measures, headline } = await run(
+    "systems: [dynamodb]",
+    "table: { partitionKey: id }",
+    "client: { sdk: java, timeout: 200ms }",
+    "workload: { rate: 50/s, requests: put-if-absent }",
+    "faults:",
+    "  - { at: 10s, for: 1s, slow-link: 150ms,",
+    "      between: [[clients-a, clients-b, clients-c], load-balancers] }",
+    "duration: 20s",
+  );
+  t.is(requests.ownWriteConflicts, measures.conditionsFailed!.value);
+  t.regex(headline, /\d+ writes took effect but then failed a condition when retried/);
+  t.true(measures.writeLatencyDuringFaultsP99!.value > 1_000);
+});

@@ -61,6 +61,8 @@ export interface RequestFacts {
   readonly throttledAttempts: number;
   /** The longest time from a request's first attempt to its last response. */
   readonly longestWait: number;
+  /** Set if that wait followed a fault, and was noticeably longer than any before the first fault. */
+  readonly isDelayedByFault?: true;
 }
 
 export interface FailureCount extends Failure {

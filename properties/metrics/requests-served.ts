@@ -2,6 +2,7 @@
 
 import type { Operation } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
+import { minOutage } from "../../sim/client/outage.ts";
 import {
   classifyFailure,
   getClientOutcome,
@@ -25,11 +26,17 @@ const toCount = (value: number): Measure => ({ value, unit: "count" });
 export class ServedTally {
   private readonly total = { all: 0, servedWrites: 0, retries: 0, throttledAttempts: 0 };
   private longestWait = 0;
+  private longestHealthyWait = 0;
+  private readonly firstFaultAt: number;
   private ownWriteConflicts = 0;
   /** The requests with an attempt that was committed although its client got no response. */
   private readonly committed = new Set<RequestId>();
   /** The requests that have not been served. Most requests never appear here. */
   private readonly unserved = new Map<RequestId, { since: number; last: Operation }>();
+
+  constructor(firstFaultAt = Number.POSITIVE_INFINITY) {
+    this.firstFaultAt = firstFaultAt;
+  }
 
   add(operation: Operation): void {
     const { total, unserved } = this;
@@ -39,8 +46,11 @@ export class ServedTally {
     if (since === undefined) return;
     if (retryOf === undefined) total.all += 1;
     // An interactive transaction includes its client's think time.
-    if (operation.kind !== "transaction")
+    if (operation.kind !== "transaction") {
       this.longestWait = Math.max(this.longestWait, completed - since);
+      if (completed < this.firstFaultAt)
+        this.longestHealthyWait = Math.max(this.longestHealthyWait, completed - since);
+    }
     if (operation.outcome === "info" && operation.position !== undefined)
       this.committed.add(retryOf ?? request);
     if (isServed(operation)) {
@@ -71,6 +81,9 @@ export class ServedTally {
       failures: [...counts.values()].sort((one, other) => other.count - one.count),
       throttledAttempts,
       longestWait: this.longestWait,
+      ...(this.longestWait >= Math.max(minOutage, 2 * this.longestHealthyWait) && {
+        isDelayedByFault: true,
+      }),
       ...(this.ownWriteConflicts > 0 && { ownWriteConflicts: this.ownWriteConflicts }),
     };
   }

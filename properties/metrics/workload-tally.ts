@@ -51,7 +51,7 @@ export function tallyWorkload(
     writes: new RequestClassTally(faults),
     strongReads: new RequestClassTally(faults),
     eventualReads: new RequestClassTally(faults),
-    served: new ServedTally(),
+    served: new ServedTally(Math.min(...faults.map(({ from }) => from))),
     rates: new RateTally(),
     /** The latencies of the attempts that changed data. */
     writeLatencies: new CountedValues(),

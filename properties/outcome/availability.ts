@@ -18,7 +18,7 @@ import type { Violation } from "./violations.ts";
 /** Next to another problem, the label mentions only failures with at least this share. */
 const notableShare = 0.01;
 
-/** In µs. A served request's wait is mentioned from `notableWait` and a harm from `harmfulWait`. */
+/** In µs. Without a fault, a wait is mentioned from `notableWait` and a harm from `harmfulWait`. */
 const [notableWait, harmfulWait] = [1_000_000, 5_000_000];
 
 export interface AvailabilityFindings {
@@ -59,7 +59,7 @@ export function describeAvailability(
     (describe) => describe(requests) ?? [],
   );
   const details = [
-    ...(problems.length === 0 && longestWait >= notableWait
+    ...(problems.length === 0 && (requests.isDelayedByFault || longestWait >= notableWait)
       ? [describeWait(longestWait)]
       : problems),
     ...clientTexts,
@@ -106,8 +106,10 @@ function listFailureHarms({ requests, throttling }: CaseFacts, hasOutage: boolea
 function findMinorHarm({ requests, throttling }: CaseFacts, [retried]: readonly string[]): Harm[] {
   if (retried !== undefined)
     return [degraded(retried, "availability", describeThrottlingCauses(throttling))];
-  const { longestWait } = requests!;
-  return longestWait >= harmfulWait ? [degraded(describeWait(longestWait), "availability")] : [];
+  const { longestWait, isDelayedByFault } = requests!;
+  return isDelayedByFault || longestWait >= harmfulWait
+    ? [degraded(describeWait(longestWait), "availability")]
+    : [];
 }
 
 /** Describes throttling that did not make any of the workload's requests fail. */

@@ -91,3 +91,15 @@ test("retries that meet their own write are explained, and count in the latency 
   t.regex(headline, /\d+ writes took effect but then failed a condition when retried/);
   t.true(measures.writeLatencyDuringFaultsP99!.value > 1_000);
 });
+
+test("reads that wait out a fault degrade the outcome, and unaffected reads do not", async (t) => {
+  const pause = (target: string) =>
+    run(
+      "systems: [mongodb]",
+      "workload: { rate: 10/s, writes: 0% }",
+      `faults: [{ at: 2s, pause: ${target}, for: 2s }]`,
+      "duration: 6s",
+    );
+  t.regex((await pause("leader")).headline, /^Requests waited up to [12][.\d]* s/);
+  t.is((await pause("follower")).tone, "good");
+});

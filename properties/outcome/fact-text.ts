@@ -96,7 +96,7 @@ export function describeOutages(facts: CaseFacts): string | undefined {
     return `${formatLength(each)}${side}${keys ? ` (${keys})` : ""}`;
   };
   const place = outage.isOutsidePartition
-    ? ` at another time (from ${lengthText(outage.from)})`
+    ? ` in a separate outage at ${lengthText(outage.from)}`
     : " on the majority side";
   const parts = [
     describeSide(outage, oneSide ?? place),

@@ -130,7 +130,7 @@ test("an outage after a network partition is not attributed to its majority side
     "faults: [{ at: 2s, isolate: c, for: 2s }, { at: 10s, crash: followers, for: 8s }]",
     "duration: 25s",
   );
-  t.regex(text, / s on the minority side and [78]\.\d+ s at another time \(from 10[.\d]* s\)$/);
+  t.regex(text, / s on the minority side and [78]\.\d+ s in a separate outage at 10[.\d]* s$/);
 });
 
 test("a partition between machines that never communicate is reported", async (t) => {

@@ -14,6 +14,7 @@ import {
   describePhases,
   describeRepeats,
   describeSurvivors,
+  describeUnsent,
   groupFailures,
 } from "../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
@@ -166,8 +167,10 @@ function describeSystem(
   const share = requests === undefined ? 0 : requests.served / requests.total;
   const [failure] = share < 0.5 ? groupFailures(requests?.failures ?? [], "reason") : [];
   const mainFailure = failure && `most ${failure.members[0]!.cause} (${failure.name})`;
-  const findings = [mainFailure, ...writeFindings].filter(Boolean);
-  const served = `${heading} served ${share === 0 ? "no" : `${shareText(share)} of`} requests`;
+  const findings = [mainFailure, requests && describeUnsent(requests), ...writeFindings].filter(
+    Boolean,
+  );
+  const served = `${heading} served ${share === 0 ? "no" : `${shareText(share)} of`} ${requests?.notSent ? "sent " : ""}requests`;
   return findings.length === 0 ? `${served}.` : `${served}: ${findings.join(", ")}.`;
 }
 

@@ -15,6 +15,7 @@ import {
   describeOutages,
   describePhases,
   describeReasons,
+  describeUnsent,
   sumFailures,
 } from "../../../properties/outcome/fact-text.ts";
 import { formatHarm } from "../../../properties/outcome/findings.ts";
@@ -180,6 +181,8 @@ export function listCaseNotes(result: RunResult): readonly string[] {
         outcome.tone === "bad" ? noteRanks.severeHarm : noteRanks.mildHarm,
       );
     const facts = getCaseFacts(each);
+    const unsent = facts.requests && describeUnsent(facts.requests);
+    if (unsent) add(unsent, "degraded", noteRanks.failures);
     const outage = findEarlyStop(each) ? undefined : describeOutages(facts);
     const phases = each === leadCase && facts.outage && describePhases(facts.outage);
     if (outage && phases) add(`${outage} (${phases})`, "degraded", noteRanks.explainedOutage);

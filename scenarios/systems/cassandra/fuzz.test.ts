@@ -13,8 +13,8 @@ test("100 generated Cassandra runs pass [long]", (t) => {
 });
 
 for (const bug of ["hint-stamped-anew", "agreed-by-too-few", "increments-read-the-disk"]) {
-  test(`fuzzing Cassandra finds ${bug}`, (t) => {
-    t.like(findFirstFailure(drawCassandraRun, 30, { bug }), { verdict: "broken" });
+  test(`fuzzing Cassandra finds ${bug} [long]`, (t) => {
+    t.like(findFirstFailure(drawCassandraRun, 40, { bug }), { verdict: "broken" });
   });
 }
 

@@ -10,6 +10,7 @@ import type { FileData } from "./file-data.test-helper.ts";
 import { keyRules } from "./key-rules.test-helper.ts";
 
 export interface Schema {
+  readonly description?: string;
   readonly type?: string | readonly string[];
   readonly properties?: Readonly<Record<string, Schema>>;
   readonly items?: Schema;

@@ -10,10 +10,12 @@ import {
 } from "./file-data.test-helper.ts";
 import type { FileRun } from "./file-run.test-helper.ts";
 
+type Complaints = AsyncGenerator<string, void, void>;
+
 const pickBySeed = <Value>(values: readonly Value[], seed: number): Value | undefined =>
   values[(Math.imul(seed, 0x9e3779b1) >>> 8) % values.length];
 
-async function* checkComparison({ file, cases, rerun }: FileRun) {
+async function* checkComparison({ file, cases, rerun }: FileRun): Complaints {
   const { code, out, err } = await rerun("compare", file, "--json");
   if (code > 2) return yield `exit code ${code}: ${err}`;
   const columns = Object.values<FileData>(JSON.parse(out).systems);
@@ -28,7 +30,7 @@ async function* checkComparison({ file, cases, rerun }: FileRun) {
 }
 
 /** An expectation that the run does not meet still fails with a flag that changes nothing. */
-async function* checkExpectation({ file, seed, cases, rerun }: FileRun) {
+async function* checkExpectation({ file, seed, cases, rerun }: FileRun): Complaints {
   const shared = Object.entries(cases[0]!.measures).filter(([name]) =>
     cases.every(({ measures }) => name in measures),
   );
@@ -59,7 +61,7 @@ const listFingerprints = ({ cases }: Pick<RunResult, "cases">) =>
   cases.map(({ fingerprint }) => fingerprint).join();
 
 /** Removing a key changes the run or what is printed about it, such as a note. */
-async function* checkKeyEffect(run: FileRun) {
+async function* checkKeyEffect(run: FileRun): Complaints {
   const { file, seed, rerun } = run;
   const paths = listPaths({ table: file.table, workload: file.workload }).filter(
     (path) => path.length === (path[1] === "indexes" ? 4 : 2) && !mayHaveNoEffect(file, path),
@@ -104,7 +106,7 @@ function mayHaveNoEffect(file: FileData, path: readonly (string | number)[]): bo
   }
 }
 
-export const rerunOracles: Readonly<Record<string, (run: FileRun) => AsyncIterable<string>>> = {
+export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>> = {
   compare: checkComparison,
   expectation: checkExpectation,
   "key-effect": checkKeyEffect,

@@ -21,6 +21,8 @@ export type {
   Verdict,
   Watcher,
 } from "../../properties/property.ts";
+export type { ReadChecks } from "../../properties/read-checks.ts";
+export type { IndexDefinition, IndexEntry } from "../../properties/staleness/index-definition.ts";
 export type {
   ConsumedUnits,
   Epoch,

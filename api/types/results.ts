@@ -37,6 +37,7 @@ export type {
   Loss,
   LossKind,
   OutageFacts,
+  QueryFacts,
   RequestFacts,
   StalenessFacts,
   SystemFacts,

@@ -66,3 +66,17 @@ test("a failing file shrinks to the keys that cause the failure", async (t) => {
     "systems: [ mongodb ]\nfaults:\n  - { at: 2s, crash: leader }\nduration: 5s\n",
   );
 });
+
+test("a permanent fault stays permanent with a workload flag [long]", async (t) => {
+  const file = {
+    systems: ["mongodb"],
+    workload: { rate: "10/s", writes: "100%" },
+    faults: [{ at: "2s", crash: "followers" }],
+    duration: "8s",
+    expect: { metrics: { requestsServed: { min: "99%" } } },
+  };
+  const { code, rerun } = (await runFile(createTestCli(t), file, 1)) as FileRun;
+  t.is(code, 1);
+  for (const flag of ["--rate=10/s", "--length=6s", "--for=6s"])
+    t.is((await rerun("run", file, flag)).code, 1, flag);
+});

@@ -85,12 +85,14 @@ export function truncateCaseFaults(
 export const isValidForPrefix = (property: Property): boolean =>
   lengthIndependentChecks.has(property);
 
-/** Keeps the faults that start before `length`, and ends them by that time. */
+/** Keeps the faults that start before `length`, and ends them by then. A permanent one stays so. */
 export const truncateFaults = (faults: readonly FaultSpec[], length: Duration): FaultSpec[] =>
   faults
     .filter(({ from }) => from < length)
     .map((spec) =>
-      !("until" in spec) ? spec : { ...spec, until: minDuration(spec.until, length) },
+      !("until" in spec) || spec.until === endOfWorkload
+        ? spec
+        : { ...spec, until: minDuration(spec.until, length) },
     );
 
 const keepTenantsStartingBefore = (tenants: readonly Tenant[], length: Duration): Tenant[] =>

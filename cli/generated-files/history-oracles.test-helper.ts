@@ -7,6 +7,7 @@ import {
   countQueriesMissingItems,
   countStaleReads,
   findLongestStall,
+  hasLostUpdate,
   isServed,
   isWrite,
   listRequests,
@@ -19,12 +20,17 @@ const formatTime = (time: number) => `${(time / 1e6).toFixed(3)} s`;
 const findFirstFault = ({ faults }: CaseRun) => Math.min(...faults.map(({ from }) => from));
 
 function* checkVerdict(run: CaseRun) {
-  // A run that served nothing has checked nothing.
-  if (run.verdict === "unknown" && !selectWorkload(run.attempts).some(isServed)) return;
+  const workload = selectWorkload(run.attempts);
+  // A run that served none of its writes, or nothing at all, has not checked them.
+  const relevant = workload.some(isWrite) ? workload.filter(isWrite) : workload;
+  if (run.verdict === "unknown" && !relevant.some(isServed)) return;
   if (run.verdict === "holds") return;
   // Every replication protocol relies on flushes, so a disk that lies really breaks its invariants.
   if (run.file.faults?.some((fault: FileData) => fault.confirmedToo)) return;
   const failed = run.properties.find(({ verdict }) => verdict === run.verdict);
+  // Leases assume a bounded clock error, which a step of whole seconds exceeds.
+  const hasClockStep = run.file.faults?.some((fault: FileData) => /\ds$/.test(fault.by));
+  if (hasClockStep && failed?.name === "lease-exclusion") return;
   yield `${run.verdict} ${failed?.name ?? ""}: ${failed?.reason ?? run.sentence}`;
 }
 
@@ -51,6 +57,9 @@ function* checkStaleReads({ attempts, facts: { staleness }, measures }: CaseRun)
   const reported = Math.round(share * reads.length);
   if (reported < min) yield `too few stale reads: ${reported} reported, at least ${min} recounted`;
   if (reported > max) yield `too many stale reads: ${reported} reported, at most ${max} recounted`;
+  const conflicts = reads.filter(({ siblings }) => siblings).length;
+  if ((measures.siblingReads?.value ?? 0) !== conflicts)
+    yield `reads with siblings: ${measures.siblingReads?.value} reported, ${conflicts} recounted`;
   const queries = attempts.filter(({ page, range }) => page && range?.index).length;
   const incomplete = Math.round((measures.indexQueriesMissingItems?.value ?? 0) * queries);
   const recounted = countQueriesMissingItems(attempts);
@@ -64,12 +73,17 @@ function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
   const { from, length } = findLongestStall(attempts, loadEnds);
   if (reported < length - 1e3 && length > 500e3)
     yield `too short: ${formatTime(reported)} reported, but writes stalled for ${formatTime(length)} from ${formatTime(from)}`;
+  const readStall = findLongestStall(attempts, loadEnds, (each) => !isWrite(each)).length;
+  // Reads that stall on the minority side appear in that side's row.
+  if (readStall > 1.5 * reported + 2e6 && !facts.readOutage && !facts.sides)
+    yield `unreported read outage: reads stalled for ${formatTime(readStall)}`;
   const isPrompt = (it: Attempt) => showsAvailability(it) && it.completed - it.invoked < 250e3;
   for (const outage of [facts.outage, facts.minorityOutage]) {
     // A rolled-back write looks like a served one in the history.
     if (outage === undefined || outage.hasRolledBackWrites) continue;
     let [streak, troubleEnds] = [0, 0];
     for (const attempt of selectWorkload(attempts)) {
+      if (attempt.error === "unsupported") continue;
       if (attempt.completed < outage.from || attempt.invoked > outage.until) continue;
       if (!isPrompt(attempt)) [streak, troubleEnds] = [0, Math.max(troubleEnds, attempt.completed)];
       else if (isWrite(attempt) && attempt.invoked > troubleEnds) streak += 1;
@@ -81,8 +95,20 @@ function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
 
 function* checkHealthyStart(run: CaseRun) {
   const firstFault = findFirstFault(run);
+  // Cassandra reports contention between lightweight transactions as a timeout.
+  const isContended = (attempt: Attempt) =>
+    attempt.error === "write-timeout" &&
+    attempt.condition !== undefined &&
+    run.attempts.some(
+      ({ key, request, invoked, completed }) =>
+        key === attempt.key &&
+        request !== attempt.request &&
+        invoked < attempt.completed &&
+        completed > attempt.invoked,
+    );
   const failed = selectWorkload(run.attempts).find(
-    (attempt) => attempt.completed < firstFault && !showsAvailability(attempt),
+    (attempt) =>
+      attempt.completed < firstFault && !showsAvailability(attempt) && !isContended(attempt),
   );
   if (failed !== undefined)
     yield `${failed.error}: a ${failed.kind} failed at ${formatTime(failed.completed)}, before any fault`;
@@ -101,6 +127,8 @@ function* checkHeadline({ outcome, attempts, facts, loadEnds }: CaseRun) {
   };
   for (const [problem, exists] of Object.entries(problems))
     if (exists && outcome.tone === "good") yield `good despite ${problem}: ${outcome.label}`;
+  if (facts.writes.losses.length === 0 && hasLostUpdate(attempts))
+    yield `unreported lost update: ${outcome.label}`;
   const text = `${outcome.label}; ${outcome.detail}`;
   for (const position of ["majority", "minority"]) {
     const sides = facts.sides?.filter((side) => side.position === position) ?? [];
@@ -121,7 +149,14 @@ function* checkWithoutFaults({ faults, facts, file, system, attempts, measures }
     system === "cassandra" ||
     (system.startsWith("dynamodb") && listRegions(file).length > 0 && !file.table?.consistency);
   const [loss] = facts.writes.losses;
-  if (loss !== undefined && !isLastWriterWins && !hasRequest(file, /read-then-put/))
+  // Dynamo deletes only the versions that the client has read.
+  const isPartialDelete = system === "dynamo" && loss?.kind === "undone-deletes";
+  if (
+    loss !== undefined &&
+    !isLastWriterWins &&
+    !isPartialDelete &&
+    !hasRequest(file, /read-then-put/)
+  )
     yield `${loss.kind}: ${loss.count} writes lost`;
   // The other indexes have 10,000 keys, so their queries are rightly empty.
   const queries = attempts.filter(({ page, range }) => page && range?.index === "by-state");

@@ -24,7 +24,8 @@ export interface Attempt extends Access {
   readonly completed: number;
   readonly outcome: "ok" | "fail" | "info";
   readonly error?: string;
-  readonly consistency?: string;
+  readonly condition?: unknown;
+  readonly version?: number;
   readonly siblings?: readonly unknown[];
   readonly parts?: readonly Access[];
   readonly range?: { index?: string; limit?: number; isPart?: true; startAfter?: string };
@@ -146,12 +147,31 @@ export function countQueriesMissingItems(attempts: readonly Attempt[]): number {
   }).length;
 }
 
+/** True if two consecutive writes in a counter's log put the same value, so that one is lost. */
+export const hasLostUpdate = (attempts: readonly Attempt[]): boolean =>
+  [...groupBy(listItemWrites(attempts), ({ key }) => key).values()].some((writes) =>
+    writes
+      .filter(({ key, version }) => key.includes("counter-") && version)
+      .sort((a, b) => a.version! - b.version!)
+      .some(
+        ({ kind, argument, version }, index, { [index - 1]: previous }) =>
+          kind === "put" &&
+          previous?.kind === "put" &&
+          previous.argument === argument &&
+          previous.version === version! - 1,
+      ),
+  );
+
 /** Two failed writes that are further apart do not show that the database was down in between. */
 const maxIdle = 2e6;
 
 /** Returns the longest period in which writes kept waiting or failing and no client got a response. */
-export function findLongestStall(attempts: readonly Attempt[], loadEnds: number) {
-  const writes = selectWorkload(attempts).filter((it) => isWrite(it) && it.invoked < loadEnds);
+export function findLongestStall(
+  attempts: readonly Attempt[],
+  loadEnds: number,
+  selects = isWrite,
+) {
+  const writes = selectWorkload(attempts).filter((it) => selects(it) && it.invoked < loadEnds);
   const responses = writes.filter(showsAvailability).map(({ completed }) => completed);
   responses.sort((a, b) => a - b);
   const answered = new Set(writes.filter(showsAvailability).map(({ request }) => request));

@@ -53,12 +53,12 @@ async function* checkExpectation({ file, seed, cases, rerun }: FileRun): Complai
   const { code, out, err } = await rerun("run", { ...file, expect }, "--json", ...flags);
   if (code !== 1)
     return yield `exit code ${code}: ${JSON.stringify(expect)} ${flags.join(" ")} ${err}`;
-  if (listFingerprints(JSON.parse(out)) !== listFingerprints({ cases }))
+  if (summarize(JSON.parse(out)) !== summarize({ cases }))
     yield `${flags[0]} changed the run: its value is the file's own`;
 }
 
-const listFingerprints = ({ cases }: Pick<RunResult, "cases">) =>
-  cases.map(({ fingerprint }) => fingerprint).join();
+const summarize = ({ cases }: Pick<RunResult, "cases">) =>
+  JSON.stringify(cases.map(({ fingerprint, measures }) => [fingerprint, measures]));
 
 /** Removing a key changes the run or what is printed about it, such as a note. */
 async function* checkKeyEffect(run: FileRun): Complaints {
@@ -67,14 +67,12 @@ async function* checkKeyEffect(run: FileRun): Complaints {
     (path) => path.length === (path[1] === "indexes" ? 4 : 2) && !mayHaveNoEffect(file, path),
   );
   const path = pickBySeed(paths, seed);
-  if (path === undefined) return;
+  if (path === undefined || new RegExp(`note: .*\\b${path.at(-1)}\\b`).test(run.err)) return;
   const changed = removePath(file, path);
   const { code, out, err } = await rerun("run", changed, "--json");
   // Another key needs this one.
   if (code === 254) return;
   if (code > 2) return yield `crash: without ${path.join(".")}, ${err}`;
-  const summarize = ({ cases }: RunResult) =>
-    JSON.stringify(cases.map(({ fingerprint, measures }) => [fingerprint, measures]));
   if (summarize(JSON.parse(out)) !== summarize(run.result)) return;
   const printed = await rerun("run", changed);
   const normalize = (text: string) => text.replace(/^report .*\n|:\d+:\d+/gm, "");

@@ -16,7 +16,6 @@ export type TableFeature =
   | "sort keys"
   | "queries and scans"
   | "transactions"
-  | "overwrites of counters"
   | "puts to an atomic counter"
   | typeof attributeFeatures;
 
@@ -77,13 +76,7 @@ const databases = [
     isLeaderless: true,
     levels: ["ONE", "QUORUM"],
     allLevels: ["ONE", "QUORUM", "ALL"],
-    unsupported: [
-      "sort keys",
-      "queries and scans",
-      "overwrites of counters",
-      "puts to an atomic counter",
-      attributeFeatures,
-    ],
+    unsupported: ["sort keys", "queries and scans", "puts to an atomic counter", attributeFeatures],
     classified: "PA/EL (Abadi 2012)",
     load: (indexes) => import("./cassandra.ts").then(({ cassandra }) => cassandra({ indexes })),
   },

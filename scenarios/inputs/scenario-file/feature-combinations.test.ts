@@ -11,8 +11,3 @@ duration: 6s`);
   t.deepEqual(run!.failures, []);
   t.true(run!.metric("refusedByIndex") > 0);
 });
-
-test("Cassandra cannot overwrite a counter", async (t) => {
-  const text = "systems: [cassandra]\nworkload: { requests: [add-one, read-then-put] }";
-  await t.throwsAsync(runEachSystem(text), { message: /no overwrites of counters/ });
-});

@@ -68,8 +68,6 @@ function findObstacle(
       requires ?? sets ?? returnsOld ?? (queries ?? scans)?.filterBy,
     // CQL can only add to a counter column, and cannot add to any other column.
     "puts to an atomic counter": mix.update && (mix.increment || mix.conditionalIncrement),
-    // `add-one` and `read-then-put` use the same items.
-    "overwrites of counters": mix.update && mix.increment,
     transactions: mix.transactGet || mix.transactWrite,
   };
   const missing = unsupported.find((feature) => needs[feature]);

@@ -12,7 +12,7 @@ import { findCartAdditions } from "./histories/added-things-stay-in.ts";
  * Records these metrics, as well as counts of hints, handoffs and read repairs:
  * - `divergentKeysPeak`: the most keys on which machines differed, sampled once per second.
  * It includes writes in transit.
- * - `siblingReads`: the number of reads that returned several values.
+ * - `siblingReads`: the number of the workload's reads that returned several values.
  * - `mostSiblings`: the most values that one read returned.
  * - `additions`: the number of acknowledged additions to a cart or another set.
  * - `lostAdditions`: the share of those that are missing after all faults have healed.
@@ -32,7 +32,7 @@ export function recordDynamo(): Recorder {
       const countMark = (mark: string): Measure => ({ value: marks.get(mark) ?? 0, unit: "count" });
       return {
         divergentKeysPeak: { value: divergent, unit: "count" },
-        siblingReads: countMark("siblings-read"),
+        siblingReads: { value: countSiblingReads(history), unit: "count" },
         ...measureMaxSiblings(history),
         hintsKept: countMark("hint-kept"),
         handOffs: countMark("hand-off"),
@@ -46,6 +46,9 @@ export function recordDynamo(): Recorder {
 const countDivergentKeys = (world: World): number =>
   [...describeDynamoCopies(world.playing(node)).values()].filter((texts) => new Set(texts).size > 1)
     .length;
+
+const countSiblingReads = ({ operations }: History): number =>
+  operations.filter(({ phase, siblings }) => phase === "load" && siblings !== undefined).length;
 
 function measureMaxSiblings({ operations }: History): Measures {
   const max = operations.reduce((max, { siblings = [] }) => Math.max(max, siblings.length), 0);

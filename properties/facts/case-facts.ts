@@ -28,6 +28,8 @@ export interface CaseFacts extends SystemFacts {
   readonly outage?: OutageFacts;
   /** The longest write outage of clients that a network partition separated from the majority. */
   readonly minorityOutage?: OutageFacts;
+  /** The longest read outage, apart from isolated clients. Absent unless it is much longer than `outage`. */
+  readonly readOutage?: OutageFacts;
   /** Writes outside a minority side were still failing at the end, so no limit on outages is met. */
   readonly endsInOutage?: true;
   /** The sides of the network partitions that have clients. Absent unless there are two or three. */

@@ -34,7 +34,9 @@ export const getShortestOutage = (usualLatency: number): number =>
 export function measureOutages(
   history: History,
   { loadEnds, usualLatency, explain }: OutageContext,
-): Pick<CaseFacts, "outage" | "minorityOutage" | "endsInOutage"> & { readonly metrics: Measures } {
+): Pick<CaseFacts, "outage" | "minorityOutage" | "readOutage" | "endsInOutage"> & {
+  readonly metrics: Measures;
+} {
   const outages = findOutages(history, 0 as SimTime, loadEnds);
   const { minority } = outages;
   const isNoticeable = ({ length }: Outage): boolean => length >= getShortestOutage(usualLatency);
@@ -53,6 +55,7 @@ export function measureOutages(
   };
   return {
     ...(outage && { outage }),
+    ...findReadOutage(history, loadEnds, Math.max(longest.length, getShortestOutage(usualLatency))),
     ...(outages.ongoing && { endsInOutage: true }),
     ...(minority &&
       isNoticeable(minority) && { minorityOutage: toOutageFacts(history, minority, true) }),
@@ -62,6 +65,31 @@ export function measureOutages(
       ...(isNoticeable(longest) &&
         longest.isUnfinished && { unfinishedOutages: { value: 1, unit: "count" } }),
       ...(minority && { minorityOutage: { value: minority.length / 1_000, unit: "ms" } }),
+    },
+  };
+}
+
+/** In µs. Reads and writes sample an outage at different times, so small differences are chance. */
+const minReadExcess = 1_000_000;
+
+/** If writes are rare, reads can show that an outage was much longer than the writes do. */
+function findReadOutage(
+  history: History,
+  loadEnds: SimTime,
+  writeOutage: number,
+): Pick<CaseFacts, "readOutage"> {
+  if (!history.scopes?.faults?.length) return {};
+  const outages = findOutages(history, 0 as SimTime, loadEnds, "read");
+  const longest = selectLongest(outages);
+  const { from, until, length, isUnfinished } = longest;
+  if (length - writeOutage < Math.max(minReadExcess, writeOutage / 2)) return {};
+  const isPartial = !coversOutage(outages.table, longest);
+  return {
+    readOutage: {
+      from,
+      until,
+      ...(isUnfinished && { isUnfinished }),
+      ...(isPartial && { isPartial }),
     },
   };
 }

@@ -119,7 +119,7 @@ function checkCounter(item: WrittenItem, { finalState }: History): Counter | und
     acknowledged: acknowledged.length,
     unknown: increments.length - acknowledged.length,
     checked,
-    lost,
+    lost: Math.max(lost, countDuplicatesInLog(acknowledged, resets)),
     found,
     isTooHigh: found > initial + increments.length && resets.every(({ kind }) => kind === "delete"),
     hasPuts,
@@ -141,6 +141,19 @@ function groupByPeriod(increments: readonly Operation[], resets: readonly Operat
     const period = countBefore(ends, each.invoked);
     return period === countBefore(starts, getEffectDeadline(each) + 1) ? period : undefined;
   });
+}
+
+/** A single log also orders the increments that overlap a reset in time. */
+function countDuplicatesInLog(increments: readonly Operation[], resets: readonly Operation[]) {
+  const logged = resets.filter(
+    ({ outcome, position, client }) => outcome === "ok" || position !== undefined || client === -1,
+  );
+  const writes = [...increments, ...logged];
+  if (writes.some(({ position, key }) => position === undefined || key !== writes[0]!.key))
+    return 0;
+  const positions = logged.map(({ position }) => position!).sort((one, other) => one - other);
+  const periods = groupBy(increments, ({ position }) => countBefore(positions, position!));
+  return [...periods.values()].reduce((sum, members) => sum + countDuplicatePuts(members), 0);
 }
 
 /** A put of the value that another increment produced overwrites that increment. */

@@ -7,6 +7,7 @@ import {
   describeDeniedRetries,
   describeOutages,
   describeOwnWriteConflicts,
+  describeReadOutage,
   describeUnsent,
   groupFailures,
 } from "./fact-text.ts";
@@ -39,8 +40,9 @@ export function describeAvailability(
   if (requests === undefined) return undefined;
   const { total, served, longestWait } = requests;
   const throttled = countFailures(requests, "throttled");
-  const outageText = describeOutages(facts);
-  const outages = outageText === undefined ? [] : [degraded(outageText, "outage")];
+  const outages = [describeOutages(facts), describeReadOutage(facts)].flatMap((text) =>
+    text === undefined ? [] : degraded(text, "outage"),
+  );
   const failures = groupFailures(requests.failures, "cause");
   const retriedTexts = throttled > 0 ? [] : describeOtherThrottling(result, facts);
   const measuredTexts = [

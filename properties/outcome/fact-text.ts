@@ -105,6 +105,10 @@ export function describeOutages(facts: CaseFacts): string | undefined {
   return `writes ${state} for ${(outage.isOutsidePartition ? parts.reverse() : parts).join(" and ")}`;
 }
 
+export const describeReadOutage = ({ readOutage }: CaseFacts): string | undefined =>
+  readOutage &&
+  `${readOutage.isPartial ? "some " : ""}reads unavailable for ${formatOutageLength(readOutage)}`;
+
 /** Returns undefined if the outage affected all keys. */
 function describeKeys({ partitions, isPartial }: OutageFacts, { leadership }: CaseFacts) {
   if (partitions === undefined) return isPartial && "some keys";

@@ -2,11 +2,12 @@
  * The one definition of a write outage: a period in which writes are pending or failing and none is
  * served. Idle time before and after it does not count. A throttled, aborted or rejected attempt
  * is neither pending nor served: a router can throttle writes to a partition that has no leader. A
- * write that a failed leader acknowledges and later rolls back counts as failed.
+ * write that a failed leader acknowledges and later rolls back counts as failed. A read outage is
+ * defined in the same way.
  */
 
 import type { SimTime } from "../kernel/time.ts";
-import type { History, Operation, OutageScopes } from "./history.ts";
+import { type History, isPaged, type Operation, type OutageScopes } from "./history.ts";
 import type { RequestId } from "./operation.ts";
 import { minOutage, type Outage, OutageTracker, type PendingWrite } from "./outage-tracker.ts";
 import { classifyFailure, isServed, mayWrite } from "./request-classes.ts";
@@ -62,9 +63,17 @@ export const coversOutage = (whole: Outage, part: Outage): boolean =>
   (whole.length >= minOutage && part.length - whole.length < minOutage);
 
 /** Finds the longest outage in [from, until] for each group of clients and keys. */
-export function findOutages(history: History, from: SimTime, until: SimTime): Outages {
+export function findOutages(
+  history: History,
+  from: SimTime,
+  until: SimTime,
+  access: "read" | "write" = "write",
+): Outages {
   const scopes: OutageScopes = history.scopes ?? {};
-  const attempts = listWriteRequests(history, scopes.startsWrite);
+  const attempts =
+    access === "write"
+      ? listWriteRequests(history, scopes.startsWrite)
+      : history.operations.filter((each) => each.phase === "load" && !mayWrite(each));
   const { retries, hasDelays } = surveyAttempts(attempts);
   const { faults = [] } = scopes;
   const table = new TableTracker(() => new OutageTracker(from, until, { faults }));
@@ -76,11 +85,11 @@ export function findOutages(history: History, from: SimTime, until: SimTime): Ou
   for (const attempt of attempts) {
     if (attempt.invoked >= until) break;
     const write = isAboutAvailability(attempt)
-      ? toPendingWrite(attempt, scopes, retries, until)
+      ? toPendingWrite(attempt, scopes, retries, until, access === "write" && !mayWrite(attempt))
       : { declinedAt: attempt.invoked };
     if (write === undefined) continue;
     const partition =
-      (hasDelays || scopes.rolledBack) && attempt.parts === undefined
+      (hasDelays || scopes.rolledBack) && attempt.parts === undefined && !isPaged(attempt)
         ? scopes.findPartition?.(attempt)
         : undefined;
     for (const { side, tracker } of sideTrackers)
@@ -108,16 +117,17 @@ function toPendingWrite(
   scopes: OutageScopes,
   retries: ReadonlyMap<RequestId, Retry>,
   until: SimTime,
+  isReadStep: boolean,
 ): PendingWrite | undefined {
   const { request, invoked, completed = until } = attempt;
   const isRolledBack = isServed(attempt) && scopes.rolledBack?.has(request) === true;
   if (isRolledBack && scopes.precedesFailure?.(invoked)) return undefined;
   const isServedDurably = isServed(attempt) && !isRolledBack;
-  const servedAt = isServedDurably && mayWrite(attempt) ? completed : undefined;
+  const servedAt = isServedDurably && !isReadStep ? completed : undefined;
   const { next, followsFailure = false } = retries.get(request) ?? {};
   const isServedAtOnce = isServedDurably && completed - invoked < minOutage;
   // No write may follow a read, so only a read that is slow or fails can start an outage.
-  if (isServedAtOnce && !mayWrite(attempt) && !followsFailure) return undefined;
+  if (isServedAtOnce && isReadStep && !followsFailure) return undefined;
   const stoppedAt = isServedAtOnce ? undefined : scopes.findClientStop?.(attempt.process, invoked);
   let last = attempt;
   for (let retry = next; retry; retry = retries.get(retry.request)?.next) last = retry;

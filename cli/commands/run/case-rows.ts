@@ -13,6 +13,7 @@ import {
   describeOutages,
   describeOwnWriteConflicts,
   describePhases,
+  describeReadOutage,
   describeRequests,
 } from "../../../properties/outcome/fact-text.ts";
 import { listFindingRows } from "../../../properties/outcome/finding-rows.ts";
@@ -99,6 +100,7 @@ function listAvailability(facts: CaseFacts, { conditionsFailed }: Measures): rea
     Boolean,
   );
   const outages = describeOutages(facts);
+  const readOutage = describeReadOutage(facts);
   const phases = outage && describePhases(outage);
   const failovers = leadership?.failovers ?? 0;
   const lines: readonly (Field | false)[] = [
@@ -106,6 +108,7 @@ function listAvailability(facts: CaseFacts, { conditionsFailed }: Measures): rea
     retryTexts.length > 0 && ["retries", retryTexts.join("; ")],
     outages !== undefined && ["outage", outages],
     phases !== undefined && ["cause", phases],
+    readOutage !== undefined && ["read outage", readOutage],
     failovers > 0 && ["failovers", countText(failovers)],
   ];
   return lines.filter((line) => line !== false);

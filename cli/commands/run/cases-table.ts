@@ -14,6 +14,7 @@ import { examineCase } from "../../../properties/outcome/case-outcome.ts";
 import {
   describeOutages,
   describePhases,
+  describeReadOutage,
   describeReasons,
   describeUnsent,
   sumFailures,
@@ -188,8 +189,10 @@ export function listCaseNotes(result: RunResult): readonly string[] {
     if (outage && phases) add(`${outage} (${phases})`, "degraded", noteRanks.explainedOutage);
     else if (outage && !hasOutageColumn) add(outage, "degraded", noteRanks.outage);
     // A scenario that chooses its own metrics explains its failures in its answer.
-    const failures = lead?.metrics === undefined && !findEarlyStop(each) && describeFailures(facts);
-    if (failures) add(failures, "degraded", noteRanks.failures);
+    if (lead?.metrics === undefined && !findEarlyStop(each)) {
+      for (const text of [describeReadOutage(facts), describeFailures(facts)])
+        if (text) add(text, "degraded", noteRanks.failures);
+    }
     const failovers = each.measures.failovers?.value ?? 0;
     if (listsFailovers && failovers > 0)
       add(countOf(failovers, "failover"), "degraded", noteRanks.failovers);

@@ -26,18 +26,17 @@ export function createOutageScopes(
   const sides = listIsolatedSides(schedule, deployment.machines, clients, phases.loadEnds, layout);
   const locate = getSystemChecks(system).locateItems?.(world);
   const rolledBack = recorders.flatMap((recorder) => recorder.rolledBackRequests?.() ?? []);
-  const mixes = clientGroups.flatMap(({ workload }) => findMix(workload) ?? []);
-  // Sets are stored under ordinary keys, but counters and accounts have their own.
-  const hasSets = mixes.some(({ addToSet }) => addToSet);
+  const workloads = clientGroups.flatMap(({ workload }) => findOriginal(workload) ?? []);
+  const readsAnyKey = workloads.some(readsOrdinaryKeysFirst);
   const startsWrite = ({ key, item, consistency }: Operation): boolean =>
-    consistency !== "eventual" && (hasSets || /^(counter|account)-/.test(item?.key ?? key));
+    consistency !== "eventual" && (readsAnyKey || /^(counter|account)-/.test(item?.key ?? key));
   return {
     loadEnds: Math.min(at(phases.loadEnds), world.now) as SimTime,
     faults: faults.map(({ from, until }) => ({ from, until })),
     ...(sides.length > 0 && { isolatedSides: sides }),
     ...(locate && { findPartition: ({ key, item = { key } }) => locate(item) }),
     ...(rolledBack.length > 0 && { rolledBack: new Set(rolledBack), precedesFailure }),
-    ...(mixes.some(hasReadSteps) && { startsWrite }),
+    ...((readsAnyKey || workloads.some(readsCountersFirst)) && { startsWrite }),
   };
 }
 
@@ -59,10 +58,17 @@ const createRegionLayout = (
   findRegion: (zone) => recorders.find((each) => each.findRegion)?.findRegion?.(zone),
 });
 
-type Mix = DrawnWorkload["mix"];
+const findOriginal = (workload: Workload): DrawnWorkload | undefined =>
+  isRecorded(workload) ? workload.original && findOriginal(workload.original) : workload;
 
-const findMix = (workload: Workload): Mix | undefined =>
-  isRecorded(workload) ? workload.original && findMix(workload.original) : workload.mix;
+const readsOrdinaryKeysFirst = ({ mix, optimisticLocking }: DrawnWorkload): boolean =>
+  Boolean(mix.addToSet || (optimisticLocking && mix.conditionalPut));
 
-const hasReadSteps = ({ increment, conditionalIncrement, addToSet, move }: Mix): boolean =>
-  Boolean(increment || conditionalIncrement || addToSet || move);
+/** Counters and accounts have keys of their own. */
+const readsCountersFirst = ({ mix, optimisticLocking }: DrawnWorkload): boolean =>
+  Boolean(
+    mix.increment ||
+      mix.conditionalIncrement ||
+      mix.move ||
+      (optimisticLocking && mix.conditionalUpdate),
+  );

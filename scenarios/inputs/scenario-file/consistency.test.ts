@@ -186,3 +186,21 @@ duration: 15s`,
   );
   t.deepEqual([metric("lost"), metric("writesReadBack")], [0, metric("acknowledged")]);
 });
+
+test("lost updates are found although a delete of the counter timed out", async (t) => {
+  const { metric } = await run(
+    "dynamodb",
+    `table: { wcu: 100 }
+workload: { rate: 20/s, requests: { read-then-put: 2, delete: 3 }, keys: 3 }
+faults: [{ at: 1s, crash: leader, for: 5s }]
+duration: 6s`,
+    90_047,
+  );
+  t.true(metric("lostUpdates") > 0);
+});
+
+test("the final reads do not count as reads with conflicting versions", async (t) => {
+  const { metric } = await run("dynamo", "workload: { writes: 100%, keys: 3 }\nduration: 2s");
+  t.true(metric("mostSiblings") > 1);
+  t.is(metric("siblingReads"), 0);
+});

@@ -1,7 +1,11 @@
 /** What a result says about outages of some keys, of one side, and without a majority. */
 
 import test from "ava";
-import { describeOutages, describePhases } from "../../../properties/outcome/fact-text.ts";
+import {
+  describeOutages,
+  describePhases,
+  describeReadOutage,
+} from "../../../properties/outcome/fact-text.ts";
 import { withPlainSpaces } from "../../engine/runner/answer.ts";
 import { runFile } from "./run-file.test-helper.ts";
 
@@ -140,4 +144,27 @@ test("a partition between machines that never communicate is reported", async (t
   };
   t.regex(String(await listWarnings("[clients-a, clients-b]")), /no message was sent across it/);
   t.is(await listWarnings("[clients-a, leader]"), undefined);
+});
+
+test("reads show an outage that rare writes miss", async (t) => {
+  const lines = [
+    "systems: dynamodb",
+    "faults: [{at: 1s, crash: routers, for: 4s}]",
+    "duration: 8s",
+  ];
+  const facts = await run(...lines, "workload: {rate: 10/s, writes: 0.1%}");
+  t.regex(describeReadOutage(facts)!, /^reads unavailable for [34]\.\d+.s$/);
+  t.is((await run(...lines, "workload: {rate: 10/s}")).readOutage, undefined);
+});
+
+test("a conditional write that cannot read its item is unavailable", async (t) => {
+  for (const requests of ["put-if-unchanged", "add-one-if-unchanged"]) {
+    const { text } = await run(
+      "systems: dynamodb",
+      `workload: {rate: 10/s, requests: ${requests}}`,
+      "faults: [{at: 1s, crash: routers, for: 4s}]",
+      "duration: 8s",
+    );
+    t.regex(text, /^writes unavailable for [34]\.\d+ s$/, requests);
+  }
 });

@@ -29,7 +29,7 @@ test("a hot key is named with its demand and the partition's limit", async (t) =
   );
   t.regex(
     headline,
-    /^6[\d.]+ % of requests throttled \(key-0 exceeded a partition's limit of 1,000 WCU\)/,
+    /^6[\d.]+ % of requests throttled \(key-0 exceeded a partition's limit of 1,000 WCU; the retry quota ran out/,
   );
   t.regex(
     rows,

@@ -93,13 +93,14 @@ test("retries that meet their own write are explained, and count in the latency 
 });
 
 test("reads that wait out a fault degrade the outcome, and unaffected reads do not", async (t) => {
-  const pause = (target: string) =>
+  const pause = (target: string, length = "2s") =>
     run(
       "systems: [mongodb]",
       "workload: { rate: 10/s, writes: 0% }",
-      `faults: [{ at: 2s, pause: ${target}, for: 2s }]`,
+      `faults: [{ at: 2s, pause: ${target}, for: ${length} }]`,
       "duration: 6s",
     );
-  t.regex((await pause("leader")).headline, /^Requests waited up to [12][.\d]* s/);
+  t.regex((await pause("leader")).headline, /^Reads unavailable for [12][.\d]* s/);
+  t.regex((await pause("leader", "800ms")).headline, /^Requests waited up to [5-8]\d\d ms/);
   t.is((await pause("follower")).tone, "good");
 });

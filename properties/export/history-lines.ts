@@ -32,6 +32,7 @@ const fields = encodeFieldNames([
   "version",
   "units",
   "error",
+  "neededHealing",
   "page",
   "throttle",
   "reasons",
@@ -91,6 +92,7 @@ function writeRequest(writer: TextWriter, operation: Operation): void {
 
 function writeResponse(writer: TextWriter, operation: Operation): void {
   writer.field(fields.siblings, operation.siblings);
+  writer.field(fields.neededHealing, operation.neededHealing);
   if (operation.outcome === "ok") {
     writer.field(fields.version, operation.version);
     writer.field(fields.units, operation.units);

@@ -23,6 +23,7 @@ interface HistoryEvent {
   readonly retryOf?: number;
   readonly phase?: "load" | "audit" | "service";
   readonly error?: string;
+  readonly neededHealing?: true;
   readonly reasons?: readonly string[];
   readonly parts?: readonly Part[];
   readonly siblings?: readonly unknown[];
@@ -50,7 +51,9 @@ export const requestResults = ["served", "throttled", "aborted", "rejected", "fa
 type RequestResult = (typeof requestResults)[number];
 export type RequestCounts = Record<RequestResult | "total", number>;
 
-function classifyResponse({ type, error = "", reasons = [] }: HistoryEvent): RequestResult {
+function classifyResponse(response: HistoryEvent): RequestResult {
+  const { type, error = "", reasons = [], neededHealing } = response;
+  if (neededHealing) return "failed";
   if (type === "ok" || error === "condition-failed") return "served";
   if (/throttl|ThroughputExceeded/i.test([error, ...reasons].join())) return "throttled";
   if (/conflict|canceled|aborted|serialization|deadlock|lock-timeout|rolled-back/.test(error))

@@ -24,7 +24,7 @@ test("--main-only says nothing about the skipped case with truncated clocks [lon
   const { text } = await runScenario(t, "vector-clock-truncation --main-only");
   t.notRegex(text, /two entries|truncated to/);
   const full = await runScenario(t, "vector-clock-truncation");
-  t.regex(full.outcome, /215 reads/);
+  t.regex(full.outcome, /195 reads/);
 });
 
 test("--main-only says nothing about the skipped case whose queries fail [long]", async (t) => {

@@ -20,6 +20,8 @@ serve(self, scenarios, loadHclParser);`;
     stdin: { contents, resolveDir: fileURLToPath(root), loader: "js" },
     bundle: true,
     minify: true,
+    // Escapes would double the size of the tables of text encodings.
+    charset: "utf8",
     format: "iife",
     platform: "browser",
     target: "es2022",

@@ -180,7 +180,8 @@ test("capacity that the metrics do not show keeps its value or its mode", (t) =>
 });
 
 test("the warnings name ignored resources, month 12 and the charge for pre-warming [long]", (t) => {
-  const table = { sortKey: "at", notes: ["Ignored the resource backup."] };
+  const note = { kind: "ignored", subject: "backup", affectsAnswer: true } as const;
+  const table = { sortKey: "at", noteDetails: [{ ...note, text: "Ignored the resource backup." }] };
   const load = { rate: "0/s:1h,20000/s:10min", writes: "1", keys: "1M", sortKeys: "time" };
   const text = advise({ table, load }).warnings.join(" ");
   for (const pattern of [/Ignored the resource/, /in month 12/, /Pre-warming costs about \$\d/]) {

@@ -38,7 +38,7 @@ async function* checkExpectation({ file, seed, cases, rerun }: FileRun): Complai
   const above = Math.ceil(2 * Math.abs(value)) + 1;
   const bounds = unit.startsWith("share")
     ? { [value > 0.5 ? "max" : "min"]: value > 0.5 ? "25%" : "75%" }
-    : { min: unit === "ms" || unit === "s" ? `${above}${unit}` : above };
+    : { min: /^[mµ]?s$/.test(unit) ? `${above}${unit}` : above };
   const [system, other] = listSystems(file);
   const flags = pickBySeed(
     [

@@ -1,8 +1,13 @@
 import { availableParallelism } from "node:os";
+import { setFlagsFromString } from "node:v8";
 import { compile } from "./scripts/compile.js";
 import { sourceFolders } from "./scripts/paths.js";
 
 await compile();
+
+// Most of a test's objects die with its run, and no core is free to help collect them.
+setFlagsFromString("--min-semi-space-size=64");
+setFlagsFromString("--no-parallel-scavenge");
 
 // Set by scripts/run-tests.js.
 const batches = process.env.TEST_BATCHES;

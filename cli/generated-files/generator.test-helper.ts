@@ -7,7 +7,8 @@ import fc from "fast-check";
 import { scenarioFileSchema } from "../../scenarios/inputs/scenario-file/schema.ts";
 import { createDraw, type Draw } from "./draw.test-helper.ts";
 import type { FileData } from "./file-data.test-helper.ts";
-import { keyRules } from "./key-rules.test-helper.ts";
+import { type KeyRules, keyRules } from "./key-rules.test-helper.ts";
+import { themes } from "./themes.test-helper.ts";
 
 export interface Schema {
   readonly description?: string;
@@ -22,6 +23,7 @@ export interface Schema {
 }
 
 const defaultChance = 0.12;
+const themeChance = 0.4;
 
 /** These keys depend on the others, so they are drawn last. */
 const lastKeys = ["faults", "settings"];
@@ -29,7 +31,9 @@ const lastKeys = ["faults", "settings"];
 export const scenarioFiles = (schema: Schema = scenarioFileSchema): fc.Arbitrary<FileData> =>
   fc.noBias(fc.gen()).map((generate) => {
     const file = {};
-    fillMapping(createDraw(generate), file, file, schema, "");
+    const draw = createDraw(generate);
+    const theme = draw.chance(themeChance) ? draw.pick(themes) : {};
+    fillMapping(draw, theme, file, file, schema, "");
     return file;
   });
 
@@ -39,6 +43,7 @@ export const generateFile = (seed: number): FileData =>
 /** A mapping joins the file before it is filled, so that its rules can see its earlier keys. */
 function fillMapping(
   draw: Draw,
+  theme: KeyRules,
   file: FileData,
   mapping: FileData,
   { properties = {} }: Schema,
@@ -47,7 +52,7 @@ function fillMapping(
   const keys = Object.keys(properties).sort((a, b) => lastKeys.indexOf(a) - lastKeys.indexOf(b));
   for (const key of keys) {
     const path = prefix + key;
-    const { when, chance = defaultChance, value } = keyRules[path] ?? {};
+    const { when, chance = defaultChance, value } = { ...keyRules[path], ...theme[path] };
     if (when !== undefined && !when(file, mapping)) continue;
     if (!draw.chance(typeof chance === "number" ? chance : chance(file, mapping))) continue;
     const schema = properties[key]!;
@@ -56,10 +61,10 @@ function fillMapping(
     if (value !== undefined) mapping[key] = value(draw, file, mapping);
     else if (nested !== undefined) {
       mapping[key] = {};
-      fillMapping(draw, file, mapping[key], nested, `${path}.`);
+      fillMapping(draw, theme, file, mapping[key], nested, `${path}.`);
     } else if (item !== undefined) {
       mapping[key] = draw.pick([[{}], [{}], [{}, {}]]);
-      for (const each of mapping[key]) fillMapping(draw, file, each, item, `${path}.`);
+      for (const each of mapping[key]) fillMapping(draw, theme, file, each, item, `${path}.`);
     } else mapping[key] = drawValue(draw, schema, path);
     if (JSON.stringify(mapping[key]) === "{}") delete mapping[key];
   }

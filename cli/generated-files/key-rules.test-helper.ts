@@ -25,12 +25,14 @@ interface KeyRule {
   value?(draw: Draw, file: FileData, parent: FileData): unknown;
 }
 
-const oneOf =
+export type KeyRules = Readonly<Record<string, KeyRule>>;
+
+export const oneOf =
   (...values: readonly unknown[]) =>
   (draw: Draw) =>
     draw.pick(values);
 
-const forKeys = (prefix: string, keys: string, rule: KeyRule) =>
+export const forKeys = (prefix: string, keys: string, rule: KeyRule) =>
   Object.fromEntries(keys.split(" ").map((key) => [`${prefix}.${key}`, rule]));
 
 const regions = ["us-east-1", "us-west-2", "us-east-2"];
@@ -40,6 +42,7 @@ const isStrongGlobal = (file: FileData) => file.table?.consistency === "strong";
 const hasLsi = ({ table }: FileData) => table.indexes?.some((it: FileData) => !it.partitionKey);
 const hasRanges = (file: FileData) => hasSystem(file, "dynamodb", "mongodb", ...relationalNames);
 const hasAttribute = (file: FileData) => hasDynamoDb(file) && file.workload.attributes;
+const hasPartialStream = ({ table }: FileData) => /^(keys-only|new-image|old)/.test(table?.stream);
 const hasNoSites = (file: FileData) => listRegions(file).length === 0 && !file.topology.zones;
 
 const tableRules: Record<string, KeyRule> = {
@@ -56,7 +59,7 @@ const tableRules: Record<string, KeyRule> = {
   "table.stream": { chance: 0.15 },
   "table.ttl": { value: oneOf("until") },
   "table.regions": {
-    when: (file, { stream }) => hasDynamoDb(file) && !/^(keys-only|new-image|old)/.test(stream),
+    when: (file) => hasDynamoDb(file) && !hasPartialStream(file),
     chance: 0.33,
     value: oneOf(regions, regions, regions.slice(0, 2)),
   },
@@ -128,7 +131,10 @@ const topologyRules: Record<string, KeyRule> = {
   },
   ...forKeys("topology", "regions dataCenters", {
     when: (file) =>
-      hasNoSites(file) && !file.table?.function && !hasSystem(file, "dynamodb-partition"),
+      hasNoSites(file) &&
+      !file.table?.function &&
+      !hasPartialStream(file) &&
+      !hasSystem(file, "dynamodb-partition"),
     chance: (file) => (hasDynamoDb(file) ? 0.15 : 0.4),
     value: (draw, file) =>
       drawSites(draw, file, ["east", "west", "north"].slice(0, draw.integer(2, 3)), true),
@@ -158,6 +164,7 @@ function drawRequests(draw: Draw, file: FileData): FileData {
   const kinds = new Set(draw.pickSome(supported, 1, 3));
   if (draw.chance(0.4)) kinds.add("get");
   if (hasIndex && draw.chance(0.6)) kinds.add("query").add("put");
+  if (hasSystem(file, "cassandra") && kinds.has("add-one")) kinds.delete("read-then-put");
   if (kinds.has("transact-put")) kinds.delete("transact-add-one");
   return Object.fromEntries([...kinds].map((kind) => [kind, draw.integer(1, 3)]));
 }
@@ -214,7 +221,10 @@ const workloadRules: Record<string, KeyRule> = {
   "workload.segments": { when: (file) => hasRequest(file, /scan/), chance: 0.3 },
   "workload.reads": {
     when: (file, { index }) =>
-      !index && hasRequest(file, /^get|query|scan/) && !listSystems(file)[0]!.includes(":"),
+      !index &&
+      hasRequest(file, /^get|query|scan/) &&
+      !listSystems(file)[0]!.includes(":") &&
+      !(hasSystem(file, "dynamodb-partition") && hasRequest(file, /read-then-put|unchanged/)),
     chance: (file) => (isStrongGlobal(file) ? 0.9 : 0.5),
     value: (_, file) => (file.table ? "strong" : "eventual"),
   },
@@ -227,14 +237,14 @@ function drawDuration(draw: Draw, file: FileData): string {
   return `${draw.pick(hasDynamoDb(file) ? [6, 10, 15, 24] : [6, 15, 30, 45])}s`;
 }
 
-export const keyRules: Readonly<Record<string, KeyRule>> = {
-  systems: { chance: 1, value: drawSystems },
+export const keyRules: KeyRules = {
+  systems: { chance: 1, value: (draw) => drawSystems(draw) },
   ...tableRules,
   ...indexRules,
   ...topologyRules,
   ...workloadRules,
   duration: { when: (file) => !file.workload.length, chance: 1, value: drawDuration },
-  faults: { chance: 0.75, value: drawTimeline },
+  faults: { chance: 0.75, value: (draw, file) => drawTimeline(draw, file) },
   settings: { chance: 1, value: drawSettings },
   client: { chance: 0.25, value: drawClient },
   // An oracle adds expectations, because only a finished run tells which of them hold.

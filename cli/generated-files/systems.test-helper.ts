@@ -5,10 +5,12 @@ import type { Draw } from "./draw.test-helper.ts";
 import { type FileData, hasOnlySystems, hasSystem, listSystems } from "./file-data.test-helper.ts";
 
 /** DynamoDB has most of the features, so it gets about half of the files. */
-export function drawSystems(draw: Draw): unknown[] {
+export function drawSystems(draw: Draw, among?: readonly string[]): unknown[] {
   const names = Array.from({ length: draw.chance(0.12) ? 2 : 1 }, () => {
-    if (draw.chance(0.35)) return "dynamodb";
-    const { name, aliases = {} } = draw.pick(listedSystems);
+    if (among === undefined && draw.chance(0.35)) return "dynamodb";
+    const { name, aliases = {} } = among
+      ? findListedSystem(draw.pick(among))!
+      : draw.pick(listedSystems);
     return draw.pick([name, ...Object.keys(aliases)]);
   });
   return [...new Set(names)].map((name) => {
@@ -61,8 +63,11 @@ export function drawSettings(draw: Draw, file: FileData): FileData {
   const { table = {}, faults = [] } = file;
   const isUpdated = table.updateTable ?? faults.some((each: FileData) => each["update-table"]);
   const hasDynamoDb = hasSystem(file, "dynamodb");
+  const choices = tunedSettings[name]?.filter(
+    (each) => !(each.synchronous_mode_strict && hasSystem(file, "mysql")),
+  );
   return {
-    ...(draw.chance(0.3) && draw.pick(tunedSettings[name] ?? [{}])),
+    ...(draw.chance(0.3) && draw.pick(choices ?? [{}])),
     // With their real delays, these features would not act during a short run.
     ...(isUpdated && { tableUpdate: "1s" }),
     ...(hasDynamoDb && table.ttl && { expiryDelayMost: "2s", expiryInterval: "1s" }),
@@ -76,5 +81,6 @@ export const drawClient = (draw: Draw, file: FileData): FileData =>
     { timeout: "5s" },
     { attempts: 1 },
     { attempts: 3 },
+    { timeout: "500ms", attempts: 1 },
     ...(hasSystem(file, "dynamodb") ? [{ sdk: "java" }] : []),
   ]);

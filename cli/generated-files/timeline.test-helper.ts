@@ -35,12 +35,24 @@ const tableActions: Record<
 
 const toKind = (action: string) => kindAliases[action] ?? (action as FaultKindName);
 
-export function drawTimeline(draw: Draw, file: FileData): FileData[] {
+/** Aims the faults at one mechanism. Each of them ends in time for the run to show the recovery. */
+export interface TimelineShape {
+  readonly actions: readonly string[];
+  readonly machine?: string;
+  readonly count: number;
+  readonly length: "short" | "long";
+}
+
+export function drawTimeline(draw: Draw, file: FileData, shape?: TimelineShape): FileData[] {
   const length = Number.parseInt(file.duration ?? file.workload.length, 10);
-  const count = draw.integer(1, Math.min(3, Math.floor(length / 5)));
+  const count = shape?.count ?? draw.integer(1, Math.min(3, Math.floor(length / 5)));
   const slot = Math.floor((length - 1) / count);
   const entries = Array.from({ length: count }, (_, index) => {
     const at = index * slot + draw.integer(1, 2);
+    if (shape !== undefined) {
+      const seconds = shape.length === "short" ? draw.integer(1, 2) : Math.floor(0.7 * slot);
+      return drawFault(draw, file, at, at + seconds, shape);
+    }
     // A fault usually ends within its slot, because a fault on a machine that is down is rejected.
     const latest = draw.chance(0.15) ? length - 1 : (index + 1) * slot;
     const isPermanent = index === count - 1 && draw.chance(0.2);
@@ -53,18 +65,28 @@ export function drawTimeline(draw: Draw, file: FileData): FileData[] {
   return entries;
 }
 
-function drawFault(draw: Draw, file: FileData, at: number, until?: number): FileData[] {
-  const actions = draw.chance(0.5) ? commonActions : timelineActions;
+function drawFault(
+  draw: Draw,
+  file: FileData,
+  at: number,
+  until?: number,
+  shape?: TimelineShape,
+): FileData[] {
+  const actions = shape?.actions ?? (draw.chance(0.5) ? commonActions : timelineActions);
   const action = draw.pick(actions.filter((each) => canApply(file, toKind(each))));
   const kind = toKind(action);
   const fields: Readonly<Record<string, Field<unknown>>> = faultKinds[kind].fields;
   const sites = draw.pickSome(listSites(file), 3, 3);
+  // A witness has no clients that would see it recover.
+  if (sites[0] === file.table?.witness && draw.chance(0.6)) sites.reverse();
   const entry: FileData = { at: `${at}s` };
   for (const [index, name] of listEntryFields(kind).entries()) {
     const { unit, whenAbsent } = fields[name]!;
     if (index > 0 && whenAbsent.kind !== "refused" && draw.chance(0.6)) continue;
     entry[index === 0 ? action : name] =
-      name === "machine" ? drawMachine(draw, file, kind) : drawField(draw, name, unit, sites);
+      name === "machine"
+        ? (shape?.machine ?? drawMachine(draw, file, kind))
+        : drawField(draw, name, unit, sites);
   }
   if (action === "isolate")
     entry.isolate = draw.pick([sites[0], sites[0], "leader-zone", drawMachine(draw, file, kind)]);

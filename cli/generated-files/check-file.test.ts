@@ -35,6 +35,13 @@ test("each history oracle notices a falsified result [long]", async (t) => {
     verdict: (copy) => Object.assign(copy, { verdict: "broken" }),
     served: ({ facts }) => Object.assign(facts.requests, { served: facts.requests.total }),
     staleness: ({ measures }) => Object.assign(measures.staleReads, { value: 0 }),
+    index: ({ file, attempts }) => {
+      file.workload.attributes = { state: 3 };
+      for (const [key, attempt] of attempts.entries()) {
+        const query = { range: { index: "by-state" }, page: { items: [] } };
+        Object.assign(attempt, attempt.kind === "get" ? query : { key });
+      }
+    },
     outage: ({ measures }) => Object.assign(measures.longestOutage, { value: 100 }),
     "healthy-start": (copy) => Object.assign(copy, { faults: [] }),
     headline: ({ outcome }) => Object.assign(outcome, { tone: "good" }),

@@ -142,6 +142,18 @@ function* checkHeadline({ outcome, attempts, facts, loadEnds }: CaseRun) {
   }
 }
 
+function* checkIndexContents({ file, attempts, measures, faults }: CaseRun) {
+  // A fault can keep every item out of an index that starts empty, but the run must then report it.
+  if (faults.length > 0 && file.workload.items < 15 && measures.indexQueriesMissingItems?.value)
+    return;
+  // The other indexes have 10,000 keys, so their queries are rightly empty.
+  const queries = attempts.filter(({ page, range }) => page && range?.index === "by-state");
+  const puts = attempts.filter(({ kind, outcome }) => kind === "put" && outcome === "ok");
+  const hasItems = file.workload.attributes?.state && new Set(puts.map(({ key }) => key)).size > 15;
+  if (hasItems && queries.length > 15 && queries.every(({ page }) => page!.items.length === 0))
+    yield `empty index: ${queries.length} queries returned nothing`;
+}
+
 function* checkWithoutFaults({ faults, facts, file, system, attempts, measures }: CaseRun) {
   if (faults.length > 0) return;
   // Last-writer-wins replication and an unconditional read-modify-write lose concurrent writes.
@@ -158,12 +170,6 @@ function* checkWithoutFaults({ faults, facts, file, system, attempts, measures }
     !hasRequest(file, /read-then-put/)
   )
     yield `${loss.kind}: ${loss.count} writes lost`;
-  // The other indexes have 10,000 keys, so their queries are rightly empty.
-  const queries = attempts.filter(({ page, range }) => page && range?.index === "by-state");
-  const puts = attempts.filter(({ kind, outcome }) => kind === "put" && outcome === "ok");
-  const hasItems = file.workload.attributes?.state && new Set(puts.map(({ key }) => key)).size > 15;
-  if (hasItems && queries.length > 15 && queries.every(({ page }) => page!.items.length === 0))
-    yield `empty index: ${queries.length} queries returned nothing`;
   if (!file.workload.index || listRegions(file).length > 0 || !system.startsWith("dynamodb"))
     return;
   // A replica of the index adds a few milliseconds to the lag.
@@ -183,6 +189,7 @@ export const historyOracles: Readonly<Record<string, (run: CaseRun) => Iterable<
   verdict: checkVerdict,
   served: checkServedCount,
   staleness: checkStaleReads,
+  index: checkIndexContents,
   outage: checkOutage,
   "healthy-start": checkHealthyStart,
   headline: checkHeadline,

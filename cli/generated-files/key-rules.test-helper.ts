@@ -164,7 +164,8 @@ function drawRequests(draw: Draw, file: FileData): FileData {
   const kinds = new Set(draw.pickSome(supported, 1, 3));
   if (draw.chance(0.4)) kinds.add("get");
   if (hasIndex && draw.chance(0.6)) kinds.add("query").add("put");
-  if (hasSystem(file, "cassandra") && kinds.has("add-one")) kinds.delete("read-then-put");
+  if (hasSystem(file, "cassandra") && kinds.has("add-one"))
+    for (const kind of ["read-then-put", "add-one-if-unchanged"]) kinds.delete(kind);
   if (kinds.has("transact-put")) kinds.delete("transact-add-one");
   return Object.fromEntries([...kinds].map((kind) => [kind, draw.integer(1, 3)]));
 }

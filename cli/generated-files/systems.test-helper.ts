@@ -7,10 +7,9 @@ import { type FileData, hasOnlySystems, hasSystem, listSystems } from "./file-da
 /** DynamoDB has most of the features, so it gets about half of the files. */
 export function drawSystems(draw: Draw, among?: readonly string[]): unknown[] {
   const names = Array.from({ length: draw.chance(0.12) ? 2 : 1 }, () => {
-    if (among === undefined && draw.chance(0.35)) return "dynamodb";
-    const { name, aliases = {} } = among
-      ? findListedSystem(draw.pick(among))!
-      : draw.pick(listedSystems);
+    if (among !== undefined) return draw.pick(among);
+    if (draw.chance(0.35)) return "dynamodb";
+    const { name, aliases = {} } = draw.pick(listedSystems);
     return draw.pick([name, ...Object.keys(aliases)]);
   });
   return [...new Set(names)].map((name) => {
@@ -81,6 +80,5 @@ export const drawClient = (draw: Draw, file: FileData): FileData =>
     { timeout: "5s" },
     { attempts: 1 },
     { attempts: 3 },
-    { timeout: "500ms", attempts: 1 },
     ...(hasSystem(file, "dynamodb") ? [{ sdk: "java" }] : []),
   ]);

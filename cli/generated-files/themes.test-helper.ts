@@ -33,7 +33,7 @@ const replication: KeyRules = {
   "table.wcu": always(100, 400),
   "workload.rate": always("30/s", "40/s"),
   "workload.keys": always(10, 30, "zipf:0.99:50"),
-  ...forKeys("workload", "requests writes itemBytes", { chance: 0.15 }),
+  ...forKeys("workload", "requests writes itemBytes items", { chance: 0.15 }),
   ...withFaults(
     { actions: ["outage", "outage", "isolate"], count: 1, length: "long" },
     "9s",
@@ -42,10 +42,11 @@ const replication: KeyRules = {
 };
 
 const indexes: KeyRules = {
-  ...onSystems("dynamodb", "cassandra", "mongodb", "relational"),
+  ...onSystems("dynamodb", "cassandra", "mongodb", "postgres"),
   table: always(),
   "table.indexes": always(),
   "table.regions": { chance: 0.1 },
+  "workload.rate": always("20/s", "30/s"),
   ...forKeys("workload", "requests attributes index", always()),
   "workload.length": { chance: 0 },
   duration: always("6s", "10s"),
@@ -66,11 +67,11 @@ const overload: KeyRules = {
 
 /** The leader is gone for longer than an election takes, and few requests observe the cluster. */
 const failover: KeyRules = {
-  ...onSystems("mongodb", "relational", "dynamodb-partition"),
+  ...onSystems("mongodb", "mongodb", "postgres", "mysql", "dynamodb-partition"),
   topology: always(),
   "topology.zones": { chance: 0.7 },
   "workload.rate": always("2/s", "5/s"),
-  client: { chance: 0.8 },
+  client: { chance: 0.85, value: oneOf({ timeout: "300ms" }, { timeout: "500ms", attempts: 1 }) },
   ...withFaults(
     { actions: ["crash", "kill", "pause"], machine: "leader", count: 1, length: "long" },
     "30s",

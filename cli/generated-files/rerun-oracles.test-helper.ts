@@ -97,6 +97,13 @@ function mayHaveNoEffect(file: FileData, path: readonly (string | number)[]): bo
     case "wcu":
     case "rcu":
       return value === file.table[path.length > 2 || path[1] === "rcu" ? "wcu" : "rcu"];
+    case "partitions":
+      return value === 1 || value === 4;
+    case "requests":
+      return (
+        file.workload.requests.put === file.workload.requests.get &&
+        Object.keys(value!).sort().join() === "get,put"
+      );
     case "items":
       return value === (file.table ? 100 : 0);
     default:

@@ -33,9 +33,9 @@ export const regionsConverge: FinalProperty = {
     for (const [globalName, regions] of tables) {
       const { writers = new Set(), writes = new Map() } = expected.get(globalName) ?? {};
 
-      for (const [region, items] of regions) {
-        const reason = findRegionMismatch(writes, items, regions);
-        checked += items.size;
+      for (const [region, contents] of regions) {
+        const reason = findRegionMismatch(writes, contents, regions);
+        checked += contents.items.size;
         if (reason !== undefined) {
           return { verdict: "broken", checked, reason: `${globalName} in ${region}: ${reason}` };
         }
@@ -57,24 +57,33 @@ export const regionsConverge: FinalProperty = {
   },
 };
 
-/** The text form of each item, by key. */
-type Items = ReadonlyMap<string, string>;
+interface RegionContents {
+  /** The text form of each item, by key. */
+  readonly items: Map<string, string>;
+  /** The keys that were not written since their partition was created. */
+  readonly initialKeys: Set<string>;
+  /** The running partitions. A partition starts with its first message. */
+  readonly ranges: Parameters<typeof owns>[0][];
+}
 
 /** Collects the items by global table and Region, from each group's most up-to-date replica. */
-function collectGlobalTables(world: World): Map<string, Map<string, Map<string, string>>> {
-  const tables = new Map<string, Map<string, Map<string, string>>>();
+function collectGlobalTables(world: World): Map<string, Map<string, RegionContents>> {
+  const tables = new Map<string, Map<string, RegionContents>>();
   for (const { views } of listReplicationGroups(world)) {
     const state = findNewestReplica(views);
     if (state === undefined) continue;
     const { replica } = state.setup.derived?.table ?? {};
     if (replica === undefined) continue;
-    const regions = tables.get(replica.of) ?? new Map<string, Map<string, string>>();
+    const regions = tables.get(replica.of) ?? new Map<string, RegionContents>();
     tables.set(replica.of, regions);
-    const items = regions.get(replica.region) ?? new Map<string, string>();
-    regions.set(replica.region, items);
-    for (const [key, { value, bytes, extras }] of listSortedEntries(state.items)) {
+    if (!regions.has(replica.region))
+      regions.set(replica.region, { items: new Map(), initialKeys: new Set(), ranges: [] });
+    const { items, initialKeys, ranges } = regions.get(replica.region)!;
+    ranges.push(state.range);
+    for (const [key, { value, bytes, extras, lsn }] of listSortedEntries(state.items)) {
       if (value === undefined || !owns(state.range, key)) continue;
       items.set(key, formatItem(value, bytes, extras?.attributes));
+      if (lsn <= (state.setup.born ?? 0)) initialKeys.add(key);
     }
   }
   return tables;
@@ -131,8 +140,8 @@ const formatItem = (value: unknown, bytes: number, attributes: object | undefine
  */
 function findRegionMismatch(
   expected: ReadonlyMap<string, LastWrite>,
-  items: Items,
-  regions: ReadonlyMap<string, Items>,
+  { items, initialKeys }: RegionContents,
+  regions: ReadonlyMap<string, RegionContents>,
 ): string | undefined {
   for (const [key, { left, version }] of expected) {
     if (items.get(key) === left) continue;
@@ -142,7 +151,8 @@ function findRegionMismatch(
   for (const [key, item] of items) {
     if (expected.has(key)) continue;
     for (const others of regions.values()) {
-      if (others.get(key) !== item)
+      if (initialKeys.has(key) && !others.ranges.some((range) => owns(range, key))) continue;
+      if (others.items.get(key) !== item)
         return `${formatKey(key)} differs between Regions, but no stream has a write of it`;
     }
   }

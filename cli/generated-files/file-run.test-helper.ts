@@ -7,7 +7,7 @@ import type { CaseOutcome, Outcome } from "../../properties/outcome/outcome-type
 import type { CaseResult, RunResult } from "../../properties/result.ts";
 import type { CommandOutput, TestCli } from "../commands.test-helper.ts";
 import { type FileData, formatFile } from "./file-data.test-helper.ts";
-import { type Attempt, readAttempts } from "./recount.test-helper.ts";
+import { type Attempt, parseHistory } from "./recount.test-helper.ts";
 
 export interface FileRun extends CommandOutput {
   readonly file: FileData;
@@ -43,7 +43,7 @@ export async function runFile(
   if (output.code > 2) return output;
   const read = (name: string) => readFileSync(join(folder, name), "utf8");
   const result: RunResult & { outcome: Outcome } = JSON.parse(read("results.json"));
-  const histories = readAttempts(read("history.jsonl"));
+  const histories = parseHistory(read("history.jsonl"));
   return {
     ...output,
     file,

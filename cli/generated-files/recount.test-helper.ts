@@ -24,6 +24,8 @@ export interface Attempt extends Access {
   readonly completed: number;
   readonly outcome: "ok" | "fail" | "info";
   readonly error?: string;
+  readonly reasons?: readonly string[];
+  readonly neededHealing?: true;
   readonly condition?: unknown;
   readonly version?: number;
   readonly siblings?: readonly unknown[];
@@ -34,7 +36,7 @@ export interface Attempt extends Access {
 }
 
 /** Returns the attempts of each case, in the order of their invocations. */
-export function readAttempts(text: string): ReadonlyMap<string, readonly Attempt[]> {
+export function parseHistory(text: string): ReadonlyMap<string, readonly Attempt[]> {
   const cases = new Map<string, Map<number, Attempt>>();
   for (const line of text.split("\n").filter(Boolean)) {
     const { case: name, type, time, f, value, request, retryOf, ...fields } = JSON.parse(line);

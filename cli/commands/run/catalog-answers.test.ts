@@ -110,8 +110,8 @@ test("the outage of one partition is shown although the others serve writes [lon
   t.is(Math.round((until - from) / 1e4), 180);
   t.regex(text, /writes to \d of \d partitions unavailable for (up to )?1\.80 s/);
   const isServedMeanwhile = readAttempts(folder, name).some(
-    ({ call, response }) =>
-      call.f === "put" && response.type === "ok" && call.time > from && response.time < until,
+    ({ kind, outcome, invoked, completed }) =>
+      kind === "put" && outcome === "ok" && invoked > from && completed < until,
   );
   t.true(isServedMeanwhile);
 });

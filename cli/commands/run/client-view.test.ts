@@ -1,8 +1,8 @@
 /** The outcome of a user's own workload or scenario file must describe what its clients saw. */
 
 import test, { type ExecutionContext } from "ava";
+import type { Attempt } from "../../generated-files/recount.test-helper.ts";
 import {
-  type Attempt,
   countAcknowledged,
   countRequests,
   listAcknowledgments,
@@ -47,7 +47,7 @@ test("throttled transactions are not also called aborted, rejected or uncanceled
 
 test("interactive transactions are neither reads on the page nor missing from writesServed [long]", async (t) => {
   const { page, attempts, measures } = await runCommand(t, "write-skew");
-  const transactions = attempts.filter(({ call }) => call.f === "transaction");
+  const transactions = attempts.filter(({ kind }) => kind === "transaction");
   t.is(transactions.length, 411);
   t.regex(page, / interactive transactions 411 /);
   t.notRegex(page, / strong reads 411 /);
@@ -119,7 +119,7 @@ duration: 4s`,
   );
   const { until } = findLongestGap(attempts, "a");
   // Older writes are still waiting for their timeouts by then.
-  t.true(attempts.some(({ call, response }) => call.time < 2e6 && response.time > until));
+  t.true(attempts.some(({ invoked, completed }) => invoked < 2e6 && completed > until));
   t.is(facts.minorityOutage?.until, until);
 });
 

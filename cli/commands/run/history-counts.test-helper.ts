@@ -4,57 +4,26 @@
  */
 
 import { readFileSync } from "node:fs";
-
-interface Part {
-  readonly kind: string;
-  readonly key: string;
-  readonly argument?: unknown;
-}
-
-interface HistoryEvent {
-  readonly case: string;
-  readonly type: "invoke" | "ok" | "fail" | "info";
-  readonly time: number;
-  readonly client: string;
-  readonly f: string;
-  readonly key: string;
-  readonly value: unknown;
-  readonly request: number;
-  readonly retryOf?: number;
-  readonly phase?: "load" | "audit" | "service";
-  readonly error?: string;
-  readonly neededHealing?: true;
-  readonly reasons?: readonly string[];
-  readonly parts?: readonly Part[];
-  readonly siblings?: readonly unknown[];
-}
-
-export interface Attempt {
-  readonly call: HistoryEvent;
-  readonly response: HistoryEvent;
-}
+import {
+  type Attempt,
+  listRequests,
+  parseHistory,
+} from "../../generated-files/recount.test-helper.ts";
 
 /** Returns the attempts of a case, by default the first, in the order of invocation. */
 export function readAttempts(folder: string, caseName?: string): readonly Attempt[] {
-  const lines = readFileSync(`${folder}/history.jsonl`, "utf8").trimEnd().split("\n");
-  const all = lines.map((line) => JSON.parse(line) as HistoryEvent);
-  const events = all.filter((event) => event.case === (caseName ?? all[0]!.case));
-  const responses = new Map(
-    events.filter(({ type }) => type !== "invoke").map((event) => [event.request, event]),
-  );
-  return events
-    .filter(({ type }) => type === "invoke")
-    .map((call) => ({ call, response: responses.get(call.request)! }));
+  const cases = parseHistory(readFileSync(`${folder}/history.jsonl`, "utf8"));
+  return caseName === undefined ? [...cases.values()][0]! : cases.get(caseName)!;
 }
 
 export const requestResults = ["served", "throttled", "aborted", "rejected", "failed"] as const;
 type RequestResult = (typeof requestResults)[number];
 export type RequestCounts = Record<RequestResult | "total", number>;
 
-function classifyResponse(response: HistoryEvent): RequestResult {
-  const { type, error = "", reasons = [], neededHealing } = response;
+function classifyResponse(attempt: Attempt): RequestResult {
+  const { outcome, error = "", reasons = [], neededHealing } = attempt;
   if (neededHealing) return "failed";
-  if (type === "ok" || error === "condition-failed") return "served";
+  if (outcome === "ok" || error === "condition-failed") return "served";
   if (/throttl|ThroughputExceeded/i.test([error, ...reasons].join())) return "throttled";
   if (/conflict|canceled|aborted|serialization|deadlock|lock-timeout|rolled-back/.test(error))
     return "aborted";
@@ -63,20 +32,16 @@ function classifyResponse(response: HistoryEvent): RequestResult {
 
 /** Counts each request of the workload once, by the response to its last attempt. */
 export function countRequests(attempts: readonly Attempt[]): RequestCounts {
-  const results = new Map<number, RequestResult>();
-  for (const { call, response } of attempts) {
-    if (call.phase === "load")
-      results.set(call.retryOf ?? call.request, classifyResponse(response));
-  }
+  const results = listRequests(attempts).map((each) => classifyResponse(each.at(-1)!));
   const counts = {
-    total: results.size,
+    total: results.length,
     served: 0,
     throttled: 0,
     aborted: 0,
     rejected: 0,
     failed: 0,
   };
-  for (const result of results.values()) counts[result] += 1;
+  for (const result of results) counts[result] += 1;
   return counts;
 }
 
@@ -88,9 +53,9 @@ export const listAcknowledgments = (
   until = Number.POSITIVE_INFINITY,
 ): readonly number[] =>
   attempts
-    .filter(({ call }) => call.f === "put" && zones.includes(call.client.split("-")[1]!))
-    .filter(({ response: { type, time } }) => type === "ok" && time >= from && time < until)
-    .map(({ response }) => response.time)
+    .filter(({ kind, client }) => kind === "put" && zones.includes(client.split("-")[1]!))
+    .filter(({ outcome, completed }) => outcome === "ok" && completed >= from && completed < until)
+    .map(({ completed }) => completed)
     .sort((one, other) => one - other);
 
 /** The writes to one item, and its value in the final read. */
@@ -103,7 +68,7 @@ interface ItemHistory {
 interface ItemWrite {
   readonly kind: string;
   readonly value: unknown;
-  readonly result: HistoryEvent["type"];
+  readonly result: Attempt["outcome"];
   readonly from: number;
   readonly until: number;
 }
@@ -112,16 +77,16 @@ interface ItemWrite {
 export function listItems(attempts: readonly Attempt[]): readonly ItemHistory[] {
   const writes = new Map<string, ItemWrite[]>();
   const finalValues = new Map<string, readonly unknown[]>();
-  for (const { call, response } of attempts) {
-    if (call.phase === "audit" && response.type === "ok")
-      finalValues.set(call.key, response.siblings ?? [response.value]);
-    if (call.phase !== "load") continue;
-    const parts = response.parts ?? [{ kind: call.f, key: call.key, argument: call.value }];
+  for (const attempt of attempts) {
+    if (attempt.phase === "audit" && attempt.outcome === "ok")
+      finalValues.set(attempt.key, attempt.siblings ?? [attempt.result]);
+    if (attempt.phase !== "load") continue;
+    const parts = attempt.parts ?? [attempt];
     for (const { kind, key, argument: value } of parts) {
       if (kind !== "put" && kind !== "update") continue;
       // A write with an unknown result may take effect at any later time.
-      const until = response.type === "info" ? Number.POSITIVE_INFINITY : response.time;
-      const write = { kind, value, result: response.type, from: call.time, until };
+      const until = attempt.outcome === "info" ? Number.POSITIVE_INFINITY : attempt.completed;
+      const write = { kind, value, result: attempt.outcome, from: attempt.invoked, until };
       writes.set(key, [...(writes.get(key) ?? []), write]);
     }
   }

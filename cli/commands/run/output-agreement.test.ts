@@ -3,8 +3,8 @@
 import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
 import type { CaseResult } from "../../../properties/result.ts";
+import type { Attempt } from "../../generated-files/recount.test-helper.ts";
 import {
-  type Attempt,
   countAcknowledged,
   countMissing,
   countRequests,

@@ -2,7 +2,7 @@ import test, { type ExecutionContext } from "ava";
 import { createTestCli } from "../commands.test-helper.ts";
 import { checkFile, oracleNames, shrinkFile } from "./check-file.test-helper.ts";
 import { type FileData, formatFile } from "./file-data.test-helper.ts";
-import { type FileRun, runFile } from "./file-run.test-helper.ts";
+import { type CaseRun, type FileRun, runFile } from "./file-run.test-helper.ts";
 import { generateFile } from "./generator.test-helper.ts";
 import { historyOracles } from "./history-oracles.test-helper.ts";
 
@@ -56,6 +56,38 @@ test("each history oracle notices a falsified result [long]", async (t) => {
     t.deepEqual([...oracle(run)], [], name);
     t.notDeepEqual([...oracle(copy)], [], name);
   }
+});
+
+test("a disk that lies excuses only later violations of invariants about flushes", (t) => {
+  const check = (name: string, at: number) => {
+    const run: FileData = {
+      file: { faults: [{ at: "2s", confirmedToo: true }] },
+      attempts: [],
+      verdict: "broken",
+      properties: [{ name, at, verdict: "broken" }],
+    };
+    return [...historyOracles.verdict!(run as CaseRun)].length;
+  };
+  t.is(check("acknowledged-is-durable", 3e6), 0);
+  t.is(check("acknowledged-is-durable", 1e6), 1);
+  t.is(check("indexes-converge", 3e6), 1);
+});
+
+test("Cassandra may lose only a write that follows another within the clock skew", (t) => {
+  const check = (gap: number, settings = {}) => {
+    const put = { kind: "put", key: "a", outcome: "ok" };
+    const run: FileData = {
+      system: "cassandra",
+      file: { workload: {}, settings },
+      faults: [],
+      attempts: [0, gap].map((invoked) => ({ ...put, invoked, completed: invoked + 1e3 })),
+      facts: { writes: { losses: [{ kind: "missing", count: 1 }] } },
+    };
+    return [...historyOracles["no-faults"]!(run as CaseRun)].length;
+  };
+  t.is(check(15e3), 0);
+  t.is(check(25e3), 1);
+  t.is(check(15e3, { clockError: "0ms" }), 1);
 });
 
 test("a failing file shrinks to the keys that cause the failure", async (t) => {

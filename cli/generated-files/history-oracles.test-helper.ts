@@ -4,6 +4,7 @@ import { type FileData, hasRequest, listRegions } from "./file-data.test-helper.
 import type { CaseRun } from "./file-run.test-helper.ts";
 import {
   type Attempt,
+  countDiscardableWrites,
   countQueriesMissingItems,
   countStaleReads,
   findLongestStall,
@@ -25,13 +26,32 @@ function* checkVerdict(run: CaseRun) {
   const relevant = workload.some(isWrite) ? workload.filter(isWrite) : workload;
   if (run.verdict === "unknown" && !relevant.some(isServed)) return;
   if (run.verdict === "holds") return;
-  // Every replication protocol relies on flushes, so a disk that lies really breaks its invariants.
-  if (run.file.faults?.some((fault: FileData) => fault.confirmedToo)) return;
-  const failed = run.properties.find(({ verdict }) => verdict === run.verdict);
+  const candidates = run.properties.filter(({ verdict }) => verdict === run.verdict);
+  const failed = candidates.find((each) => !isBrokenByAssumption(each, run));
+  if (failed !== undefined || candidates.length === 0)
+    yield `${run.verdict} ${failed?.name ?? ""}: ${failed?.reason ?? run.sentence}`;
+}
+
+/** These invariants state that flushed data is on disk: a log record, a vote or a version counter. */
+const flushInvariants = [
+  "acknowledged-is-durable",
+  "acknowledged-records-are-kept",
+  "commits-reach-a-quorum",
+  "promises-are-kept",
+  "propagated-positions-are-durable",
+  "votes-are-valid",
+  "dynamo-names-versions-once",
+  "mongodb-documents-match-oplog",
+  "mongodb-votes-are-binding",
+];
+
+/** True if an earlier fault violates an assumption that the real system makes too. */
+function isBrokenByAssumption({ name, at = 0 }: CaseRun["properties"][number], { file }: CaseRun) {
+  const faults: FileData[] = file.faults ?? [];
+  const earlier = faults.filter((fault) => Number.parseFloat(fault.at) * 1e6 <= at);
   // Leases assume a bounded clock error, which a step of whole seconds exceeds.
-  const hasClockStep = run.file.faults?.some((fault: FileData) => /\ds$/.test(fault.by));
-  if (hasClockStep && failed?.name === "lease-exclusion") return;
-  yield `${run.verdict} ${failed?.name ?? ""}: ${failed?.reason ?? run.sentence}`;
+  if (name === "lease-exclusion") return earlier.some(({ by }) => /\ds$/.test(by));
+  return flushInvariants.includes(name) && earlier.some(({ confirmedToo }) => confirmedToo);
 }
 
 function* checkServedCount({ attempts, facts, faults, loadEnds }: CaseRun) {
@@ -154,22 +174,24 @@ function* checkIndexContents({ file, attempts, measures, faults }: CaseRun) {
     yield `empty index: ${queries.length} queries returned nothing`;
 }
 
-function* checkWithoutFaults({ faults, facts, file, system, attempts, measures }: CaseRun) {
-  if (faults.length > 0) return;
-  // Last-writer-wins replication and an unconditional read-modify-write lose concurrent writes.
-  const isLastWriterWins =
-    system === "cassandra" ||
-    (system.startsWith("dynamodb") && listRegions(file).length > 0 && !file.table?.consistency);
-  const [loss] = facts.writes.losses;
+function isLossByDesign(kind: string, count: number, { file, system, attempts }: CaseRun): boolean {
+  if (kind === "lost-updates" && hasRequest(file, /read-then-put/)) return true;
   // Dynamo deletes only the versions that the client has read.
-  const isPartialDelete = system === "dynamo" && loss?.kind === "undone-deletes";
-  if (
-    loss !== undefined &&
-    !isLastWriterWins &&
-    !isPartialDelete &&
-    !hasRequest(file, /read-then-put/)
-  )
-    yield `${loss.kind}: ${loss.count} writes lost`;
+  if (system === "dynamo") return kind === "undone-deletes";
+  if (system === "cassandra") {
+    // Timestamps decide, and two clocks differ by at most twice the error of each.
+    const skew = 2e3 * Number.parseFloat(file.settings?.clockError ?? "10ms");
+    return /missing|undone-deletes/.test(kind) && count <= countDiscardableWrites(attempts, skew);
+  }
+  // The last writer wins between the Regions of an eventually consistent global table.
+  return system.startsWith("dynamodb") && listRegions(file).length > 0 && !file.table?.consistency;
+}
+
+function* checkWithoutFaults(run: CaseRun) {
+  const { faults, facts, file, system, attempts, measures } = run;
+  if (faults.length > 0) return;
+  for (const { kind, count } of facts.writes.losses)
+    if (!isLossByDesign(kind, count, run)) yield `${kind}: ${count} writes lost`;
   if (!file.workload.index || listRegions(file).length > 0 || !system.startsWith("dynamodb"))
     return;
   // A replica of the index adds a few milliseconds to the lag.

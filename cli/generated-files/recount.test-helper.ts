@@ -149,6 +149,20 @@ export function countQueriesMissingItems(attempts: readonly Attempt[]): number {
   }).length;
 }
 
+/**
+ * Counts the acknowledged writes that Cassandra may discard: those that began within `skew` µs after
+ * another write to the item ended, and the increments of a deleted counter, which cannot be reused.
+ */
+export const countDiscardableWrites = (attempts: readonly Attempt[], skew: number): number =>
+  [...groupBy(listItemWrites(attempts), getItemName).values()].flatMap((writes) => {
+    const isDeleted = writes.some(({ kind }) => kind === "delete");
+    const isClose = ({ invoked }: Attempt) =>
+      writes.some(({ completed }) => completed <= invoked && invoked < completed + skew);
+    return writes.filter(
+      (it) => it.outcome === "ok" && (isClose(it) || (isDeleted && it.kind === "update")),
+    );
+  }).length;
+
 /** True if two consecutive writes in a counter's log put the same value, so that one is lost. */
 export const hasLostUpdate = (attempts: readonly Attempt[]): boolean =>
   [...groupBy(listItemWrites(attempts), ({ key }) => key).values()].some((writes) =>

@@ -16,9 +16,9 @@ export function computeRequestMetrics(history: History): Measures {
   const kinds = new Set<Operation["kind"]>();
   const [strong, eventual] = [createReadUnits(), createReadUnits()];
   let failed = 0;
-  for (const { kind, consistency, outcome, error, units } of operations) {
+  for (const { kind, consistency, outcome, error, units, neededHealing } of operations) {
     kinds.add(kind);
-    if (error === "condition-failed") failed += 1;
+    if (error === "condition-failed" && !neededHealing) failed += 1;
     if (kind !== "get" || outcome !== "ok") continue;
     if (consistency !== "strong" && consistency !== "eventual") continue;
     const level = consistency === "strong" ? strong : eventual;

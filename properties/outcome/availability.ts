@@ -1,6 +1,6 @@
 /** Whether the application's requests were served, and if not, why. */
 
-import type { CaseFacts } from "../facts/case-facts.ts";
+import type { CaseFacts, FailureCount } from "../facts/case-facts.ts";
 import { countOf, lengthText, shareText } from "../number-text.ts";
 import {
   countFailures,
@@ -72,9 +72,12 @@ export function describeAvailability(
     ...listFailureHarms(facts, outages.length > 0),
   ];
   const harms = mainHarms.length > 0 ? mainHarms : findMinorHarm(facts, retriedTexts);
-  // A harm with a cause stays last, because the label prints the cause at its end.
-  const position = harms.at(-1)?.cause === undefined ? harms.length : -1;
-  harms.splice(position, 0, ...clientTexts.map((text) => degraded(text, "availability")));
+  // Throttling comes first if it is the reason that the table fails its workload.
+  if (facts.failsCapacity === "now")
+    harms.sort(
+      (one, other) => Number(other.failure === "throttled") - Number(one.failure === "throttled"),
+    );
+  harms.push(...clientTexts.map((text) => degraded(text, "availability")));
   return {
     entry: {
       tone: harms[0]?.tone ?? "good",
@@ -92,16 +95,57 @@ export function describeAvailability(
 const describeWait = (wait: number): string => `requests waited up to ${lengthText(wait)}`;
 
 /** The most frequent failure is mentioned however rare it is, unless there was an outage. */
-function listFailureHarms({ requests, throttling }: CaseFacts, hasOutage: boolean): Harm[] {
+function listFailureHarms(
+  { requests, throttling, failsCapacity }: CaseFacts,
+  hasOutage: boolean,
+): Harm[] {
   const { failures, total } = requests!;
   return groupFailures(failures, "cause")
-    .filter(({ count }, index) => (index === 0 && !hasOutage) || count / total >= notableShare)
-    .map(({ name, count }, index, { length }) => {
-      const limit = name === "throttled" ? describeThrottlingCauses(throttling) : undefined;
-      const quota = index === length - 1 && describeDeniedRetries(requests!);
+    .filter(
+      ({ name, count }, index) =>
+        (index === 0 && !hasOutage) ||
+        (name === "throttled" && failsCapacity === "now") ||
+        count / total >= notableShare,
+    )
+    .map(({ name, count, members }, index, all) => {
+      const limit =
+        name === "throttled" ? describeThrottlingCauses(throttling) : describeUnsupported(members);
+      // Clients do not retry a rejected request.
+      const quota =
+        index === all.findLastIndex((each) => each.name !== "rejected") &&
+        describeDeniedRetries(requests!);
       const cause = [limit, quota].filter(Boolean).join("; ") || undefined;
-      return degraded(`${shareText(count / total)} of requests ${name}`, "availability", cause);
+      const text = `${shareText(count / total)} of requests ${name}`;
+      return { failure: name, ...degraded(text, "availability", cause) };
     });
+}
+
+function describeUnsupported(failures: readonly FailureCount[]): string | undefined {
+  const counts = failures
+    .filter(({ reason }) => reason === "unsupported")
+    .map(({ count, access }) => countOf(count, access));
+  return counts.length > 0 ? `${counts.join(" and ")} that the system does not support` : undefined;
+}
+
+/** A fault must raise p99 latency by this factor, and to at least this many ms, to be a finding. */
+const [notableSlowdown, notableLatency] = [10, 20];
+
+/** Describes the highest p99 latency during the faults that is far above its usual value. */
+export function describeSlowdown(result: MeasuredCase): string | undefined {
+  const [slowest] = Object.entries({ write: "write", strongRead: "read", eventualRead: "read" })
+    .map(([kind, noun]) => {
+      const read = (period: string) => readMetric(result, `${kind}Latency${period}FaultsP99`);
+      return { noun, usual: read("Before") || read("After"), during: read("During") };
+    })
+    .filter(
+      ({ usual, during }) =>
+        usual > 0 && during >= Math.max(notableLatency, notableSlowdown * usual),
+    )
+    .sort((one, other) => other.during - one.during);
+  return (
+    slowest &&
+    `faults raised p99 ${slowest.noun} latency from ${lengthText(slowest.usual * 1_000)} to ${lengthText(slowest.during * 1_000)}`
+  );
 }
 
 /** For a case that served every request, returns its retried throttling or its long wait, if any. */

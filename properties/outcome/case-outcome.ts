@@ -8,7 +8,12 @@ import type { CaseFacts } from "../facts/case-facts.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import { getCheckLabel } from "../lead.ts";
 import { countOf } from "../number-text.ts";
-import { type AvailabilityFindings, describeAvailability, hasThrottling } from "./availability.ts";
+import {
+  type AvailabilityFindings,
+  describeAvailability,
+  describeSlowdown,
+  hasThrottling,
+} from "./availability.ts";
 import {
   type ConsistencyFindings,
   describeConsistency,
@@ -202,7 +207,7 @@ function findLesserHarm(aspects: Aspects): Label | undefined {
   const prefix = availability?.isContention && guarantee === "serializable" ? "serializable, " : "";
   return {
     tone: harms[0].tone,
-    text: prefix + harms.map(({ text }) => text).join(", "),
+    text: prefix + [...harms.slice(0, -1).map(formatHarm), harms.at(-1)!.text].join(", "),
     // A cause is printed after the label, so it must explain the label's last part.
     ...(harms.at(-1)!.cause !== undefined && { cause: harms.at(-1)!.cause! }),
     statedHarms: harms,
@@ -222,10 +227,13 @@ function labelHarmlessCase(
     return { tone: "degraded", text: "a metric missed its target", ...(cause && { cause }) };
   }
   if (availability === undefined) return { tone: "unknown", text: "availability not measured" };
+  const slowdown = describeSlowdown(result);
+  if (slowdown !== undefined) return { tone: "degraded", text: `available, but ${slowdown}` };
   const lag = describeLag(result);
   if (lag !== undefined) return { tone: "good", text: `available, ${lag}` };
   if (consistency.isComplete) {
-    const isOnlyFresh = consistency.guarantee === "fresh-reads";
+    const isOnlyFresh =
+      consistency.guarantee === "fresh-reads" || consistency.guarantee === "strong-reads";
     return {
       tone: "good",
       text: isOnlyFresh ? "available, no stale reads" : "available and consistent",

@@ -38,6 +38,7 @@ export interface ConsistencyFindings {
 export const guaranteeNames = {
   serializable: "serializable",
   linearizable: "linearizable",
+  "strong-reads": "strong reads linearizable, no stale eventual reads",
   "fresh-reads": "no stale reads",
 } as const;
 
@@ -165,7 +166,13 @@ const curveCauses: Partial<Record<StalenessCurve["reads"], string>> = staleCause
 
 function findGuarantee(result: MeasuredCase, facts: CaseFacts): ConsistencyFindings["guarantee"] {
   if (hasPassed(result, "transactions-serializable")) return "serializable";
-  if (hasPassed(result, "linearizable")) return "linearizable";
+  if (hasPassed(result, "linearizable")) {
+    // That check leaves out eventual reads, which are only checked for staleness.
+    if (hasLinearizableReads(result)) return facts.staleness ? "strong-reads" : "linearizable";
+    const hasOtherReads =
+      facts.staleness || facts.queries?.some(({ source }) => source === "table");
+    return hasOtherReads ? "fresh-reads" : "linearizable";
+  }
   return hasPassed(result, "no-stale-reads") || facts.staleness ? "fresh-reads" : undefined;
 }
 

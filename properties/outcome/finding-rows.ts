@@ -16,6 +16,7 @@ import {
   describeNoSplit,
   describeSplits,
   describeThrottling,
+  summarizeThrottling,
 } from "./throttling-text.ts";
 
 /** A row with an empty name continues the previous one. */
@@ -37,7 +38,7 @@ export function listFindingRows(result: CaseResult, maxEntries = 3): readonly Fi
   const rows = groups.flatMap(([name, texts, summaries = []]) => {
     const named = summaries.slice(maxEntries, maxEntries + maxSummaries);
     const hidden = texts.length - maxEntries - named.length;
-    const rest = [...named, ...(hidden > 0 ? [`and ${countText(hidden)} more`] : [])];
+    const rest = [...named, ...(hidden > 0 ? [`and ${countText(hidden)} more (see --json)`] : [])];
     return texts
       .slice(0, maxEntries)
       .map(
@@ -53,7 +54,7 @@ export function listFindingRows(result: CaseResult, maxEntries = 3): readonly Fi
 function listThrottlingRows({ throttling = [], splits = [] }: CaseFacts): readonly RowGroup[] {
   const noSplits = throttling.flatMap(({ noSplit }) => (noSplit ? describeNoSplit(noSplit) : []));
   return [
-    ["throttling", throttling.map(describeThrottling)],
+    ["throttling", throttling.map(describeThrottling), throttling.map(summarizeThrottling)],
     ["hot key", throttling.flatMap((each) => describeHotKey(each) ?? [])],
     ["split", splits.length > 0 ? splits.map(describeSplits) : [...new Set(noSplits)]],
   ];

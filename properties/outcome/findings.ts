@@ -1,5 +1,6 @@
 /** The observations from which the entries and the label of an outcome are built. */
 
+import type { FailureCause } from "../../sim/client/request-classes.ts";
 import type { CaseResult } from "../result.ts";
 import type { OutcomeEntry, OutcomeTone, Topic } from "./outcome-types.ts";
 
@@ -17,6 +18,8 @@ export interface Harm {
   readonly aspect: Topic;
   /** The mechanism or setting behind it, if that is known. */
   readonly cause?: string;
+  /** Set if the text is the share of requests that ended in this way. */
+  readonly failure?: FailureCause;
 }
 
 const createHarm =

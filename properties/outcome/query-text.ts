@@ -9,15 +9,21 @@ export const querySubjects: Readonly<Record<QueryFacts["source"], string>> = {
   transaction: "read transactions",
 };
 
-export const describeStaleQueries = ({ source, stale, outdated, total }: QueryFacts): string =>
-  `${shareText(stale / total)} of ${querySubjects[source]} ${outdated === 0 ? "missed an item" : "stale"}`;
+/** Every read is checked for outdated items, but only some can be checked for missing items. */
+export function describeStaleQueries(facts: QueryFacts): string {
+  const { source, stale, outdated, total, unchecked } = facts;
+  const subject = querySubjects[source];
+  return outdated === 0
+    ? `${shareText(stale / (total - unchecked))} of ${unchecked > 0 ? "checked " : ""}${subject} missed an item`
+    : `${unchecked > 0 ? "at least " : ""}${shareText(stale / total)} of ${subject} stale`;
+}
 
 export function describeQueryCounts(facts: QueryFacts): string {
   const { total, stale, outdated, incomplete, withoutOwnWrite, unchecked } = facts;
   const own =
     withoutOwnWrite > 0 ? ` (${countText(withoutOwnWrite)} written by the same client)` : "";
   return [
-    `${countText(stale)} of ${countText(total)} stale`,
+    `${unchecked > 0 && stale > 0 ? "at least " : ""}${countText(stale)} of ${countText(total)} stale`,
     incomplete > 0 && `${countText(incomplete)} missed an acknowledged item${own}`,
     outdated > 0 && `${countText(outdated)} returned an outdated or deleted item`,
     unchecked > 0 && `${countText(unchecked)} not checked for missing items`,

@@ -69,9 +69,9 @@ function describeThrottlingCause(facts: ThrottlingFacts): string {
   return `${isAboveLimit ? `${hotKey.key} exceeded` : `mostly ${hotKey.key}, at`} ${nameLimit(facts)}`;
 }
 
-/** Names what was throttled, when, and at which limit. */
-export function describeThrottling(facts: ThrottlingFacts): string {
-  const { affects, access, resource, limit, laterCapacity, from, until, isUnfinished } = facts;
+/** Names what was throttled, and at which limit. */
+export function summarizeThrottling(facts: ThrottlingFacts): string {
+  const { affects, access, resource } = facts;
   const place =
     resource.region === undefined || resource.kind === "gsi" ? "" : ` in ${resource.region}`;
   const subject = {
@@ -79,6 +79,12 @@ export function describeThrottling(facts: ThrottlingFacts): string {
     "back-pressure": "writes to the table, by GSI back pressure from",
     "index-updates": "GSI updates, but no requests, at",
   }[affects];
+  return `${subject} ${nameLimit(facts)}`;
+}
+
+/** Adds the period and the demand to the summary. */
+export function describeThrottling(facts: ThrottlingFacts): string {
+  const { affects, limit, laterCapacity, from, until, isUnfinished } = facts;
   const notes = [
     limit === "previous-peak" && "twice the previous peak, or the warm throughput",
     limit === "backlog" && "the GSI itself was not throttled",
@@ -96,7 +102,7 @@ export function describeThrottling(facts: ThrottlingFacts): string {
     affects === "index-updates" && isUnfinished
       ? "; if this goes on, the GSI's queue fills and writes to the table are throttled"
       : "";
-  return `${subject} ${nameLimit(facts)}${notes.length > 0 ? ` (${notes.join("; ")})` : ""}, ${period}${demand}${outlook}`;
+  return `${summarizeThrottling(facts)}${notes.length > 0 ? ` (${notes.join("; ")})` : ""}, ${period}${demand}${outlook}`;
 }
 
 export function describeHotKey(facts: ThrottlingFacts): string | undefined {

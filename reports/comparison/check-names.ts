@@ -35,7 +35,7 @@ export const isPromised = ({ result, notGuaranteed }: CheckOutcome): boolean =>
 export const checkResultLabels: Readonly<Record<CheckResult, string>> = {
   guaranteed: "guaranteed",
   violated: "violated",
-  "not-seen": "not seen",
+  "not-seen": "not violated",
   unknown: "unknown",
 };
 
@@ -48,4 +48,4 @@ export const formatCheckResult = (
   `${checkResultLabels[getCheckResult(outcome)]}${control?.decides.includes(name) ? "*" : ""}`;
 
 export const checkResultLegend =
-  '"Guaranteed" means promised at these settings and checked. "Not seen" means not promised, but not violated in this run.';
+  '"Guaranteed" means promised at these settings and checked. "Not violated" means that it held in this run, but is not promised.';

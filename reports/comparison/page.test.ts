@@ -98,7 +98,7 @@ test("a missing metric is shown as a dash, and client values are escaped", (t) =
   t.notRegex(shown, /<i>|NaN|undefined|\[object/);
 });
 
-test("the page separates guaranteed from not seen, and shows each column's setup and assumptions", (t) => {
+test("the page separates guaranteed from not violated, and shows each column's setup and assumptions", (t) => {
   const setup = { machines: { a: 1, b: 2 }, settings: { hints: "<off>" }, faults: [], notes: [] };
   const page = renderComparison(
     {
@@ -129,7 +129,7 @@ test("the page separates guaranteed from not seen, and shows each column's setup
     "x",
   ).replace(/<script[\s\S]*?<\/script>/g, "");
   const row = /<span class="soft">linearizable[\s\S]*?<\/tr>/.exec(page)?.[0] ?? "";
-  t.regex(row, />guaranteed<.*>not seen<.*<b>–<\/b>.*>violated\*</);
+  t.regex(row, />guaranteed<.*>not violated<.*<b>–<\/b>.*>violated\*</);
   for (const text of [
     "at least 9",
     "3 nodes (a: 1, b: 2); settings hints=&lt;off&gt;",

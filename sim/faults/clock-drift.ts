@@ -1,7 +1,7 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
 import { trackActiveFaults } from "./active-faults.ts";
-import { formatFaultInterval } from "./fault-formatting.ts";
+import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { driftRateField, machineField } from "./field.ts";
 import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
@@ -63,5 +63,5 @@ export const clockDriftKind: FaultKind<ClockDrift> = {
   pluralLabel: "clock drifts",
   describe: describeClockDrift,
   summarize: ({ machine, partsPerMillion }, name) =>
-    `the clock of ${name(machine)} ran ${formatDrift(partsPerMillion)}`,
+    `the ${inflect(name, "clock")} of ${name(machine)} ran ${formatDrift(partsPerMillion)}`,
 };

@@ -1,6 +1,6 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { formatClockStep, formatExactDuration } from "./fault-formatting.ts";
+import { formatClockStep, formatExactDuration, inflect } from "./fault-formatting.ts";
 import { clockStepField, instantField, machineField } from "./field.ts";
 import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
@@ -45,5 +45,5 @@ export const clockJumpKind: FaultKind<ClockJump> = {
   pluralLabel: "clock jumps",
   describe: describeClockJump,
   summarize: ({ machine, by }, name) =>
-    `the clock of ${name(machine)} jumped ${by > 0 ? "forward" : "back"} by ${formatExactDuration(Math.abs(by) as Duration)}`,
+    `the ${inflect(name, "clock")} of ${name(machine)} jumped ${by > 0 ? "forward" : "back"} by ${formatExactDuration(Math.abs(by) as Duration)}`,
 };

@@ -1,6 +1,6 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { formatExactDuration, formatFaultInterval } from "./fault-formatting.ts";
+import { formatExactDuration, formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { clockStepField, machineField } from "./field.ts";
 import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
@@ -50,5 +50,6 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
   label: "clock offset",
   pluralLabel: "clock offsets",
   describe: describeClockOffset,
-  summarize: ({ machine, by }, name) => `the clock of ${name(machine)} was ${formatOffset(by)}`,
+  summarize: ({ machine, by }, name) =>
+    `the ${inflect(name, "clock")} of ${name(machine)} ${inflect(name, "was", "were")} ${formatOffset(by)}`,
 };

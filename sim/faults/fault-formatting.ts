@@ -33,7 +33,13 @@ export interface NamePlaces {
   readonly count?: (places: readonly Place[]) => number;
   /** True if `side` has only machines, and `rest` stands for every other machine. */
   readonly isIsolated?: (side: readonly Place[], rest: readonly Place[]) => boolean;
+  /** Set if a fault's single target stands for a list, such as "a and b". */
+  readonly isPlural?: boolean;
 }
+
+/** Returns the form of a word that agrees with a fault's target. */
+export const inflect = ({ isPlural }: NamePlaces, singular: string, plural = `${singular}s`) =>
+  isPlural ? plural : singular;
 
 /** Examples: "messages between a and b, c", "messages". */
 export const formatAffectedMessages = (

@@ -1,6 +1,6 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { formatFaultInterval } from "./fault-formatting.ts";
+import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
 import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
@@ -41,5 +41,5 @@ export const killKind: FaultKind<Kill> = {
   label: "kill",
   pluralLabel: "kills",
   describe: describeKill,
-  summarize: ({ machine }, name) => `${name(machine)} was killed`,
+  summarize: ({ machine }, name) => `${name(machine)} ${inflect(name, "was", "were")} killed`,
 };

@@ -1,7 +1,7 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
 import { createCrashDiskHandlers } from "./crash-disk-faults.ts";
-import { formatFaultInterval } from "./fault-formatting.ts";
+import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { flagField, machineField } from "./field.ts";
 import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
@@ -55,6 +55,6 @@ export const lostUnsyncedWritesKind: FaultKind<LostUnsyncedWrites> = {
   describe: describeLostUnsyncedWrites,
   summarize: ({ machine, confirmedToo }, name) =>
     confirmedToo
-      ? `the disk of ${name(machine)} falsely reported writes as flushed`
-      : `the disk of ${name(machine)} was set to lose all unflushed writes in a crash`,
+      ? `the ${inflect(name, "disk")} of ${name(machine)} falsely reported writes as flushed`
+      : `the ${inflect(name, "disk")} of ${name(machine)} ${inflect(name, "was", "were")} set to lose all unflushed writes in a crash`,
 };

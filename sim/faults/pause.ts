@@ -1,6 +1,6 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { formatFaultInterval } from "./fault-formatting.ts";
+import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
 import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
@@ -42,5 +42,5 @@ export const pauseKind: FaultKind<Pause> = {
   label: "pause",
   pluralLabel: "pauses",
   describe: describePause,
-  summarize: ({ machine }, name) => `${name(machine)} was paused`,
+  summarize: ({ machine }, name) => `${name(machine)} ${inflect(name, "was", "were")} paused`,
 };

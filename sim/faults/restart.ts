@@ -1,6 +1,6 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { formatExactDuration, formatFaultInterval } from "./fault-formatting.ts";
+import { formatExactDuration, formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { intervalFields } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
 import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
@@ -47,5 +47,6 @@ export const restartKind: FaultKind<Restart> = {
   label: "restart",
   pluralLabel: "restarts",
   describe: describeRestart,
-  summarize: ({ machine }, name) => `${name(machine)} was shut down cleanly and restarted`,
+  summarize: ({ machine }, name) =>
+    `${name(machine)} ${inflect(name, "was", "were")} shut down cleanly and restarted`,
 };

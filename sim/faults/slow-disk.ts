@@ -1,7 +1,7 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
 import { trackActiveFaults } from "./active-faults.ts";
-import { formatFaultInterval } from "./fault-formatting.ts";
+import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { factorField, machineField } from "./field.ts";
 import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
@@ -56,5 +56,5 @@ export const slowDiskKind: FaultKind<SlowDisk> = {
   pluralLabel: "slow disks",
   describe: describeSlowDisk,
   summarize: ({ machine, factor }, name) =>
-    `the disk of ${name(machine)} was ${factor} times slower`,
+    `the ${inflect(name, "disk")} of ${name(machine)} ${inflect(name, "was", "were")} ${factor} times slower`,
 };

@@ -1,6 +1,6 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { formatExactDuration } from "./fault-formatting.ts";
+import { formatExactDuration, inflect } from "./fault-formatting.ts";
 import { instantField, machineField } from "./field.ts";
 import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
@@ -39,5 +39,6 @@ export const stepDownKind: FaultKind<StepDown> = {
   label: "step-down",
   pluralLabel: "step-downs",
   describe: ({ machine, from }) => `${machine} asked to step down at ${formatExactDuration(from)}`,
-  summarize: ({ machine }, name) => `${name(machine)} was asked to step down`,
+  summarize: ({ machine }, name) =>
+    `${name(machine)} ${inflect(name, "was", "were")} asked to step down`,
 };

@@ -1,7 +1,7 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
 import { createCrashDiskHandlers } from "./crash-disk-faults.ts";
-import { formatFaultInterval } from "./fault-formatting.ts";
+import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
 import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
@@ -44,5 +44,5 @@ export const tornWriteKind: FaultKind<TornWrite> = {
   pluralLabel: "torn writes",
   describe: describeTornWrite,
   summarize: ({ machine }, name) =>
-    `the disk of ${name(machine)} was set to tear its last write in a crash`,
+    `the ${inflect(name, "disk")} of ${name(machine)} ${inflect(name, "was", "were")} set to tear ${inflect(name, "its", "their")} last write in a crash`,
 };

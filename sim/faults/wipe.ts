@@ -1,6 +1,6 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { formatExactDuration } from "./fault-formatting.ts";
+import { formatExactDuration, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
 import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
@@ -44,5 +44,6 @@ export const wipeKind: FaultKind<Wipe> = {
   label: "disk wipe",
   pluralLabel: "disk wipes",
   describe: describeWipe,
-  summarize: ({ machine }, name) => `${name(machine)} crashed and lost its disk`,
+  summarize: ({ machine }, name) =>
+    `${name(machine)} crashed and lost ${inflect(name, "its disk", "their disks")}`,
 };

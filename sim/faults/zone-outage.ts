@@ -1,6 +1,6 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { formatFaultInterval } from "./fault-formatting.ts";
+import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { zoneField } from "./field.ts";
 import { type FaultKind, parseFaultSpec } from "./shape.ts";
@@ -51,5 +51,5 @@ export const zoneOutageKind: FaultKind<ZoneOutage> = {
   label: "zone outage",
   pluralLabel: "zone outages",
   describe: describeZoneOutage,
-  summarize: ({ zone }, name) => `${name(zone)} was down`,
+  summarize: ({ zone }, name) => `${name(zone)} ${inflect(name, "was", "were")} down`,
 };

@@ -98,12 +98,12 @@ test("a column's level replaces that of the scenario's own case [long]", async (
   t.true(systems["relational:local"].acknowledgedRolledBack > 0);
 });
 
-test("a weak level that passes is not seen, and a strong one is guaranteed", async (t) => {
+test("a weak level that passes is not violated, and a strong one is guaranteed", async (t) => {
   const { out } = await runCompare(
     t,
     "leader-crash --length 1s --rate 20/s --systems postgres:local,postgres:on,mysql:on",
   );
-  t.regex(out, /^linearizable +○ not seen +✔ guaranteed +○ not seen/m);
+  t.regex(out, /^linearizable +○ not violated +✔ guaranteed +○ not violated/m);
   t.regex(out, /^mysql:on\n +3 nodes \(a: 1, b: 1, c: 1\); writes at on; settings engine=mysql/m);
 });
 

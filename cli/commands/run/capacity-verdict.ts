@@ -67,7 +67,7 @@ export function withCapacityAnswer(
 function markCapacityFailure(result: CaseResult): CaseResult {
   const facts = getCaseFacts(result);
   const isVisible = facts.requests?.failures.some(
-    ({ cause }) => cause === "throttled" || result.faults.length === 0,
+    ({ cause }) => (cause === "throttled" && isAtLimit(result)) || result.faults.length === 0,
   );
   return { ...result, facts: { ...facts, failsCapacity: isVisible ? "now" : "later" } };
 }
@@ -100,12 +100,13 @@ function answerCapacity(
     : isDisturbed
       ? " This answer comes from a plan, which leaves out the timeline's faults and backfills."
       : "";
+  const caveats = usesPlanOnly ? plan!.caveats.map((text) => ` Caveat: ${text}`).join("") : "";
   return {
     isYes,
     sentence:
       planOrError instanceof Error
         ? `${sentence} The cost, and whether this load can last, were not checked: ${planOrError.message}.`
-        : `${sentence}${planNote}`,
+        : `${sentence}${planNote}${caveats}`,
     throttledShare,
     ...(plan && { monthlyCost: plan.monthlyCost }),
     missesTargets: missesTargets(targets, Math.max(throttledShare, longTermThrottledShare), plan),
@@ -115,12 +116,15 @@ function answerCapacity(
 /** True if a fault or a new GSI explains the failed requests, which then say nothing about capacity. */
 function failedForOtherReasons({ table }: Case, result: CaseResult, run: RunOutcome): boolean {
   const hasTimeline = result.faults.length > 0 || table!.indexes.some(({ addedAt }) => addedAt);
+  return hasTimeline && (run.throttled > 0 ? !isAtLimit(result) : run.failed > 0);
+}
+
+function isAtLimit(result: CaseResult): boolean {
   const { throttling = [] } = getCaseFacts(result);
-  const isAtLimit = throttling.some(
+  return throttling.some(
     ({ limit, affects }) =>
       affects !== "index-updates" && limit !== "fallback" && limit !== "backlog",
   );
-  return hasTimeline && (run.throttled > 0 ? !isAtLimit : run.failed > 0);
 }
 
 function summarizeOutcome(result: CaseResult, length: number): RunOutcome {

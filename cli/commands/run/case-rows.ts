@@ -9,6 +9,7 @@ import {
 } from "../../../properties/metrics/metric-labels.ts";
 import { countOf, countText, measureText } from "../../../properties/number-text.ts";
 import {
+  countFailures,
   describeDeniedRetries,
   describeOutages,
   describeOwnWriteConflicts,
@@ -57,7 +58,7 @@ export function listCaseRows(
     ...listFindingRows(onlyCase, isBrief ? 1 : undefined),
     ...listStreamProgress(measures),
     ...checkRows,
-    ...listLatencies(measures).slice(0, isBrief ? 1 : undefined),
+    ...listLatencies(measures, facts).slice(0, isBrief ? 1 : undefined),
     ...(price
       ? [["cost", `${measureText(price)} per million requests in on-demand mode`] as const]
       : []),
@@ -145,7 +146,10 @@ const latencyKinds = {
 };
 
 /** Latency of the requests that were served, retries included. */
-function listLatencies(measures: Measures): readonly Field[] {
+function listLatencies(measures: Measures, { requests }: CaseFacts): readonly Field[] {
+  // Above 1 %, the failed requests would decide the p99.
+  const scope =
+    requests && countFailures(requests, "failed") > 0.01 * requests.total ? " (if served)" : "";
   return Object.entries(latencyKinds).flatMap(([kind, label]): Field[] => {
     const format = (suffix: string): string | undefined => {
       const measure = measures[`${kind}Latency${suffix}`];
@@ -159,6 +163,8 @@ function listLatencies(measures: Measures): readonly Field[] {
     const overall = `p50 ${format("P50")}, p99 ${format("P99")}, max ${format("Max")}`;
     // Cassandra's QUORUM is not linearizable, but its users do not call it an eventual read.
     const name = kind === "eventualRead" && !measures.strongReadLatencyP50 ? "read" : label;
-    return [[`${name} latency`, periods.length > 1 ? `p99 ${periods.join(", ")}` : overall]];
+    return [
+      [`${name} latency`, (periods.length > 1 ? `p99 ${periods.join(", ")}` : overall) + scope],
+    ];
   });
 }

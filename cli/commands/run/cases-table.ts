@@ -174,10 +174,12 @@ export function listCaseNotes(result: RunResult): readonly string[] {
       notes.get(text)!.labels.push(getCaseLabel(result, each));
     };
     const { harms, outcome } = examineCase(each);
-    const shown = harms.filter(({ tone, cause }) => tone === "bad" || cause !== undefined);
+    const shown = harms
+      .filter(({ tone, cause }) => tone === "bad" || cause !== undefined)
+      .slice(0, 2);
     if (shown.length > 0)
       add(
-        shown.slice(0, 2).map(formatHarm).join(", "),
+        shown.map(formatHarm).join(", "),
         outcome.tone,
         outcome.tone === "bad" ? noteRanks.severeHarm : noteRanks.mildHarm,
       );
@@ -190,7 +192,8 @@ export function listCaseNotes(result: RunResult): readonly string[] {
     else if (outage && !hasOutageColumn) add(outage, "degraded", noteRanks.outage);
     // A scenario that chooses its own metrics explains its failures in its answer.
     if (lead?.metrics === undefined && !findEarlyStop(each)) {
-      for (const text of [describeReadOutage(facts), describeFailures(facts)])
+      const hasFailureNote = shown.some(({ failure }) => failure === "failed");
+      for (const text of [describeReadOutage(facts), !hasFailureNote && describeFailures(facts)])
         if (text) add(text, "degraded", noteRanks.failures);
     }
     const failovers = each.measures.failovers?.value ?? 0;

@@ -130,3 +130,94 @@ duration: 1s`,
   t.regex(text, /mongodb: no throughput limits; no GSI lag/);
   t.regex(text, /dynamo: not run, because its model has no indexes/);
 });
+
+test("eventual reads are not called linearizable", async (t) => {
+  const runWith = (requests: string) =>
+    run(
+      t,
+      `systems: dynamodb\nworkload: {rate: 10/s, reads: eventual, requests: ${requests}}\nduration: 2s`,
+    );
+  t.regex((await runWith("{get: 1, put: 1}")).text, /consistency no stale reads/);
+  t.regex(
+    (await runWith("{get: 1, put-if-unchanged: 1}")).text,
+    /consistency strong reads linearizable, no stale eventual reads/,
+  );
+});
+
+const wordings: readonly (readonly [title: string, file: string, ...expected: RegExp[]])[] = [
+  [
+    "a fault on several machines is plural, and a plan's caveats are printed",
+    `systems: dynamodb
+table: {}
+workload: {rate: 10/s}
+faults: [{at: 1s, kill: followers}]
+settings: {leaderLease: 4s}`,
+    /and storage-\S+ were killed/,
+    /read the caveats.* Caveat: .*leaderLease/,
+    /write latency [^(]*\(if served\)/,
+  ],
+  [
+    "the outcome explains unsupported requests",
+    "systems: dynamo\nworkload: {rate: 10/s, requests: {put-if-absent: 1, put: 1}}",
+    /requests rejected \(\d+ writes that the system does not support\)/,
+  ],
+  [
+    "throttling comes before the requests that were not sent",
+    `systems: dynamodb
+table: {wcu: 2}
+workload: {rate: 20/s, writes: 1}
+faults: [{at: 1s, outage: a, for: 3s}]`,
+    /outcome: ✖ [\d.]+ % of requests throttled \(at the table's .* not sent/,
+  ],
+  [
+    "the share of index misses leaves out unchecked reads",
+    `systems: dynamodb
+table: {sortKey: day, indexes: [{name: by-state, partitionKey: state, wcu: 2, rcu: 500}], wcu: 50}
+workload: {rate: 20/s, requests: {scan: 1, put: 3, query: 2}, sortKeys: time, attributes: {state: 3}, index: by-state, segments: 3}`,
+    /consistency [5-9]\d(\.\d)? % of checked index reads missed an item/,
+  ],
+  [
+    "a lag names a Region outage",
+    `systems: dynamodb
+table: {}
+topology: {regions: {east: {}, west: {}}}
+workload: {rate: 10/s}
+faults: [{at: 1s, outage: west, for: 3s}]`,
+    /the Region outage\)/,
+  ],
+  [
+    "several systems have a fault line, and one note each on failed requests",
+    `systems: [dynamodb, postgresql]
+workload: {rate: 60/s, clients: 1}
+faults: [{at: 1s, kill: leader, for: 6s}, {at: 1s, kill: followers, for: 6s}]`,
+    /was killed.*Times or targets differ/,
+    /▲ dynamodb: [\d.]+ % of requests failed \(the retry quota/,
+    /^(?!(.*▲ dynamodb: [\d.]+ % of requests failed){2})/,
+  ],
+  [
+    "a large rise in latency is a finding",
+    `systems: cassandra
+workload: {rate: 20/s, writes: 1}
+faults: [{at: 2s, priorities: [a, b, c], delay: 20ms, for: 4s}]`,
+    /outcome: ▲ Available, but faults raised p99 write latency from/,
+  ],
+];
+
+for (const [title, file, ...expected] of wordings) {
+  test(`${title} [long]`, async (t) => {
+    const { text } = await run(t, `${file}\nduration: 8s`);
+    for (const pattern of expected) t.regex(text, pattern);
+  });
+}
+
+test("failed conditions leave out requests that waited for the final healing [long]", async (t) => {
+  const { text } = await run(
+    t,
+    `systems: dynamodb
+workload: {rate: 10/s, requests: {put-if-absent: 1}, keys: 3}
+faults: [{at: 2s, crash: routers}]
+duration: 14s`,
+  );
+  // Only the first put of each of the three keys meets its condition.
+  t.regex(text, /requests 18 of \d+ served.*still-waiting.*; 15 writes failed a condition/);
+});

@@ -79,6 +79,13 @@ function describeFaults(result: RunResult): readonly string[] {
       `${describeSchedule(main.faults)} (Machines are named as in the case "${getCaseLabel(result, main)}".)`,
     ];
   }
+  // The systems of a file share a timeline, but a supervisor, for example, can end a kill early.
+  if (isDataFile(result.scenario)) {
+    const main = cases.find(({ faults }) => faults.length === max)!;
+    return [
+      `${describeSchedule(main.faults)} (This is the case "${getCaseLabel(result, main)}". Times or targets differ between the cases.)`,
+    ];
+  }
   return max > maxListedFaults
     ? [`${min === max ? "Each case has" : "The cases have up to"} ${countOf(max, "fault")}.`]
     : [];
@@ -99,10 +106,9 @@ function describeSchedule(faults: readonly FaultBand[]): string {
     const texts = faults.map((each) => `${describeTimes(each)}, ${each.summary ?? each.name}`);
     return `${capitalize(texts.join("; "))}.`;
   }
-  const kinds = [...new Set(faults.map(({ name }) => name))].map((name) => {
-    const matching = faults.filter((each) => each.name === name);
-    const { label = name, pluralLabel } = matching[0]!;
-    return countOf(matching.length, label, pluralLabel);
+  const kinds = [...new Set(faults.map(({ name, label = name }) => label))].map((kind) => {
+    const matching = faults.filter(({ name, label = name }) => label === kind);
+    return countOf(matching.length, kind, matching[0]!.pluralLabel);
   });
   return kinds.length <= maxListedFaults
     ? `The run has ${joinWithAnd(kinds)}.`

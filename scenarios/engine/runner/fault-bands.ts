@@ -51,13 +51,20 @@ export function describeFaultBands(
     const targets = origin?.targets ?? [];
     const name = createPlaceNamer({ zones, regions, targets, titles: titlesByFault[index] });
     const isShared = origin !== undefined && siblings.length > 1;
+    const places = (isShared ? siblings : [spec]).flatMap(listFaultTargets);
     const summary = summarize(
       spec,
       isShared
-        ? () => name(...siblings.flatMap(listFaultTargets))
+        ? Object.assign(() => name(...places), { isPlural: name.count!(places) > 1 })
         : widenBridge(name, spec, targets),
     );
-    const wording = { summary, label, pluralLabel, family };
+    const isRegionOutage =
+      spec.kind === "zone-outage" &&
+      Object.values(regions ?? {}).some((each) => each.every((zone) => places.includes(zone)));
+    const labels = isRegionOutage
+      ? { label: "Region outage", pluralLabel: "Region outages" }
+      : { label, pluralLabel };
+    const wording = { summary, ...labels, family };
     const sharedTarget = isShared && { about: create(origin.written).about };
     const endTimes = (isShared ? siblings : [spec]).map(
       (each) => restartTimes.get(each) ?? getFaultEnd(each),

@@ -4,6 +4,7 @@
  */
 
 import { minutes, type SimTime, seconds, toSeconds } from "../../sim/kernel/time.ts";
+import { visitBetween } from "../../sim/parts/ordered-map.ts";
 import { recordAt } from "../../sim/parts/replicated-log.ts";
 import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
 import { streamConsumer } from "../../sim/systems/dynamodb/streams/consumer/consumer.ts";
@@ -68,7 +69,7 @@ export const getTransactionDueTime = (run: RunConditions): number =>
  */
 const replicationWeight = 100;
 
-/** Counts the log records that GSIs lack and the stream records that consumers have not processed. */
+/** Counts the changes and items that GSIs lack and the stream records that consumers have not processed. */
 export function measureBacklog(world: World): number {
   let backlog = 0;
   for (const { state } of world.playing(streamConsumer)) {
@@ -91,6 +92,14 @@ export function measureBacklog(world: World): number {
       const propagated =
         unloggedPositions?.get(name) ?? loggedPositions?.get(name) ?? setup.born ?? 0;
       backlog += committed - propagated;
+    }
+    for (const { scan } of state.propagating?.feeds ?? []) {
+      backlog += scan?.underWay ?? 0;
+      if (scan === undefined || scan.ended) continue;
+      visitBetween(state.items, scan.next, state.range.to, () => {
+        backlog += 1;
+        return true;
+      });
     }
   }
   return backlog;

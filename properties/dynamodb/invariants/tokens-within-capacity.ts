@@ -75,6 +75,7 @@ export const tokensWithinCapacity: Invariant = {
         const usage = findEventUsage(admission, setup, tables, world);
         if (usage === undefined) continue;
         count();
+        if (admission.kind === "answered") allowForUnknownCosts(admission, usage, world);
         const error = chargeUsage(admission, usage, world.now);
         if (error !== undefined) return error;
       }
@@ -110,6 +111,31 @@ interface TableUsage extends LimitUsage {
   unitsPerInterval: number;
   /** The version of the capacity change in effect. */
   version: number;
+  /** The partitions that served an underestimated request. */
+  readonly partitions: Set<string>;
+}
+
+/** A strongly consistent page of 1 MB, with the item that crosses that size. */
+const maxPageUnits = 256 + maxItemUnits.read;
+
+/**
+ * A router learns a request's cost only from the response. During a failover, more admitted requests
+ * wait at routers than ever run together. A page can span partitions and cost more than any item.
+ */
+function allowForUnknownCosts(
+  { units, of: request }: Extract<AdmissionEvent, { kind: "answered" }>,
+  usage: TableUsage,
+  world: World,
+): void {
+  if (units <= request.estimate) return;
+  usage.partitions.add(request.partition);
+  if (usage.left.level >= units) return;
+  const routers = world.playing(requestRouter).map(({ state }) => state);
+  const admitted = routers.reduce((sum, { pending }) => sum + Math.max(1, pending.size), 0);
+  usage.mostRunning = Math.max(usage.mostRunning, admitted);
+  if (request.demand.kind === "write" || routers.every(({ steps }) => steps.size === 0)) return;
+  const pageUnits = Math.min(maxPageUnits, units * usage.partitions.size);
+  usage.mostSurprise = Math.max(usage.mostSurprise, pageUnits);
 }
 
 /** Adds slack when a server or router restarts, or when a router issues its own tokens. */
@@ -237,6 +263,7 @@ function createUsage(
     ),
     unitsPerInterval,
     version: 0,
+    partitions: new Set(),
     slack: routers * (config.tokenCredit + maxItemUnits[direction]),
     running: 0,
     mostRunning: 0,

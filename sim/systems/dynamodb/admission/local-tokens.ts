@@ -140,6 +140,8 @@ export function grantFallbackTokens(
   if (oldestRequestAt === undefined || config.tokenFallback === "refuse") return false;
   const isDue = vended === undefined || between(vended, at) >= config.tokenInterval;
   if (!isDue || between(oldestRequestAt, at) < config.tokenPatience) return false;
+  // Later grants first repay the debt, or else each would admit one request of any size.
+  const isFirst = vended === undefined || vended <= oldestRequestAt;
   table.vended = at;
   table.expires = after(at, config.tokenInterval);
   for (const direction of directions) {
@@ -147,7 +149,7 @@ export function grantFallbackTokens(
     const { share } = tokens;
     tokens.granted =
       share === undefined ? config.tokenCredit : share * toSeconds(config.tokenInterval);
-    tokens.upTo = tokens.spent + tokens.granted;
+    tokens.upTo = (isFirst ? tokens.spent : Math.min(tokens.spent, tokens.upTo)) + tokens.granted;
   }
   return true;
 }

@@ -21,7 +21,7 @@ export const cost: MetricRecords = {
   }),
   bytesPerOperation: quantity("bytes per operation", compared, {
     description:
-      "Bytes of those messages per operation, including the items copied to a new replica. Protocol headers, `bulkBytes` and the responses of PostgreSQL and MySQL do not count.",
+      "Bytes of those messages per operation, including the items copied to a new replica. Protocol headers and `bulkBytes` do not count.",
   }),
   bulkBytes: quantity("bytes of bulk data copied", needs("table"), zeroIfAbsent, {
     description:

@@ -15,6 +15,7 @@ const topologyKeys = {
   fullMesh: true,
   warmStart: true,
   preloadsOnlyTables: true,
+  halfOpenResponses: true,
   withinZone: true,
   acrossZones: true,
   pairs: true,

@@ -40,6 +40,8 @@ export interface Topology {
   readonly warmStart?: boolean;
   /** Only a workload that names its table gets initial items, as up to version 0.3.0. */
   readonly preloadsOnlyTables?: boolean;
+  /** A restarted client loses each server's first direct response, as up to version 0.3.0. */
+  readonly halfOpenResponses?: boolean;
   /** The zones of each Region, by the name that users know, such as "us-east-1". */
   readonly regions?: Readonly<Record<string, readonly string[]>>;
 }
@@ -247,8 +249,9 @@ export function mapScenario(scenario: Scenario, transform: (each: Scenario) => S
 export function withCaseSetup(scenario: Scenario, scenarioCase: CaseSetup): Scenario {
   const { topology, settle, drain, readsBackWrites } = scenarioCase;
   const { workload: _, ...withoutWorkload } = scenario;
-  const { transport, fullMesh, warmStart, preloadsOnlyTables } = scenario.topology;
-  const inherited = omitUndefined({ transport, fullMesh, preloadsOnlyTables });
+  const { transport, fullMesh, warmStart, preloadsOnlyTables, halfOpenResponses } =
+    scenario.topology;
+  const inherited = omitUndefined({ transport, fullMesh, preloadsOnlyTables, halfOpenResponses });
   const hasOnlyTenants = topology?.zones.every(({ clients = 0 }) => clients === 0);
   return {
     ...(hasOnlyTenants ? withoutWorkload : scenario),

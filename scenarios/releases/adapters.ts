@@ -38,8 +38,14 @@ const withSharedSettleTime = (scenario: Scenario): Scenario =>
     ? { ...scenario, cases: scenario.cases.map(({ settle: _, ...each }) => each) }
     : scenario;
 
-function withoutLocking(scenario: Scenario): Scenario {
-  const disable = (workload: Workload) => ({ ...workload, optimisticLocking: false });
+function withEarlierWorkloads(scenario: Scenario): Scenario {
+  const disable = (workload: Workload) => ({
+    ...workload,
+    optimisticLocking: false,
+    ...(workload.attributes && {
+      attributes: workload.attributes.map(({ seedTable: _, ...each }) => each),
+    }),
+  });
   const cases = scenario.cases.map((each) => mapWorkloads(each, disable));
   return { ...mapWorkloads(scenario, disable), cases };
 }
@@ -48,11 +54,13 @@ function withoutLocking(scenario: Scenario): Scenario {
 
 const release030: ReleaseAdapter = {
   ...current,
+  fileOptions: { localTimeouts: true },
   adaptScenario: (scenario) => ({
-    ...withoutLocking(withSharedSettleTime(scenario)),
+    ...withEarlierWorkloads(withSharedSettleTime(scenario)),
     topology: {
       ...scenario.topology,
       warmStart: false,
+      halfOpenResponses: true,
       // A user's own system already received its initial items.
       preloadsOnlyTables: scenario.cases.every(({ system }) => findListedSystem(system.name)),
     },

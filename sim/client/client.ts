@@ -71,6 +71,7 @@ export const client: Role<ClientState, ClientMessage, never, ClientSetup> = {
 
   onDisconnect,
   poolsConnections: true,
+  receivesDirectResponses: true,
   // A driver closes the socket of a request that has timed out, so the request is not delivered later.
   connectionTimeout: ({ settings }) => settings.timeout,
 };

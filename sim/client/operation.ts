@@ -278,6 +278,8 @@ export interface Done {
   readonly indexUnits?: number;
   /** The size of an item read by a transaction or batch. */
   readonly itemBytes?: number;
+  /** The size of the items returned. See `AnyMessage`. */
+  readonly payloadBytes?: number | undefined;
   /** The part of `units` that a write consumes on LSIs, if any. */
   readonly localIndexUnits?: number;
   /** For a global table, the units that a write consumes in other Regions and their indexes. */

@@ -19,6 +19,11 @@ export type Address = string & { readonly brand: "Address" };
 /** Every message has a `kind`, which traces and switch statements use to distinguish messages. */
 export interface AnyMessage {
   readonly kind: string;
+  /**
+   * The size of the items in the message. It counts as traffic on every hop for which `send` gets
+   * no size, but takes no transfer time.
+   */
+  readonly payloadBytes?: number | undefined;
 }
 
 /**
@@ -206,6 +211,11 @@ export interface Role<State, Message extends AnyMessage, DiskRecord, Setup> {
    * to it, do not wait for the backoff of a stalled connection. A function selects instances.
    */
   readonly poolsConnections?: true | ((setup: Setup, self: Address) => boolean);
+  /**
+   * Marks a role that only opens connections. A server that responds to it directly is a shortcut
+   * for the path of the request, so that connection is not half-open after the role restarts.
+   */
+  readonly receivesDirectResponses?: true;
   /**
    * Returns the time after which a supervisor restarts the process if it is killed at `at`. By
    * default, the process stays down until the fault ends.

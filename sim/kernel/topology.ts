@@ -52,6 +52,8 @@ export interface ConnectionSpec {
    * Defaults to Linux's 924.6 s. A role can override it with `connectionTimeout`.
    */
   readonly timeout?: Duration;
+  /** A restarted client loses each server's first direct response, as up to version 0.3.0. */
+  readonly halfOpenResponses?: boolean;
 }
 
 /** Assigns a role to a machine and an address. */

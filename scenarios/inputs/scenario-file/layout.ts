@@ -68,3 +68,27 @@ function listReplicationSettings({
       : { entry: own, systems: ["cassandra"], ...replication },
   ];
 }
+
+/**
+ * Dynamo's default timeouts suit one Region. Over longer distances, nodes would consider healthy
+ * peers failed, so an operator would raise them.
+ */
+export function listDynamoTimeouts(
+  { topology: { zones, acrossZones, pairs } }: FileTopology,
+  entry: Entry,
+): readonly LayoutSetting[] {
+  const delays = zones.flatMap((from) =>
+    zones
+      .filter((to) => to !== from)
+      .map((to) => pairs?.[`${from.name}>${to.name}`] ?? acrossZones),
+  );
+  const slowest = Math.max(...delays.map((delay) => ("p99" in delay ? delay.p99 : 0)));
+  const roundTripMs = Math.ceil((2 * slowest) / 1_000);
+  if (roundTripMs <= 25) return [];
+  const patience = 2 * roundTripMs;
+  // A request must have time to contact a substitute.
+  const requestLimit = Math.max(500, 2 * patience);
+  return Object.entries({ patience, requestLimit, connectionTimeout: 2 * requestLimit }).map(
+    ([name, value]) => ({ entry, systems: ["dynamo"], name, value: `${value}ms`, isImplied: true }),
+  );
+}

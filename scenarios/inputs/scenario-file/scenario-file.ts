@@ -23,7 +23,7 @@ import { type AssembledSystem, checkFaultEffects, rejectMissingIndexes } from ".
 import type { FileFault } from "./faults.ts";
 import { type FileSetup, readFileSetup } from "./file-setup.ts";
 import { reportIgnoredOptions } from "./ignored-options.ts";
-import { type LayoutSetting, listLayoutSettings } from "./layout.ts";
+import { type LayoutSetting, listDynamoTimeouts, listLayoutSettings } from "./layout.ts";
 import { limits } from "./limits.ts";
 import type { FileExpectation } from "./metric-bounds.ts";
 import { answerMetrics } from "./metrics.ts";
@@ -48,6 +48,8 @@ export interface ParseScenarioOptions {
   readonly readTable?: TableReader;
   /** Reads `dynamodb` as `dynamodb-partition`, to replay a run of version 0.2.0. */
   readonly singlePartition?: boolean;
+  /** Keeps Dynamo's default timeouts at any distance, to replay a run of version 0.3.0. */
+  readonly localTimeouts?: boolean;
 }
 
 const optionKeys: OptionKeys<ParseScenarioOptions> = {
@@ -55,6 +57,7 @@ const optionKeys: OptionKeys<ParseScenarioOptions> = {
   onNote: true,
   readTable: true,
   singlePartition: true,
+  localTimeouts: true,
 };
 
 /**
@@ -96,7 +99,10 @@ export async function parseScenarioFile(
   fields.$schema?.string("a path");
   const systemList = fields.systems ?? file.fail(`the file lists no systems: ${missingSystems}`);
   const all = await readSystems(systemList, setup, options.singlePartition);
-  const layoutSettings = listLayoutSettings(layout, file);
+  const layoutSettings = [
+    ...listLayoutSettings(layout, file),
+    ...(options.localTimeouts ? [] : listDynamoTimeouts(layout, file)),
+  ];
   const systems = await configureRunnable(all, setup, layoutSettings);
   const omitted = all.flatMap(({ heading, obstacle }) =>
     obstacle === undefined ? [] : [{ name: heading, reason: obstacle }],

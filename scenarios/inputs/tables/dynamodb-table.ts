@@ -163,6 +163,7 @@ const defaultCardinality = 10_000;
 
 /** Creates an attribute for each index key that is not a table key, and one for the TTL. */
 export function buildItemAttributes({
+  name: seedTable,
   partitionKey: key,
   sortKey: sort,
   indexes,
@@ -178,6 +179,7 @@ export function buildItemAttributes({
       name,
       values: prefixed({ prefix: `${name}-`, keys: uniformKeys({ keys: defaultCardinality }) }),
       stays: true,
+      seedTable,
       onEveryItem: true,
     })),
     ...(expiry === undefined ? [] : [{ name: expiry, values: aDayFromNow, ...ttlIndexing }]),

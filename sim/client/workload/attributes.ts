@@ -29,6 +29,8 @@ export interface AttributeChoice {
   readonly absent?: number;
   /** If true, the value is derived from the item's key, so no put changes it. Default false. */
   readonly stays?: boolean;
+  /** Replaces the item's table in that derivation, so that all databases and Regions agree. */
+  readonly seedTable?: string;
   /** If true, the attribute is not an index key, so preloaded items may have it. Default false. */
   readonly unindexed?: boolean;
   /**
@@ -95,8 +97,13 @@ function drawOptionalValue(
   u32: () => number,
   at: LocalTime,
 ): SortKey | undefined {
+  const { seedTable: table } = choice;
+  const seedItem =
+    table === undefined
+      ? item
+      : { table, key: item.key, ...(item.sort !== undefined && { sort: item.sort }) };
   const source =
-    choice.stays === true ? createSeededSource(`${itemName(item)} ${choice.name}`) : u32;
+    choice.stays === true ? createSeededSource(`${itemName(seedItem)} ${choice.name}`) : u32;
   return drawChance(choice.absent ?? 0, source) ? undefined : drawValue(choice, source, at);
 }
 

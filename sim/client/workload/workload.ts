@@ -171,6 +171,7 @@ const generatedWorkloadKeys: OptionKeys<Omit<Load, "writes">> = {
     values: true,
     absent: true,
     stays: true,
+    seedTable: true,
     unindexed: true,
     onEveryItem: true,
   },

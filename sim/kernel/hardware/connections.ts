@@ -42,15 +42,26 @@ export class Connections {
   private readonly run: Run;
   private readonly wire: Wire;
   private readonly timeout: number;
+  private readonly halfOpenResponses: boolean;
 
-  constructor(run: Run, wire: Wire, { timeout = defaultTimeout }: ConnectionSpec) {
+  constructor(
+    run: Run,
+    wire: Wire,
+    { timeout = defaultTimeout, halfOpenResponses = false }: ConnectionSpec,
+  ) {
     this.run = run;
     this.wire = wire;
     this.timeout = timeout;
+    this.halfOpenResponses = halfOpenResponses;
   }
 
   send(link: Link, message: AnyMessage, delay: number): void {
     const socket = link.socket ?? this.open(link);
+    if (socket.isResponsePath && socket.needsNotice && link.to.machine.isListening) {
+      // The restarted client has opened a new connection, which the response uses.
+      this.discardBacklog(socket);
+      socket.lastBreakNoticed = socket.lastBreakSent = socket.lastBreak;
+    }
     const { now, current } = this.run;
     const segment: Segment = { message, sentAt: now, cause: current, delay, arrival: undefined };
     socket.oneWayDelay = socket.peer.oneWayDelay = Math.max(1, delay);
@@ -125,6 +136,7 @@ export class Connections {
     const [localSocket, remoteSocket] = [new Socket(link), new Socket(reverse)];
     [localSocket.peer, remoteSocket.peer] = [remoteSocket, localSocket];
     [link.socket, reverse.socket] = [localSocket, remoteSocket];
+    localSocket.isResponsePath = !this.halfOpenResponses && !!link.to.role.receivesDirectResponses;
     return localSocket;
   }
 

@@ -109,7 +109,7 @@ export class Network implements Wire {
   send(from: RoleInstance, to: Address, message: AnyMessage, bytes: number): void {
     const link = from.links.get(to) ?? this.connect(from, to);
     this.sent++;
-    this.bytes += bytes;
+    this.bytes += bytes || (message.payloadBytes ?? 0);
     const { now, draws } = this.run;
     if (link === undefined || !link.to.present) return this.onUnknownAddress(from, to, message);
     if (link.loopback) {

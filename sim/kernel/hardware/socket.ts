@@ -26,6 +26,8 @@ export class Socket {
   peer!: Socket;
   /** True if a message has been released in either direction since the last break. */
   isEstablished = false;
+  /** True if this end only sends direct responses (see `Role.receivesDirectResponses`). */
+  isResponsePath = false;
   /** The segments that wait for a retransmission of the first one, in the order sent. */
   backlog: Segment[] = [];
   lastBreak = 0;

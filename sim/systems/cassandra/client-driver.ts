@@ -10,6 +10,7 @@ import type { Request } from "../../client/operation.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { createDuplicateFilter, isDuplicate } from "../../parts/duplicate-filter.ts";
+import { sumTransactionBytes } from "../../parts/payload-bytes.ts";
 import { describe } from "./describe.ts";
 import {
   closePool,
@@ -118,7 +119,11 @@ function onRequest(
   const isStamped = config.timestamps === "client" && request.kind !== "get";
   const stamp = isStamped ? assignTimestamp(state, session, request, at, effects) : undefined;
   const bytes = "bytes" in request ? request.bytes : 0;
-  effects.send(coordinator, { kind: "ask", client, request, stamp }, bytes);
+  effects.send(
+    coordinator,
+    { kind: "ask", payloadBytes: sumTransactionBytes(request), client, request, stamp },
+    bytes,
+  );
 }
 
 /** Replaces a connection that has too many orphans. Its other requests may still complete. */

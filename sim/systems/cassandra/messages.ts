@@ -12,6 +12,7 @@ import type { BatchLogged, Count, Expiring, ForgetBatch, LogBatch } from "./writ
 /** A client request that the driver forwards to a coordinator. */
 export interface CoordinatorRequest {
   readonly kind: "ask";
+  readonly payloadBytes?: number | undefined;
   readonly client: Address;
   readonly request: Request;
   /** The driver's write timestamp. If undefined, the coordinator assigns one. */

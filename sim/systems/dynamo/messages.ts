@@ -47,6 +47,7 @@ export interface Read {
 
 export interface ReadResponse {
   readonly kind: "found";
+  readonly payloadBytes?: number | undefined;
   readonly call: number;
   readonly versions: Versions;
 }
@@ -54,6 +55,7 @@ export interface ReadResponse {
 /** Versions that the receiver may lack, from read repair or anti-entropy. */
 export interface Repair {
   readonly kind: "repair";
+  readonly payloadBytes?: number | undefined;
   readonly items: readonly Item[];
 }
 

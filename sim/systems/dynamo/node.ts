@@ -137,7 +137,9 @@ function onMessage(
       return onStored(state, message.call, from, effects);
     case "read": {
       const { call, key } = message;
-      return effects.send(from, { kind: "found", call, versions: getLocalVersions(state, key) });
+      const versions = getLocalVersions(state, key);
+      const payloadBytes = sumVersionBytes(versions);
+      return effects.send(from, { kind: "found", call, versions, payloadBytes });
     }
     case "found":
       return onFound(state, message.call, from, message.versions, effects);

@@ -22,7 +22,13 @@ import type { DynamoEffects } from "./messages.ts";
 import { sendResponse } from "./responses.ts";
 import { type CoordinatedRequest, hasDynamoBug, type NodeState } from "./state.ts";
 import { getLocalVersions, storeVersions } from "./storage.ts";
-import { areSameVersions, formatContext, mergeVersions, type Versions } from "./versions.ts";
+import {
+  areSameVersions,
+  formatContext,
+  mergeVersions,
+  sumVersionBytes,
+  type Versions,
+} from "./versions.ts";
 
 export interface ReadParameters extends CallParameters {
   readonly request: Get;
@@ -71,16 +77,24 @@ function respondToClient(
   const versions = mergeResponses(state, coordinated);
   const context = formatContext(versions, found[0]?.from);
   const values = listDistinctValues(versions);
+  const payloadBytes = sumVersionBytes(versions);
   if (values.length < 2) {
     return sendResponse(
       state,
       client,
-      { kind: "done", request, value: values[0], context },
+      { kind: "done", request, value: values[0], context, payloadBytes },
       effects,
     );
   }
   effects.mark("siblings-read");
-  const response = { kind: "done", request, value: undefined, siblings: values, context } as const;
+  const response = {
+    kind: "done",
+    request,
+    value: undefined,
+    siblings: values,
+    context,
+    payloadBytes,
+  } as const;
   sendResponse(state, client, response, effects);
 }
 
@@ -118,7 +132,12 @@ function finishRead(state: NodeState, call: number, effects: DynamoEffects): voi
     if (!isHome || areSameVersions(replicaVersions, versions)) continue;
     effects.mark("read-repair");
     if (from === state.self) storeVersions(state, key, versions, effects);
-    else effects.send(from, { kind: "repair", items: [{ key, versions }] });
+    else
+      effects.send(from, {
+        kind: "repair",
+        items: [{ key, versions }],
+        payloadBytes: sumVersionBytes(versions),
+      });
   }
 }
 

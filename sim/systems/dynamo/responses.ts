@@ -1,7 +1,6 @@
 /**
  * Responses to clients. A node responds directly, on a connection that the request did not use. If
- * the client's machine has lost power since the node's last response, that connection is half-open,
- * and the node finds out only from the reset that its next response causes.
+ * that connection is reset, the client does not notice, so the node sends its responses again.
  */
 
 import type { Request, Response } from "../../client/operation.ts";

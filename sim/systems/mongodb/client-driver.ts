@@ -5,6 +5,7 @@
 
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import { sumTransactionBytes } from "../../parts/payload-bytes.ts";
 import { describe } from "./describe.ts";
 import type { MongoMessage, RoutedMongoRequest, SessionResponse } from "./messages.ts";
 import type { OpTime } from "./optime.ts";
@@ -155,6 +156,7 @@ function routeRequest(
   const after = isPlainRead(request) ? state.sessions.get(client) : undefined;
   let routed: RoutedMongoRequest = {
     kind: "ask",
+    payloadBytes: sumTransactionBytes(request),
     turn: sequenceNumber,
     client,
     request,

@@ -20,6 +20,7 @@ export interface TransactionNumber {
 /** A client's request, sent from its driver to a member. */
 export interface RoutedMongoRequest {
   readonly kind: "ask";
+  readonly payloadBytes?: number | undefined;
   /** The driver's sequence number, which is used to detect network duplicates. */
   readonly turn: number;
   readonly client: Address;
@@ -55,6 +56,7 @@ export interface StaleConfig extends Omit<RoutedMongoRequest, "kind"> {
 /** A response to a session's request, sent through its driver. */
 export interface SessionResponse {
   readonly kind: "answer";
+  readonly payloadBytes?: number | undefined;
   readonly client: Address;
   readonly response: Response;
   /** The optime that the response reflects. */

@@ -74,8 +74,15 @@ function readDocument({ documents, applied }: MemberState, request: Get, upTo: O
     upTo === applied ? getNewestVersion(documents, name) : getVersionAt(documents, name, upTo);
   const value = documentVersion?.value;
   const version = documentVersion?.value === undefined ? 0 : documentVersion.at;
-  const response = { kind: "done", request: request.request, value, version } as const;
-  return { response, bytes: documentVersion?.bytes ?? 0 };
+  const bytes = documentVersion?.bytes ?? 0;
+  const response = {
+    kind: "done",
+    request: request.request,
+    value,
+    version,
+    payloadBytes: bytes,
+  } as const;
+  return { response, bytes };
 }
 
 function readPage(state: MemberState, pageRequest: PageRequest, upTo: OpTime): ReadResult {
@@ -97,7 +104,10 @@ function readPage(state: MemberState, pageRequest: PageRequest, upTo: OpTime): R
     pageRequest,
   );
   const bytes = page.items.reduce((sum, item) => sum + item.bytes, 0);
-  return { response: { kind: "done", request, value: undefined, page }, bytes };
+  return {
+    response: { kind: "done", request, value: undefined, page, payloadBytes: bytes },
+    bytes,
+  };
 }
 
 /** Removes and returns the waiting reads that can now be retried. */

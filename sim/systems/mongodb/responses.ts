@@ -40,6 +40,11 @@ export function sendResponse(
   effects: MongoEffects,
   bytes = 0,
 ): void {
-  if (session === undefined) effects.send(client, response, bytes);
-  else effects.send(session, { kind: "answer", client, response, at, turn: sequenceNumber }, bytes);
+  if (session === undefined) return effects.send(client, response, bytes);
+  const payloadBytes = response.kind === "done" ? response.payloadBytes : 0;
+  effects.send(
+    session,
+    { kind: "answer", client, response, at, turn: sequenceNumber, payloadBytes },
+    bytes,
+  );
 }

@@ -34,11 +34,13 @@ export function runReadTransaction(
   { request, items }: TransactGet,
   effects: MongoEffects,
 ): void {
+  let payloadBytes = 0;
   const parts = items.map((item): PartDone => {
     const newest = getNewestVersion(state.documents, formatItemName(item));
+    payloadBytes += newest?.bytes ?? 0;
     return { value: newest?.value, version: newest?.value === undefined ? 0 : newest.at };
   });
-  const response = { kind: "done", request, value: undefined, parts } as const;
+  const response = { kind: "done", request, value: undefined, parts, payloadBytes } as const;
   respondAfterNoop(state, getDefaultWriteConcern(state.setup), to, response, effects);
 }
 

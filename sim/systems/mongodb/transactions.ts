@@ -65,11 +65,13 @@ function readInTransaction(
   name: string,
 ) {
   const ownChange = changes.get(name);
-  if (ownChange !== undefined) return { value: ownChange.value, version: 0 };
+  if (ownChange !== undefined)
+    return { value: ownChange.value, version: 0, payloadBytes: ownChange.bytes };
   const visibleVersion = getVersionAt(documents, name, snapshot);
   return {
     value: visibleVersion?.value,
     version: visibleVersion?.value === undefined ? 0 : visibleVersion.at,
+    payloadBytes: visibleVersion?.bytes,
   };
 }
 

@@ -6,6 +6,7 @@
 
 import type { PageItem, Query, Response } from "../../client/operation.ts";
 import { inKeyOrder } from "../../parts/key-range.ts";
+import { sumItemBytes } from "../../parts/payload-bytes.ts";
 import type { SecondaryIndex } from "../../parts/secondary-index.ts";
 import type { ServerEffects } from "./messages.ts";
 import type { Change, Row, Rows } from "./rows.ts";
@@ -86,5 +87,11 @@ export function queryIndex(
     };
   });
   const last = names.length < remaining.length ? names.at(-1) : undefined;
-  return { kind: "done", request, value: undefined, page: { items, last } };
+  return {
+    kind: "done",
+    request,
+    value: undefined,
+    page: { items, last },
+    payloadBytes: sumItemBytes(items),
+  };
 }

@@ -35,6 +35,7 @@ export type SqlRequest = Exclude<Request, Scan> | TransactionalScan | SessionReq
 /** A client's request, forwarded by its proxy. The server responds directly to `client`. */
 export interface ProxiedRequest {
   readonly kind: "ask";
+  readonly payloadBytes?: number | undefined;
   /** The proxy's sequence number, which is used to detect duplicates. */
   readonly turn: number;
   readonly client: Address;

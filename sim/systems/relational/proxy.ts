@@ -7,6 +7,7 @@
 import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import { type Duration, type LocalTime, minutes, ms, seconds } from "../../kernel/time.ts";
+import { sumTransactionBytes } from "../../parts/payload-bytes.ts";
 import { describe } from "./describe.ts";
 import type { HealthCheckResponse, RelationalMessage, SqlRequest } from "./messages.ts";
 import type { Config } from "./settings.ts";
@@ -141,7 +142,17 @@ function forwardRequest(
     state.inFlight.get(server)!.push({ turn: sequenceNumber, request: id, client });
   const bytes = "bytes" in request ? request.bytes : 0;
   const respondTo = trackRequest(state, request, client, server, at, effects);
-  effects.send(server, { kind: "ask", turn: sequenceNumber, client: respondTo, request }, bytes);
+  effects.send(
+    server,
+    {
+      kind: "ask",
+      payloadBytes: sumTransactionBytes(request),
+      turn: sequenceNumber,
+      client: respondTo,
+      request,
+    },
+    bytes,
+  );
 }
 
 /**

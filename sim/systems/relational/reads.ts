@@ -1,8 +1,9 @@
 /** Standalone reads, which see committed data and never block. */
 
-import type { Get, PageRequest, Response, Scan, TransactGet } from "../../client/operation.ts";
+import type { Get, PageRequest, Response, TransactGet } from "../../client/operation.ts";
 import { formatItemName } from "../../parts/item-name.ts";
 import { readStorePage, type StoredItem } from "../../parts/item-store.ts";
+import { sumItemBytes } from "../../parts/payload-bytes.ts";
 import { trackStandaloneRead } from "./conflicts.ts";
 import type { Database } from "./database.ts";
 import { queryIndex } from "./indexes.ts";
@@ -14,12 +15,15 @@ export type PlainRead = Get | PageRequest | TransactGet;
 const maxPageItems = 100;
 
 /** Builds a scan's response from the snapshot with this many visible commits. */
-export const createScanResponse = (rows: Rows, read: Scan, snapshot: number): Response => ({
-  kind: "done",
-  request: read.request,
-  value: undefined,
-  page: readStorePage({ items: collectItems(rows, snapshot), writes: 0 }, read, maxPageItems),
-});
+export function createScanResponse(rows: Rows, read: PageRequest, snapshot?: number): Response {
+  const page = readStorePage(
+    { items: collectItems(rows, snapshot), writes: 0 },
+    read,
+    maxPageItems,
+  );
+  const payloadBytes = sumItemBytes(page.items);
+  return { kind: "done", request: read.request, value: undefined, page, payloadBytes };
+}
 
 export function executeRead(database: Database, read: PlainRead, effects: ServerEffects): Response {
   const { request } = read;
@@ -30,25 +34,30 @@ export function executeRead(database: Database, read: PlainRead, effects: Server
       const key = formatItemName(read);
       trackStandaloneRead(database, request, key);
       const row = rows.get(key);
-      return { kind: "done", request, value: row?.value, version: row?.position ?? 0 };
+      return {
+        kind: "done",
+        request,
+        value: row?.value,
+        version: row?.position ?? 0,
+        payloadBytes: row?.bytes,
+      };
     }
     case "transact-get": {
+      let payloadBytes = 0;
       const parts = read.items.map((item) => {
         const key = formatItemName(item);
         trackStandaloneRead(database, request, key);
         const row = rows.get(key);
+        payloadBytes += row?.bytes ?? 0;
         return { value: row?.value, version: row?.position ?? 0 };
       });
-      return { ...done, parts };
+      return { ...done, parts, payloadBytes };
     }
     default:
       if (read.kind === "query" && read.index !== undefined) {
         return queryIndex(database, read, maxPageItems, effects);
       }
-      return {
-        ...done,
-        page: readStorePage({ items: collectItems(rows), writes: 0 }, read, maxPageItems),
-      };
+      return createScanResponse(rows, read);
   }
 }
 

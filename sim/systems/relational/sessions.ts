@@ -7,6 +7,7 @@
 import type { Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import { sumItemBytes } from "../../parts/payload-bytes.ts";
 import { createCommitResponder, getCommitLevel } from "./commit-responses.ts";
 import { commit, makeCommitVisible, takeConfirmed, takeNewlyVisible } from "./commits.ts";
 import {
@@ -126,12 +127,24 @@ function executeAndRespond(
     return commitTransaction(state, transaction, statement, at, effects);
   if (result.kind === "rows") {
     const page = { items: result.items, last: undefined };
-    return effects.send(client, { kind: "done", request: request.request, value: undefined, page });
+    return effects.send(client, {
+      kind: "done",
+      request: request.request,
+      value: undefined,
+      page,
+      payloadBytes: sumItemBytes(page.items),
+    });
   }
   if (result.kind === "done") {
     applyStatementEndBugs(state, transaction, at, effects);
-    const { value, position: version, page } = result;
-    const response = { kind: "done", request: request.request, value, version } as const;
+    const { value, position: version, page, bytes: payloadBytes } = result;
+    const response = {
+      kind: "done",
+      request: request.request,
+      value,
+      version,
+      payloadBytes,
+    } as const;
     return effects.send(client, page === undefined ? response : { ...response, page });
   }
   if (result.kind === "canceled") {

@@ -43,9 +43,19 @@ export function read(database: Database, transaction: Transaction, key: string):
   trackSsiRead(database, transaction, key);
   const ownWrite = transaction.writes.get(key);
   if (ownWrite === undefined) {
-    return { kind: "done", value: visibleRow?.value, position: visibleRow?.position ?? 0 };
+    return {
+      kind: "done",
+      value: visibleRow?.value,
+      position: visibleRow?.position ?? 0,
+      bytes: visibleRow?.bytes,
+    };
   }
-  const result = { kind: "done", value: ownWrite.value, position: 0 } as const;
+  const result = {
+    kind: "done",
+    value: ownWrite.value,
+    position: 0,
+    bytes: ownWrite.bytes,
+  } as const;
   const shadowed = getShadowedRow(database, transaction, key);
   if (shadowed?.value === undefined) return result;
   const rows = [shadowed, ownWrite].filter(({ value }) => value !== undefined);
@@ -71,13 +81,19 @@ function readAndLock(
   };
   const interruption = searchAndLock(database, transaction, { key, mode, visit });
   if (interruption !== undefined) return interruption;
-  if (transaction.writes.has(key)) return { kind: "done", value, position: 0 };
+  const ownWrite = transaction.writes.get(key);
+  if (ownWrite !== undefined) return { kind: "done", value, position: 0, bytes: ownWrite.bytes };
   // A missing row has the version of the delete that the search saw, if there was one.
   const newest = database.rows.get(key);
   const seenRow = transaction.isolation.failsOnChange
     ? getVisibleRow(database, transaction, key)
     : newest;
-  return { kind: "done", value, position: seenRow?.value === value ? (seenRow?.position ?? 0) : 0 };
+  return {
+    kind: "done",
+    value,
+    position: seenRow?.value === value ? (seenRow?.position ?? 0) : 0,
+    bytes: seenRow?.bytes,
+  };
 }
 
 function toPageItem(

@@ -21,6 +21,8 @@ export type StatementResult =
       readonly kind: "done";
       readonly value: Value | undefined;
       readonly position: number;
+      /** The size of the row that a read returns. */
+      readonly bytes?: number | undefined;
       /** Set only if a read by key found a second row (see `getShadowedRow`). */
       readonly page?: Page;
     }

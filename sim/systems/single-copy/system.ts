@@ -11,6 +11,7 @@ import type { System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";
 import { place } from "../../kernel/topology.ts";
 import { carryOut, emptyStore, type ItemStore, readStorePage } from "../../parts/item-store.ts";
+import { sumItemBytes } from "../../parts/payload-bytes.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
 import { type Bug, bugs } from "./bugs.ts";
 
@@ -90,13 +91,26 @@ function execute(state: ItemStore, request: Request): Response {
     case "query":
     case "scan": {
       const page = readStorePage(state, request, maxPageItems);
-      return { kind: "done", request: id, value: undefined, version: state.writes, page };
+      return {
+        kind: "done",
+        request: id,
+        value: undefined,
+        version: state.writes,
+        page,
+        payloadBytes: sumItemBytes(page.items),
+      };
     }
     default: {
       const outcome = carryOut(state, request);
       if (outcome.kind === "rejected")
         return { kind: "rejected", request: id, reason: outcome.reason };
-      return { kind: "done", request: id, value: outcome.item?.value, version: outcome.version };
+      return {
+        kind: "done",
+        request: id,
+        value: outcome.item?.value,
+        version: outcome.version,
+        ...(request.kind === "get" && { payloadBytes: outcome.item?.bytes }),
+      };
     }
   }
 }

@@ -186,6 +186,7 @@ export function createReadResponse(
     value: item?.value,
     version: item?.value === undefined ? 0 : getValueLsn(item),
     units: readUnits(item?.bytes ?? 0, consistency),
+    payloadBytes: item?.bytes ?? 0,
   };
 }
 

@@ -129,7 +129,15 @@ function completeReadTransaction(
   const done = results.flatMap((result) => (result?.kind === "done" ? [result] : []));
   const { units } = computeCharge(results, round);
   const parts = done.map(({ value, version }) => ({ value, version }));
-  effects.send(router, { kind: "done", request, value: undefined, version: 0, units, parts });
+  effects.send(router, {
+    kind: "done",
+    request,
+    value: undefined,
+    version: 0,
+    units,
+    parts,
+    payloadBytes: sumBytes(results),
+  });
 }
 
 /**

@@ -7,6 +7,7 @@
 
 import type { Address, Effects, Role } from "../../../kernel/role.ts";
 import { type LocalTime, ms } from "../../../kernel/time.ts";
+import { sumTransactionBytes } from "../../../parts/payload-bytes.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import { describe } from "../describe.ts";
 import { monitorInterval } from "../driver-settings.ts";
@@ -238,6 +239,7 @@ function routeRequest(
     shard.turn += 1;
     const routed: RoutedMongoRequest = {
       kind: "ask",
+      payloadBytes: sumTransactionBytes(request),
       turn: shard.turn,
       client,
       request,

@@ -4,6 +4,7 @@ import type { TestCli } from "../commands.test-helper.ts";
 import { type FileData, listPaths, removePath } from "./file-data.test-helper.ts";
 import { runFile } from "./file-run.test-helper.ts";
 import { historyOracles } from "./history-oracles.test-helper.ts";
+import { itemOracles } from "./item-oracles.test-helper.ts";
 import { rerunOracles } from "./rerun-oracles.test-helper.ts";
 
 export interface OracleFailure {
@@ -18,12 +19,20 @@ export interface FileCheck {
   readonly failures: readonly OracleFailure[];
 }
 
-export const oracleNames = [...Object.keys(historyOracles), ...Object.keys(rerunOracles)];
+export const oracleNames = [
+  ...Object.keys(historyOracles),
+  ...Object.keys(itemOracles),
+  ...Object.keys(rerunOracles),
+];
 
 /** A rerun costs as much as a new file, which finds more, so the seeds take the reruns in turn. */
 function selectOracles(seed: number): readonly string[] {
   const reruns = Object.keys(rerunOracles);
-  return [...Object.keys(historyOracles), reruns[seed % reruns.length]!];
+  return [
+    ...Object.keys(historyOracles),
+    ...Object.keys(itemOracles),
+    reruns[seed % reruns.length]!,
+  ];
 }
 
 export async function checkFile(
@@ -43,6 +52,7 @@ export async function checkFile(
       for (const message of historyOracles[oracle]?.(each) ?? [])
         failures.push({ oracle, message: `${message} (${each.name})` });
     }
+    for (const message of itemOracles[oracle]?.(run) ?? []) failures.push({ oracle, message });
     for await (const message of rerunOracles[oracle]?.(run) ?? [])
       failures.push({ oracle, message });
   }

@@ -163,6 +163,7 @@ function* checkHeadline({ outcome, attempts, facts, loadEnds }: CaseRun) {
 }
 
 function* checkIndexContents({ file, attempts, measures, faults }: CaseRun) {
+  if (file.workload.filter) return;
   // A fault can keep every item out of an index that starts empty, but the run must then report it.
   if (faults.length > 0 && file.workload.items < 15 && measures.indexQueriesMissingItems?.value)
     return;

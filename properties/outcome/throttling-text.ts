@@ -97,7 +97,7 @@ export function describeThrottling(facts: ThrottlingFacts): string {
   const demand =
     facts.demand === undefined || limit === "partition"
       ? ""
-      : `; demand was ${formatDemand(facts.demand, facts)}`;
+      : `; first attempts requested ${formatDemand(facts.demand, facts)}`;
   const outlook =
     affects === "index-updates" && isUnfinished
       ? "; if this goes on, the GSI's queue fills and writes to the table are throttled"

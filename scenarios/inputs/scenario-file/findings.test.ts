@@ -49,7 +49,9 @@ test("each limit of a table is named with its value [long]", async (t) => {
     const { rows, facts } = await run(dynamodb, setup, workload);
     t.regex(
       rows,
-      new RegExp(`^throttling: writes at ${limit}, from .*; demand was about \\d+ WCU$`),
+      new RegExp(
+        `^throttling: writes at ${limit}, from .*; first attempts requested about \\d+ WCU$`,
+      ),
     );
     t.true(Math.abs(facts.throttling![0]!.demand! - 400) < 80);
   }

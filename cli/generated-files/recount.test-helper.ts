@@ -178,6 +178,15 @@ export const hasLostUpdate = (attempts: readonly Attempt[]): boolean =>
       ),
   );
 
+/** True if only one attempt was in trouble, and it still hung after a later one was served. */
+function isSingleHang(waiting: readonly Attempt[], servedAt: number): boolean {
+  const [hung, ...others] = waiting.filter(
+    (it) => !isServed(it) || it.completed - it.invoked >= 250e3,
+  );
+  if (hung === undefined || others.length > 0 || hung.completed <= servedAt) return false;
+  return waiting.some((it) => isServed(it) && it.invoked > hung.invoked);
+}
+
 /** Two failed writes that are further apart do not show that the database was down in between. */
 const maxIdle = 2e6;
 
@@ -197,6 +206,7 @@ export function findLongestStall(
   );
   let longest = { from: 0, length: 0 };
   for (const [limit, waiting] of byNextResponse) {
+    if (isSingleHang(waiting, limit as number)) continue;
     let [from, until] = [0, Number.NEGATIVE_INFINITY];
     for (const write of waiting) {
       const { invoked, completed, error, outcome } = write;

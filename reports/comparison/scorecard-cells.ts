@@ -7,6 +7,7 @@ import type {
 } from "../../properties/comparison-result.ts";
 import { countOf } from "../../properties/number-text.ts";
 import type { OutcomeEntry } from "../../properties/outcome/outcome.ts";
+import { minOutage } from "../../sim/client/outage.ts";
 import { capitalizeFirst } from "../panels/verdict-badge.ts";
 import { findCheckLabel, isPromised } from "./check-names.ts";
 import { formatSystemMetric } from "./metric-text.ts";
@@ -61,7 +62,10 @@ export function describeAvailability(
   const served = `${formatSystemMetric(system, name)} served`;
   if (!hasFaults)
     return { tone: entry.tone === "good" && throttled > 0 ? "degraded" : entry.tone, text: served };
-  const outage = formatSystemMetric(system, "longestOutage");
+  // A shorter wait is only the latency of a request.
+  const outage =
+    getValue(system, "longestOutage") * 1_000 >= minOutage &&
+    formatSystemMetric(system, "longestOutage");
   return { ...entry, detail: outage ? `${served}, longest write outage ${outage}` : served };
 }
 

@@ -18,14 +18,21 @@ import { withAttributes } from "./workload/attributes.ts";
 import { nextRequest, splitIntoSegments } from "./workload/next-call.ts";
 import { isRecorded, type RecordedWorkload } from "./workload/workload.ts";
 
-export function startWorkload(state: ClientState, at: LocalTime, effects: ClientEffects): void {
+/** @param isDelayedStart the client has sent nothing yet, so a log starts with its first entry */
+export function startWorkload(
+  state: ClientState,
+  at: LocalTime,
+  effects: ClientEffects,
+  isDelayedStart = false,
+): void {
   const { workload, loadBegins } = state.setup;
   if (at < loadBegins) {
     const wait = (loadBegins - at) as Duration;
     return effects.setTimer("load-begins", wait, wait);
   }
   if (isRecorded(workload)) {
-    resumeScript(state, workload, at);
+    if (!isDelayedStart || workload.original || workload.reservedIds)
+      resumeRecording(state, workload, at);
     return scheduleNextEntry(state, workload, at, effects);
   }
   const { arrivals } = workload;
@@ -41,7 +48,7 @@ export function onWorkloadTimer(
   effects: ClientEffects,
 ): void {
   const { workload, loadEnds } = state.setup;
-  if (timer === "load-begins") return startWorkload(state, at, effects);
+  if (timer === "load-begins") return startWorkload(state, at, effects, true);
   if (isRecorded(workload)) return onEntry(state, workload, at, effects);
   if (at >= loadEnds) return;
   const { arrivals } = workload;
@@ -59,14 +66,14 @@ export function onWorkloadTimer(
 }
 
 /**
- * Finds where to resume a script, which replays another workload. A client that restarts skips the
+ * Finds where to resume a request log or a script. A client that restarts skips the
  * requests that were due earlier, so it never repeats a request or a reserved ID.
  */
-function resumeScript(state: ClientState, workload: RecordedWorkload, at: LocalTime): void {
-  if ((workload.original ?? workload.reservedIds) === undefined) return;
+function resumeRecording(state: ClientState, workload: RecordedWorkload, at: LocalTime): void {
   const { peer, peers, clients } = state.setup;
   const entries = listClientEntries(workload.arrivals.log, peer, peers);
-  state.position = entries.filter((entry) => getEntryTime(workload, entry) < at).length;
+  while (state.position < entries.length && getEntryTime(workload, entries[state.position]!) < at)
+    state.position += 1;
   if (workload.reservedIds === undefined) return;
   state.count += Math.ceil(workload.reservedIds.firstFree / clients);
   state.scriptedIds = { used: new Map(), firstIds: new Map() };

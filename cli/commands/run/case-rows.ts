@@ -69,13 +69,11 @@ export function listCaseRows(
 }
 
 function isInStandardRows(name: string, facts: CaseFacts): boolean {
-  const { outage, minorityOutage } = facts;
   // A dotted name is a tenant's metric. The standard rows show only the values for all tenants.
   const { topic, states: statedFinding } =
     (name.includes(".") ? undefined : findMetricRecord(name)) ?? {};
-  // A run without writes has no write outage to report.
-  if (statedFinding === "outage")
-    return (outage ?? minorityOutage) !== undefined || facts.writes.acknowledged === 0;
+  // An outage has its own row. Without one, the metric is only the latency of a request.
+  if (statedFinding === "outage") return true;
   if (topic === undefined || topic === "on-demand-cost") return false;
   return topic === "outcome" || topic === "latency" || facts[topic] !== undefined;
 }

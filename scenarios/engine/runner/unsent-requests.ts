@@ -9,7 +9,7 @@ import { isRecorded } from "../../../sim/client/workload/workload.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import type { ClientGroup } from "./client-placement.ts";
 
-type Period = { readonly from: number; until: number };
+type Period = { readonly from: number; until: number; isPause: boolean };
 
 export function recordUnsentRequests(groups: readonly ClientGroup[]) {
   const clients = groups.flatMap((group) => group.clients);
@@ -25,7 +25,8 @@ export function recordUnsentRequests(groups: readonly ClientGroup[]) {
       const open = periods?.find(({ until }) => until > now);
       if (open && (change === "restart" || change === "resume")) open.until = now;
       if (!open && (change === "crash" || change === "pause"))
-        periods?.push({ from: now, until: Number.POSITIVE_INFINITY });
+        periods?.push({ from: now, until: Number.POSITIVE_INFINITY, isPause: true });
+      if (periods && change === "crash") periods.at(-1)!.isPause = false;
     },
   };
   return {
@@ -51,10 +52,10 @@ function estimateUnsent(
   let [planned, missed] = [0, 0];
   for (const [peer, { machine }] of group.clients.entries()) {
     planned += measureDemand(group, peer, group.from, end);
-    for (const { from, until } of stops.get(machine)!) {
-      // A client sends the overdue entries of a recording when it returns.
+    for (const { from, until, isPause } of stops.get(machine)!) {
+      // A paused client sends the overdue entries of a recording when it resumes.
       const { workload } = group;
-      if (isRecorded(workload) && workload.reservedIds === undefined && until < end) continue;
+      if (isRecorded(workload) && isPause && until < end) continue;
       missed += measureDemand(group, peer, Math.max(from, group.from), Math.min(until, end));
     }
   }

@@ -198,7 +198,7 @@ export interface Figure extends CheckDescription {
   judge(
     caseMetrics: Measures,
     earlierCases: ReadonlyMap<string, Measures>,
-    facts?: Pick<CaseFacts, "requests" | "minorityOutage" | "endsInOutage">,
+    facts?: Pick<CaseFacts, "requests" | "minorityOutage" | "endsInOutage" | "possibleOutage">,
   ): Finding;
 }
 

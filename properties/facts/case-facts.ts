@@ -32,6 +32,8 @@ export interface CaseFacts extends SystemFacts {
   readonly readOutage?: OutageFacts;
   /** Writes outside a minority side were still failing at the end, so no limit on outages is met. */
   readonly endsInOutage?: true;
+  /** The length of a write outage that the run cannot rule out, if it exceeds the measured one. */
+  readonly possibleOutage?: number;
   /** The sides of the network partitions that have clients. Absent unless there are two or three. */
   readonly sides?: readonly SideFacts[];
   /** Absent for a leaderless system. */
@@ -84,6 +86,8 @@ export interface OutageFacts {
   readonly isPartial?: true;
   /** Set if another side of a network partition without a single majority served writes meanwhile. */
   readonly isOneSide?: true;
+  /** With `isOneSide`, the number of sides that had an outage at that time, if there were several. */
+  readonly sideCount?: number;
   /** Set if the run had a minority side, but not during this outage. */
   readonly isOutsidePartition?: true;
   /** Set if some writes were acknowledged in that time and later rolled back. */
@@ -115,7 +119,7 @@ export interface LeadershipFacts {
   readonly title: string;
   /** The machines that led at the start. A partitioned table has several. */
   readonly first: readonly string[];
-  /** Each later time that a machine started to serve as leader. */
+  /** Each later time during the workload that a machine started to serve as leader. */
   readonly takeovers: readonly { readonly machine: string; readonly at: number }[];
   /** The takeovers by another machine than the previous leader. */
   readonly failovers: number;

@@ -63,10 +63,14 @@ interface LeaderLog {
   readonly faultStarts: number[];
 }
 
-/** @param roles the roles that may have a status */
+/**
+ * @param roles the roles that may have a status
+ * @param loadEnds the run heals all faults at this time, so later elections are not reported
+ */
 export function recordLeadership(
   { status: readStatus, member }: SystemChecks,
   roles: readonly AnyRole[],
+  loadEnds = Number.POSITIVE_INFINITY,
 ): LeadershipRecorder {
   const watches = member === undefined ? roles : [member.role];
   const replicas = new WeakMap<object, Replica>();
@@ -126,8 +130,10 @@ export function recordLeadership(
         : {
             title,
             first: [...first],
-            takeovers: takeovers.map(({ machine, at }) => ({ machine, at })),
-            failovers: takeovers.filter(({ isFailover }) => isFailover).length,
+            takeovers: takeovers
+              .filter(({ at }) => at < loadEnds)
+              .map(({ machine, at }) => ({ machine, at })),
+            failovers: takeovers.filter(({ isFailover, at }) => isFailover && at < loadEnds).length,
           },
     precedesFailure(time) {
       const next = takeovers.find(({ at }) => at > time)?.at ?? time;

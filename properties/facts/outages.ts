@@ -13,6 +13,7 @@ import type { SimTime } from "../../sim/kernel/time.ts";
 import type { Measures } from "../property.ts";
 import type { CaseFacts, OutageFacts } from "./case-facts.ts";
 import type { LeadershipRecorder } from "./leadership.ts";
+import { findReadOutages, measurePossibleOutage } from "./possible-outage.ts";
 
 /** `equalSides` has the outages of the sides of network partitions without a single majority. */
 type Outages = ReturnType<typeof findOutages>;
@@ -34,13 +35,18 @@ export const getShortestOutage = (usualLatency: number): number =>
 export function measureOutages(
   history: History,
   { loadEnds, usualLatency, explain }: OutageContext,
-): Pick<CaseFacts, "outage" | "minorityOutage" | "readOutage" | "endsInOutage"> & {
+): Pick<
+  CaseFacts,
+  "outage" | "minorityOutage" | "readOutage" | "endsInOutage" | "possibleOutage"
+> & {
   readonly metrics: Measures;
 } {
   const outages = findOutages(history, 0 as SimTime, loadEnds);
   const { minority } = outages;
   const isNoticeable = ({ length }: Outage): boolean => length >= getShortestOutage(usualLatency);
   const longest = selectLongest(outages);
+  const reads = findReadOutages(history, 0 as SimTime, loadEnds);
+  const possibleOutage = measurePossibleOutage(history, outages, reads);
   const isOutsidePartition =
     minority !== undefined &&
     !history.scopes?.isolatedSides?.some(
@@ -55,7 +61,8 @@ export function measureOutages(
   };
   return {
     ...(outage && { outage }),
-    ...findReadOutage(history, loadEnds, Math.max(longest.length, getShortestOutage(usualLatency))),
+    ...(reads && describeReads(reads, Math.max(longest.length, getShortestOutage(usualLatency)))),
+    ...(possibleOutage > longest.length && { possibleOutage }),
     ...(outages.ongoing && { endsInOutage: true }),
     ...(minority &&
       isNoticeable(minority) && { minorityOutage: toOutageFacts(history, minority, true) }),
@@ -73,13 +80,7 @@ export function measureOutages(
 const minReadExcess = 1_000_000;
 
 /** If writes are rare, reads can show that an outage was much longer than the writes do. */
-function findReadOutage(
-  history: History,
-  loadEnds: SimTime,
-  writeOutage: number,
-): Pick<CaseFacts, "readOutage"> {
-  if (!history.scopes?.faults?.length) return {};
-  const outages = findOutages(history, 0 as SimTime, loadEnds, "read");
+function describeReads(outages: Outages, writeOutage: number): Pick<CaseFacts, "readOutage"> {
   const longest = selectLongest(outages);
   const { from, until, length, isUnfinished } = longest;
   if (length - writeOutage < Math.max(minReadExcess, writeOutage / 2)) return {};
@@ -103,13 +104,20 @@ function describeExtent(
   outages: Outages,
   longest: Outage,
   isNoticeable: (outage: Outage) => boolean,
-): Pick<OutageFacts, "isOneSide" | "partitions"> {
+): Pick<OutageFacts, "isOneSide" | "sideCount" | "partitions"> {
   const { table, partitions, equalSides } = outages;
   if (coversOutage(table, longest)) return {};
   const partition = findPartition(outages, longest);
   const isDownOnAllSides =
     partition !== undefined && coversOutage(partitions.get(partition) ?? table, longest);
-  if (equalSides.includes(longest) && !isDownOnAllSides) return { isOneSide: true };
+  if (equalSides.includes(longest) && !isDownOnAllSides) {
+    const concurrent = equalSides.filter(
+      (each) => isNoticeable(each) && each.from < longest.until && longest.from < each.until,
+    );
+    // A side that is part of two network partitions lists the same outage twice.
+    const sideCount = new Set(concurrent.map(({ from }) => from)).size;
+    return { isOneSide: true, ...(sideCount > 1 && { sideCount }) };
+  }
   const affected = [...partitions.values()].filter(isNoticeable).length;
   return { partitions: { affected, total: partitions.size } };
 }

@@ -1,7 +1,7 @@
 /** Measures what the clients on each side of a network partition were served. */
 
 import type { History, Operation } from "../../sim/client/history.ts";
-import { coversOutage, findOutages } from "../../sim/client/outage.ts";
+import { coversOutage, findOutages, type Outage, selectLongest } from "../../sim/client/outage.ts";
 import { isServed, mayWrite } from "../../sim/client/request-classes.ts";
 import {
   groupAttemptsByRequest,
@@ -58,7 +58,9 @@ function summarizeSide(history: History, side: NetworkSide, loadEnds: number): S
   const reads = requests.filter(({ last }) => !mayWrite(last));
   const read = selectDuringPartitions(reads, side, shortestOutage);
   const written = selectDuringPartitions(writes, side, shortestOutage);
-  const outage = findSideOutage({ ...history, operations }, side, loadEnds, shortestOutage);
+  const outage = partitions.every(({ position }) => position === "majority")
+    ? findMajorityOutage(history, side, loadEnds, shortestOutage)
+    : findSideOutage({ ...history, operations }, side, loadEnds, shortestOutage);
   const rolledBack = written.served.filter(({ last }) =>
     history.scopes?.rolledBack?.has(last.request),
   ).length;
@@ -74,6 +76,35 @@ function summarizeSide(history: History, side: NetworkSide, loadEnds: number): S
     ...(outage && { outage }),
   };
 }
+
+/** Measures the whole majority, as the case's outage does, even if `side` is only a part of it. */
+function findMajorityOutage(
+  history: History,
+  side: NetworkSide,
+  loadEnds: number,
+  shortest: number,
+): SideFacts["outage"] {
+  const outages = side.partitions.map((period) => {
+    const found = findOutages(history, 0 as SimTime, loadEnds as SimTime, "write", period);
+    return { table: found.table, longest: selectLongest({ ...found, equalSides: [] }) };
+  });
+  const { table, longest } = outages.sort(
+    (one, other) => other.longest.length - one.longest.length,
+  )[0]!;
+  return longest.length < shortest
+    ? undefined
+    : toSideOutage(longest, !coversOutage(table, longest));
+}
+
+const toSideOutage = (
+  { from, until, isUnfinished }: Outage,
+  isPartial: boolean,
+): SideFacts["outage"] => ({
+  from,
+  until,
+  ...(isUnfinished && { isUnfinished }),
+  ...(isPartial && { isPartial }),
+});
 
 /** @param history only the requests of the side's clients */
 function findSideOutage(
@@ -101,11 +132,10 @@ function findSideOutage(
     )
     .sort((one, other) => other.length - one.length);
   if (longest === undefined) return undefined;
-  const { from, until, isUnfinished } = longest;
   const isPartial = equalSides.every(
     (each) => each.partition !== undefined || !coversOutage(each, longest),
   );
-  return { from, until, ...(isUnfinished && { isUnfinished }), ...(isPartial && { isPartial }) };
+  return toSideOutage(longest, isPartial);
 }
 
 const findLatency = (requests: readonly SentRequest[], share: number): number =>

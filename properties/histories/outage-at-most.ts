@@ -13,6 +13,7 @@ import {
   toMs,
   toSeconds,
 } from "../../sim/kernel/time.ts";
+import { findReadOutages, measurePossibleOutage } from "../facts/possible-outage.ts";
 import { lengthText } from "../number-text.ts";
 import type { Finding, HistoryProperty } from "../property.ts";
 
@@ -38,6 +39,9 @@ export const outageAtMost = (
 
 export const ongoingOutageText = "but writes were still unavailable when the workload ended";
 
+export const describePossibleOutage = (length: number): string =>
+  `but writes were too rare to rule out an outage of ${lengthText(length)}, in which requests hung or failed`;
+
 /** Compares the longest write outage from `start` on with a limit. */
 export function checkOutage(
   history: History,
@@ -47,7 +51,8 @@ export function checkOutage(
 ): Finding {
   const writes = listWriteRequests(history).filter(({ invoked }) => invoked >= start);
   const lastSent = writes.reduce((last, { invoked }) => Math.max(last, invoked), 0) as SimTime;
-  const outages = findOutages(history, start, history.scopes?.loadEnds ?? lastSent);
+  const end = history.scopes?.loadEnds ?? lastSent;
+  const outages = findOutages(history, start, end);
   const { length, from, isUnfinished } =
     scope === "whole-table" ? outages.table : selectLongest(outages);
   const isOpen = isUnfinished && length >= minOutage;
@@ -57,7 +62,13 @@ export function checkOutage(
   const reason = `the longest write outage${side} was ${isOpen ? "at least " : ""}${formatRoundedDuration(length, limit)}, starting at ${toSeconds(from)} s`;
   if (length > limit) return { verdict: "broken", checked, reason, at: from };
   if (isOngoing) return { verdict: "unknown", checked, reason: `${reason}, ${ongoingOutageText}` };
-  if (writes.some(isServed)) return { verdict: "holds", checked, reason };
+  if (writes.some(isServed)) {
+    const reads = findReadOutages(history, start, end);
+    const possible = measurePossibleOutage(history, outages, reads, scope === "whole-table");
+    return possible > limit
+      ? { verdict: "unknown", checked, reason: `${reason}, ${describePossibleOutage(possible)}` }
+      : { verdict: "holds", checked, reason };
+  }
   const when = start === 0 ? "" : ` after ${toSeconds(start)} s`;
   return { verdict: "unknown", checked: 0, reason: `no write was acknowledged${when}` };
 }

@@ -71,7 +71,7 @@ export const availability: MetricRecords = {
     topic: "outcome",
     shown: "if-nonzero",
     description:
-      "Times that another node became the leader or primary. The election at startup does not count.",
+      "Times that another node became the leader or primary. Elections at startup and after the workload do not count.",
   }),
   requestsServed: share("requests served", {
     states: "availability",

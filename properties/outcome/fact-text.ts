@@ -76,18 +76,21 @@ export const describeUnsent = ({ total, notSent }: RequestFacts): string | undef
 export const formatOutageLength = ({ from, until, isUnfinished }: OutageFacts): string =>
   `${isUnfinished ? "at least " : ""}${lengthText(until - from)}`;
 
+const describeSideCount = ({ sideCount }: OutageFacts): string =>
+  sideCount === undefined ? "one side" : countOf(sideCount, "side");
+
 /** Describes the outages of both sides, or returns undefined if there was none. */
 export function describeOutages(facts: CaseFacts): string | undefined {
   const { outage, minorityOutage } = facts;
   const isRolledBack = outage?.hasRolledBackWrites ?? minorityOutage?.hasRolledBackWrites;
   const state = isRolledBack ? "unavailable or rolled back" : "unavailable";
   const formatLength = (each: OutageFacts): string =>
-    `${(each.partitions?.affected ?? 0) > 1 && !each.isUnfinished ? "up to " : ""}${formatOutageLength(each)}`;
+    `${(each.partitions?.affected ?? each.sideCount ?? 0) > 1 && !each.isUnfinished ? "up to " : ""}${formatOutageLength(each)}`;
   const describeAlone = (each: OutageFacts, side: string): string => {
     const keys = describeKeys(each, facts);
     return `writes${keys ? ` to ${keys}` : ""} ${state} for ${formatLength(each)}${side}`;
   };
-  const oneSide = outage?.isOneSide && " on one side of the network partition";
+  const oneSide = outage?.isOneSide && ` on ${describeSideCount(outage)} of the network partition`;
   if (minorityOutage === undefined) return outage && describeAlone(outage, oneSide ?? "");
   if (outage === undefined) return describeAlone(minorityOutage, " on the minority side only");
   // The affected keys differ between the sides.

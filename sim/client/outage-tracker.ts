@@ -34,7 +34,9 @@ type Period = { readonly from: number; readonly until: number };
 
 interface TrackerOptions {
   /** Only an outage that overlaps this period counts. */
-  readonly period?: Period;
+  readonly period?: Period | undefined;
+  /** The clients are known to be cut off, so even one hung write shows an outage. */
+  readonly isIsolated?: true;
   readonly faults: readonly Period[];
 }
 
@@ -46,12 +48,18 @@ export class OutageTracker {
   private readonly from: number;
   private readonly until: number;
   private readonly options: TrackerOptions;
+  /** The invocation times of served writes, in the order of their responses. */
   private readonly servedTimes = new EarliestFirst<number>();
   /** The start of the current wait, or undefined while nothing has been pending since the last write. */
   private waitStart: number | undefined;
   private waitEnd = Number.NEGATIVE_INFINITY;
   private waitingRequests = 0;
   private lastDeclinedAt = Number.NEGATIVE_INFINITY;
+  /** The slow or failed attempts that began in the current wait, and the last such attempt's start. */
+  private delayedAttempts = 0;
+  private lastDelayedAt = Number.NEGATIVE_INFINITY;
+  /** The longest time for which a single attempt hung before a later write overtook it. */
+  private longestHang = 0;
   private longest: Outage;
   /** The longest outage in which at least two requests were waiting. */
   private longestOfSeveral: Outage;
@@ -74,7 +82,11 @@ export class OutageTracker {
     this.waitStart ??= Math.max(invoked, this.from);
     this.waitEnd = Math.max(this.waitEnd, pendingUntil);
     if (startsWaiting) this.waitingRequests += 1;
-    if (servedAt !== undefined && servedAt >= this.from) this.servedTimes.put(servedAt, servedAt);
+    if (servedAt === undefined || servedAt - invoked >= minOutage) {
+      this.delayedAttempts += 1;
+      this.lastDelayedAt = invoked;
+    }
+    if (servedAt !== undefined && servedAt >= this.from) this.servedTimes.put(servedAt, invoked);
   }
 
   finish() {
@@ -90,7 +102,8 @@ export class OutageTracker {
       length >= Math.max(minOutage, this.until - this.waitEnd) &&
       (this.servedTimes.time ?? Number.POSITIVE_INFINITY) > this.until + maxInFlight;
     this.endWait(this.until, !hasRecovered);
-    return { longest: this.longest, longestOfSeveral: this.longestOfSeveral, isOngoing };
+    const { longest, longestOfSeveral, longestHang } = this;
+    return { longest, longestOfSeveral, longestHang, isOngoing };
   }
 
   /** Decides whether the outage ended with the gap before this write, in which none was pending. */
@@ -112,7 +125,21 @@ export class OutageTracker {
 
   private endWaitsUpTo(time: number): void {
     const { servedTimes } = this;
-    while ((servedTimes.time ?? Number.POSITIVE_INFINITY) <= time) this.endWait(servedTimes.take());
+    while ((servedTimes.time ?? Number.POSITIVE_INFINITY) <= time) {
+      const servedAt = servedTimes.time!;
+      if (servedTimes.take() > this.lastDelayedAt) this.dropOvertakenWrites(servedAt);
+      this.endWait(servedAt);
+    }
+  }
+
+  /** A write that still hangs after a later one was served does not show that the database is down. */
+  private dropOvertakenWrites(time: number): void {
+    if (this.options.isIsolated || this.waitEnd - time < minOutage) return;
+    this.waitEnd = time;
+    const length = time - (this.waitStart ?? time);
+    if (this.delayedAttempts > 1 || length < minOutage) return;
+    this.longestHang = Math.max(this.longestHang, length);
+    this.waitStart = undefined;
   }
 
   /** Ends the current wait and keeps it if it is the longest. A pending write starts the next. */
@@ -122,6 +149,7 @@ export class OutageTracker {
     const hadSeveralRequests = this.waitingRequests >= 2;
     this.waitStart = isStillWaiting ? time : undefined;
     this.waitingRequests = isStillWaiting ? 1 : 0;
+    this.delayedAttempts = 0;
     if (from === undefined) return;
     const until = Math.min(time, waitEnd);
     const { period } = this.options;

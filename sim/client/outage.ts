@@ -23,6 +23,8 @@ export interface Outages {
   readonly minority?: Outage;
   /** The longest outage on each side, if there is no single majority side with clients. */
   readonly equalSides: readonly Outage[];
+  /** In µs, the longest wait of a single attempt that a later write overtook. It may hide an outage. */
+  readonly longestHang: number;
   /** Set if writes to the whole table, or to a part of it, were still failing at the end. */
   readonly ongoing?: "table" | "part";
 }
@@ -62,12 +64,17 @@ export const coversOutage = (whole: Outage, part: Outage): boolean =>
   whole.length >= minCoveredFraction * part.length ||
   (whole.length >= minOutage && part.length - whole.length < minOutage);
 
-/** Finds the longest outage in [from, until] for each group of clients and keys. */
+/**
+ * Finds the longest outage in [from, until] for each group of clients and keys.
+ *
+ * @param period limits `table` and `partitions` to the outages that overlap it
+ */
 export function findOutages(
   history: History,
   from: SimTime,
   until: SimTime,
   access: "read" | "write" = "write",
+  period?: { readonly from: number; readonly until: number },
 ): Outages {
   const scopes: OutageScopes = history.scopes ?? {};
   const attempts =
@@ -76,11 +83,13 @@ export function findOutages(
       : history.operations.filter((each) => each.phase === "load" && !mayWrite(each));
   const { retries, hasDelays } = surveyAttempts(attempts);
   const { faults = [] } = scopes;
-  const table = new TableTracker(() => new OutageTracker(from, until, { faults }));
+  const table = new TableTracker(() => new OutageTracker(from, until, { faults, period }));
   // A side's outage begins after its last served write and ends with the next, whenever those are.
   const sideTrackers = (scopes.isolatedSides ?? []).map((side) => ({
     side,
-    tracker: new TableTracker(() => new OutageTracker(from, until, { faults, period: side })),
+    tracker: new TableTracker(
+      () => new OutageTracker(from, until, { faults, period: side, isIsolated: true }),
+    ),
   }));
   for (const attempt of attempts) {
     if (attempt.invoked >= until) break;
@@ -193,7 +202,7 @@ function surveyAttempts(attempts: readonly Operation[]) {
   return { retries, hasDelays };
 }
 
-type TableOutages = Pick<Outages, "table" | "partitions" | "ongoing">;
+type TableOutages = Pick<Outages, "table" | "partitions" | "ongoing" | "longestHang">;
 
 /** Follows the writes of one group of clients, to the whole table and to each of its partitions. */
 class TableTracker {
@@ -225,6 +234,7 @@ class TableTracker {
       ...(partitions.some(({ isOngoing }) => isOngoing) && { ongoing: "part" }),
       ...(table.isOngoing && { ongoing: "table" }),
       table: table.longest,
+      longestHang: table.longestHang,
       // One delayed write does not show that its partition was unavailable.
       partitions: new Map(partitions.map(({ name, longestOfSeveral }) => [name, longestOfSeveral])),
     };

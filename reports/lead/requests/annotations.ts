@@ -136,7 +136,8 @@ function describeOutage({ recording }: CaseView, isOutage: boolean): string {
     minorityOutage === undefined || outage?.isOutsidePartition ? "" : " on the majority side";
   if (!isOutage) return `longest write stall${side}:`;
   const keys = leadership && outage?.partitions ? " on one partition" : " to some keys";
-  if (outage?.isOneSide) return `no write succeeded${outage.isPartial ? keys : ""} on one side for`;
+  if (outage?.isOneSide)
+    return `no write succeeded${outage.isPartial ? keys : ""} on ${outage.sideCount ? "the worst" : "one"} side for`;
   return `no write succeeded${outage?.partitions ? keys : side} for`;
 }
 

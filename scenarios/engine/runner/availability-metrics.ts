@@ -15,6 +15,7 @@ import type { Case, Scenario } from "../scenario.ts";
 import type { Assembled } from "./assemble.ts";
 import type { CaseObservers } from "./case-observers.ts";
 import { toFaultBands } from "./fault-bands.ts";
+import { listPartitions } from "./network-sides.ts";
 import { listNetworkSides } from "./outage-scopes.ts";
 
 const defaultDeadline: number = clientSettings.timeout.default;
@@ -62,8 +63,8 @@ function listClientPartitions(
       clients.map(({ address, machine }) => [address, machine]),
     ),
   );
-  const cuts = schedule
-    .filter(({ kind, from }) => kind === "cut" && from < phases.loadEnds)
+  const cuts = listPartitions(schedule, phases.loadEnds)
+    .filter(({ kind }) => kind === "cut")
     .map((spec) => {
       const sides = listNetworkSides({ ...assembled, schedule: [spec] }, recorders);
       const places = sides.flatMap(({ clients, partitions }, group) =>

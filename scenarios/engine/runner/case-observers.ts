@@ -46,7 +46,7 @@ export function observeCase(
     : undefined;
   const unsent = recordUnsentRequests(assembled.clientGroups);
   const hashes = recordFingerprint();
-  const leaders = recordLeadership(checks, roles);
+  const leaders = recordLeadership(checks, roles, loadEnds);
   const faults = recordFaultBands(assembled, getWorld);
   /** The time at which a role last reported each named event (mark). */
   const lastMarked = new Map<string, number>();

@@ -41,7 +41,10 @@ export interface CaseEvidence {
   /** How many times each coverage mark was reached. */
   readonly marks: ReadonlyMap<string, number>;
   readonly measures: Measures;
-  readonly facts?: Pick<CaseFacts, "requests" | "minorityOutage" | "endsInOutage">;
+  readonly facts?: Pick<
+    CaseFacts,
+    "requests" | "minorityOutage" | "endsInOutage" | "possibleOutage"
+  >;
   /** Metrics of the scenario's earlier cases. */
   readonly others: ReadonlyMap<string, Measures>;
   /** The assertion failure that ended the run early, if any. */

@@ -6,7 +6,7 @@
 
 import type { NetworkSide, SideInPartition } from "../../../properties/client-impact.ts";
 import type { IsolatedSide } from "../../../sim/client/history.ts";
-import { findGroupIndex, isInPlaces } from "../../../sim/faults/link.ts";
+import { findDuplicatePlace, findGroupIndex, isInPlaces } from "../../../sim/faults/link.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Endpoint } from "../../../sim/kernel/fault.ts";
 import type { MachineSpec } from "../../../sim/kernel/topology.ts";
@@ -32,7 +32,7 @@ export function findNetworkSides(
   loadEnds: number,
   layout: RegionLayout = {},
 ): readonly NetworkSide[] {
-  const partitions = schedule.filter(isNetworkPartition).filter(({ from }) => from < loadEnds);
+  const partitions = listPartitions(schedule, loadEnds);
   if (partitions.length === 0) return [];
   const nodes = listStorageNodes(machines, clients);
   const allMembers: readonly Member[] = [...nodes, ...clients];
@@ -74,7 +74,7 @@ export function listIsolatedSides(
   loadEnds: number,
   layout: RegionLayout = {},
 ): readonly IsolatedSide[] {
-  const partitions = schedule.filter(isNetworkPartition).filter(({ from }) => from < loadEnds);
+  const partitions = listPartitions(schedule, loadEnds);
   const nodes = partitions.length === 0 ? [] : listStorageNodes(machines, clients);
   return partitions.flatMap((partition) => {
     const groups = clients.map((client) => findGroup(partition, client));
@@ -97,6 +97,18 @@ export function listIsolatedSides(
     }));
   });
 }
+
+/** While a clog between two groups lasts, it separates them just as a cut does. */
+export const listPartitions = (schedule: readonly FaultSpec[], loadEnds: number) =>
+  schedule
+    .map(
+      (spec): FaultSpec =>
+        spec.kind === "clog" && spec.between && !findDuplicatePlace(spec.between)
+          ? { kind: "cut", groups: spec.between, from: spec.from, until: spec.until }
+          : spec,
+    )
+    .filter(isNetworkPartition)
+    .filter(({ from }) => from < loadEnds);
 
 export const isNetworkPartition = (spec: FaultSpec): spec is NetworkPartition =>
   spec.kind === "cut" || spec.kind === "one-way-cut" || spec.kind === "bridge";

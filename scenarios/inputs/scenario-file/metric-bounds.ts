@@ -1,12 +1,16 @@
 /** Reads one entry of `expect.metrics`, and builds the check of its bounds. */
 
-import { ongoingOutageText } from "../../../properties/histories/outage-at-most.ts";
+import {
+  describePossibleOutage,
+  ongoingOutageText,
+} from "../../../properties/histories/outage-at-most.ts";
 import {
   findMetricRecord,
   getMetricLabel,
   selectMetrics,
 } from "../../../properties/metrics/metric-labels.ts";
 import type { MetricRecord, TableFeature } from "../../../properties/metrics/metric-record.ts";
+import { computeNines } from "../../../properties/metrics/nines.ts";
 import { measureText } from "../../../properties/number-text.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
 import type { Figure, Finding, Measure, Measures } from "../../../properties/property.ts";
@@ -78,6 +82,17 @@ export function readMetricBounds(entry: Entry): FileExpectation {
         (name === "minorityOutage" && max && facts?.minorityOutage?.isUnfinished);
       if (isMet && isOpen)
         return { verdict: "unknown", checked: 1, reason: `${reason}, ${ongoingOutageText}` };
+      const possible = facts?.possibleOutage ?? 0;
+      if (
+        isMet &&
+        limitsOutage &&
+        (name === "longestOutage" ? possible > atMost : toNines(possible) < atLeast)
+      )
+        return {
+          verdict: "unknown",
+          checked: 1,
+          reason: `${reason}, ${describePossibleOutage(possible)}`,
+        };
       return { verdict: isMet ? "holds" : "broken", checked: 1, reason };
     },
   };
@@ -204,3 +219,7 @@ function findMissingFeature(
   const [isPresent, lack] = features[needs];
   return isPresent(table) ? undefined : lack;
 }
+
+const toNines = (outage: number): number =>
+  computeNines({ longestOutage: { value: outage / 1_000, unit: "ms" } }).ninesPerMonth?.value ??
+  Number.POSITIVE_INFINITY;

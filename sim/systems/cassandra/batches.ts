@@ -239,7 +239,7 @@ export function replayBatches(state: NodeState, at: LocalTime, effects: Cassandr
 /**
  * Chooses the nodes that store a logged batch: two live nodes in the local data center, on other
  * racks if possible (`ReplicaPlans`). An empty result means that the batch cannot be logged. At
- * level ANY, the coordinator then logs it itself.
+ * level ANY, or in a data center of one node, the coordinator logs it itself.
  */
 export function chooseBatchLogNodes(
   state: NodeState,
@@ -249,11 +249,11 @@ export function chooseBatchLogNodes(
   const { self, setup, ring } = state;
   const { places } = setup.cluster;
   const location = places[self]!;
-  const others = (ring.split(" ") as Address[]).filter(
-    (node) =>
-      node !== self && places[node]!.dataCentre === location.dataCentre && !isDown(state, node),
+  const peers = (ring.split(" ") as Address[]).filter(
+    (node) => node !== self && places[node]!.dataCentre === location.dataCentre,
   );
-  if (others.length === 0) return level === "ANY" ? [self] : [];
+  const others = peers.filter((node) => !isDown(state, node));
+  if (others.length === 0) return level === "ANY" || peers.length === 0 ? [self] : [];
   if (others.length <= 2) return others;
   const onOtherRacks = others.filter((node) => places[node]!.rack !== location.rack);
   const candidates = onOtherRacks.length >= 2 ? onOtherRacks : others;

@@ -91,7 +91,13 @@ function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
   const { longestOutage, minorityOutage } = measures;
   const reported = 1e3 * Math.max(longestOutage?.value ?? 0, minorityOutage?.value ?? 0);
   const { from, length } = findLongestStall(attempts, loadEnds);
-  if (reported < length - 1e3 && length > 500e3)
+  // Each side of a partition has its own outage, which starts with its own first failed write.
+  const periods = [facts.outage, facts.minorityOutage].flatMap((it) => it ?? []);
+  const covered = periods.reduce(
+    (sum, it) => sum + Math.max(0, Math.min(it.until, from + length) - Math.max(it.from, from)),
+    0,
+  );
+  if (Math.max(reported, covered) < length - 1e3 && length > 500e3)
     yield `too short: ${formatTime(reported)} reported, but writes stalled for ${formatTime(length)} from ${formatTime(from)}`;
   const readStall = findLongestStall(attempts, loadEnds, (each) => !isWrite(each)).length;
   // Reads that stall on the minority side appear in that side's row.

@@ -74,9 +74,13 @@ function countSurvivingCopies(run: RunConditions): number {
 }
 
 export function explainWeakFinalReads(run: RunConditions): string | undefined {
-  const { reads, copies } = getSetup(run).config;
+  const { config, machines } = getSetup(run);
+  const { reads, copies, sloppyQuorum } = config;
   const surviving = countSurvivingCopies(run);
   if (surviving <= 0) return "every disk that held a write may have been lost";
+  const suspectedAt = run.lastMarked.get("peer-failed") ?? 0;
+  if (sloppyQuorum && machines.length > copies && suspectedAt >= run.loadEnds + run.settle)
+    return "peers timed out during the final reads, so substitutes without the data could respond";
   // The final reads wait for hints and for convergence, unless that would take too long.
   const areFinalReadsReliable =
     surviving + reads > copies

@@ -3,6 +3,7 @@
  * store and charts shade.
  */
 
+import { lengthText } from "../../../properties/number-text.ts";
 import { createStatusReader, type Status } from "../../../properties/recorders/role-status.ts";
 import type { FaultBand } from "../../../properties/result.ts";
 import type { NamePlaces } from "../../../sim/faults/fault-formatting.ts";
@@ -87,8 +88,10 @@ function describeActualRestart(
   summary: string,
   restartedAt: number,
 ): Partial<FaultBand> {
-  if (name === "kill" && restartedAt < until)
-    return { until: restartedAt, summary: `${summary} and restarted automatically` };
+  if (name === "kill" && restartedAt < until) {
+    const note = `its supervisor does not wait until ${lengthText(until)}`;
+    return { until: restartedAt, summary: `${summary} and restarted automatically (${note})` };
+  }
   if (restartedAt < until + seconds(1)) return {};
   const reason = name === "kill" ? "and restarted automatically" : "once its shutdown was complete";
   return { until: restartedAt, summary: `${summary} ${reason}` };

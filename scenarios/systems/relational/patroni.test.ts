@@ -120,7 +120,10 @@ test("a kill ends when the supervisor restarts the server", async (t) => {
     const result = await run({ system, faults, duration: "20s" });
     t.like(result, { verdict: "holds", failovers: 0, lost: 0 });
     t.true(result.faults[0]!.until <= latest);
-    t.regex(result.faults[0]!.summary!, /was killed and restarted automatically/);
+    t.regex(
+      result.faults[0]!.summary!,
+      /was killed and restarted automatically \(its supervisor does not wait until 20\ss\)/,
+    );
   }
 });
 

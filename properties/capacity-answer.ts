@@ -59,15 +59,17 @@ export interface RunOutcome {
   readonly isThrottledBothWays?: boolean;
 }
 
+/** @param noun distinguishes the plan's requests from those of a run in the same output */
 export function formatPlanAnswer(
   plan: CapacityPlan,
   targets: CapacityTargets = {},
   opposites: readonly TestedOpposite[] = [],
+  noun = "request",
 ): CapacityAnswer {
   const conflicts = describeConflicts(plan);
   const isServed = !isThrottled(plan, targets.maxThrottled ?? 0);
   const sentences = [
-    describePlanOutcome(plan, conflicts.length > 0),
+    describePlanOutcome(plan, conflicts.length > 0, noun),
     ...describeMainLimit(plan),
     ...describeWorstCase(plan),
     ...describeRecordedEvents(plan),
@@ -84,10 +86,10 @@ export function formatPlanAnswer(
   return { isYes, sentence: [sentence, ...deciding].join(" ") };
 }
 
-function describePlanOutcome(plan: CapacityPlan, hasConflicts: boolean): string {
+function describePlanOutcome(plan: CapacityPlan, hasConflicts: boolean, noun: string): string {
   const { requests, throttledShare, length, caveats } = plan;
   const limit = findFirstLimit(plan);
-  const total = `${countOf(Math.round(requests), "request")} in ${formatLongTime(length)}`;
+  const total = `${countOf(Math.round(requests), noun)} in ${formatLongTime(length)}`;
   if (isThrottled(plan, 0)) {
     // If another limit throttles more, the next sentence names that one.
     const cause =

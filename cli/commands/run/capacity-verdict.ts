@@ -93,13 +93,15 @@ function answerCapacity(
     plan !== undefined && (isStopped || plan.length > length) ? plan.throttledShare : 0;
   const throttledShare = run.requests === 0 ? 0 : run.throttled / run.requests;
   const { isYes, sentence } = usesPlanOnly
-    ? formatPlanAnswer(plan!, targets)
+    ? formatPlanAnswer(plan!, targets, [], "planned request")
     : formatRunAnswer(run, plan, targets);
   const planNote = isStopped
     ? " The run stopped early, so this answer comes from a plan alone."
     : isDisturbed
-      ? " This answer comes from a plan, which leaves out the timeline's faults and backfills."
-      : "";
+      ? " This answer comes from a plan, which uses average request rates and leaves out the timeline's faults and backfills."
+      : usesPlanOnly
+        ? " The run sent no requests, so this answer comes from a plan alone."
+        : "";
   const caveats = usesPlanOnly ? plan!.caveats.map((text) => ` Caveat: ${text}`).join("") : "";
   return {
     isYes,

@@ -88,3 +88,16 @@ test("plan rejects a file that it cannot model", async (t) => {
   t.regex((await run("plan a.yaml")).err, /models only dynamodb/);
   t.regex((await run("plan log.csv")).err, /not a scenario file.*--workload/);
 });
+
+test("an answer from a plan does not present its request count as the run's [long]", async (t) => {
+  const { capacity } = await withFile(
+    t,
+    `systems: dynamodb
+table: { wcu: 500 }
+workload: { rate: "40/s:2s,10/s", writes: 1, keys: 3 }
+client: { attempts: 1 }
+duration: 6s
+faults: [{ at: 1s, crash: leader }]`,
+  ).json("run a.yaml");
+  t.regex(capacity.sentence, /120\splanned requests in 6\ss.*uses average request rates/);
+});

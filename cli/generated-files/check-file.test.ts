@@ -119,3 +119,16 @@ test("a permanent fault stays permanent with a workload flag [long]", async (t) 
   for (const flag of ["--rate=10/s", "--length=6s", "--for=6s"])
     t.is((await rerun("run", file, flag)).code, 1, flag);
 });
+
+test("the headline oracle notices a demand that omits transactions [long]", async (t) => {
+  const file = {
+    systems: ["dynamodb"],
+    table: { wcu: 5 },
+    workload: { rate: "20/s", requests: { get: 1, "transact-get": 1 }, keys: 3 },
+    duration: "6s",
+  };
+  const run = ((await runFile(createTestCli(t), file, 1)) as FileRun).cases[0]!;
+  t.deepEqual([...historyOracles.headline!(run)], []);
+  Object.assign(run.facts.throttling![0]!, { demand: 5 });
+  t.regex([...historyOracles.headline!(run)].join(), /^demand too low/);
+});

@@ -5,6 +5,7 @@ import type { CaseRun } from "./file-run.test-helper.ts";
 import {
   type Attempt,
   countDiscardableWrites,
+  countMinDemand,
   countQueriesMissingItems,
   countStaleReads,
   findLongestStall,
@@ -143,7 +144,7 @@ function* checkHealthyStart(run: CaseRun) {
     yield `outage: it ended at ${formatTime(outage.until)}, before any fault`;
 }
 
-function* checkHeadline({ outcome, attempts, facts, loadEnds }: CaseRun) {
+function* checkHeadline({ file, outcome, attempts, facts, loadEnds }: CaseRun) {
   const problems = {
     "unserved requests": listRequests(attempts).some((each) => !each.some(isServed)),
     "stale reads": countStaleReads(attempts, listServedReads(attempts)).min > 0,
@@ -162,9 +163,13 @@ function* checkHeadline({ outcome, attempts, facts, loadEnds }: CaseRun) {
     if (isClaimed && sides.length > 0 && sides.every(({ outage }) => outage === undefined))
       yield `the ${position} side had no outage: ${text}`;
   }
-  for (const { limit, capacity = 0, demand } of facts.throttling ?? []) {
+  for (const { limit, capacity = 0, demand, resource, access, from, until } of facts.throttling ??
+    []) {
     if (capacity >= 1_000 && demand !== undefined && demand < capacity / 20)
       yield `limit not reached: ${limit} is ${capacity}, and the demand was ${demand}`;
+    if (demand === undefined || resource.kind === "gsi" || listRegions(file).length > 0) continue;
+    const min = countMinDemand(attempts, access, from, Math.min(until, loadEnds));
+    if (demand < 0.9 * min) yield `demand too low: ${demand} reported, at least ${min} recounted`;
   }
 }
 

@@ -13,6 +13,7 @@ interface Access {
   readonly key: string;
   readonly argument?: unknown;
   readonly result?: unknown;
+  readonly bytes?: number;
 }
 
 export interface Attempt extends Access {
@@ -28,6 +29,7 @@ export interface Attempt extends Access {
   readonly neededHealing?: true;
   readonly condition?: unknown;
   readonly version?: number;
+  readonly units?: number;
   readonly siblings?: readonly unknown[];
   readonly parts?: readonly Access[];
   readonly range?: { index?: string; limit?: number; isPart?: true; startAfter?: string };
@@ -218,4 +220,24 @@ export function findLongestStall(
     }
   }
   return longest;
+}
+
+/** Returns a lower bound on the units per second that first attempts on items requested. */
+export function countMinDemand(
+  attempts: readonly Attempt[],
+  access: string,
+  from: number,
+  until: number,
+): number {
+  let total = 0;
+  for (const [first] of listRequests(attempts)) {
+    const { invoked, range, parts, units, outcome } = first!;
+    if (invoked < from || invoked > until || range?.index) continue;
+    if (isWrite(first!) !== (access === "write")) continue;
+    const price = ({ bytes = 1 }: Access) => Math.ceil(bytes / 1_024);
+    if (outcome === "ok" && units) total += units;
+    else if (parts) total += parts.reduce((sum, part) => sum + 2 * price(part), 0);
+    else total += access === "write" ? price(first!) : 0.5;
+  }
+  return (total * 1e6) / (until - from);
 }

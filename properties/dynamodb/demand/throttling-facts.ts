@@ -7,9 +7,9 @@ import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-
 import { indexTable, isIndexTable } from "../../../sim/systems/dynamodb/tables.ts";
 import type { LimitKind, NoSplitReason, ThrottlingFacts } from "../../facts/table-facts.ts";
 import { listWorkloadOperations } from "../../metrics/workload-operations.ts";
-import { writeUnits } from "../../rules/capacity-units.ts";
 import type { ObservedRun } from "../../system-checks.ts";
 import { parseResourceName } from "../resource-names.ts";
+import { type ItemAccess, listItemAccesses, measureDemand, minWindow } from "./requested-units.ts";
 
 interface Period {
   readonly from: number;
@@ -174,14 +174,17 @@ function describeCause(
   const { table, access, capacities } = exceeded;
   const isIndexWrite = isIndexTable(table) && access === "write";
   const [capacity, laterCapacity] = [capacities[0], capacities.at(-1)];
-  const requests = listFirstAttempts(exceeded, run);
+  const [base] = table.split("/");
+  const requests = listAttempts(exceeded, run)
+    .flatMap(listItemAccesses)
+    .filter(({ item }) => item?.table === base);
   const window = { from: period.from, until: Math.min(period.until, log.loadEnds) };
   const demand = isIndexWrite ? undefined : measureDemand(requests, window);
   const hotKey =
     exceeded.limit !== "partition"
       ? undefined
       : isIndexWrite
-        ? findHotIndexKey(table, requests, run)
+        ? findHotIndexKey(table, listFirstAttempts(exceeded, run), run)
         : findHotKey(throttled, requests, window);
   const isSplit = [...log.splits.values()].some((each) => each.table === table);
   const noSplit =
@@ -195,41 +198,31 @@ function describeCause(
   };
 }
 
-/** Writes to a table count as requests to its GSIs. */
-export function listFirstAttempts(
-  { table, access }: Pick<ExceededLimit, "table" | "access">,
-  { history }: ObservedRun,
+type Resource = Pick<ExceededLimit, "table" | "access">;
+
+/** Writes to a table count as requests to its GSIs, and reads of an LSI as reads of its table. */
+function listAttempts(
+  { table, access }: Resource,
+  { history, world }: ObservedRun,
 ): readonly Operation[] {
-  const [base, index] = table.split("/");
+  const [base = "", index] = table.split("/");
+  const spec = world.playing(storageNode)[0]?.state.setup.tables.get(base);
+  const findGsi = ({ range }: Operation) =>
+    spec?.indexes?.some(({ kind, name }) => kind === "local" && name === range?.index)
+      ? undefined
+      : range?.index;
   return listWorkloadOperations(history.operations).filter(
     (each) =>
-      each.attempt === 0 &&
-      each.item?.table === base &&
-      (access === "write" ? mayWrite(each) : !mayWrite(each) && each.range?.index === index),
+      (each.parts ?? [each]).some(({ item }) => item?.table === base) &&
+      (access === "write" ? mayWrite(each) : !mayWrite(each) && findGsi(each) === index),
   );
 }
 
+/** Omits transactions, whose cancellation reasons do not name the limit that throttled them. */
+export const listFirstAttempts = (resource: Resource, run: ObservedRun): readonly Operation[] =>
+  listAttempts(resource, run).filter(({ attempt, parts }) => attempt === 0 && parts === undefined);
+
 type Window = Pick<Period, "from" | "until">;
-
-/** The shortest window in which demand is measured, in µs. A shorter one would show only a burst. */
-const minWindow = 1_000_000;
-
-/** A request that did not run is assumed to cost as much as those that did. */
-function measureDemand(
-  requests: readonly Operation[],
-  { from, until }: Window,
-): number | undefined {
-  if (until - from < minWindow) return undefined;
-  const inWindow = requests.filter(({ invoked }) => invoked >= from && invoked <= until);
-  const served = requests.filter(({ outcome }) => outcome === "ok");
-  const costs =
-    served.length > 0
-      ? served.map(({ units = 0 }) => units)
-      : inWindow.flatMap(({ bytes }) => (bytes === undefined ? [] : writeUnits(0, bytes)));
-  if (costs.length === 0 || inWindow.length === 0) return undefined;
-  const meanCost = costs.reduce((sum, cost) => sum + cost, 0) / costs.length;
-  return (inWindow.length * meanCost * 1e6) / (until - from);
-}
 
 /** Returns the value that more than half of the list has, if there is one. */
 function findMajority(values: readonly (string | undefined)[]): string | undefined {
@@ -240,7 +233,7 @@ function findMajority(values: readonly (string | undefined)[]): string | undefin
 
 function findHotKey(
   throttled: readonly Operation[],
-  requests: readonly Operation[],
+  requests: readonly ItemAccess[],
   window: Window,
 ): ThrottlingFacts["hotKey"] {
   const key = findMajority(

@@ -255,3 +255,34 @@ test("each replacement of a failed replica is reported", async (t) => {
   t.is(measures.fullyReplicatedAfter!.value, slowest / 1e6);
   t.true(slowest < 8e6);
 });
+
+const withLsi = "sortKey: day, indexes: [{name: local, sortKey: total}]";
+// Each workload has 40 requests per second on items of 20 KB. A transaction has two items.
+for (const [name, table, workload, expected] of [
+  ["write transactions", "wcu: 1", "requests: {put: 1, transact-put: 1}", 20 * 20 + 20 * 80],
+  [
+    "read transactions",
+    "wcu: 50",
+    "requests: {get: 1, transact-get: 1}, reads: strong",
+    20 * 5 + 20 * 12,
+  ],
+  ["scans", "wcu: 100", "requests: {get: 1, scan: 1}, reads: strong", 20 * 5 + 20 * 25],
+  ["batches", "wcu: 50", "requests: get, batch: 2, reads: strong", 40 * 5],
+  [
+    "LSI reads",
+    `wcu: 100, ${withLsi}`,
+    "requests: query, index: local, sortKeys: 1, reads: strong",
+    40 * 5,
+  ],
+] as const) {
+  test(`the demand on a table includes ${name} [long]`, async (t) => {
+    const { facts } = await run(
+      dynamodb,
+      `table: {${table}}`,
+      `workload: {rate: 40/s, itemBytes: 20KB, keys: 5, ${workload}}`,
+      "duration: 6s",
+    );
+    const { demand } = facts.throttling![0]!;
+    t.true(Math.abs(demand! / expected - 1) < 0.2, `${demand}`);
+  });
+}

@@ -198,7 +198,10 @@ export interface Figure extends CheckDescription {
   judge(
     caseMetrics: Measures,
     earlierCases: ReadonlyMap<string, Measures>,
-    facts?: Pick<CaseFacts, "requests" | "minorityOutage" | "endsInOutage" | "possibleOutage">,
+    facts?: Pick<
+      CaseFacts,
+      "requests" | "minorityOutage" | "localOutage" | "endsInOutage" | "possibleOutage"
+    >,
   ): Finding;
 }
 

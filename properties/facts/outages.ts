@@ -5,6 +5,7 @@ import {
   coversOutage,
   findOutages,
   isOnMinoritySide,
+  listWriteRequests,
   minOutage,
   type Outage,
   selectLongest,
@@ -13,7 +14,13 @@ import type { SimTime } from "../../sim/kernel/time.ts";
 import type { Measures } from "../property.ts";
 import type { CaseFacts, OutageFacts } from "./case-facts.ts";
 import type { LeadershipRecorder } from "./leadership.ts";
-import { findReadOutages, measurePossibleOutage } from "./possible-outage.ts";
+import { findLocalOutage } from "./local-outage.ts";
+import {
+  findReadOutages,
+  isUndersampled,
+  measurePossibleOutage,
+  minExcess,
+} from "./possible-outage.ts";
 
 /** `equalSides` has the outages of the sides of network partitions without a single majority. */
 type Outages = ReturnType<typeof findOutages>;
@@ -37,7 +44,7 @@ export function measureOutages(
   { loadEnds, usualLatency, explain }: OutageContext,
 ): Pick<
   CaseFacts,
-  "outage" | "minorityOutage" | "readOutage" | "endsInOutage" | "possibleOutage"
+  "outage" | "minorityOutage" | "localOutage" | "readOutage" | "endsInOutage" | "possibleOutage"
 > & {
   readonly metrics: Measures;
 } {
@@ -53,11 +60,23 @@ export function measureOutages(
       ({ from, until, hasOtherClients }) =>
         hasOtherClients && from < longest.until && longest.from < until,
     );
+  const local = findLocalOutage(history, loadEnds, longest);
+  const { scopes = {} } = history;
+  const listWrites = () => listWriteRequests(history, scopes.startsWrite);
+  // A single hung write says nothing about the length of this outage.
+  const shownByReads = possibleOutage > outages.longestHang ? possibleOutage : 0;
   const outage = isNoticeable(longest) && {
     ...toOutageFacts(history, longest, false),
     ...describeExtent(outages, longest, isNoticeable),
     ...(isOutsidePartition && { isOutsidePartition }),
-    ...describeFailover(outages, longest, explain),
+    ...(isUndersampled(
+      history,
+      listWrites().filter((each) => !isOnMinoritySide(scopes, each)),
+      longest,
+      shownByReads,
+    )
+      ? { isLowerBound: true as const }
+      : describeFailover(outages, longest, explain)),
   };
   return {
     ...(outage && { outage }),
@@ -65,7 +84,24 @@ export function measureOutages(
     ...(possibleOutage > longest.length && { possibleOutage }),
     ...(outages.ongoing && { endsInOutage: true }),
     ...(minority &&
-      isNoticeable(minority) && { minorityOutage: toOutageFacts(history, minority, true) }),
+      isNoticeable(minority) && {
+        minorityOutage: {
+          ...toOutageFacts(history, minority, true),
+          ...(isUndersampled(
+            history,
+            selectIsolated(history, listWrites(), minority),
+            minority,
+          ) && { isLowerBound: true }),
+        },
+      }),
+    ...(local &&
+      isNoticeable(local.outage) && {
+        localOutage: {
+          places: local.places,
+          ...toOutageFacts({ ...history, operations: local.writes }, local.outage, false),
+          ...(isUndersampled(history, local.writes, local.outage) && { isLowerBound: true }),
+        },
+      }),
     metrics: {
       longestOutage: { value: longest.length / 1_000, unit: "ms" },
       outageBegins: { value: longest.from / 1_000_000, unit: "s" },
@@ -76,14 +112,20 @@ export function measureOutages(
   };
 }
 
-/** In µs. Reads and writes sample an outage at different times, so small differences are chance. */
-const minReadExcess = 1_000_000;
+/** Selects all writes of the clients that were on a minority side during the outage. */
+function selectIsolated({ scopes }: History, writes: History["operations"], outage: Outage) {
+  const sides = scopes!.isolatedSides!.filter(
+    ({ from, until, hasOtherClients }) =>
+      hasOtherClients && from < outage.until && outage.from < until,
+  );
+  return writes.filter(({ process }) => sides.some(({ clients }) => clients.has(process)));
+}
 
 /** If writes are rare, reads can show that an outage was much longer than the writes do. */
 function describeReads(outages: Outages, writeOutage: number): Pick<CaseFacts, "readOutage"> {
   const longest = selectLongest(outages);
   const { from, until, length, isUnfinished } = longest;
-  if (length - writeOutage < Math.max(minReadExcess, writeOutage / 2)) return {};
+  if (length - writeOutage < Math.max(minExcess, writeOutage / 2)) return {};
   const isPartial = !coversOutage(outages.table, longest);
   return {
     readOutage: {

@@ -1,6 +1,6 @@
 /** Finds the write outage that a run cannot rule out, because its writes were too rare to measure it. */
 
-import type { History } from "../../sim/client/history.ts";
+import type { History, Operation } from "../../sim/client/history.ts";
 import {
   findOutages,
   isOnMinoritySide,
@@ -11,6 +11,32 @@ import {
 } from "../../sim/client/outage.ts";
 import { isServed } from "../../sim/client/request-classes.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
+
+/** In µs. Groups of requests sample an outage at different times, so small differences are chance. */
+export const minExcess = 1_000_000;
+
+/**
+ * True if the outage may have been clearly longer than measured, because no write was sent for a
+ * while before or after it, or because reads show an outage of `possible` µs.
+ */
+export function isUndersampled(
+  { scopes: { faults = [], loadEnds } = {} }: History,
+  writes: readonly Operation[],
+  { from, until, length }: Outage,
+  possible = 0,
+): boolean {
+  const starts = faults.map((fault) => fault.from).filter((start) => start < until);
+  if (starts.length === 0) return false;
+  let earliest = Math.max(Math.min(from, ...starts), ...starts.filter((start) => start <= from));
+  let latest: number = loadEnds ?? until;
+  for (const write of writes) {
+    const { invoked, completed = until } = write;
+    if (invoked < from) earliest = Math.max(earliest, Math.min(completed, from));
+    if (invoked >= until || (completed >= until && isServed(write)))
+      latest = Math.min(latest, Math.max(invoked, until));
+  }
+  return Math.max(latest - earliest, possible) - length >= Math.max(minExcess, length / 10);
+}
 
 export const findReadOutages = (history: History, from: SimTime, until: SimTime) =>
   history.scopes?.faults?.length ? findOutages(history, from, until, "read") : undefined;

@@ -2,7 +2,7 @@
 
 import type { History, Operation } from "../../sim/client/history.ts";
 import { coversOutage, findOutages, type Outage, selectLongest } from "../../sim/client/outage.ts";
-import { isServed, mayWrite } from "../../sim/client/request-classes.ts";
+import { classifyFailure, isServed, mayWrite } from "../../sim/client/request-classes.ts";
 import {
   groupAttemptsByRequest,
   type SentRequest,
@@ -64,6 +64,14 @@ function summarizeSide(history: History, side: NetworkSide, loadEnds: number): S
   const rolledBack = written.served.filter(({ last }) =>
     history.scopes?.rolledBack?.has(last.request),
   ).length;
+  const sent = requests.filter(({ invoked }) =>
+    partitions.some(({ from, until }) => from <= invoked && invoked < until),
+  );
+  const servedAfterHeal =
+    sent.filter(({ last }) => isServed(last)).length - read.served.length - written.served.length;
+  const throttledWrites = sent.filter(
+    ({ last }) => mayWrite(last) && classifyFailure(last)?.cause === "throttled",
+  ).length;
   const [position, ...otherPositions] = new Set(partitions.map((each) => each.position));
   return {
     ...(position && otherPositions.length === 0 && { position }),
@@ -71,6 +79,8 @@ function summarizeSide(history: History, side: NetworkSide, loadEnds: number): S
       regions.length > 0 ? { kind: "region", names: regions } : { kind: "zone", names: zones },
     reads: { sent: read.sent, served: read.served.length },
     writes: { sent: written.sent, served: written.served.length },
+    ...(servedAfterHeal > 0 && { servedAfterHeal }),
+    ...(throttledWrites > 0 && { throttledWrites }),
     ...(rolledBack > 0 && { rolledBack }),
     ...(written.served.length > 0 && { writeLatency: findLatency(written.served, 0.5) }),
     ...(outage && { outage }),

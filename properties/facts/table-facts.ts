@@ -102,6 +102,9 @@ export interface SideFacts {
   readonly places: { readonly kind: "region" | "zone"; readonly names: readonly string[] };
   readonly reads: ServedCount;
   readonly writes: ServedCount;
+  /** The requests served only after the heal, including those too fast to count as `sent`. */
+  readonly servedAfterHeal?: number;
+  readonly throttledWrites?: number;
   /** The served writes that were later rolled back. Absent if there were none. */
   readonly rolledBack?: number;
   /** The median latency of the writes that were served. */

@@ -13,8 +13,10 @@ import {
   toMs,
   toSeconds,
 } from "../../sim/kernel/time.ts";
+import { findLocalOutage } from "../facts/local-outage.ts";
 import { findReadOutages, measurePossibleOutage } from "../facts/possible-outage.ts";
 import { lengthText } from "../number-text.ts";
+import { describeLocalOutage } from "../outcome/fact-text.ts";
 import type { Finding, HistoryProperty } from "../property.ts";
 
 /** "any-partition" also counts an outage of a single partition of the table. */
@@ -61,6 +63,12 @@ export function checkOutage(
   const side = outages.minority === undefined ? "" : " outside the minority side";
   const reason = `the longest write outage${side} was ${isOpen ? "at least " : ""}${formatRoundedDuration(length, limit)}, starting at ${toSeconds(from)} s`;
   if (length > limit) return { verdict: "broken", checked, reason, at: from };
+  const local =
+    start === 0 && scope !== "whole-table" && findLocalOutage(history, end, selectLongest(outages));
+  if (local && local.outage.length > limit) {
+    const text = describeLocalOutage({ places: local.places, ...local.outage });
+    return { verdict: "broken", checked, reason: text, at: local.outage.from };
+  }
   if (isOngoing) return { verdict: "unknown", checked, reason: `${reason}, ${ongoingOutageText}` };
   if (writes.some(isServed)) {
     const reads = findReadOutages(history, start, end);

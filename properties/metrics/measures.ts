@@ -45,7 +45,7 @@ export const computeRunMetrics = (observed: Observed): Measures => measureRun(ob
 
 export type ClientFacts = Pick<
   CaseFacts,
-  "requests" | "outage" | "minorityOutage" | "endsInOutage" | "possibleOutage"
+  "requests" | "outage" | "minorityOutage" | "localOutage" | "endsInOutage" | "possibleOutage"
 >;
 
 /** Like `computeRunMetrics`, but also returns the facts that come from the same pass. */

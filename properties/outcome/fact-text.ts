@@ -12,6 +12,8 @@ import type {
   StalenessFacts,
   WriteFacts,
 } from "../facts/case-facts.ts";
+import { minExcess } from "../facts/possible-outage.ts";
+import type { SideFacts } from "../facts/table-facts.ts";
 import { countOf, countText, lengthText, shareText } from "../number-text.ts";
 
 export const sumFailures = (failures: readonly FailureCount[]): number =>
@@ -73,26 +75,60 @@ export const describeUnsent = ({ total, notSent }: RequestFacts): string | undef
     : `about ${shareText(notSent / (total + notSent))} of the workload not sent by stopped clients`;
 
 /** For example, "1.50 s" or "at least 12 s". */
-export const formatOutageLength = ({ from, until, isUnfinished }: OutageFacts): string =>
-  `${isUnfinished ? "at least " : ""}${lengthText(until - from)}`;
+export const formatOutageLength = ({
+  from,
+  until,
+  isUnfinished,
+  isLowerBound,
+}: OutageFacts): string =>
+  `${isUnfinished || isLowerBound ? "at least " : ""}${lengthText(until - from)}`;
 
 const describeSideCount = ({ sideCount }: OutageFacts): string =>
   sideCount === undefined ? "one side" : countOf(sideCount, "side");
 
-/** Describes the outages of both sides, or returns undefined if there was none. */
+export const describePlaces = ({ kind, names }: SideFacts["places"]): string =>
+  `${kind === "region" ? "" : `zone${names.length > 1 ? "s" : ""} `}${joinWithAnd(names)}`;
+
+export function describeLocalOutage(outage: NonNullable<CaseFacts["localOutage"]>): string {
+  const { places, from, hasRolledBackWrites } = outage;
+  const worst = places.names.length > 1 ? " in the worst case" : "";
+  return `writes from ${describePlaces(places)} unavailable${hasRolledBackWrites ? " or rolled back" : ""} for ${formatOutageLength(outage)}${worst} (starting at ${lengthText(from)})`;
+}
+
+/** Returns undefined if there was no write outage. */
 export function describeOutages(facts: CaseFacts): string | undefined {
+  const { outage, ...others } = facts;
+  const local = facts.localOutage;
+  if (local === undefined) return describeSideOutages(facts);
+  // While one zone's writes fail, each pause between the other zones' writes looks like an outage.
+  const isPause =
+    outage &&
+    !outage.phases &&
+    outage.from >= local.from &&
+    outage.until <= local.until &&
+    outage.until - outage.from < minExcess;
+  return [describeLocalOutage(local), describeSideOutages(isPause ? others : facts)]
+    .filter(Boolean)
+    .join(", and ");
+}
+
+function describeSideOutages(facts: CaseFacts): string | undefined {
   const { outage, minorityOutage } = facts;
   const isRolledBack = outage?.hasRolledBackWrites ?? minorityOutage?.hasRolledBackWrites;
   const state = isRolledBack ? "unavailable or rolled back" : "unavailable";
   const formatLength = (each: OutageFacts): string =>
-    `${(each.partitions?.affected ?? each.sideCount ?? 0) > 1 && !each.isUnfinished ? "up to " : ""}${formatOutageLength(each)}`;
+    `${(each.partitions?.affected ?? each.sideCount ?? 0) > 1 && !each.isUnfinished && !each.isLowerBound ? "up to " : ""}${formatOutageLength(each)}`;
   const describeAlone = (each: OutageFacts, side: string): string => {
     const keys = describeKeys(each, facts);
     return `writes${keys ? ` to ${keys}` : ""} ${state} for ${formatLength(each)}${side}`;
   };
   const oneSide = outage?.isOneSide && ` on ${describeSideCount(outage)} of the network partition`;
   if (minorityOutage === undefined) return outage && describeAlone(outage, oneSide ?? "");
-  if (outage === undefined) return describeAlone(minorityOutage, " on the minority side only");
+  if (outage === undefined)
+    return describeAlone(
+      minorityOutage,
+      ` on the minority side${facts.localOutage ? "" : " only"}`,
+    );
   // The affected keys differ between the sides.
   const describeSide = (each: OutageFacts, side: string): string => {
     const keys = describeKeys(each, facts);
@@ -123,7 +159,7 @@ function describeKeys({ partitions, isPartial }: OutageFacts, { leadership }: Ca
   // If every partition was affected, they were unavailable at different times.
   return affected === total
     ? "single partitions"
-    : `${bound}${countText(affected)} of ${countOf(total, "partition")}`;
+    : `${bound}${countText(affected)} of ${countOf(total, "written partition")}`;
 }
 
 /** For example, "1.09 s of failure detection, 4 ms of election, …". Empty phases are left out. */

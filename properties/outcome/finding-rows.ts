@@ -48,7 +48,7 @@ export function listFindingRows(result: CaseResult, maxEntries = 3): readonly Fi
         ],
       );
   });
-  return [...(facts.sides ?? []).map(describeSide), ...rows];
+  return [...(facts.sides ?? []).map((side) => describeSide(side, facts)), ...rows];
 }
 
 function listThrottlingRows({ throttling = [], splits = [] }: CaseFacts): readonly RowGroup[] {

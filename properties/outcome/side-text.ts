@@ -1,11 +1,10 @@
 /** The wording of the sides of a network partition. */
 
-import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import type { SideInPartition } from "../client-impact.ts";
 import type { CaseFacts } from "../facts/case-facts.ts";
 import type { SideFacts } from "../facts/table-facts.ts";
 import { countOf, lengthText, shareText } from "../number-text.ts";
-import { formatOutageLength } from "./fact-text.ts";
+import { describePlaces, formatOutageLength } from "./fact-text.ts";
 
 export const positionNames: Readonly<Record<SideInPartition["position"], string>> = {
   majority: "majority side",
@@ -19,13 +18,17 @@ export const positionNames: Readonly<Record<SideInPartition["position"], string>
 };
 
 /** Returns the name of a side and what its clients saw during the network partition. */
-export function describeSide(side: SideFacts): readonly [name: string, text: string] {
+export function describeSide(
+  side: SideFacts,
+  facts: CaseFacts,
+): readonly [name: string, text: string] {
   const { position, places, reads, writes, rolledBack, writeLatency, outage } = side;
-  const { kind, names } = places;
-  const place =
-    kind === "region"
-      ? joinWithAnd(names)
-      : `zone${names.length > 1 ? "s" : ""} ${joinWithAnd(names)}`;
+  const { servedAfterHeal, throttledWrites } = side;
+  const { names } = places;
+  const sameOutage = [facts.outage, facts.minorityOutage].find(
+    (each) => each?.from === outage?.from && each?.until === outage?.until,
+  );
+  const lateRequests = servedAfterHeal && countOf(servedAfterHeal, "request");
   const shares = (
     [
       [writes, "write"],
@@ -36,19 +39,24 @@ export function describeSide(side: SideFacts): readonly [name: string, text: str
     .map(([{ sent, served }, noun]) => `${shareText(served / sent)} of ${countOf(sent, noun)}`);
   const findings = [
     shares.length === 0
-      ? "sent no requests while partitioned"
+      ? `sent ${lateRequests ?? "no requests"} while partitioned`
       : `served ${shares.join(" and ")} while partitioned`,
+    lateRequests && shares.length === 0 && "served just after the network healed",
+    lateRequests &&
+      reads.served + writes.served < reads.sent + writes.sent &&
+      `${lateRequests} waited until the network healed`,
+    throttledWrites && `${countOf(throttledWrites, "write")} throttled`,
     rolledBack !== undefined && `${countOf(rolledBack, "write")} later rolled back`,
     writeLatency !== undefined && `write p50 ${lengthText(writeLatency)}`,
     outage === undefined
-      ? writes.sent > 0 && "no write outage"
-      : `write outage of ${formatOutageLength(outage)}${outage.isPartial ? " for some keys" : ""}`,
+      ? writes.served > 0 && "no write outage"
+      : `write outage of ${formatOutageLength(sameOutage ?? outage)}${outage.isPartial ? " for some keys" : ""}`,
   ];
   const text = findings.filter(Boolean).join(", ");
   const name = position === undefined ? "one side" : positionNames[position];
   return [
     position === "region" && names.length > 1 ? "Regions" : name,
-    names.length === 0 ? text : `${place}: ${text}`,
+    names.length === 0 ? text : `${describePlaces(places)}: ${text}`,
   ];
 }
 

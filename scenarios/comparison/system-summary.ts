@@ -70,8 +70,12 @@ export function summarizeSystemRun(
   const stale = load.filter(({ request }) => staleRequests.has(request));
   const metrics = selectComparedMetrics(result.measures, load, world);
   const lowerBounds = [
-    ...(facts.outage?.isUnfinished ? ["longestOutage"] : []),
-    ...(facts.minorityOutage?.isUnfinished ? ["minorityOutage"] : []),
+    ...(facts.outage?.isUnfinished || facts.outage?.isLowerBound || facts.localOutage
+      ? ["longestOutage"]
+      : []),
+    ...(facts.minorityOutage?.isUnfinished || facts.minorityOutage?.isLowerBound
+      ? ["minorityOutage"]
+      : []),
     ...((metrics.appliedTwice?.value ?? 0) > 0 ? ["appliedTwice"] : []),
   ].filter((metric) => metric in metrics);
   const smallSamples = Object.entries({

@@ -218,6 +218,8 @@ export interface OutageScopes {
   readonly loadEnds?: SimTime;
   /** The groups of clients that a network partition separated from storage nodes, except a sole majority side. */
   readonly isolatedSides?: readonly IsolatedSide[];
+  /** The zone and Region of each client, by display name. */
+  readonly clientPlaces?: ReadonlyMap<string, { zone: string; region: string | undefined }>;
   /** Returns the table partition or shard that holds the item. */
   findPartition?(attempt: Operation): string | undefined;
   /** The acknowledged writes that a server later rolled back. They never end an outage. */

@@ -129,7 +129,9 @@ function formatCell(
   const isLowerBound =
     findMetricRecord(metric)?.states === "outage" &&
     [outage, minorityOutage].some(
-      (each) => each?.isUnfinished && each.until - each.from === Math.round(measure.value * 1_000),
+      (each) =>
+        (each?.isUnfinished || each?.isLowerBound) &&
+        each.until - each.from === Math.round(measure.value * 1_000),
     );
   return `${isLowerBound ? "≥ " : ""}${formatMetric(metric, measure)}`;
 }
@@ -189,7 +191,8 @@ export function listCaseNotes(result: RunResult): readonly string[] {
     const outage = findEarlyStop(each) ? undefined : describeOutages(facts);
     const phases = each === leadCase && facts.outage && describePhases(facts.outage);
     if (outage && phases) add(`${outage} (${phases})`, "degraded", noteRanks.explainedOutage);
-    else if (outage && !hasOutageColumn) add(outage, "degraded", noteRanks.outage);
+    else if (outage && (!hasOutageColumn || facts.localOutage))
+      add(outage, "degraded", noteRanks.outage);
     // A scenario that chooses its own metrics explains its failures in its answer.
     if (lead?.metrics === undefined && !findEarlyStop(each)) {
       const hasFailureNote = shown.some(({ failure }) => failure === "failed");

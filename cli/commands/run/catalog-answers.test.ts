@@ -108,7 +108,7 @@ test("the outage of one partition is shown although the others serve writes [lon
   const { from, until, partitions } = facts!.outage!;
   t.true(partitions!.affected < partitions!.total);
   t.is(Math.round((until - from) / 1e4), 180);
-  t.regex(text, /writes to \d of \d partitions unavailable for (up to )?1\.80 s/);
+  t.regex(text, /writes to \d of \d written partitions unavailable for (up to )?1\.80 s/);
   const isServedMeanwhile = readAttempts(folder, name).some(
     ({ kind, outcome, invoked, completed }) =>
       kind === "put" && outcome === "ok" && invoked > from && completed < until,

@@ -43,7 +43,7 @@ export interface CaseEvidence {
   readonly measures: Measures;
   readonly facts?: Pick<
     CaseFacts,
-    "requests" | "minorityOutage" | "endsInOutage" | "possibleOutage"
+    "requests" | "minorityOutage" | "localOutage" | "endsInOutage" | "possibleOutage"
   >;
   /** Metrics of the scenario's earlier cases. */
   readonly others: ReadonlyMap<string, Measures>;

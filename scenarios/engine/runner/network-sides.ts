@@ -137,13 +137,15 @@ function findGroup(partition: NetworkPartition, member: Endpoint): number {
   return group === partition.sides.length ? unaffected : group;
 }
 
+export const locateZone = (zone: string, { regions = {}, findRegion }: RegionLayout) =>
+  Object.keys(regions).find((name) => regions[name]!.includes(zone)) ?? findRegion?.(zone);
+
 function listWholeRegions(
   zones: readonly string[],
   otherZones: ReadonlySet<string>,
-  { regions = {}, findRegion }: RegionLayout,
+  layout: RegionLayout,
 ): readonly string[] | undefined {
-  const locate = (zone: string): string | undefined =>
-    Object.keys(regions).find((name) => regions[name]!.includes(zone)) ?? findRegion?.(zone);
+  const locate = (zone: string) => locateZone(zone, layout);
   const names = [...new Set(zones.map(locate))];
   const isSplit = [...otherZones].some((zone) => names.includes(locate(zone)));
   return names.length === 0 || isSplit || names.includes(undefined)

@@ -12,11 +12,16 @@ import {
 import type { World } from "../../../sim/kernel/observer.ts";
 import { at, type SimTime } from "../../../sim/kernel/time.ts";
 import type { Assembled } from "./assemble.ts";
-import { findNetworkSides, listIsolatedSides, type RegionLayout } from "./network-sides.ts";
+import {
+  findNetworkSides,
+  listIsolatedSides,
+  locateZone,
+  type RegionLayout,
+} from "./network-sides.ts";
 
 /** Must be called while `world` still has the states of its roles. */
 export function createOutageScopes(
-  { system, schedule, faults, deployment, clientGroups, phases }: Assembled,
+  { system, schedule, faults, deployment, clientGroups, phases, regions }: Assembled,
   world: World,
   recorders: readonly Recorder[],
   { precedesFailure }: LeadershipRecorder,
@@ -33,6 +38,12 @@ export function createOutageScopes(
   return {
     loadEnds: Math.min(at(phases.loadEnds), world.now) as SimTime,
     faults: faults.map(({ from, until }) => ({ from, until })),
+    clientPlaces: new Map(
+      clients.map(({ address, zone }) => [
+        address,
+        { zone, region: locateZone(zone, { ...layout, regions }) },
+      ]),
+    ),
     ...(sides.length > 0 && { isolatedSides: sides }),
     ...(locate && { findPartition: ({ key, item = { key } }) => locate(item) }),
     ...(rolledBack.length > 0 && { rolledBack: new Set(rolledBack), precedesFailure }),

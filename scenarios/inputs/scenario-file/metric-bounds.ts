@@ -12,6 +12,7 @@ import {
 import type { MetricRecord, TableFeature } from "../../../properties/metrics/metric-record.ts";
 import { computeNines } from "../../../properties/metrics/nines.ts";
 import { measureText } from "../../../properties/number-text.ts";
+import { describeLocalOutage } from "../../../properties/outcome/fact-text.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
 import type { Figure, Finding, Measure, Measures } from "../../../properties/property.ts";
 import type { System } from "../../../sim/kernel/system.ts";
@@ -83,11 +84,16 @@ export function readMetricBounds(entry: Entry): FileExpectation {
       if (isMet && isOpen)
         return { verdict: "unknown", checked: 1, reason: `${reason}, ${ongoingOutageText}` };
       const possible = facts?.possibleOutage ?? 0;
-      if (
-        isMet &&
-        limitsOutage &&
-        (name === "longestOutage" ? possible > atMost : toNines(possible) < atLeast)
-      )
+      const exceeds = (length: number) =>
+        limitsOutage && (name === "longestOutage" ? length > atMost : toNines(length) < atLeast);
+      const local = facts?.localOutage;
+      if (isMet && local && exceeds(local.until - local.from))
+        return {
+          verdict: "unknown",
+          checked: 1,
+          reason: `${reason}, but ${describeLocalOutage(local)}`,
+        };
+      if (isMet && exceeds(possible))
         return {
           verdict: "unknown",
           checked: 1,

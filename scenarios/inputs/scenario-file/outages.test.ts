@@ -37,7 +37,7 @@ test("a count of partitions belongs to one side, and each side has one value [lo
   );
   t.regex(
     text,
-    /^writes unavailable .* majority side \(\d of 4 partitions\) and .* minority side$/,
+    /^writes unavailable .* majority side \(\d of 4 written partitions\) and .* minority side$/,
   );
   t.deepEqual(sides!.find(({ position }) => position === "minority")!.outage, minorityOutage);
 });

@@ -45,6 +45,10 @@ test("each history oracle notices a falsified result [long]", async (t) => {
     outage: ({ measures }) => Object.assign(measures.longestOutage, { value: 100 }),
     "healthy-start": (copy) => Object.assign(copy, { faults: [] }),
     headline: ({ outcome }) => Object.assign(outcome, { tone: "good" }),
+    "final-reads": ({ attempts, facts }) => {
+      facts.writes.losses = [];
+      for (const attempt of attempts) if (attempt.phase === "audit") attempt.result = null;
+    },
     "no-faults": (copy) => {
       Object.assign(copy, { faults: [], system: "mongodb" });
       copy.facts.writes.losses.push({ kind: "missing", count: 1 });

@@ -5,6 +5,7 @@ import type { CaseRun } from "./file-run.test-helper.ts";
 import {
   type Attempt,
   countDiscardableWrites,
+  countItemsMissingWrites,
   countMinDemand,
   countQueriesMissingItems,
   countStaleReads,
@@ -186,6 +187,21 @@ function* checkIndexContents({ file, attempts, measures, faults }: CaseRun) {
     yield `empty index: ${queries.length} queries returned nothing`;
 }
 
+function* checkFinalReads({ file, attempts, facts }: CaseRun) {
+  // A database deletes an expired item without a request.
+  const expires = file.table?.ttl ?? file.settings?.timeToLive;
+  const reads = attempts.filter(
+    ({ phase, kind, outcome, result }) =>
+      phase === "audit" && kind === "get" && outcome === "ok" && !(expires && result === null),
+  );
+  const recounted = countItemsMissingWrites(attempts, reads);
+  // A client's own overwrite leaves the latest put in place, so it explains no such item.
+  const losses = facts.writes.losses.filter(({ kind }) => kind !== "lost-updates");
+  const reported = losses.reduce((sum, { count }) => sum + count, 0);
+  if (reported < recounted)
+    yield `unreported missing writes: ${reported} reported, but the final reads of ${recounted} items lack one`;
+}
+
 function isLossByDesign(kind: string, count: number, { file, system, attempts }: CaseRun): boolean {
   if (kind === "lost-updates" && hasRequest(file, /read-then-put/)) return true;
   // Dynamo deletes only the versions that the client has read.
@@ -227,5 +243,6 @@ export const historyOracles: Readonly<Record<string, (run: CaseRun) => Iterable<
   outage: checkOutage,
   "healthy-start": checkHealthyStart,
   headline: checkHeadline,
+  "final-reads": checkFinalReads,
   "no-faults": checkWithoutFaults,
 };

@@ -128,6 +128,24 @@ export function countStaleReads(attempts: readonly Attempt[], reads: readonly At
 }
 
 /**
+ * Counts the items whose final read certainly lacks an acknowledged write: its value is that of a
+ * replaced write, or it is below the number of increments of a counter that was never reset.
+ */
+export function countItemsMissingWrites(attempts: readonly Attempt[], reads: readonly Attempt[]) {
+  const writesByItem = groupBy(listItemWrites(attempts), getItemName);
+  const incomplete = reads.filter((read) => {
+    const writes = (writesByItem.get(getItemName(read)) ?? []).map(({ parts: _, ...it }) => it);
+    const changes = writes.filter(({ completed }) => completed !== 0);
+    if (!changes.length || changes.some((it) => it.kind !== "update" || it.argument !== 1))
+      return countStaleReads(writes, [read]).min > 0;
+    const due = changes.filter((it) => it.outcome === "ok" && it.completed < read.invoked);
+    const initial = Number(writes.find(({ completed }) => completed === 0)?.argument ?? 0);
+    return (read.siblings ?? [read.result]).every((value) => Number(value) < initial + due.length);
+  });
+  return new Set(incomplete.map(getItemName)).size;
+}
+
+/**
  * Counts the index queries that certainly lack an acknowledged item. The history has no attributes,
  * so only items that were written once and that another query of the same key returned are counted.
  */

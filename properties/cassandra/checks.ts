@@ -8,13 +8,19 @@ import { getReplicas } from "../../sim/systems/cassandra/placement.ts";
 import type { Row, Share } from "../../sim/systems/cassandra/rows.ts";
 import { recordDiskBacklog } from "../disk-backlog.ts";
 import { groupByRole } from "../fault-target-checks.ts";
+import type { RunConditions } from "../guarantee.ts";
 import { messageGroups } from "../message-groups.ts";
 import type { World } from "../property.ts";
 import { boundClockSkew } from "../reordered-writes.ts";
 import { listQueriedIndexes } from "../staleness/index-definition.ts";
 import type { Highlight, RoleStatus, SystemChecks } from "../system-checks.ts";
 import { describeCassandraCopies } from "./copies.ts";
-import { explainRingChange, explainWeakFinalReads, findStalenessCause } from "./exemptions.ts";
+import {
+  explainRingChange,
+  explainWeakFinalReads,
+  findStalenessCause,
+  overlapsAllWrites,
+} from "./exemptions.ts";
 import { cassandraGuarantees } from "./guarantees.ts";
 import { cassandraAgreedWritesAreSeen } from "./invariants/cassandra-agreed-writes-are-seen.ts";
 import { cassandraBatchesAreAtomic } from "./invariants/cassandra-batches-are-atomic.ts";
@@ -30,6 +36,7 @@ import { cassandraUnavailableIsJustified } from "./invariants/cassandra-unavaila
 import { cassandraWritesReachTheirLevel } from "./invariants/cassandra-writes-reach-their-level.ts";
 import { recordCassandra } from "./metrics.ts";
 import { cassandraTiming } from "./timing.ts";
+import { getTracker } from "./tracking/cluster-tracker.ts";
 import { recordCassandraVersions } from "./version-recorder.ts";
 
 /** Reads an item from all of its current replicas. Former replicas keep stale rows. */
@@ -38,7 +45,9 @@ const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world, fa
   const rows = new Map(views.map(({ address, state }) => [address, state.rows]));
   const { state } = views[0]!;
   const { timeToLive, clockError } = state.setup.config;
+  const { keys } = getTracker(world);
   return {
+    mayHaveLostAllCopies: (item) => keys.get(itemName(item))?.mayHaveLostAllCopies === true,
     read(item) {
       const key = itemName(item);
       return listLatestValues(
@@ -64,6 +73,16 @@ function listLatestValues(rows: readonly Row[]): readonly (Value | undefined)[] 
   const shares = cells.flatMap((cell) => Object.entries<Share>(cell.shares ?? {}));
   const latest = new Map(shares.sort(([, one], [, other]) => one.clock - other.clock));
   return [[...latest.values()].reduce((sum, { count }) => sum + count, 0)];
+}
+
+function explainMissedCopies(run: RunConditions): string | undefined {
+  // A ring change without streaming hides rows from clients until an operator repairs them.
+  if (explainRingChange(run)) return undefined;
+  const reason = explainWeakFinalReads(run);
+  if (reason === undefined || overlapsAllWrites(run, "strong")) return reason;
+  return overlapsAllWrites(run, "strong", false)
+    ? "other replicas lost their unsynced commit log or their disk, and have not been repaired"
+    : "reads at this level can miss it, and the other replicas have not been repaired";
 }
 
 /** All nodes have the same status, because there is no leader. */
@@ -127,8 +146,7 @@ export const cassandraChecks: SystemChecks = {
           .join())
     );
   },
-  // A ring change without streaming hides rows from clients until an operator repairs them.
-  explainWeakFinalReads: (run) => (explainRingChange(run) ? undefined : explainWeakFinalReads(run)),
+  explainWeakFinalReads: explainMissedCopies,
   explainStaleReads: findStalenessCause,
   // A table with a counter column cannot have an index.
   listIndexes: ({ workloads }) => listQueriedIndexes(workloads, false),

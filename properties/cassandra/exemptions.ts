@@ -73,7 +73,7 @@ export function explainPlainWrites({ history }: RunConditions): string | undefin
 }
 
 /** Whether a read at this consistency, from any data center, contacts a surviving copy of every acknowledged write. */
-function overlapsAllWrites(
+export function overlapsAllWrites(
   { world }: RunConditions,
   consistency: string | undefined,
   countsLostCopies = true,

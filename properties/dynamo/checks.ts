@@ -12,7 +12,7 @@ import { messageGroups } from "../message-groups.ts";
 import type { World } from "../property.ts";
 import type { Highlight, RoleStatus, SystemChecks } from "../system-checks.ts";
 import { describeDynamoCopies, listHeld } from "./copies.ts";
-import { explainStaleReads, explainWeakFinalReads } from "./exemptions.ts";
+import { countWiped, explainStaleReads, explainWeakFinalReads } from "./exemptions.ts";
 import { dynamoGuarantees } from "./guarantees.ts";
 import { dynamoDropsOnlyReplacedVersions } from "./invariants/dynamo-drops-only-replaced-versions.ts";
 import { dynamoKeepsAcknowledged } from "./invariants/dynamo-keeps-acknowledged.ts";
@@ -56,9 +56,10 @@ export const highlights: readonly Highlight[] = [
 ];
 
 /** Reads the versions of an item on all machines, without those that another version replaces. */
-const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world }) => {
+const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world, faults }) => {
   const states = world.playing(node).map(({ state }) => state);
   return {
+    mayHaveLostAllCopies: () => countWiped({ faults }) >= states[0]!.setup.config.writes,
     read(item) {
       const { config } = states[0]!.setup;
       const versions = [...new Set(states.flatMap((state) => listHeld(state, itemName(item))))];

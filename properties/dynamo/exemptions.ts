@@ -21,7 +21,7 @@ import { computeAntiEntropyTime, computeGossipTime, dynamoTiming } from "./timin
 export const getSetup = ({ world }: RunConditions): NodeSetup =>
   world.playing(node)[0]!.state.setup;
 
-const countWiped = ({ faults }: RunConditions): number =>
+export const countWiped = ({ faults }: Pick<RunConditions, "faults">): number =>
   new Set(faults.flatMap((fault) => (fault.kind === "wipe" ? [fault.machine] : []))).size;
 
 const explainLostFlushedWrites = ({ faults }: RunConditions): string | undefined =>

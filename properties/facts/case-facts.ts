@@ -144,6 +144,7 @@ export interface WriteFacts {
  * "undone-deletes" are not reflected in the final data. "lost-updates" are increments that a
  * counter lacks, and "overwritten" ones lost to another Region. "lost-additions" are set elements.
  * "conflicts" are puts and deletes that a concurrent write in another Region replaced.
+ * "unread" writes remain on some replica, but the final reads did not return them.
  */
 export type LossKind =
   | "rolled-back"
@@ -152,6 +153,7 @@ export type LossKind =
   | "lost-updates"
   | "overwritten"
   | "conflicts"
+  | "unread"
   | "lost-additions";
 
 export interface Loss {

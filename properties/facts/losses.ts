@@ -1,11 +1,16 @@
 /** Derives what became of a case's acknowledged writes from its metrics and checks. */
 
+import type { OverwriteCounts } from "../histories/overwrite-causes.ts";
 import type { CaseResult, PropertyResult } from "../result.ts";
 import type { Loss, LossKind, WriteFacts } from "./case-facts.ts";
 
 export const survivalCheck = "acknowledged-writes-survive";
 
-type MeasuredWrites = Pick<CaseResult, "measures" | "properties" | "evidence">;
+type MeasuredWrites = Pick<CaseResult, "measures" | "properties" | "evidence"> & {
+  /** Why the final reads may miss a write that a replica has. */
+  readonly weakReadCause?: string | undefined;
+  readonly overwrites?: OverwriteCounts | undefined;
+};
 
 /** The final data does not show a lost write that was overwritten, but a rollback counts all that it removes. */
 export const countRolledBack = ({ measures }: Pick<CaseResult, "measures">): number | undefined =>
@@ -45,6 +50,7 @@ function listLosses(result: MeasuredWrites): readonly Loss[] {
     overwritten,
     // The increments that were overwritten are among the conflicts.
     conflicts: overwritten > 0 ? 0 : read("writeConflicts"),
+    unread: read("missedByFinalReads"),
     "lost-additions": Math.round(read("additions") * read("lostAdditions")),
   };
   return (Object.entries(counts) as [LossKind, number][])
@@ -67,9 +73,17 @@ const isUpdateCountExact = ({ measures }: MeasuredWrites): boolean =>
   !measures.expiredItems?.value &&
   measures.transactionsPerSecond === undefined;
 
+function explainOverwrites(counts: OverwriteCounts | undefined): string {
+  const race = "clients overwrote values that had changed since their read";
+  if (!counts?.afterStaleRead) return race;
+  return counts.afterFreshRead === 0
+    ? "clients overwrote values that their stale reads had missed"
+    : `${race}, or that a stale read had missed`;
+}
+
 function explainLoss(
   kind: LossKind,
-  { measures, properties, evidence }: MeasuredWrites,
+  { measures, properties, evidence, weakReadCause, overwrites }: MeasuredWrites,
 ): string | undefined {
   const failures = properties.filter(({ verdict }) => verdict === "broken");
   if (kind === "rolled-back") return "rolled back, because the new primary had not received them";
@@ -79,13 +93,16 @@ function explainLoss(
   if (failures.some(isSuspect)) return undefined;
   switch (kind) {
     case "overwritten":
+      return "the last writer wins when Regions update an item concurrently, so counters lack these increments";
     case "conflicts":
-      return "the last writer wins when Regions update an item concurrently";
+      return "the last writer wins between Regions; unlike an increment, a put or delete replaces the whole item, so data is lost only if it depended on the old value";
+    case "unread":
+      return weakReadCause && `still on at least one replica, but ${weakReadCause}`;
     case "lost-updates":
       // Otherwise, the cause of the lost writes may explain the lost updates too.
       return !measures.lostUpdates || measures.lost?.value || countRolledBack({ measures })
         ? undefined
-        : "clients overwrote values that had changed since their read";
+        : explainOverwrites(overwrites);
     case "lost-additions":
       return failures.find(({ aspect }) => aspect === "loss")?.because;
     case "missing":

@@ -21,7 +21,7 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
   source: "ATC '22, §5.1 (durability); claims W2, F1",
 
   judge(history) {
-    const { acknowledged, readBack, preloaded, items, lost } = assessDurability(history);
+    const { acknowledged, readBack, preloaded, items, lost, undecided } = assessDurability(history);
     const [checked, unchecked] = [readBack + preloaded, acknowledged - readBack];
     const first = lost[0];
     if (first === undefined) {
@@ -29,6 +29,10 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
       if (unread > 0) {
         const reason = `${counted(unread, "item")} could not be read at the end of the run`;
         return { verdict: "unknown", checked, reason, isIncomplete: true };
+      }
+      if (undecided > 0) {
+        const reason = `a fault may have destroyed every copy of up to ${counted(undecided, "write")} that later writes replaced`;
+        return { verdict: "unknown", checked, reason };
       }
       const uncheckedNote =
         unchecked === 0 ? "" : `; ${counted(unchecked, "write")} could not be checked`;

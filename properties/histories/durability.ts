@@ -8,7 +8,7 @@ import { splitHistoryByItem } from "./by-item.ts";
 import { findLostAdditions } from "./counter-bounds.ts";
 import { type FinalValue, listWrittenItems, type WrittenItem } from "./final-values.ts";
 import { countOverwrittenAdditions, isMultiRegionCounter } from "./overwritten-updates.ts";
-import { getEffectDeadline, mayProduce } from "./possible-writes.ts";
+import { getEffectDeadline, getOperationItem, mayProduce } from "./possible-writes.ts";
 
 export interface Durability {
   /** The item writes of the workload that were acknowledged. */
@@ -19,6 +19,10 @@ export interface Durability {
   readonly preloaded: number;
   /** The number of distinct items among the writes that `readBack` and `preloaded` count. */
   readonly items: number;
+  /** The writes that a final read missed although the replicas have not lost them. */
+  readonly unread: number;
+  /** The writes that a fault may have destroyed before a later write hid the loss. */
+  readonly undecided: number;
   /** In the order of invocation. */
   readonly lost: readonly LostWrite[];
   /**
@@ -40,19 +44,27 @@ const cache = new WeakMap<History, Durability>();
 export function assessDurability(history: History): Durability {
   const cached = cache.get(history);
   if (cached !== undefined) return cached;
-  const counts = { acknowledged: 0, readBack: 0, preloaded: 0, items: 0 };
+  const counts = { acknowledged: 0, readBack: 0, preloaded: 0, items: 0, unread: 0, undecided: 0 };
   const lost: LostWrite[] = [];
   let overwrittenUpdates: number | undefined;
   for (const item of iterateItems(history)) {
     const itemResult = checkItem(item, history);
     const overwritten = countOverwrittenAdditions(item);
     if (overwritten !== undefined) overwrittenUpdates = (overwrittenUpdates ?? 0) + overwritten;
+    if (item.weakRead !== undefined) {
+      const missed = checkItem({ ...item, finalValues: [item.weakRead] }, history).lost;
+      counts.unread += Math.max(0, missed.size - itemResult.lost.size);
+    }
+    const mayHideLoss =
+      !itemResult.isSum &&
+      history.finalState?.mayHaveLostAllCopies?.(getOperationItem(item.writes[0]!));
     const before = counts.readBack + counts.preloaded;
     for (const write of item.writes) {
       if (write.outcome !== "ok") continue;
       if (write.phase === "load") counts.acknowledged += 1;
       if (getEffectDeadline(write) >= itemResult.checkedUntil) continue;
-      if (write.phase === "load") counts.readBack += 1;
+      const isUndecided = mayHideLoss && !itemResult.lost.has(write) && !isFinal(write, item);
+      if (write.phase === "load") counts[isUndecided ? "undecided" : "readBack"] += 1;
       else if (isPreload(write)) counts.preloaded += 1;
     }
     if (counts.readBack + counts.preloaded > before) counts.items += 1;
@@ -80,6 +92,9 @@ export const findLostWrites = (history: History): Operation[] =>
 function* iterateItems(history: History): Generator<WrittenItem, void> {
   for (const part of splitHistoryByItem(history)) yield* listWrittenItems(part);
 }
+
+const isFinal = (write: Operation, { finalValues }: WrittenItem): boolean =>
+  finalValues.some(({ values }) => values.some((value) => mayProduce(write, value)));
 
 /** Preloaded items appear in the history as puts at time 0 that no client sent. */
 const isPreload = ({ phase, invoked }: Operation): boolean => phase === "service" && invoked === 0;

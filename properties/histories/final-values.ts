@@ -20,6 +20,8 @@ export interface WrittenItem {
   /** The writes to the item in all Regions, including those of transactions. */
   readonly writes: Operation[];
   readonly finalValues: FinalValue[];
+  /** A final read that may be stale, so that it shows what clients see but not what was lost. */
+  weakRead?: FinalValue;
 }
 
 /** Lists the items that were written. The replicas of a global table count as one item. */
@@ -35,10 +37,12 @@ export function listWrittenItems(history: History): Iterable<WrittenItem> {
   for (const write of finalState?.serviceWrites ?? []) items.get(write.key)?.writes.push(write);
   for (const read of findFinalReads(history).values()) {
     const { key, invoked, completed, siblings, result } = read;
-    if (finalState?.overridesFinalReads && finalState.read(getOperationItem(read)).length > 0)
-      continue;
+    const item = items.get(getRegionlessItemName(read));
+    if (item === undefined) continue;
     const finalValue = { key, invoked, completed, values: siblings ?? [result] };
-    items.get(getRegionlessItemName(read))?.finalValues.push(finalValue);
+    if (finalState?.overridesFinalReads && finalState.read(getOperationItem(read)).length > 0)
+      item.weakRead = finalValue;
+    else item.finalValues.push(finalValue);
   }
   if (finalState !== undefined)
     for (const item of items.values()) inspectReplicas(item, finalState);

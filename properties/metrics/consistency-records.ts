@@ -97,6 +97,10 @@ export const consistency: MetricRecords = {
     },
   ),
   acknowledgedThrownAway: count("acknowledged writes rolled back", only("relational"), loss),
+  missedByFinalReads: count("writes missed by the final reads", loss, zeroIfAbsent, compared, {
+    description:
+      "Acknowledged writes that a replica still has, but that the final reads (of up to 400 items) did not return. They are not in `lost`.",
+  }),
   lostUpdates: count("updates lost", loss, zeroIfAbsent, {
     description: "Increments that a read-modify-write overwrote.",
   }),

@@ -124,11 +124,12 @@ function estimateUsualLatency(
  * `overwrittenUpdates` is omitted unless an item was incremented in several Regions.
  */
 function measureLostWrites(history: History): Record<string, Measure> {
-  const { lost, readBack, overwrittenUpdates } = assessDurability(history);
+  const { lost, unread, readBack, overwrittenUpdates } = assessDurability(history);
   const deletes = lost.filter(({ kind }) => kind === "delete").length;
   return {
     lost: toCount(lost.length),
     ...(deletes > 0 && { lostDeletes: toCount(deletes) }),
+    ...(unread > 0 && { missedByFinalReads: toCount(unread) }),
     writesReadBack: toCount(readBack),
     ...(overwrittenUpdates !== undefined && { overwrittenUpdates: toCount(overwrittenUpdates) }),
   };

@@ -153,7 +153,16 @@ function listHarms({
 function describeOtherAspects({ tone, statedHarms = [] }: Label, aspects: Aspects): string {
   const { facts, availability, consistency, losses, lags } = aspects;
   const { anomalies, weakReads, guarantee, isComplete } = consistency;
-  const harms = [...(availability?.harms ?? []), ...lags, anomalies[0] ?? weakReads[0], losses[0]]
+  const unread = facts.writes.losses.some(({ kind }) => kind === "unread")
+    ? losses.slice(1).find((each) => each.tone === "degraded")
+    : undefined;
+  const harms = [
+    ...(availability?.harms ?? []),
+    ...lags,
+    anomalies[0] ?? weakReads[0],
+    losses[0],
+    unread,
+  ]
     .filter((each) => each !== undefined)
     .filter(({ text }) => !statedHarms.some((stated) => stated.text === text));
   const isReassuring = tone === "degraded" && harms.every((each) => each.tone !== "bad");
@@ -193,8 +202,8 @@ function findLesserHarm(aspects: Aspects): Label | undefined {
   if (harms[0] === undefined) {
     const state = areRegionsWritable(facts) ? "every Region stayed writable" : "available";
     const prefix = availability === undefined ? "" : `${state}, but `;
-    const conflicts = facts.writes.losses[0]?.kind === "conflicts" ? losses[0] : undefined;
-    const lesser = toLabel(conflicts ?? lags[0]) ?? weakRead;
+    const loss = facts.writes.losses.length > 0 ? losses[0] : undefined;
+    const lesser = toLabel(loss ?? lags[0]) ?? weakRead;
     return (
       toLabel(otherChecks[0]) ??
       (lesser && { ...lesser, text: prefix + lesser.text }) ??

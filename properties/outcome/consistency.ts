@@ -49,7 +49,8 @@ export function describeConsistency(
 ): ConsistencyFindings {
   const repeats = describeRepeats(facts.writes);
   const isRetried = readMetric(result, "retries") > 0 && !hasInjectedBug(result);
-  const hasCounterFacts = repeats !== undefined || facts.writes.losses.length > 0;
+  const hasCounterFacts =
+    repeats !== undefined || facts.writes.losses.some(({ kind }) => kind !== "unread");
   const anomalies = [
     ...(repeats === undefined ? [] : [bad(repeats, "loss", isRetried ? repeatCause : undefined)]),
     ...violations.filter(

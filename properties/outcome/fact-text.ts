@@ -186,6 +186,7 @@ const lossWordings: Readonly<Record<LossKind, readonly [noun: string, fate: stri
   "lost-updates": ["update", "lost"],
   overwritten: ["update", "overwritten"],
   conflicts: ["write", "overwritten by another Region"],
+  unread: ["write", "missed by the final reads"],
   "lost-additions": ["added item", "lost"],
 };
 

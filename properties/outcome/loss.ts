@@ -21,7 +21,11 @@ export function qualifyReason(
   { name, reason }: Pick<PropertyResult, "name" | "reason">,
   result: Metrics,
 ): string {
-  if (name !== survivalCheck || !hasHiddenLosses(result)) return reason;
+  if (name !== survivalCheck) return reason;
+  const unread = readMetric(result, "missedByFinalReads");
+  if (unread > 0)
+    reason += `; the final reads missed ${countOf(unread, "write")} that a replica still has`;
+  if (!hasHiddenLosses(result)) return reason;
   const hidden =
     (countRolledBack(result) ?? 0) > readMetric(result, "lost")
       ? "all that were rolled back"
@@ -36,8 +40,13 @@ export function listLosses(
   violations: readonly Violation[],
 ): readonly Harm[] {
   // A put replaces the whole item in any case, so a conflict harms only some applications.
+  // A repair can restore a write that a replica still has.
   const counted = losses.map((loss) =>
-    (loss.kind === "conflicts" ? degraded : bad)(describeLoss(loss), "loss", loss.cause),
+    (["conflicts", "unread"].includes(loss.kind) ? degraded : bad)(
+      describeLoss(loss),
+      "loss",
+      loss.cause,
+    ),
   );
   // These checks count the same writes as the facts do.
   const repeats = ({ check }: Violation): boolean =>

@@ -202,6 +202,7 @@ export function describeLoss(system: ComparedSystem): GuaranteeEntry | undefined
       ["lost", "write", "missing at the end"],
       ["writeConflicts", "write", "overwritten by another Region"],
       ["lostIncrements", "increment", "lost"],
+      ["missedByFinalReads", "write", "missed by the final reads"],
     ] as const
   )
     .filter(([name]) => getValue(system, name) > 0)

@@ -204,6 +204,8 @@ export interface FinalState {
   read(item: ItemKey): readonly (Value | undefined)[];
   /** True if the final reads may be stale, so that only the replicas show what was lost. */
   readonly overridesFinalReads?: boolean;
+  /** True if a fault may have destroyed every copy of an acknowledged write to the item. */
+  mayHaveLostAllCopies?(item: ItemKey): boolean;
   /** If every write expires, the shortest time for which it is visible, in µs. */
   readonly timeToLive?: number;
   /** Puts and deletes that the system made itself and that are not among the operations. */

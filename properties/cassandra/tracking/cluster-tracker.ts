@@ -119,6 +119,7 @@ export class ClusterTracker {
     this.maxClock = Math.max(this.maxClock, event?.at ?? actor.clock);
     this.losses.observe(move);
     this.hasLostData = this.losses.hasLostDisk;
+    if (this.hasLostData || this.losses.unsynced.length > 0) this.recordKeysWithoutCopies();
     this.ring.observe(move, this.hasLostData, this.world.now);
     if (event === undefined) this.pending.set(actor.address, new Map());
     if (event?.kind !== "message")
@@ -136,6 +137,16 @@ export class ClusterTracker {
 
   listReplicas(key: string, ring = this.ring.ring): readonly Address[] {
     return getReplicas({ setup: this.setup, ring }, key);
+  }
+
+  private recordKeysWithoutCopies(): void {
+    for (const [key, log] of this.keys) {
+      const mayBeGone = ({ by, diskLosses, quorum, timestamp }: Confirmation): boolean =>
+        by === "acknowledged" &&
+        this.losses.countMachinesSince(diskLosses, key) >=
+          Math.max(1, quorum.total, log.listHolders(timestamp).length);
+      log.mayHaveLostAllCopies ||= log.confirmations.some(mayBeGone);
+    }
   }
 
   /** An upper bound on the copies of a write that may have been destroyed since it began. */

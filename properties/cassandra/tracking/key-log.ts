@@ -49,6 +49,8 @@ export class KeyLog {
   /** Replaced on each change, so that a read can keep the list that it began with. */
   confirmations: readonly Confirmation[] = [];
   isCounter = false;
+  /** True once every node that stored an acknowledged write may have lost it. */
+  mayHaveLostAllCopies = false;
 
   confirm(next: Confirmation): void {
     const index = this.confirmations.findIndex(

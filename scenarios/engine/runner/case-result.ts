@@ -7,6 +7,7 @@ import { summarizeStaleness } from "../../../properties/facts/staleness.ts";
 import { filterEffectiveFaults } from "../../../properties/generators/fault-atlas.ts";
 import type { SkippedCheck } from "../../../properties/guarantee.ts";
 import { assessDurability } from "../../../properties/histories/durability.ts";
+import { countOverwrites } from "../../../properties/histories/overwrite-causes.ts";
 import type { CaseResult, RunEvidence } from "../../../properties/result.ts";
 import { computeStaleness } from "../../../properties/staleness/curves.ts";
 import { listQueriedIndexes } from "../../../properties/staleness/index-definition.ts";
@@ -52,8 +53,10 @@ export function inspectFinalState(
   const isComplete = stopped === undefined;
   const invariants = monitor.findings(world);
   const finalState = isComplete && checks.readFinalState?.({ world, faults: assembled.schedule });
-  const overridesFinalReads =
-    isComplete && checks.explainWeakFinalReads?.(watch.describeRun()) !== undefined;
+  const weakReadCause = isComplete
+    ? checks.explainWeakFinalReads?.(watch.describeRun())
+    : undefined;
+  const overridesFinalReads = weakReadCause !== undefined;
   history.finish({
     scopes: {
       ...createOutageScopes(assembled, world, recorders, leaders),
@@ -86,6 +89,7 @@ export function inspectFinalState(
     skipped,
     checkInputs,
     staleCause,
+    weakReadCause,
     indexes,
     getSystemMetrics,
     copyMetrics,
@@ -124,7 +128,7 @@ export function measureHistory(
 
 export function buildCaseResult(
   { scenarioCase, assembled, simulation, observers }: SimulatedCase,
-  { checkInputs: { history }, skipped, staleCause, systemFacts }: Inspection,
+  { checkInputs: { history }, skipped, staleCause, weakReadCause, systemFacts }: Inspection,
   { measures, clientFacts, staleness, sideFacts }: ReturnType<typeof measureHistory>,
   caseVerdict: CaseVerdict,
   { name, fingerprint }: Pick<CaseResult, "name" | "fingerprint">,
@@ -139,11 +143,12 @@ export function buildCaseResult(
   const evidence = collectEvidence(assembled, history, simulation.now, allSkipped);
   const staleReads = summarizeStaleness(staleness.reads, staleCause);
   const missedFaults = countMissedFaults(scenarioCase, assembled);
+  const overwrites = measures.lostUpdates && countOverwrites(history, staleness.reads.stale);
   const facts: CaseFacts = {
     ...clientFacts,
     ...systemFacts,
     ...(sideFacts.length > 0 && { sides: sideFacts }),
-    writes: summarizeWrites({ measures, evidence, properties }),
+    writes: summarizeWrites({ measures, evidence, properties, weakReadCause, overwrites }),
     ...(staleReads && { staleness: staleReads }),
     ...(staleness.queries.length > 0 && { queries: staleness.queries }),
     ...(missedFaults > 0 && { missedFaults }),

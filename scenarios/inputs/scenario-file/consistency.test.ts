@@ -204,3 +204,44 @@ test("the final reads do not count as reads with conflicting versions", async (t
   t.true(metric("mostSiblings") > 1);
   t.is(metric("siblingReads"), 0);
 });
+
+test("writes that survive on one replica are reported if the final reads miss them [long]", async (t) => {
+  const { metric, outcome } = await run(
+    "cassandra",
+    `duration: 3s
+workload: { rate: 30/s, keys: 100, requests: put }
+faults: [{ at: 2s, crash: followers, for: 500ms }]`,
+  );
+  t.is(metric("lost"), 0);
+  t.true(metric("missedByFinalReads") > 0);
+  t.like(outcome.loss, { tone: "degraded" });
+  t.regex(outcome.loss!.detail!, /still on at least one replica, .* unsynced commit log/);
+});
+
+for (const [system, fault] of [
+  ["cassandra", "crash"],
+  ["dynamo", "wipe"],
+] as const) {
+  test(`${system}: later writes do not prove that a ${fault} of all nodes lost nothing [long]`, async (t) => {
+    const { verdict, outcome } = await run(
+      system,
+      `duration: 12s
+workload: { rate: 10/s, keys: 2, requests: put }
+faults: [${["a", "b", "c"].map((zone) => `{ at: 2s, ${fault}: storage-${zone}-1, for: 500ms }`).join()}]
+expect: { holds: [acknowledged-writes-survive] }`,
+    );
+    t.is(verdict, "unknown");
+    t.not(outcome.loss?.tone, "good");
+  });
+}
+
+test("updates that are lost after stale reads are not attributed to a race [long]", async (t) => {
+  const { facts } = await run(
+    "cassandra",
+    `duration: 12s
+workload: { rate: 5/s, keys: 20, requests: read-then-put }
+faults: [{ at: 4s, crash: followers, for: 500ms }]`,
+  );
+  const loss = facts!.writes.losses.find(({ kind }) => kind === "lost-updates");
+  t.is(loss?.cause, "clients overwrote values that their stale reads had missed");
+});

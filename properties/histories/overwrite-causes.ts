@@ -1,0 +1,36 @@
+/** Distinguishes the two ways in which a read followed by a put loses an increment. */
+
+import type { History } from "../../sim/client/history.ts";
+import { splitHistoryByItem } from "./by-item.ts";
+import { hasCounterKey } from "./counters.ts";
+
+/** The acknowledged puts of a value that an increment had already produced. */
+export interface OverwriteCounts {
+  afterStaleRead: number;
+  afterFreshRead: number;
+}
+
+export function countOverwrites(
+  history: History,
+  staleReads: readonly { readonly request: number }[],
+): OverwriteCounts {
+  const stale = new Set(staleReads.map(({ request }) => request));
+  const counts = { afterStaleRead: 0, afterFreshRead: 0 };
+  for (const { operations } of splitHistoryByItem(history)) {
+    const produced = new Set<string>();
+    const wasReadStale = new Map<string, boolean>();
+    for (const operation of operations) {
+      const { kind, key, client, argument, result, outcome, request } = operation;
+      if (outcome !== "ok" || !hasCounterKey(operation)) continue;
+      if (kind === "get") {
+        wasReadStale.set(`${client} ${key} ${Number(result ?? 0) + 1}`, stale.has(request));
+        continue;
+      }
+      const value = `${key} ${kind === "put" ? argument : result}`;
+      if (kind === "put" && produced.has(value))
+        counts[wasReadStale.get(`${client} ${value}`) ? "afterStaleRead" : "afterFreshRead"] += 1;
+      produced.add(value);
+    }
+  }
+  return counts;
+}

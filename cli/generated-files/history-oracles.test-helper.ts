@@ -20,6 +20,8 @@ import {
 
 const formatTime = (time: number) => `${(time / 1e6).toFixed(3)} s`;
 
+const toMilliseconds = (text = "") => Number.parseFloat(text) * (text.endsWith("ms") ? 1 : 1e3);
+
 const findFirstFault = ({ faults }: CaseRun) => Math.min(...faults.map(({ from }) => from));
 
 function* checkVerdict(run: CaseRun) {
@@ -123,6 +125,12 @@ function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
 
 function* checkHealthyStart(run: CaseRun) {
   const firstFault = findFirstFault(run);
+  // A lightweight transaction takes four round trips, which this client does not wait for.
+  const { client, topology } = run.file;
+  const isImpatient =
+    5 * toMilliseconds(topology?.roundTrip ?? (listRegions(run.file).length > 1 ? "70ms" : "1ms")) >
+    toMilliseconds(client?.timeout);
+  if (run.system === "cassandra" && isImpatient && hasRequest(run.file, /-if-/)) return;
   // Cassandra reports contention between lightweight transactions as a timeout.
   const isContended = (attempt: Attempt) =>
     attempt.error === "write-timeout" &&

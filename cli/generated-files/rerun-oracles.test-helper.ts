@@ -68,6 +68,14 @@ async function* checkKeyEffect(run: FileRun): Complaints {
   );
   const path = pickBySeed(paths, seed);
   if (path === undefined || new RegExp(`note: .*\\b${path.at(-1)}\\b`).test(run.err)) return;
+  // Reads of random sort keys find no item unless the workload writes some.
+  const hasWrites = run.cases.some(({ facts }) => facts.writes.acknowledged > 0);
+  if (
+    path.at(-1) === "itemBytes" &&
+    !hasWrites &&
+    (file.workload.items === 0 || typeof file.workload.sortKeys === "string")
+  )
+    return;
   const changed = removePath(file, path);
   const { code, out, err } = await rerun("run", changed, "--json");
   // Another key needs this one.

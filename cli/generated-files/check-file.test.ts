@@ -43,6 +43,7 @@ test("each history oracle notices a falsified result [long]", async (t) => {
       }
     },
     outage: ({ measures }) => Object.assign(measures.longestOutage, { value: 100 }),
+    "zone-outage": ({ facts }) => Object.assign(facts, { outage: undefined }),
     "healthy-start": (copy) => Object.assign(copy, { faults: [] }),
     headline: ({ outcome }) => Object.assign(outcome, { tone: "good" }),
     "final-reads": ({ attempts, facts }) => {

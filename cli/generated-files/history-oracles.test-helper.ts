@@ -10,6 +10,7 @@ import {
   countQueriesMissingItems,
   countStaleReads,
   findLongestStall,
+  groupBy,
   hasLostUpdate,
   isServed,
   isWrite,
@@ -120,6 +121,25 @@ function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
       if (streak === 60)
         yield `too long: 60 writes in a row got prompt responses until ${formatTime(attempt.invoked)}, during an outage`;
     }
+  }
+}
+
+function* checkZoneOutage({ attempts, facts, loadEnds }: CaseRun) {
+  const outages = [facts.outage, facts.minorityOutage, facts.localOutage].flatMap((it) => it ?? []);
+  // A client's name is its zone followed by a number.
+  const zones = groupBy(selectWorkload(attempts), ({ client }) => client.replace(/-\d+$/, ""));
+  for (const [zone, own] of zones) {
+    const { from, length } = findLongestStall(own, loadEnds);
+    const stalled = own.filter(
+      (it) => isWrite(it) && it.invoked >= from && it.invoked < from + length,
+    );
+    const overlaps = (it: { from: number; until: number }) =>
+      it.from < from + length && from < it.until;
+    const reported = outages
+      .filter((it) => it !== facts.minorityOutage || overlaps(it) || it.until - it.from >= length)
+      .reduce((sum, it) => sum + it.until - it.from, 0);
+    if (stalled.length >= 5 && length > 1.5 * reported + 2e6)
+      yield `unreported: the writes of ${zone} stalled for ${formatTime(length)} from ${formatTime(from)}`;
   }
 }
 
@@ -249,6 +269,7 @@ export const historyOracles: Readonly<Record<string, (run: CaseRun) => Iterable<
   staleness: checkStaleReads,
   index: checkIndexContents,
   outage: checkOutage,
+  "zone-outage": checkZoneOutage,
   "healthy-start": checkHealthyStart,
   headline: checkHeadline,
   "final-reads": checkFinalReads,

@@ -65,7 +65,8 @@ function* checkServedCount({ attempts, facts, faults, loadEnds }: CaseRun) {
   if (total !== requests.length)
     yield `total: ${total} reported, ${requests.length} in the history`;
   const successes = requests.flatMap((each) => each.find(isServed) ?? []);
-  const isPermanent = faults.some(({ until }) => until >= loadEnds);
+  // A clean shutdown can outlast the workload, but it ends by itself.
+  const isPermanent = faults.some(({ name, until }) => until >= loadEnds && name !== "restart");
   const late = successes.filter(({ completed }) => isPermanent && completed > loadEnds);
   const rescued = late.filter(({ invoked }) => invoked < loadEnds - 5e6);
   const [min, max] = [successes.length - late.length, successes.length - rescued.length];

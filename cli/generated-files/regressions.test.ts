@@ -5,6 +5,7 @@ import test from "ava";
 import { parse } from "yaml";
 import { createTestCli } from "../commands.test-helper.ts";
 import { checkFile } from "./check-file.test-helper.ts";
+import { type FileRun, runFile } from "./file-run.test-helper.ts";
 
 const folder = new URL("regressions/", import.meta.url);
 
@@ -15,3 +16,10 @@ for (const name of readdirSync(folder)) {
     t.deepEqual(await checkFile(createTestCli(t), file, seed), { failures: [] });
   });
 }
+
+test("a crash of the leader and the followers stops every node of a leaderless system", async (t) => {
+  const faults = ["leader", "followers"].map((crash) => ({ at: "1s", crash, for: "500ms" }));
+  const file = { systems: ["cassandra"], workload: { rate: "5/s" }, duration: "2s", faults };
+  const { cases } = (await runFile(createTestCli(t), file, 1)) as FileRun;
+  t.is(new Set(cases[0]!.faults.map(({ about }) => about)).size, 3);
+});

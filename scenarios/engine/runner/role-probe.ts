@@ -58,6 +58,7 @@ export class RoleProbe {
   /** A role threw an error, which the real run reports. */
   private hasFailed = false;
   private faultError: unknown;
+  private foundAt: SimTime | undefined;
 
   constructor(input: ProbeInput, faults: readonly Fault[]) {
     const { placements, hostable = [] } = input.simulation;
@@ -104,7 +105,9 @@ export class RoleProbe {
    * @param fail throws an error, given the end of its message
    */
   find(role: RoleName, fail: (problem: string) => never): NamedPlaces {
-    this.sample();
+    // A leader that another fault has stopped at this instant is not one of the followers.
+    if (!role.kind.startsWith("follower") || this.foundAt !== this.simulation.now) this.sample();
+    this.foundAt = this.simulation.now;
     if (role.kind === "index-leader" || role.kind === "index-leaders")
       return this.findIndexLeaders(role.index, role.kind === "index-leaders", fail);
     const key = role.kind === "leader" ? role.key : undefined;

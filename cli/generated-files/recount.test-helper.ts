@@ -112,11 +112,13 @@ export function countStaleReads(attempts: readonly Attempt[], reads: readonly At
         kind === "update" || values.includes(kind === "delete" ? null : argument),
     );
     // A retry with an idempotency token is acknowledged long after the first attempt wrote.
-    const getStart = ({ request }: Attempt) => writes.find((it) => it.request === request)!.invoked;
+    const starts = new Map(writes.toReversed().map(({ request, invoked }) => [request, invoked]));
     const replaces = (later: Attempt, write: Attempt) =>
-      write.outcome === "ok" && write.completed < getStart(later);
-    if (earlier.some((write) => sources.every((source) => replaces(write, source))))
-      counts.min += 1;
+      write.outcome === "ok" && write.completed < starts.get(later.request)!;
+    const latest = earlier.reduce((a, b) =>
+      starts.get(b.request)! > starts.get(a.request)! ? b : a,
+    );
+    if (sources.every((source) => replaces(latest, source))) counts.min += 1;
     const [source] = sources;
     const isNewest =
       sources.length === 1 &&

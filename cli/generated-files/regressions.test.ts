@@ -21,5 +21,5 @@ test("a crash of the leader and the followers stops every node of a leaderless s
   const faults = ["leader", "followers"].map((crash) => ({ at: "1s", crash, for: "500ms" }));
   const file = { systems: ["cassandra"], workload: { rate: "5/s" }, duration: "2s", faults };
   const { cases } = (await runFile(createTestCli(t), file, 1)) as FileRun;
-  t.is(new Set(cases[0]!.faults.map(({ about }) => about)).size, 3);
+  t.is(new Set(cases[0]!.faults.flatMap(({ summary }) => summary!.match(/storage-./g))).size, 3);
 });

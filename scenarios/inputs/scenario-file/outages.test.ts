@@ -50,7 +50,7 @@ test("if one link between zones fails, the outage is that of the worse side [lon
     "faults: [{at: 3s, partition: [a, b], for: 8s}]",
     "duration: 16s",
   );
-  t.regex(text, /^writes to some keys unavailable for [78]\.\d+ s on one side/);
+  t.regex(text, /^writes to some keys unavailable for up to [78]\.\d+ s on 2 sides/);
   t.deepEqual(
     sides!.map(({ position }) => position),
     ["bridged", "bridged", "outside"],

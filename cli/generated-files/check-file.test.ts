@@ -137,3 +137,24 @@ test("the headline oracle notices a demand that omits transactions [long]", asyn
   Object.assign(run.facts.throttling![0]!, { demand: 5 });
   t.regex([...historyOracles.headline!(run)].join(), /^demand too low/);
 });
+
+test("a read outage that outlasts the write outage must be reported [long]", async (t) => {
+  const file = {
+    systems: ["mongodb"],
+    topology: { zones: { a: {}, b: { nodes: 2 }, c: { arbiter: true } }, leader: "b" },
+    workload: {
+      rate: "2/s",
+      requests: { "read-then-put": 2, "transact-put": 2, get: 1 },
+      keys: 20,
+    },
+    client: { timeout: "500ms", attempts: 1 },
+    faults: [{ at: "2s", crash: "leader", for: "30s" }],
+    settings: { readPreference: "nearest" },
+    duration: "45s",
+  };
+  const run = ((await runFile(createTestCli(t), file, 92040)) as FileRun).cases[0]!;
+  t.regex(run.outcome.label, /20\.0\ss.*, reads unavailable for at least 26\.5\ss/);
+  t.deepEqual([...historyOracles.outage!(run)], []);
+  Object.assign(run.facts, { readOutage: undefined });
+  t.regex([...historyOracles.outage!(run)].join(), /^unreported read outage/);
+});

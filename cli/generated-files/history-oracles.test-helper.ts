@@ -93,7 +93,7 @@ function* checkStaleReads({ attempts, facts: { staleness }, measures }: CaseRun)
     yield `too few queries that miss an item: ${incomplete} reported, at least ${recounted} recounted`;
 }
 
-function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
+function* checkOutage({ attempts, measures, facts, faults, loadEnds }: CaseRun) {
   const { longestOutage, minorityOutage } = measures;
   const reported = 1e3 * Math.max(longestOutage?.value ?? 0, minorityOutage?.value ?? 0);
   const { from, length } = findLongestStall(attempts, loadEnds);
@@ -105,9 +105,11 @@ function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
   );
   if (Math.max(reported, covered) < length - 1e3 && length > 500e3)
     yield `too short: ${formatTime(reported)} reported, but writes stalled for ${formatTime(length)} from ${formatTime(from)}`;
-  const readStall = findLongestStall(attempts, loadEnds, (each) => !isWrite(each)).length;
+  const readStall = findLongestStall(attempts, loadEnds, (each) => !isWrite(each), faults).length;
+  const { readOutage } = facts;
+  const reportedForReads = Math.max(reported, readOutage ? readOutage.until - readOutage.from : 0);
   // Reads that stall on the minority side appear in that side's row.
-  if (readStall > 1.5 * reported + 2e6 && !facts.readOutage && !facts.sides)
+  if (readStall > 1.1 * reportedForReads + 1.25e6 && !facts.sides)
     yield `unreported read outage: reads stalled for ${formatTime(readStall)}`;
   const isPrompt = (it: Attempt) => showsAvailability(it) && it.completed - it.invoked < 250e3;
   for (const outage of [facts.outage, facts.minorityOutage]) {

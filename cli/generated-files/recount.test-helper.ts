@@ -209,7 +209,7 @@ function isSingleHang(waiting: readonly Attempt[], servedAt: number): boolean {
   return waiting.some((it) => isServed(it) && it.invoked > hung.invoked);
 }
 
-/** Two failed writes that are further apart do not show that the database was down in between. */
+/** Two failed writes that are further apart show one stall only if one of `faults` spans the gap. */
 const maxIdle = 2e6;
 
 /** Returns the longest period in which writes kept waiting or failing and no client got a response. */
@@ -217,6 +217,7 @@ export function findLongestStall(
   attempts: readonly Attempt[],
   loadEnds: number,
   selects = isWrite,
+  faults: readonly { from: number; until: number }[] = [],
 ) {
   const writes = selectWorkload(attempts).filter((it) => selects(it) && it.invoked < loadEnds);
   const responses = writes.filter(showsAvailability).map(({ completed }) => completed);
@@ -232,7 +233,10 @@ export function findLongestStall(
     let [from, until] = [0, Number.NEGATIVE_INFINITY];
     for (const write of waiting) {
       const { invoked, completed, error, outcome } = write;
-      if (invoked - until > (answered.has(write.request) ? 0 : maxIdle)) from = invoked;
+      const isSpanned = faults.some((it) => it.from <= until && invoked < it.until);
+      const hasNewFault = faults.some((it) => it.from > until && it.from <= completed);
+      const maxGap = isSpanned && !hasNewFault ? Number.POSITIVE_INFINITY : maxIdle;
+      if (invoked - until > (answered.has(write.request) ? 0 : maxGap)) from = invoked;
       // An attempt without an error belongs to a client that was stopped.
       const end = outcome === "info" && error === undefined ? invoked : completed;
       until = Math.max(until, Math.min(end, limit as number));

@@ -30,7 +30,7 @@ export interface CaseFacts extends SystemFacts {
   readonly minorityOutage?: OutageFacts;
   /** The longest write outage of a zone or Region outside a minority side, if clearly longer than `outage`. */
   readonly localOutage?: OutageFacts & Pick<SideFacts, "places">;
-  /** The longest read outage, apart from isolated clients. Absent unless it is much longer than `outage`. */
+  /** The longest read outage, apart from isolated clients. Absent if a write outage covers it. */
   readonly readOutage?: OutageFacts;
   /** Writes outside a minority side were still failing at the end, so no limit on outages is met. */
   readonly endsInOutage?: true;
@@ -82,8 +82,14 @@ export interface OutageFacts {
   readonly until: number;
   /** The workload ended first, so the outage is at least this long. */
   readonly isUnfinished?: true;
-  /** Writes were too rare to show when the outage began or ended, so it has no `phases`. */
+  /** Too few writes were admitted to show when the outage began or ended, so it has no `phases`. */
   readonly isLowerBound?: true;
+  /** Set if this is the longest of several outages of all keys. `total` is the sum of their lengths. */
+  readonly series?: {
+    readonly count: number;
+    readonly total: number;
+    readonly isLowerBound?: true;
+  };
   /** Set if the other partitions of the table served writes in the meantime. */
   readonly partitions?: { readonly affected: number; readonly total: number };
   /** Set if a side of a network partition could still write to some keys. */

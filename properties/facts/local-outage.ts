@@ -35,7 +35,7 @@ export function findLocalOutage(history: History, end: SimTime, overall: Outage)
   return region && (!zone || coversOutage(region.outage, zone.outage)) ? region : zone;
 }
 
-const overlaps = (one: { from: number; until: number }, other: Outage): boolean =>
+export const overlaps = (one: { from: number; until: number }, other: Outage): boolean =>
   one.from < other.until && other.from < one.until;
 
 function listOutages(history: History, end: SimTime, kind: "region" | "zone") {

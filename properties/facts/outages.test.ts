@@ -46,7 +46,8 @@ const twoFailures = [
   { invoked: 1_010_000, completed: 1_600_000, ...failed },
   { invoked: 2_500_000, completed: 2_800_000, ...failed },
 ];
-const [separate, joined] = [1_600_000, 3_001_000].map((until) => ({ from: 1_010_000, until }));
+const joined = { from: 1_010_000, until: 3_001_000 };
+const separate = (total: number) => ({ ...joined, until: 1_600_000, series: { count: 2, total } });
 const withFirstFaultUntil = (until: number, next = 2_400_000): OutageScopes => ({
   faults: [
     { from: 1_000_000, until },
@@ -59,19 +60,19 @@ test("a gap between failing writes counts, unless they failed in separate faults
   t.deepEqual(measure(attempts).outage, joined);
   t.deepEqual(measure(attempts, withFirstFaultUntil(2_900_000)).outage, joined);
   t.deepEqual(measure(attempts, withFirstFaultUntil(1_100_000, 1_700_000)).outage, joined);
-  t.deepEqual(measure(attempts, withFirstFaultUntil(1_500_000)).outage, separate);
+  t.deepEqual(measure(attempts, withFirstFaultUntil(1_500_000)).outage, separate(1_091_000));
 });
 
 test("a gap does not count if the next write is served in less time than it lasted", (t) => {
   const attempts = around([twoFailures[0]!, { invoked: 2_500_000, completed: 2_900_000 }]);
-  t.deepEqual(measure(attempts).outage, separate);
+  t.deepEqual(measure(attempts).outage, separate(990_000));
 });
 
 test("throttling neither hides the outage of one fault nor joins those of two", (t) => {
   const throttled = served(1_000_000, 3_000_000, { outcome: "fail", error: "throttled" });
   const attempts = around([...twoFailures, ...throttled]);
   t.deepEqual(measure(attempts).outage, joined);
-  t.deepEqual(measure(attempts, withFirstFaultUntil(2_900_000)).outage, separate);
+  t.deepEqual(measure(attempts, withFirstFaultUntil(2_900_000)).outage, separate(1_091_000));
 });
 
 test("throttled, aborted and rejected writes and failed conditions are no outage", (t) => {
@@ -174,4 +175,11 @@ test("prompt reads neither start nor divide an outage", (t) => {
   const scopes = { startsWrite: () => true };
   t.is(measure(around(reads), scopes).outage, undefined);
   t.deepEqual(measure(around([...reads, ...twoFailures]), scopes).outage, joined);
+});
+
+test("a served read of a read-modify-write does not show when a write outage began", (t) => {
+  const failures = served(2_500_000, 3_000_000, failed);
+  const attempts = around([...served(1_000_000, 2_500_000, { kind: "get" }), ...failures]);
+  const scopes = { faults: [{ from: 1_000_000, until: 3_000_000 }], startsWrite: () => true };
+  t.true(measure(attempts, scopes).outage!.isLowerBound);
 });

@@ -10,13 +10,15 @@ import {
   type Outage,
   selectLongest,
 } from "../../sim/client/outage.ts";
+import { mayWrite } from "../../sim/client/request-classes.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import type { Measures } from "../property.ts";
 import type { CaseFacts, OutageFacts } from "./case-facts.ts";
 import type { LeadershipRecorder } from "./leadership.ts";
-import { findLocalOutage } from "./local-outage.ts";
+import { findLocalOutage, overlaps } from "./local-outage.ts";
 import {
   findReadOutages,
+  isClearlyLonger,
   isUndersampled,
   measurePossibleOutage,
   minExcess,
@@ -65,34 +67,34 @@ export function measureOutages(
   const listWrites = () => listWriteRequests(history, scopes.startsWrite);
   // A single hung write says nothing about the length of this outage.
   const shownByReads = possibleOutage > outages.longestHang ? possibleOutage : 0;
-  const outage = isNoticeable(longest) && {
+  const writes = isNoticeable(longest)
+    ? listWrites().filter((each) => !isOnMinoritySide(scopes, each))
+    : undefined;
+  const outage = writes && {
     ...toOutageFacts(history, longest, false),
     ...describeExtent(outages, longest, isNoticeable),
+    ...(coversOutage(outages.table, longest) &&
+      describeSeries(longest, outages.all.filter(isNoticeable), (each) =>
+        isUndersampled(history, writes, each),
+      )),
     ...(isOutsidePartition && { isOutsidePartition }),
-    ...(isUndersampled(
-      history,
-      listWrites().filter((each) => !isOnMinoritySide(scopes, each)),
-      longest,
-      shownByReads,
-    )
+    ...(isUndersampled(history, writes, longest, shownByReads)
       ? { isLowerBound: true as const }
       : describeFailover(outages, longest, explain)),
   };
   return {
     ...(outage && { outage }),
-    ...(reads && describeReads(reads, Math.max(longest.length, getShortestOutage(usualLatency)))),
+    ...(reads && describeReads(history, reads, outages, getShortestOutage(usualLatency))),
     ...(possibleOutage > longest.length && { possibleOutage }),
     ...(outages.ongoing && { endsInOutage: true }),
     ...(minority &&
       isNoticeable(minority) && {
-        minorityOutage: {
-          ...toOutageFacts(history, minority, true),
-          ...(isUndersampled(
-            history,
-            selectIsolated(history, listWrites(), minority),
-            minority,
-          ) && { isLowerBound: true }),
-        },
+        minorityOutage: describeMinority(
+          history,
+          listWrites(),
+          minority,
+          outages.allMinority.filter(isNoticeable),
+        ),
       }),
     ...(local &&
       isNoticeable(local.outage) && {
@@ -112,6 +114,38 @@ export function measureOutages(
   };
 }
 
+function describeMinority(
+  history: History,
+  writes: History["operations"],
+  longest: Outage,
+  all: readonly Outage[],
+): OutageFacts {
+  const mayBeLonger = (outage: Outage) =>
+    isUndersampled(history, selectIsolated(history, writes, outage), outage);
+  return {
+    ...toOutageFacts(history, longest, true),
+    ...(mayBeLonger(longest) && { isLowerBound: true }),
+    ...(longest.partition === undefined && describeSeries(longest, all, mayBeLonger)),
+  };
+}
+
+/** Counts the separate outages. A brief pause next to a long outage may be only a few unlucky writes. */
+function describeSeries(
+  longest: Outage,
+  all: readonly Outage[],
+  mayBeLonger: (outage: Outage) => boolean,
+): Pick<OutageFacts, "series"> {
+  const separate = [longest];
+  for (const outage of [...all].sort((one, other) => other.length - one.length)) {
+    if (outage.length < Math.min(minExcess, longest.length / 2)) break;
+    if (!separate.some((each) => overlaps(each, outage))) separate.push(outage);
+  }
+  if (separate.length === 1) return {};
+  const total = separate.reduce((sum, { length }) => sum + length, 0);
+  const isLowerBound = separate.some((each) => each.isUnfinished || mayBeLonger(each));
+  return { series: { count: separate.length, total, ...(isLowerBound && { isLowerBound }) } };
+}
+
 /** Selects all writes of the clients that were on a minority side during the outage. */
 function selectIsolated({ scopes }: History, writes: History["operations"], outage: Outage) {
   const sides = scopes!.isolatedSides!.filter(
@@ -121,17 +155,29 @@ function selectIsolated({ scopes }: History, writes: History["operations"], outa
   return writes.filter(({ process }) => sides.some(({ clients }) => clients.has(process)));
 }
 
-/** If writes are rare, reads can show that an outage was much longer than the writes do. */
-function describeReads(outages: Outages, writeOutage: number): Pick<CaseFacts, "readOutage"> {
+/** Reports the longest read outage, unless a write outage at that time was about as long. */
+function describeReads(
+  history: History,
+  outages: Outages,
+  writes: Outages,
+  shortest: number,
+): Pick<CaseFacts, "readOutage"> {
   const longest = selectLongest(outages);
   const { from, until, length, isUnfinished } = longest;
-  if (length - writeOutage < Math.max(minExcess, writeOutage / 2)) return {};
+  const writeOutage = [...writes.all, ...writes.partitions.values(), ...writes.equalSides]
+    .filter((each) => overlaps(each, longest))
+    .reduce((max, each) => Math.max(max, each.length), shortest);
+  if (!isClearlyLonger(length, writeOutage)) return {};
   const isPartial = !coversOutage(outages.table, longest);
+  const attempts = history.operations.filter(
+    (each) => each.phase === "load" && !mayWrite(each) && !isOnMinoritySide(history.scopes!, each),
+  );
   return {
     readOutage: {
       from,
       until,
       ...(isUnfinished && { isUnfinished }),
+      ...(isUndersampled(history, attempts, longest) && { isLowerBound: true }),
       ...(isPartial && { isPartial }),
     },
   };

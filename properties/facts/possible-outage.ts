@@ -9,33 +9,43 @@ import {
   type Outage,
   type Outages,
 } from "../../sim/client/outage.ts";
-import { isServed } from "../../sim/client/request-classes.ts";
+import { classifyFailure, isServed, mayWrite } from "../../sim/client/request-classes.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 
 /** In µs. Groups of requests sample an outage at different times, so small differences are chance. */
 export const minExcess = 1_000_000;
 
+/** True if the first time exceeds the second by more than sampling explains. */
+export const isClearlyLonger = (one: number, other: number): boolean =>
+  one - other >= Math.max(minExcess, other / 10);
+
 /**
- * True if the outage may have been clearly longer than measured, because no write was sent for a
- * while before or after it, or because reads show an outage of `possible` µs.
+ * True if the outage may have been clearly longer than measured, because no write was admitted for
+ * a while before or after it, or because reads show an outage of `possible` µs.
  */
 export function isUndersampled(
   { scopes: { faults = [], loadEnds } = {} }: History,
-  writes: readonly Operation[],
-  { from, until, length }: Outage,
+  attempts: readonly Operation[],
+  { from, until }: { readonly from: number; readonly until: number },
   possible = 0,
 ): boolean {
   const starts = faults.map((fault) => fault.from).filter((start) => start < until);
   if (starts.length === 0) return false;
   let earliest = Math.max(Math.min(from, ...starts), ...starts.filter((start) => start <= from));
   let latest: number = loadEnds ?? until;
-  for (const write of writes) {
-    const { invoked, completed = until } = write;
+  const isWriteOutage = attempts.some(mayWrite);
+  for (const attempt of attempts) {
+    const cause = classifyFailure(attempt)?.cause;
+    // Such an attempt gets the same response whether or not the replicas are available.
+    if (cause === "throttled" || cause === "rejected") continue;
+    const { invoked, completed = until } = attempt;
+    // A leader without a quorum still serves the read of a read-modify-write during its lease.
+    if (isWriteOutage && !mayWrite(attempt) && !cause && completed - invoked < minOutage) continue;
     if (invoked < from) earliest = Math.max(earliest, Math.min(completed, from));
-    if (invoked >= until || (completed >= until && isServed(write)))
+    if (invoked >= until || (completed >= until && isServed(attempt)))
       latest = Math.min(latest, Math.max(invoked, until));
   }
-  return Math.max(latest - earliest, possible) - length >= Math.max(minExcess, length / 10);
+  return isClearlyLonger(Math.max(latest - earliest, possible), until - from);
 }
 
 export const findReadOutages = (history: History, from: SimTime, until: SimTime) =>

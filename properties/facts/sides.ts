@@ -1,7 +1,14 @@
 /** Measures what the clients on each side of a network partition were served. */
 
 import type { History, Operation } from "../../sim/client/history.ts";
-import { coversOutage, findOutages, type Outage, selectLongest } from "../../sim/client/outage.ts";
+import {
+  coversOutage,
+  findOutages,
+  isOnMinoritySide,
+  listWriteRequests,
+  type Outage,
+  selectLongest,
+} from "../../sim/client/outage.ts";
 import { classifyFailure, isServed, mayWrite } from "../../sim/client/request-classes.ts";
 import {
   groupAttemptsByRequest,
@@ -14,6 +21,7 @@ import { quantile } from "../metrics/quantile.ts";
 import { listWorkloadOperations } from "../metrics/workload-operations.ts";
 import type { Measures } from "../property.ts";
 import { getShortestOutage } from "./outages.ts";
+import { isUndersampled } from "./possible-outage.ts";
 import type { SideFacts } from "./table-facts.ts";
 
 /** With more sides, several network partitions overlap, and no side is the same for long. */
@@ -37,7 +45,7 @@ function withOnePosition(side: NetworkSide): NetworkSide {
 }
 
 function summarizeSide(history: History, side: NetworkSide, loadEnds: number): SideFacts {
-  const { partitions, zones, regions = [] } = side;
+  const { partitions } = side;
   const clients = new Set(side.clients);
   const operations = listWorkloadOperations(history.operations).filter(({ process }) =>
     clients.has(process),
@@ -72,19 +80,49 @@ function summarizeSide(history: History, side: NetworkSide, loadEnds: number): S
   const throttledWrites = sent.filter(
     ({ last }) => mayWrite(last) && classifyFailure(last)?.cause === "throttled",
   ).length;
+  const isUnsupported = createUnsupportedTest(history);
+  const count = (during: typeof read, isWrite: boolean) => {
+    const unsupported = sent.filter(
+      ({ last }) => mayWrite(last) === isWrite && isUnsupported(last),
+    ).length;
+    return {
+      sent: during.sent - unsupported,
+      served: during.served.length,
+      ...(unsupported > 0 && { unsupported }),
+    };
+  };
   const [position, ...otherPositions] = new Set(partitions.map((each) => each.position));
   return {
     ...(position && otherPositions.length === 0 && { position }),
-    places:
-      regions.length > 0 ? { kind: "region", names: regions } : { kind: "zone", names: zones },
-    reads: { sent: read.sent, served: read.served.length },
-    writes: { sent: written.sent, served: written.served.length },
+    places: locateSide(history, side),
+    reads: count(read, false),
+    writes: count(written, true),
     ...(servedAfterHeal > 0 && { servedAfterHeal }),
     ...(throttledWrites > 0 && { throttledWrites }),
     ...(rolledBack > 0 && { rolledBack }),
     ...(written.served.length > 0 && { writeLatency: findLatency(written.served, 0.5) }),
     ...(outage && { outage }),
   };
+}
+
+/** An unsupported request can time out before it is rejected, so it is also recognized by its type. */
+function createUnsupportedTest(history: History): (attempt: Operation) => boolean {
+  const attempts = listWorkloadOperations(history.operations);
+  const getType = ({ kind, condition }: Operation) => `${kind} ${condition !== undefined}`;
+  const types = new Set(attempts.filter(({ error }) => error === "unsupported").map(getType));
+  if (types.size > 0) for (const each of attempts) if (isServed(each)) types.delete(getType(each));
+  return (attempt) => attempt.error === "unsupported" || types.has(getType(attempt));
+}
+
+/** A zone is not wholly on its clients' side if any network partition separates them from its nodes. */
+function locateSide(
+  { scopes }: History,
+  { zones, regions = [], clients }: NetworkSide,
+): SideFacts["places"] {
+  const clientZones = clients.flatMap((client) => scopes?.clientPlaces?.get(client)?.zone ?? []);
+  const names = [...new Set([...zones, ...clientZones])];
+  if (names.length > zones.length) return { kind: "zone", names: names.sort() };
+  return regions.length > 0 ? { kind: "region", names: regions } : { kind: "zone", names };
 }
 
 /** Measures the whole majority, as the case's outage does, even if `side` is only a part of it. */
@@ -101,18 +139,25 @@ function findMajorityOutage(
   const { table, longest } = outages.sort(
     (one, other) => other.longest.length - one.longest.length,
   )[0]!;
-  return longest.length < shortest
-    ? undefined
-    : toSideOutage(longest, !coversOutage(table, longest));
+  if (longest.length < shortest) return undefined;
+  const operations = history.operations.filter(
+    (each) => !isOnMinoritySide(history.scopes ?? {}, each),
+  );
+  return toSideOutage({ ...history, operations }, longest, !coversOutage(table, longest));
 }
 
 const toSideOutage = (
+  history: History,
   { from, until, isUnfinished }: Outage,
   isPartial: boolean,
 ): SideFacts["outage"] => ({
   from,
   until,
   ...(isUnfinished && { isUnfinished }),
+  ...(isUndersampled(history, listWriteRequests(history, history.scopes?.startsWrite), {
+    from,
+    until,
+  }) && { isLowerBound: true }),
   ...(isPartial && { isPartial }),
 });
 
@@ -145,7 +190,7 @@ function findSideOutage(
   const isPartial = equalSides.every(
     (each) => each.partition !== undefined || !coversOutage(each, longest),
   );
-  return toSideOutage(longest, isPartial);
+  return toSideOutage(history, longest, isPartial);
 }
 
 const findLatency = (requests: readonly SentRequest[], share: number): number =>
@@ -159,12 +204,11 @@ export function measureSides(sides: readonly SideFacts[]): Measures {
   const metrics = (["majority", "minority"] as const).flatMap((position) =>
     (["writes", "reads"] as const).flatMap((kind) => {
       const counts = sides.filter((side) => side.position === position).map((side) => side[kind]);
-      const sum = (field: "sent" | "served") =>
-        counts.reduce((total, each) => total + each[field], 0);
+      const sum = (field: "sent" | "served" | "unsupported") =>
+        counts.reduce((total, each) => total + (each[field] ?? 0), 0);
+      const sent = sum("sent") + sum("unsupported");
       const name = `${position}${kind === "writes" ? "Writes" : "Reads"}Served`;
-      return sum("sent") === 0
-        ? []
-        : [[name, { value: sum("served") / sum("sent"), unit: "share" }]];
+      return sent === 0 ? [] : [[name, { value: sum("served") / sent, unit: "share" }]];
     }),
   );
   return Object.fromEntries(metrics);

@@ -98,7 +98,7 @@ export interface SplitFacts {
 export interface SideFacts {
   /** Absent if the side's position differed between network partitions. */
   readonly position?: SideInPartition["position"];
-  /** The side's Regions, or else its zones. Empty if it has no whole zone. */
+  /** The side's Regions, or else its whole zones and the zones of its clients. */
   readonly places: { readonly kind: "region" | "zone"; readonly names: readonly string[] };
   readonly reads: ServedCount;
   readonly writes: ServedCount;
@@ -114,6 +114,7 @@ export interface SideFacts {
     readonly from: number;
     readonly until: number;
     readonly isUnfinished?: true;
+    readonly isLowerBound?: true;
     /** The side could still write to other partitions of the table. */
     readonly isPartial?: true;
   };
@@ -123,6 +124,8 @@ export interface SideFacts {
 export interface ServedCount {
   readonly sent: number;
   readonly served: number;
+  /** The requests of a type that the system does not support. They are not part of `sent`. */
+  readonly unsupported?: number;
 }
 
 /** The replacement of the replicas on one failed machine. */

@@ -83,6 +83,11 @@ export const formatOutageLength = ({
 }: OutageFacts): string =>
   `${isUnfinished || isLowerBound ? "at least " : ""}${lengthText(until - from)}`;
 
+const describeSeries = ({ series }: OutageFacts): string =>
+  series === undefined
+    ? ""
+    : ` (longest of ${countOf(series.count, "outage")}, ${series.isLowerBound ? "at least " : ""}${lengthText(series.total)} in total)`;
+
 const describeSideCount = ({ sideCount }: OutageFacts): string =>
   sideCount === undefined ? "one side" : countOf(sideCount, "side");
 
@@ -120,7 +125,7 @@ function describeSideOutages(facts: CaseFacts): string | undefined {
     `${(each.partitions?.affected ?? each.sideCount ?? 0) > 1 && !each.isUnfinished && !each.isLowerBound ? "up to " : ""}${formatOutageLength(each)}`;
   const describeAlone = (each: OutageFacts, side: string): string => {
     const keys = describeKeys(each, facts);
-    return `writes${keys ? ` to ${keys}` : ""} ${state} for ${formatLength(each)}${side}`;
+    return `writes${keys ? ` to ${keys}` : ""} ${state} for ${formatLength(each)}${side}${describeSeries(each)}`;
   };
   const oneSide = outage?.isOneSide && ` on ${describeSideCount(outage)} of the network partition`;
   if (minorityOutage === undefined) return outage && describeAlone(outage, oneSide ?? "");
@@ -132,7 +137,7 @@ function describeSideOutages(facts: CaseFacts): string | undefined {
   // The affected keys differ between the sides.
   const describeSide = (each: OutageFacts, side: string): string => {
     const keys = describeKeys(each, facts);
-    return `${formatLength(each)}${side}${keys ? ` (${keys})` : ""}`;
+    return `${formatLength(each)}${side}${keys ? ` (${keys})` : describeSeries(each)}`;
   };
   const place = outage.isOutsidePartition
     ? ` in a separate outage at ${lengthText(outage.from)}`

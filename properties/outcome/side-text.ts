@@ -29,6 +29,7 @@ export function describeSide(
     (each) => each?.from === outage?.from && each?.until === outage?.until,
   );
   const lateRequests = servedAfterHeal && countOf(servedAfterHeal, "request");
+  const unsupported = (reads.unsupported ?? 0) + (writes.unsupported ?? 0);
   const shares = (
     [
       [writes, "write"],
@@ -39,12 +40,13 @@ export function describeSide(
     .map(([{ sent, served }, noun]) => `${shareText(served / sent)} of ${countOf(sent, noun)}`);
   const findings = [
     shares.length === 0
-      ? `sent ${lateRequests ?? "no requests"} while partitioned`
+      ? `sent ${lateRequests ?? (unsupported ? "no supported requests" : "no requests")} while partitioned`
       : `served ${shares.join(" and ")} while partitioned`,
     lateRequests && shares.length === 0 && "served just after the network healed",
     lateRequests &&
       reads.served + writes.served < reads.sent + writes.sent &&
       `${lateRequests} waited until the network healed`,
+    unsupported && `${countOf(unsupported, "unsupported request")} not counted`,
     throttledWrites && `${countOf(throttledWrites, "write")} throttled`,
     rolledBack !== undefined && `${countOf(rolledBack, "write")} later rolled back`,
     writeLatency !== undefined && `write p50 ${lengthText(writeLatency)}`,

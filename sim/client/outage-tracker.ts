@@ -60,6 +60,7 @@ export class OutageTracker {
   private lastDelayedAt = Number.NEGATIVE_INFINITY;
   /** The longest time for which a single attempt hung before a later write overtook it. */
   private longestHang = 0;
+  private readonly all: Outage[] = [];
   private longest: Outage;
   /** The longest outage in which at least two requests were waiting. */
   private longestOfSeveral: Outage;
@@ -102,8 +103,8 @@ export class OutageTracker {
       length >= Math.max(minOutage, this.until - this.waitEnd) &&
       (this.servedTimes.time ?? Number.POSITIVE_INFINITY) > this.until + maxInFlight;
     this.endWait(this.until, !hasRecovered);
-    const { longest, longestOfSeveral, longestHang } = this;
-    return { longest, longestOfSeveral, longestHang, isOngoing };
+    const { longest, longestOfSeveral, longestHang, all } = this;
+    return { longest, longestOfSeveral, longestHang, all, isOngoing };
   }
 
   /** Decides whether the outage ended with the gap before this write, in which none was pending. */
@@ -157,8 +158,9 @@ export class OutageTracker {
     const length = until - from;
     const isLongest = length > this.longest.length;
     const isLongestOfSeveral = hadSeveralRequests && length > this.longestOfSeveral.length;
-    if (!isLongest && !isLongestOfSeveral) return;
+    if (!isLongest && !isLongestOfSeveral && length < minOutage) return;
     const outage = { from, until, length, ...(isUnfinished && { isUnfinished }) } as Outage;
+    if (length >= minOutage) this.all.push(outage);
     if (isLongest) this.longest = outage;
     if (isLongestOfSeveral) this.longestOfSeveral = outage;
   }

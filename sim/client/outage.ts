@@ -17,7 +17,11 @@ export { minOutage, type Outage };
 export interface Outages {
   /** The longest outage seen by the clients that no network partition has isolated. */
   readonly table: Outage;
-  /** The same clients' longest outage per table partition. Empty if no write was slow or failed. */
+  /** All of those clients' outages of the whole table that lasted at least `minOutage`. */
+  readonly all: readonly Outage[];
+  /** The same for the minority sides, whose outages can overlap. */
+  readonly allMinority: readonly Outage[];
+  /** Like `table`, for each table partition. Empty if no write was slow or failed. */
   readonly partitions: ReadonlyMap<string, Outage>;
   /** The longest outage on a minority side. Absent if no client there sent a write. */
   readonly minority?: Outage;
@@ -116,6 +120,7 @@ export function findOutages(
     ...(sides.some(({ side, ongoing }) => ongoing && !side.hasOtherClients) && { ongoing: "part" }),
     ...table.finish(),
     equalSides: finishSides(false),
+    allMinority: sides.flatMap(({ side, all }) => (side.hasOtherClients ? all : [])),
     ...(minorityOutages.length > 0 && { minority: minorityOutages.reduce(pickLonger) }),
   };
 }
@@ -202,7 +207,7 @@ function surveyAttempts(attempts: readonly Operation[]) {
   return { retries, hasDelays };
 }
 
-type TableOutages = Pick<Outages, "table" | "partitions" | "ongoing" | "longestHang">;
+type TableOutages = Pick<Outages, "table" | "all" | "partitions" | "ongoing" | "longestHang">;
 
 /** Follows the writes of one group of clients, to the whole table and to each of its partitions. */
 class TableTracker {
@@ -234,6 +239,7 @@ class TableTracker {
       ...(partitions.some(({ isOngoing }) => isOngoing) && { ongoing: "part" }),
       ...(table.isOngoing && { ongoing: "table" }),
       table: table.longest,
+      all: table.all,
       longestHang: table.longestHang,
       // One delayed write does not show that its partition was unavailable.
       partitions: new Map(partitions.map(({ name, longestOfSeveral }) => [name, longestOfSeveral])),

@@ -87,7 +87,8 @@ function explainFailover(run: RunCases): string | undefined {
   const phases = outage && describePhases(outage);
   if (phases === undefined) return undefined;
   const scope = run.cases.length === 1 ? "" : ` in the case "${getCaseLabel(run, main!)}"`;
-  return withPlainSpaces(`The outage${scope} consisted of ${phases}.`);
+  const subject = outage?.series ? "The longest outage" : "The outage";
+  return withPlainSpaces(`${subject}${scope} consisted of ${phases}.`);
 }
 
 /**

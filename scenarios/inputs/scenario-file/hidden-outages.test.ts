@@ -7,9 +7,11 @@ import { withPlainSpaces } from "../../engine/runner/answer.ts";
 import { runFile } from "./run-file.test-helper.ts";
 
 async function run(...lines: readonly string[]) {
-  const { facts, verdict } = (await runFile(lines.join("\n"))).result.cases[0]!;
+  const { facts, verdict, measures } = (await runFile(lines.join("\n"))).result.cases[0]!;
   return {
     verdict,
+    measures,
+    facts: facts!,
     outage: facts!.outage,
     text: withPlainSpaces(describeOutages(facts!) ?? ""),
     sides: withPlainSpaces(
@@ -70,4 +72,58 @@ test("a side's row accounts for requests that waited or were throttled", async (
     await isolate("1s", ...throttled, "workload: {rate: 20/s, writes: 100%, itemBytes: 20KB}"),
     /^zones a and b: served 0 % of (\d+) writes while partitioned, \1 writes throttled$/m,
   );
+});
+
+test("repeated outages have a count and a total", async (t) => {
+  const repeat = (fault: string, length = "3s") =>
+    run(
+      "systems: dynamodb",
+      "workload: {rate: 15/s, writes: 100%, length: 14s}",
+      `faults: [{at: 1s, ${fault}, for: 4s}, {at: 11s, ${fault}, for: ${length}}]`,
+    );
+  t.regex(
+    (await repeat("crash: routers", "2s")).text,
+    /for [34]\.\d+ s \(longest of 2 outages, [56]\.\d+ s in total\)$/,
+  );
+  t.regex(
+    (await repeat("isolate: c")).text,
+    /minority side only \(longest of 2 outages, at least [67]\.\d+ s in total\)$/,
+  );
+});
+
+test("an outage among throttled writes is a lower bound", async (t) => {
+  const { text } = await run(
+    "systems: dynamodb",
+    "table: {wcu: 1}",
+    "workload: {rate: 10/s, writes: 100%, itemBytes: 3KB, clients: 1, length: 12s}",
+    "client: {timeout: 300ms}",
+    "faults: [{at: 3s, crash: followers, for: 5s}]",
+  );
+  t.regex(text, /^writes unavailable for at least/);
+});
+
+test("a side's row leaves out unsupported writes, even if they time out", async (t) => {
+  const isolate = (requests: string) =>
+    run(
+      "systems: dynamo",
+      `workload: {rate: 30/s, requests: ${requests}, length: 4s}`,
+      "client: {timeout: 300ms, attempts: 1}",
+      "faults: [{at: 1s, isolate: c, for: 2s}]",
+    );
+  const { sides } = await isolate("{put-if-unchanged: 1, get: 1}");
+  t.regex(sides, /zone c: .* \d+ unsupported requests not counted/);
+  t.notRegex(sides, /of \d+ write/);
+  const { facts, measures } = await isolate("{put-if-unchanged: 1, put: 1}");
+  const { sent, served, unsupported } = facts.sides![0]!.writes;
+  t.true(served > 0);
+  t.is(measures.majorityWritesServed!.value, served / (sent + unsupported!));
+});
+
+test("a side names its clients' zones if another fault isolates their nodes", async (t) => {
+  const { sides } = await run(
+    "systems: dynamodb",
+    "workload: {rate: 10/s, length: 5s}",
+    "faults: [{at: 1s, isolate: c, for: 1s}, {at: 3s, isolate: followers, for: 1s}]",
+  );
+  t.regex(sides, /^zones a and b: .*\nzone c: /);
 });

@@ -116,7 +116,7 @@ test("a takeover does not end an outage while writes still fail", async (t) => {
 });
 
 test("throttling does not join the outages of two network partitions [long]", async (t) => {
-  const { text } = await run(
+  const { text, outage, minorityOutage } = await run(
     "systems: [dynamodb]",
     "table: { wcu: 5 }",
     "workload: { rate: 15/s, keys: 50, requests: transact-put, itemBytes: 3KB }",
@@ -124,7 +124,8 @@ test("throttling does not join the outages of two network partitions [long]", as
     "duration: 30s",
   );
   t.regex(text, / [12]\.\d+ s on the minority side/);
-  t.notRegex(text, /at least/);
+  t.is(minorityOutage!.series!.count, 2);
+  t.falsy(outage?.isUnfinished ?? minorityOutage!.isUnfinished);
 });
 
 test("an outage after a network partition is not attributed to its majority side", async (t) => {

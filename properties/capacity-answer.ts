@@ -2,7 +2,9 @@
 
 import type { CapacityPlan, ReachedLimit } from "./capacity-plan.ts";
 import { describeCost, exceedsMaxCost } from "./cost-answer.ts";
+import type { ThrottlingFacts } from "./facts/table-facts.ts";
 import { countOf, countText, dollarText, plainText, shareText } from "./number-text.ts";
+import { describeThrottling } from "./outcome/throttling-text.ts";
 import { describeRecordedEvents } from "./recorded-metrics-text.ts";
 
 export interface CapacityAnswer {
@@ -57,6 +59,8 @@ export interface RunOutcome {
   readonly failureReason?: string | undefined;
   /** Both reads and writes were throttled, so one limit does not explain the run. */
   readonly isThrottledBothWays?: boolean;
+  /** The capacity limit that throttled the most attempts, even if their retries succeeded. */
+  readonly mainLimit?: ThrottlingFacts | undefined;
 }
 
 /** @param noun distinguishes the plan's requests from those of a run in the same output */
@@ -160,53 +164,75 @@ export function formatRunAnswer(
 ): CapacityAnswer {
   const { requests, throttled, failed, failureReason } = run;
   const { maxThrottled = 0 } = targets;
-  const sentences = throttled > 0 ? describeRunThrottling(run, plan) : [];
+  const named = throttled > 0 ? matchLimits(run, plan) : [];
+  const sentences = throttled > 0 ? describeRunThrottling(run, named) : [];
   if (failed > 0)
     sentences.push(
       `${countText(failed)} of ${countOf(requests, "request")} were not served (${failureReason}).`,
     );
-  if (sentences.length === 0)
-    sentences.push(`The table served all ${countOf(requests, "request")} of this run.`);
+  if (sentences.length === 0) sentences.push(describeServedRun(run));
   const isThrottledLater = (maxShare: number): boolean =>
     plan !== undefined && plan.length > run.length && isThrottled(plan, maxShare);
-  if (isThrottledLater(0)) sentences.push(describeOutlook(run, plan!), ...describeMainLimit(plan!));
+  if (isThrottledLater(0)) sentences.push(...describeOutlook(plan!, named));
   const isServed =
     failed === 0 && throttled <= maxThrottled * requests && !isThrottledLater(maxThrottled);
   return composeAnswer(isServed, sentences, plan, targets);
 }
 
-function describeRunThrottling(run: RunOutcome, plan: CapacityPlan | undefined): string[] {
+function describeServedRun({ requests, mainLimit }: RunOutcome): string {
+  const served = `The table served all ${countOf(requests, "request")} of this run`;
+  if (mainLimit === undefined) return `${served}.`;
+  const { isUnfinished, demand = 0, capacity = demand, laterCapacity = capacity } = mainLimit;
+  const outlook =
+    isUnfinished && demand > laterCapacity ? " That rate cannot last at this capacity." : "";
+  return `${served}, but only with retries: it throttled ${describeThrottling(mainLimit)}.${outlook}`;
+}
+
+/** Returns the plan's limit for most of the run's throttling, then one for the other direction. */
+function matchLimits(run: RunOutcome, plan: CapacityPlan | undefined): readonly ReachedLimit[] {
+  const { mainLimit } = run;
+  const limits = plan?.limits.toSorted((one, other) => one.from - other.from) ?? [];
+  const reached = limits.filter(
+    ({ from, direction }) => from <= run.length && direction === (mainLimit?.access ?? direction),
+  );
+  const main = reached.find(({ resource }) => resource === mainLimit?.resource.name) ?? reached[0];
+  if (main === undefined) return [];
+  const other = plan!.limits.find(({ direction }) => direction !== main.direction);
+  return run.isThrottledBothWays && other !== undefined ? [main, other] : [main];
+}
+
+function describeRunThrottling(run: RunOutcome, [limit, other]: readonly ReachedLimit[]): string[] {
   const count = `${countText(run.throttled)} of ${countOf(run.requests, "request")} were throttled`;
-  const limit = plan && findFirstLimit(plan);
-  if (plan === undefined || limit === undefined || limit.from > run.length)
-    return [`${count} with ${run.throttlingReason}.`];
+  if (limit === undefined) return [`${count} with ${run.throttlingReason}.`];
   // The plan names the limit, but only the run knows when its own throttling began.
   const sentence = `${count}, ${describeLimit({ ...limit, from: run.firstThrottledAfter ?? limit.from })}.`;
-  const other = plan.limits.find(({ direction }) => direction !== limit.direction);
-  const isNamedInOutlook = plan.length > run.length && other === plan.limits[0];
-  return run.isThrottledBothWays && other !== undefined && !isNamedInOutlook
-    ? [sentence, `In addition, ${describeShortfall(other)}.`]
-    : [sentence];
+  return other === undefined ? [sentence] : [sentence, `In addition, ${describeShortfall(other)}.`];
 }
 
 /** Describes the throttling of a plan that continues beyond the run. */
-function describeOutlook(run: RunOutcome, plan: CapacityPlan): string {
+function describeOutlook(plan: CapacityPlan, named: readonly ReachedLimit[]): readonly string[] {
   const share = `${shareText(plan.throttledShare)} of requests are throttled in ${formatLongTime(plan.length)}`;
+  if (named.length > 0)
+    return [`If the load continues, ${share}.`, ...describeMainLimit(plan, named)];
   const limit = findFirstLimit(plan);
-  const isLimitNamed = run.throttled > 0 && limit !== undefined && limit.from <= run.length;
-  if (isLimitNamed) return `If the load continues, ${share}.`;
   const lastsToTheEnd = plan.limits.some(({ until }) => until >= 0.99 * plan.length);
   const opening = lastsToTheEnd ? "This load cannot last:" : "If the load continues,";
-  return `${opening} ${share}${limit ? `, ${describeLimit(limit)}` : ""}.`;
+  return [
+    `${opening} ${share}${limit ? `, ${describeLimit(limit)}` : ""}.`,
+    ...describeMainLimit(plan),
+  ];
 }
 
 const findFirstLimit = ({ limits }: CapacityPlan): ReachedLimit | undefined =>
   limits.toSorted((one, other) => one.from - other.from)[0];
 
-/** Names the limit that throttles the most, if another one is reached first. */
-function describeMainLimit(plan: CapacityPlan): readonly string[] {
+/** Names the limit that throttles the most, unless it has been named already. */
+function describeMainLimit(
+  plan: CapacityPlan,
+  named: readonly (ReachedLimit | undefined)[] = [findFirstLimit(plan)],
+): readonly string[] {
   const [main] = plan.limits;
-  if (main === undefined || main === findFirstLimit(plan)) return [];
+  if (main === undefined || named.includes(main)) return [];
   return [`The main limit is reached ${formatStart(main.from)}: ${describeShortfall(main)}.`];
 }
 

@@ -201,7 +201,10 @@ export interface Figure extends CheckDescription {
     facts?: Pick<
       CaseFacts,
       "requests" | "minorityOutage" | "localOutage" | "endsInOutage" | "possibleOutage"
-    >,
+    > & {
+      /** The acknowledged writes whose loss the run would not have shown. */
+      readonly uncheckedWrites?: number;
+    },
   ): Finding;
 }
 

@@ -61,6 +61,11 @@ export interface ThrottlingFacts {
   readonly isUnfinished?: true;
   /** The units per second that first attempts requested from the resource in that time. */
   readonly demand?: number;
+  /**
+   * The reads of several Regions shared this limit, although DynamoDB applies it to each Region.
+   * `demand` is then that of the busiest Region.
+   */
+  readonly isSharedByRegions?: true;
   /** The partition key of most attempts that a partition's limit throttled. */
   readonly hotKey?: {
     readonly key: string;

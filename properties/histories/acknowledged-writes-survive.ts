@@ -23,6 +23,7 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
   judge(history) {
     const { acknowledged, readBack, preloaded, items, lost, undecided } = assessDurability(history);
     const [checked, unchecked] = [readBack + preloaded, acknowledged - readBack];
+    const preloadNote = preloaded === 0 ? "" : ` and ${counted(preloaded, "preloaded item")}`;
     const first = lost[0];
     if (first === undefined) {
       const unread = classifyFinalReads(history).failed.length;
@@ -38,7 +39,6 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
         unchecked === 0 ? "" : `; ${counted(unchecked, "write")} could not be checked`;
       if (checked === 0)
         return createUnknownFinding(`no acknowledged write was read back${uncheckedNote}`);
-      const preloadNote = preloaded === 0 ? "" : ` and ${counted(preloaded, "preloaded item")}`;
       const reason = `${counted(readBack, "acknowledged write")} to ${counted(items, "key")}${preloadNote}, none lost${uncheckedNote}`;
       return { verdict: "holds", checked, reason };
     }
@@ -49,7 +49,7 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
       verdict: "broken",
       checked,
       count: lost.length,
-      reason: `lost ${lost.length} of ${counted(checked, "acknowledged write")}; ${evidence}`,
+      reason: `lost ${lost.length} of ${counted(readBack, "acknowledged write")}${preloadNote}; ${evidence}`,
       ...(first.completed === undefined ? {} : { at: first.completed }),
       operations: lost.slice(0, 10).map(({ request }) => request),
     };

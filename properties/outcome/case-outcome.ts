@@ -29,7 +29,7 @@ import {
   summarizeHarms,
 } from "./findings.ts";
 import { listLagHarms } from "./lag-text.ts";
-import { describeSurvival, listLosses } from "./loss.ts";
+import { describeSurvival, listLosses, summarizeLosses } from "./loss.ts";
 import type { CaseOutcome, OutcomeTone } from "./outcome-types.ts";
 import { areRegionsWritable } from "./side-text.ts";
 import { listViolations, type Violation } from "./violations.ts";
@@ -77,7 +77,9 @@ export function examineCase(result: MeasuredCase): CaseFindings {
 
   const label = chooseLabel(result, aspects, earlyStop);
   const detail = earlyStop ? "" : describeOtherAspects(label, aspects);
-  const loss = summarizeHarms(losses) ?? (earlyStop ? undefined : describeSurvival(facts.writes));
+  const loss =
+    summarizeLosses(losses, facts.writes) ??
+    (earlyStop ? undefined : describeSurvival(facts.writes));
   const otherViolations = summarizeHarms(otherChecks);
   const isConsistencyShown = earlyStop === undefined || consistency.entry?.tone !== "good";
   const outcome = {

@@ -50,12 +50,15 @@ export const hasPassed = ({ properties }: MeasuredCase, check: string): boolean 
   properties.some(({ name, verdict }) => name === check && verdict === "holds");
 
 /** Builds an entry whose text is the first harm. Returns undefined if there is none. */
-export function summarizeHarms(harms: readonly Harm[]): OutcomeEntry | undefined {
+export function summarizeHarms(
+  harms: readonly Harm[],
+  othersPrefix = harms[0]?.cause === undefined ? "" : "also ",
+): OutcomeEntry | undefined {
   const [text, ...others] = new Set(harms.map((harm) => harm.text));
   if (text === undefined) return undefined;
   const details = [
     harms[0]!.cause ?? [],
-    others.length > 0 ? `${harms[0]!.cause === undefined ? "" : "also "}${others.join(", ")}` : [],
+    others.length > 0 ? `${othersPrefix}${others.join(", ")}` : [],
   ].flat();
   return {
     tone: harms.some(({ tone }) => tone === "bad") ? "bad" : "degraded",

@@ -5,7 +5,14 @@ import { countRolledBack, survivalCheck } from "../facts/losses.ts";
 import { countOf, countText } from "../number-text.ts";
 import type { PropertyResult } from "../result.ts";
 import { describeLoss } from "./fact-text.ts";
-import { bad, degraded, type Harm, type MeasuredCase, readMetric } from "./findings.ts";
+import {
+  bad,
+  degraded,
+  type Harm,
+  type MeasuredCase,
+  readMetric,
+  summarizeHarms,
+} from "./findings.ts";
 import type { OutcomeEntry } from "./outcome-types.ts";
 import type { Violation } from "./violations.ts";
 
@@ -62,6 +69,17 @@ export function listLosses(
     setAside > 0 ? [degraded(`${countOf(setAside, "stream record")} set aside`, "stream")] : [];
   return [...counted, ...failedChecks, ...uncounted, ...skipped].sort(
     (one, other) => Number(other.tone === "bad") - Number(one.tone === "bad"),
+  );
+}
+
+/** The further counts are never a breakdown of the first, and some include the same writes. */
+export function summarizeLosses(harms: readonly Harm[], { losses }: WriteFacts) {
+  const mayOverlap =
+    losses.length > 1 &&
+    losses.some(({ kind }) => ["lost-updates", "lost-additions", "conflicts"].includes(kind));
+  return summarizeHarms(
+    harms,
+    mayOverlap ? "other counts, which can overlap with this one: " : "also ",
   );
 }
 

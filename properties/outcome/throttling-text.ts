@@ -24,7 +24,8 @@ const formatDemand = (demand: number, facts: ThrottlingFacts): string =>
 function nameLimit(facts: ThrottlingFacts): string {
   const { limit, resource, capacity } = facts;
   const owner = resource.kind === "gsi" ? nameResource(resource) : "the table";
-  const amount = capacity === undefined ? "" : ` of ${formatUnits(capacity, facts)}`;
+  const sharing = facts.isSharedByRegions ? ", which Regions share only in the simulation" : "";
+  const amount = capacity === undefined ? "" : ` of ${formatUnits(capacity, facts)}${sharing}`;
   switch (limit) {
     case "partition":
       return `a partition's limit${amount}${resource.kind === "gsi" ? ` in ${owner}` : ""}`;
@@ -97,7 +98,7 @@ export function describeThrottling(facts: ThrottlingFacts): string {
   const demand =
     facts.demand === undefined || limit === "partition"
       ? ""
-      : `; first attempts requested ${formatDemand(facts.demand, facts)}`;
+      : `; first attempts requested ${formatDemand(facts.demand, facts)}${facts.isSharedByRegions ? " in the busiest Region" : ""}`;
   const outlook =
     affects === "index-updates" && isUnfinished
       ? "; if this goes on, the GSI's queue fills and writes to the table are throttled"

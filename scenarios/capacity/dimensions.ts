@@ -6,6 +6,7 @@
 
 import type { CapacityPlan } from "../../properties/capacity-plan.ts";
 import type { DescribedCapacity, DescribedScaling } from "../engine/described-table.ts";
+import { countClientRegions } from "./plan/options.ts";
 import type { Change, TrialRunner } from "./trials.ts";
 
 export interface Dimension {
@@ -63,7 +64,9 @@ export function listDimensions(
       const insertPeak = direction === "write" && !hasMetrics ? tableWritePeak : 0;
       // After a failover, one Region serves the reads of all.
       const highestDemand =
-        direction === "read" && table.everywhere ? peak * regions : Math.max(peak, insertPeak);
+        direction === "read" && table.everywhere
+          ? peak * countClientRegions(table)
+          : Math.max(peak, insertPeak);
       const maximum = chooseMaximum(highestDemand, configured?.most ?? 0, tableQuota);
       const wideRange = autoScaled(
         configured?.least ?? unusedCapacity.min,

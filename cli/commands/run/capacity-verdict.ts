@@ -87,21 +87,26 @@ function answerCapacity(
   const isStopped = mainCase.properties.some(({ name }) => name === finishesWithinEventLimit.name);
   const isDisturbed =
     position !== undefined && failedForOtherReasons(scenario.cases[position]!, mainCase, run);
-  const usesPlanOnly = isStopped || isDisturbed || run.requests === 0;
+  const isOverstated = run.mainLimit?.isSharedByRegions === true;
+  const usesPlanOnly = isStopped || isOverstated || isDisturbed || run.requests === 0;
   if (usesPlanOnly && plan === undefined) return undefined;
   const longTermThrottledShare =
-    plan !== undefined && (isStopped || plan.length > length) ? plan.throttledShare : 0;
+    plan !== undefined && (isStopped || isOverstated || plan.length > length)
+      ? plan.throttledShare
+      : 0;
   const throttledShare = run.requests === 0 ? 0 : run.throttled / run.requests;
   const { isYes, sentence } = usesPlanOnly
     ? formatPlanAnswer(plan!, targets, [], "planned request")
     : formatRunAnswer(run, plan, targets);
   const planNote = isStopped
     ? " The run stopped early, so this answer comes from a plan alone."
-    : isDisturbed
-      ? " This answer comes from a plan, which uses average request rates and leaves out the timeline's faults and backfills."
-      : usesPlanOnly
-        ? " The run sent no requests, so this answer comes from a plan alone."
-        : "";
+    : isOverstated
+      ? " This answer comes from a plan without faults, because the run's Regions share one read capacity, while DynamoDB gives each its own."
+      : isDisturbed
+        ? " This answer comes from a plan, which uses average request rates and leaves out the timeline's faults and backfills."
+        : usesPlanOnly
+          ? " The run sent no requests, so this answer comes from a plan alone."
+          : "";
   const caveats = usesPlanOnly ? plan!.caveats.map((text) => ` Caveat: ${text}`).join("") : "";
   return {
     isYes,
@@ -111,7 +116,11 @@ function answerCapacity(
         : `${sentence}${planNote}${caveats}`,
     throttledShare,
     ...(plan && { monthlyCost: plan.monthlyCost }),
-    missesTargets: missesTargets(targets, Math.max(throttledShare, longTermThrottledShare), plan),
+    missesTargets: missesTargets(
+      targets,
+      Math.max(isOverstated ? 0 : throttledShare, longTermThrottledShare),
+      plan,
+    ),
   };
 }
 
@@ -121,9 +130,11 @@ function failedForOtherReasons({ table }: Case, result: CaseResult, run: RunOutc
   return hasTimeline && (run.throttled > 0 ? !isAtLimit(result) : run.failed > 0);
 }
 
-function isAtLimit(result: CaseResult): boolean {
+const isAtLimit = (result: CaseResult): boolean => listCapacityLimits(result).length > 0;
+
+function listCapacityLimits(result: CaseResult) {
   const { throttling = [] } = getCaseFacts(result);
-  return throttling.some(
+  return throttling.filter(
     ({ limit, affects }) =>
       affects !== "index-updates" && limit !== "fallback" && limit !== "backlog",
   );
@@ -142,6 +153,7 @@ function summarizeOutcome(result: CaseResult, length: number): RunOutcome {
     firstThrottledAfter: firstThrottledAfter && firstThrottledAfter.value * 1e6,
     throttlingReason: groupFailures(throttled, "reason")[0]?.name,
     isThrottledBothWays: new Set(throttled.map(({ access }) => access)).size > 1,
+    mainLimit: listCapacityLimits(result)[0],
     failureReason: describeReasons(failed),
   };
 }

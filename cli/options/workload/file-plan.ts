@@ -3,6 +3,7 @@
 import { type PlanOptions, withSharedCapacity } from "../../../scenarios/capacity/plan/options.ts";
 import { hasOwnLength } from "../../../scenarios/engine/overrides/rate-schedule.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { regionName } from "../../../scenarios/inputs/tables/table-topology.ts";
 import {
   parseWorkloadFlags,
   type WorkloadFlagValues,
@@ -28,17 +29,24 @@ export function toEndlessLoad({
   return { ...load, ...(phase && { rate: load.rate!.split(":")[0]! }) };
 }
 
+/** A plan divides the reads evenly among Regions, which would understate those of a busier one. */
+function getPlannedTable(scenario: Scenario, position: number) {
+  const { table, topology = scenario.topology } = scenario.cases[position]!;
+  const countClients = (region: string): number =>
+    topology.zones
+      .filter(({ name }) => name.startsWith(`${regionName(region)}-`))
+      .reduce((sum, { clients = 0 }) => sum + clients, 0);
+  const replicas = table!.regions?.filter((name) => name !== table!.strong?.witness);
+  return new Set(replicas?.map(countClients)).size > 1 ? withSharedCapacity(table!) : table!;
+}
+
 /** @param options those of the command line, which override the file */
 export function addFileOptions(
   options: PlanOptions,
   scenario: Scenario,
   position: number,
 ): PlanOptions {
-  const {
-    workloadOptions = {},
-    isImplicit: _,
-    ...table
-  } = withSharedCapacity(scenario.cases[position]!.table!);
+  const { workloadOptions = {}, isImplicit: _, ...table } = getPlannedTable(scenario, position);
   const { load = {}, changes, workload, metrics } = options;
   const { length, writes, ...own } = workloadOptions;
   const { rate } = withUsageErrors(() => parseWorkloadFlags(load)).load;

@@ -8,13 +8,14 @@ import { listFleetGroups } from "../groups/fleet-groups.ts";
 import { parseResourceName } from "../resource-names.ts";
 import { listFirstAttempts, parseThrottle, type ThrottlingLog } from "./throttling-facts.ts";
 
-export function listSplitFacts({ splits }: ThrottlingLog, run: ObservedRun): readonly SplitFacts[] {
+export function listSplitFacts(log: ThrottlingLog, run: ObservedRun): readonly SplitFacts[] {
+  const { splits } = log;
   if (splits.size === 0) return [];
   const groups = listFleetGroups(run.world);
   const all = [...splits];
   return [...new Set(all.map(([, { table }]) => table))].map((table) => {
     const times = all.filter(([, each]) => each.table === table).map(([, { at }]) => at);
-    const throttledShare = compareThrottling(table, times, run);
+    const throttledShare = compareThrottling(table, times, log, run);
     return {
       resource: parseResourceName(table),
       times,
@@ -28,13 +29,16 @@ export function listSplitFacts({ splits }: ThrottlingLog, run: ObservedRun): rea
 function compareThrottling(
   table: string,
   times: readonly number[],
+  { transactions }: ThrottlingLog,
   run: ObservedRun,
 ): SplitFacts["throttledShare"] {
-  const isThrottled = ({ throttle }: Operation): boolean =>
-    throttle !== undefined && parseThrottle(throttle).table === table;
+  const isThrottled = (attempt: Operation): boolean => {
+    const throttle = transactions.findThrottle(attempt);
+    return throttle !== undefined && parseThrottle(throttle).table === table;
+  };
   const first = listWorkloadOperations(run.history.operations).find(isThrottled);
   if (first === undefined) return undefined;
-  const requests = listFirstAttempts(parseThrottle(first.throttle!), run);
+  const requests = listFirstAttempts(parseThrottle(transactions.findThrottle(first)!), run);
   const before = requests.filter(({ invoked }) => invoked >= first.invoked && invoked < times[0]!);
   const after = requests.filter(({ invoked }) => invoked > times.at(-1)!);
   if (before.length === 0 || after.length === 0) return undefined;

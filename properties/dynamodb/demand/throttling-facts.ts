@@ -10,6 +10,7 @@ import { listWorkloadOperations } from "../../metrics/workload-operations.ts";
 import type { ObservedRun } from "../../system-checks.ts";
 import { parseResourceName } from "../resource-names.ts";
 import { type ItemAccess, listItemAccesses, measureDemand, minWindow } from "./requested-units.ts";
+import type { TransactionThrottles } from "./transaction-throttles.ts";
 
 interface Period {
   readonly from: number;
@@ -26,6 +27,7 @@ export interface ExceededLimit extends ReturnType<typeof parseThrottle> {
 
 export interface ThrottlingLog {
   readonly loadEnds: number;
+  readonly transactions: TransactionThrottles;
   readonly limits: Map<string, ExceededLimit>;
   /** By table, the periods in which a router throttled while its admission server was silent. */
   readonly fallbacks: Map<string, { readonly from: number; until: number }[]>;
@@ -54,11 +56,11 @@ export function parseThrottle({ reason, resource }: Throttle) {
 }
 
 /** A run has few distinct throttles but may have millions of throttled attempts. */
-function groupByLimit(operations: readonly Operation[]): ReadonlyMap<string, Operation[]> {
+function groupByLimit(operations: readonly Operation[], { transactions }: ThrottlingLog) {
   const groups = new Map<string, Operation[]>();
   const ids = new Map<string, string>();
   for (const operation of operations) {
-    const { throttle } = operation;
+    const throttle = transactions.findThrottle(operation);
     if (throttle === undefined) continue;
     const name = throttle.reason + throttle.resource;
     if (!ids.has(name)) ids.set(name, parseThrottle(throttle).id);
@@ -74,7 +76,7 @@ export function listThrottlingFacts(
   run: ObservedRun,
 ): readonly ThrottlingFacts[] {
   if (log.limits.size === 0) return [];
-  const groups = groupByLimit(listWorkloadOperations(run.history.operations));
+  const groups = groupByLimit(listWorkloadOperations(run.history.operations), log);
   // Sort by throttled attempts. Limits that throttled only GSI updates come last.
   const rank = ({ affects, attempts }: ThrottlingFacts): number =>
     affects === "index-updates" ? 0 : attempts;
@@ -175,17 +177,18 @@ function describeCause(
   const isIndexWrite = isIndexTable(table) && access === "write";
   const [capacity, laterCapacity] = [capacities[0], capacities.at(-1)];
   const [base] = table.split("/");
-  const requests = listAttempts(exceeded, run)
-    .flatMap(listItemAccesses)
-    .filter(({ item }) => item?.table === base);
+  const requestsByRegion = groupByRegion(exceeded, run).map((attempts) =>
+    attempts.flatMap(listItemAccesses).filter(({ item }) => item?.table === base),
+  );
   const window = { from: period.from, until: Math.min(period.until, log.loadEnds) };
-  const demand = isIndexWrite ? undefined : measureDemand(requests, window);
+  const demands = isIndexWrite ? [] : requestsByRegion.map((each) => measureDemand(each, window));
+  const demand = demands.includes(undefined) ? undefined : demands.sort((a, b) => b! - a!)[0];
   const hotKey =
     exceeded.limit !== "partition"
       ? undefined
       : isIndexWrite
         ? findHotIndexKey(table, listFirstAttempts(exceeded, run), run)
-        : findHotKey(throttled, requests, window);
+        : findHotKey(throttled, requestsByRegion.flat(), window, log);
   const isSplit = [...log.splits.values()].some((each) => each.table === table);
   const noSplit =
     exceeded.limit === "partition" && !isSplit && explainNoSplit(period, hotKey, capacity, run);
@@ -193,6 +196,7 @@ function describeCause(
     ...(capacity !== undefined && { capacity }),
     ...(laterCapacity !== undefined && laterCapacity !== capacity && { laterCapacity }),
     ...(demand !== undefined && { demand }),
+    ...(requestsByRegion.length > 1 && { isSharedByRegions: true as const }),
     ...(hotKey && { hotKey }),
     ...(noSplit && { noSplit }),
   };
@@ -218,9 +222,23 @@ function listAttempts(
   );
 }
 
-/** Omits transactions, whose cancellation reasons do not name the limit that throttled them. */
+/** Each Region of a strongly consistent table serves its own reads, but applies all writes. */
+function groupByRegion(exceeded: ExceededLimit, run: ObservedRun) {
+  const attempts = listAttempts(exceeded, run);
+  const [base = ""] = exceeded.table.split("/");
+  const spec = run.world.playing(storageNode)[0]?.state.setup.tables.get(base);
+  if (!spec?.strong || exceeded.access === "write" || exceeded.limit === "partition")
+    return [attempts];
+  // Clients at a site without a replica have the zone prefix of the Region that they use.
+  const findRegion = ({ process }: Operation) =>
+    run.history.scopes?.clientPlaces?.get(process)?.zone.split("-")[0];
+  return [...new Set(attempts.map(findRegion))].map((region) =>
+    attempts.filter((each) => findRegion(each) === region),
+  );
+}
+
 export const listFirstAttempts = (resource: Resource, run: ObservedRun): readonly Operation[] =>
-  listAttempts(resource, run).filter(({ attempt, parts }) => attempt === 0 && parts === undefined);
+  listAttempts(resource, run).filter(({ attempt }) => attempt === 0);
 
 type Window = Pick<Period, "from" | "until">;
 
@@ -235,9 +253,12 @@ function findHotKey(
   throttled: readonly Operation[],
   requests: readonly ItemAccess[],
   window: Window,
+  { transactions }: ThrottlingLog,
 ): ThrottlingFacts["hotKey"] {
   const key = findMajority(
-    throttled.map((each) => (each.kind === "scan" ? undefined : each.item?.key)),
+    throttled.map((each) =>
+      each.kind === "scan" ? undefined : transactions.findThrottledKey(each),
+    ),
   );
   if (key === undefined) return undefined;
   const keyRequests = requests.filter(({ item }) => item?.key === key);

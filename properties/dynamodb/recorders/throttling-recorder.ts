@@ -7,6 +7,7 @@ import { subscribe } from "../../../sim/kernel/subscription.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { requestRouter } from "../../../sim/systems/dynamodb/request-path/request-router.ts";
 import type { RouterState } from "../../../sim/systems/dynamodb/request-path/state.ts";
+import { transactionCoordinator } from "../../../sim/systems/dynamodb/transactions/coordinator.ts";
 import type { Recorder } from "../../system-checks.ts";
 import { LimitSamples } from "../demand/limit-samples.ts";
 import { listSplitFacts } from "../demand/split-facts.ts";
@@ -16,6 +17,7 @@ import {
   parseThrottle,
   type ThrottlingLog,
 } from "../demand/throttling-facts.ts";
+import { coordinatorSteps, TransactionThrottles } from "../demand/transaction-throttles.ts";
 import { BucketHistory } from "./bucket-history.ts";
 
 /** A limit that keeps throttling is read only this often, in µs. */
@@ -50,6 +52,7 @@ export function recordThrottling(loadEnds: number): Recorder {
     limits: new Map(),
     fallbacks: new Map(),
     splits: new Map(),
+    transactions: new TransactionThrottles(),
   };
   const history = new BucketHistory();
   const samples = new LimitSamples(history);
@@ -80,13 +83,24 @@ export function recordThrottling(loadEnds: number): Recorder {
 
   return {
     observer: {
-      watches: [replica, requestRouter, ...history.observer.watches],
-      subscriptions: [replicaSteps, routerSteps, ...history.observer.subscriptions],
+      watches: [replica, requestRouter, transactionCoordinator, ...history.observer.watches],
+      subscriptions: [
+        replicaSteps,
+        routerSteps,
+        coordinatorSteps,
+        ...history.observer.subscriptions,
+      ],
       onStep(step, current) {
         const router = step.by(requestRouter)?.who;
         if (router !== undefined) {
           if (isThrottlingStep) recordFallbacks(log, router.state, router.clock, current.now);
           isThrottlingStep = false;
+          return;
+        }
+        const coordinatorMove = step.by(transactionCoordinator);
+        if (coordinatorMove !== undefined) {
+          const throttle = log.transactions.onMove(coordinatorMove);
+          if (throttle !== undefined) recordThrottle(throttle, current.now);
           return;
         }
         const move = step.by(replica);

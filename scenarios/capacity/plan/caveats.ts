@@ -82,7 +82,7 @@ export function listCaveats(state: PlanState, length: number): readonly string[]
     ],
     ...listChanceCaveats(state, length, lastSplit),
     [
-      table.everywhere === true && isWriteThrottled,
+      table.everywhere === true && table.strong === undefined && isWriteThrottled,
       "The plan throttles the writes of all Regions alike. In practice replicated writes are delayed instead, so clients see less throttling at first.",
     ],
     [

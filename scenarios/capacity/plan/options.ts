@@ -92,7 +92,15 @@ export interface PlanInput {
   readonly changes: Readonly<Record<string, string>>;
 }
 
-/** A strongly consistent table is modeled with one capacity, which the clients of all Regions share. */
+/** With `--all-regions`, each Region but a witness serves its part of the reads, and all of the writes. */
+export const countClientRegions = ({
+  everywhere,
+  regions,
+  strong,
+}: Partial<DescribedTable>): number =>
+  everywhere && regions ? regions.filter((name) => name !== strong?.witness).length : 1;
+
+/** The event simulation gives a strongly consistent table one capacity, which all Regions share. */
 export const withSharedCapacity = <Table extends DescribedTable>({
   everywhere,
   ...table
@@ -127,7 +135,7 @@ export function resolveInput(described: Partial<DescribedTable>, options: PlanOp
   const table = { ...defaultTable, ...described };
   const overrides = parseWorkloadFlags(load).load;
   validateSources(overrides, { metrics, workload: given, scale });
-  const scenario = applyWorkloadOverrides(myTable.about!(table, changes), {
+  const scenario = applyWorkloadOverrides(myTable.about!(withSharedCapacity(table), changes), {
     ...(!hasOwnLength(overrides.rate) && { length: day }),
     ...(metrics && { itemBytes: inferMetricsItemBytes(metrics, table), keys: defaultMetricsKeys }),
     ...overrides,

@@ -5,6 +5,7 @@
 
 import { advanceControl } from "./capacity-changes.ts";
 import { advanceFlow } from "./flows.ts";
+import { countClientRegions } from "./options.ts";
 import { splitEvenly } from "./partitions.ts";
 import { chooseWindow, closeMinute, closeWindow } from "./series.ts";
 import { type PlanState, resizeIndexQueues } from "./setup.ts";
@@ -168,7 +169,7 @@ function advanceGsiReads(state: PlanState, segment: number, queried: number): vo
       continue;
     }
     const rate = traffic.timeline.gsiReads?.[position]?.[segment] ?? queried;
-    const cost = context.costs.gsiRead / countClientRegions(state);
+    const cost = context.costs.gsiRead / countClientRegions(state.input.table);
     advanceFlow(gsiReads[flowIndex]!, rate * context.step, cost, 1, context);
     flowIndex += 1;
   }
@@ -187,10 +188,6 @@ function applyMeasuredIndexWrites(state: PlanState, progress: Progress, segment:
   }
 }
 
-/** With `--all-regions`, each Region serves its own part of the reads, and all of the writes. */
-export const countClientRegions = ({ input: { table } }: PlanState): number =>
-  table.everywhere ? (table.regions?.length ?? 1) : 1;
-
 function refreshCosts(state: PlanState, progress: Progress, writes: number): void {
   const { context, traffic, input } = state;
   addToTotals(state, progress);
@@ -198,7 +195,7 @@ function refreshCosts(state: PlanState, progress: Progress, writes: number): voi
   context.costs = costs;
   progress.measuredSegment = undefined;
   progress.refreshAtWrites = writes * refreshGrowth + 1;
-  progress.readCost = costs.read / countClientRegions(state);
+  progress.readCost = costs.read / countClientRegions(state.input.table);
   progress.writeCost = input.table.indexes.reduce(
     (sum, { kind }, position) => sum + (kind === "local" ? costs.indexUnits[position]! : 0),
     costs.write,

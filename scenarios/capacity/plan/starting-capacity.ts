@@ -6,7 +6,7 @@ import { computeSustainedCapacity } from "./alarms.ts";
 import { buildGeneratedTraffic } from "./generated-traffic.ts";
 import { buildLogTraffic } from "./log-traffic.ts";
 import { buildMetricsTraffic } from "./metrics-traffic.ts";
-import { type PlanDemand, type PlanInput, resolveInput } from "./options.ts";
+import { countClientRegions, type PlanDemand, type PlanInput, resolveInput } from "./options.ts";
 import type { ThrottleSource } from "./recorded-demand.ts";
 import { nearLimit } from "./throttle-causes.ts";
 import { type ByDirection, sumBy } from "./timeline.ts";
@@ -56,7 +56,7 @@ export function scaleToFirstRate(input: PlanInput, traffic: Traffic): DescribedT
     startSegments += 1;
   const segments = Array.from({ length: startSegments }, (_, segment) => segment);
   const mean = (rates: ArrayLike<number>) => sumBy(segments, (at) => rates[at]!) / startSegments;
-  const regions = table.everywhere ? (table.regions?.length ?? 1) : 1;
+  const regions = countClientRegions(table);
   const [reads, writes] = [mean(traffic.timeline.read) / regions, mean(traffic.timeline.write)];
   const costs = traffic.costsAfterWrites(0);
   const gsis = table.indexes.filter(({ kind }) => kind === "global");

@@ -17,9 +17,9 @@ import {
   type IndexModel,
 } from "./index-entries.ts";
 import { roundRate } from "./limits.ts";
+import { countClientRegions } from "./options.ts";
 import { computeItemLifetime } from "./population.ts";
 import type { PlanState } from "./setup.ts";
-import { countClientRegions } from "./simulate.ts";
 import { sumBy, toMicroseconds } from "./timeline.ts";
 import { type Costs, createCosts, sumLsiUnits } from "./traffic.ts";
 
@@ -100,7 +100,7 @@ function listUsedUnits(
     { what: "reads", ...readLine(getPlainReadUnits(totals), getPlainReadUnits) },
     { what: "reads", of: queriedIndex, ...readLine(totals.lsiRead, ({ lsiRead }) => lsiRead) },
     ...gsiReads.map((flow): UsedUnits => {
-      const units = flow.throughput.consumed * countClientRegions(state);
+      const units = flow.throughput.consumed * countClientRegions(state.input.table);
       const line = readLine(units, ({ gsiRead }) => gsiRead, flow);
       return { what: "reads", of: flow.resource.name, ...line };
     }),

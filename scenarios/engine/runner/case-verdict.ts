@@ -5,7 +5,6 @@
  * that a named event, a mark, occurred.
  */
 
-import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
 import type { SkippedCheck } from "../../../properties/guarantee.ts";
 import { linearizable } from "../../../properties/histories/linearizable.ts";
 import {
@@ -15,6 +14,7 @@ import {
 import { crossCheckLinearizability } from "../../../properties/histories/second-opinion.ts";
 import { messagesConserved } from "../../../properties/invariants/messages-conserved.ts";
 import type {
+  Figure,
   Finding,
   Invariant,
   Measures,
@@ -41,10 +41,7 @@ export interface CaseEvidence {
   /** How many times each coverage mark was reached. */
   readonly marks: ReadonlyMap<string, number>;
   readonly measures: Measures;
-  readonly facts?: Pick<
-    CaseFacts,
-    "requests" | "minorityOutage" | "localOutage" | "endsInOutage" | "possibleOutage"
-  >;
+  readonly facts?: Parameters<Figure["judge"]>[2];
   /** Metrics of the scenario's earlier cases. */
   readonly others: ReadonlyMap<string, Measures>;
   /** The assertion failure that ended the run early, if any. */

@@ -1,5 +1,6 @@
 /** Runs one case of a scenario, checks it, and optionally records it. */
 
+import { assessDurability } from "../../../properties/histories/durability.ts";
 import type { Measures } from "../../../properties/property.ts";
 import type { CaseRecording, CaseResult } from "../../../properties/result.ts";
 import type { History } from "../../../sim/client/history.ts";
@@ -144,7 +145,9 @@ export function* startCase(
   simulation.forgetStates();
 
   const measured = measureHistory(run, inspection, options.deadline);
-  const { measures, clientFacts: facts, sides, staleness, availability } = measured;
+  const { measures, clientFacts, sides, staleness, availability } = measured;
+  const { acknowledged, readBack } = assessDurability(checkInputs.history);
+  const facts = { uncheckedWrites: acknowledged - readBack, ...clientFacts };
   if (promises)
     options.onMeasured?.({ history: checkInputs.history, expect, promises, availability });
   const earlierMetrics = (yield { measures })!;

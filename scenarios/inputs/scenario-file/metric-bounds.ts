@@ -11,7 +11,7 @@ import {
 } from "../../../properties/metrics/metric-labels.ts";
 import type { MetricRecord, TableFeature } from "../../../properties/metrics/metric-record.ts";
 import { computeNines } from "../../../properties/metrics/nines.ts";
-import { measureText } from "../../../properties/number-text.ts";
+import { countOf, measureText } from "../../../properties/number-text.ts";
 import { describeLocalOutage } from "../../../properties/outcome/fact-text.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
 import type { Figure, Finding, Measure, Measures } from "../../../properties/property.ts";
@@ -77,6 +77,15 @@ export function readMetricBounds(entry: Entry): FileExpectation {
       // Converting units can cause a rounding error.
       const isMet = value >= atLeast * (1 - 1e-12) && value <= atMost * (1 + 1e-12);
       const reason = `measured ${measureText(measure)}, expected ${range}`;
+      // Each unchecked write may be lost too, so the true count is somewhere in a range.
+      const unchecked = survivalMetrics.includes(name) ? (facts?.uncheckedWrites ?? 0) : 0;
+      const highest = value + unchecked;
+      if (unchecked > 0 && (isMet ? highest > atMost : value < atLeast && highest >= atLeast))
+        return {
+          verdict: "unknown",
+          checked: 1,
+          reason: `${reason}, but the survival of up to ${countOf(unchecked, "acknowledged write")} could not be checked`,
+        };
       const limitsOutage = name === "longestOutage" ? max : name === "ninesPerMonth" && min;
       const isOpen =
         (limitsOutage && facts?.endsInOutage) ||
@@ -113,6 +122,8 @@ export function readMetricBounds(entry: Entry): FileExpectation {
     },
   };
 }
+
+const survivalMetrics = ["lost", "lostDeletes", "lostIncrements", "lostUpdates"];
 
 const serviceMetrics =
   /^(acknowledged|served|\w+Served|\w+Ok|\w+Admitted|admittedPerSecond|availability)$/;

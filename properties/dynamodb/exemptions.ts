@@ -127,10 +127,16 @@ export const regionConflicts: Exemption = ({ world, faults, loadEnds, history })
     return undefined;
   if (maxClockDivergence(faults, loadEnds) > 0)
     return "with clock skew between Regions, last writer wins can discard the later write";
-  return splitTransactions(history.operations).some(
-    ({ kind }) => kind === "update" || kind === "delete",
-  )
-    ? "an update or delete in one Region does not see writes that are still being replicated"
+  const operations = splitTransactions(history.operations);
+  if (operations.some(({ kind }) => kind === "update" || kind === "delete"))
+    return "an update or delete in one Region does not see writes that are still being replicated";
+  const puts = operations
+    .filter(
+      ({ kind, phase, retryOf }) => kind === "put" && phase === "load" && retryOf === undefined,
+    )
+    .map(({ key, item, argument }) => JSON.stringify([item?.key ?? key, item?.sort, argument]));
+  return new Set(puts).size < puts.length
+    ? "a put that repeats an item's value has no stream record, so an earlier write of another Region can win"
     : undefined;
 };
 

@@ -136,7 +136,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     kind: "durability",
     property: acknowledgedWritesSurvive,
     scope:
-      "Applies to all writes, under any faults except disks that lie about flushes and two lost disks in a group. On global tables, it applies only to puts without clock skew.",
+      "Applies to all writes, under any faults except disks that lie about flushes and two lost disks in a group. On global tables, it applies only to puts of distinct values without clock skew.",
     exemption: anyOf(
       unsafeQuorum,
       lostGroup,

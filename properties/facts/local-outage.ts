@@ -30,7 +30,11 @@ export function findLocalOutage(history: History, end: SimTime, overall: Outage)
     const names = candidates
       .filter((each) => overlaps(each.outage, outage))
       .map(({ name }) => name);
-    return { outage, writes, places: { kind, names: names.sort() } };
+    return {
+      outage,
+      writes,
+      places: { kind, names: names.sort((one, other) => (one < other ? -1 : 1)) },
+    };
   });
   return region && (!zone || coversOutage(region.outage, zone.outage)) ? region : zone;
 }

@@ -95,10 +95,12 @@ export function findOutages(
       () => new OutageTracker(from, until, { faults, period: side, isIsolated: true }),
     ),
   }));
+  const isReadStep = (attempt: Operation): boolean => access === "write" && !mayWrite(attempt);
+  const slowRead = findSlowReadLatency(attempts.filter(isReadStep), faults);
   for (const attempt of attempts) {
     if (attempt.invoked >= until) break;
     const write = isAboutAvailability(attempt)
-      ? toPendingWrite(attempt, scopes, retries, until, access === "write" && !mayWrite(attempt))
+      ? toPendingWrite(attempt, scopes, retries, until, isReadStep(attempt) ? slowRead : undefined)
       : { declinedAt: attempt.invoked };
     if (write === undefined) continue;
     const partition =
@@ -125,21 +127,40 @@ export function findOutages(
   };
 }
 
-/** Returns undefined if the attempt says nothing about availability. */
+/** Between distant Regions, a healthy read can take longer than the shortest outage. */
+function findSlowReadLatency(
+  reads: readonly Operation[],
+  faults: readonly { readonly from: number }[],
+): number {
+  const firstFault = Math.min(...faults.map(({ from }) => from));
+  return reads
+    .filter((read) => isServed(read) && read.completed! < firstFault)
+    .reduce<number>(
+      (max, { invoked, completed }) => Math.max(max, 2 * (completed! - invoked)),
+      minOutage,
+    );
+}
+
+/**
+ * Returns undefined if the attempt says nothing about availability.
+ *
+ * @param slowRead for the read of a read-modify-write, the latency from which it counts as waiting
+ */
 function toPendingWrite(
   attempt: Operation,
   scopes: OutageScopes,
   retries: ReadonlyMap<RequestId, Retry>,
   until: SimTime,
-  isReadStep: boolean,
+  slowRead: number | undefined,
 ): PendingWrite | undefined {
+  const isReadStep = slowRead !== undefined;
   const { request, invoked, completed = until } = attempt;
   const isRolledBack = isServed(attempt) && scopes.rolledBack?.has(request) === true;
   if (isRolledBack && scopes.precedesFailure?.(invoked)) return undefined;
   const isServedDurably = isServed(attempt) && !isRolledBack;
   const servedAt = isServedDurably && !isReadStep ? completed : undefined;
   const { next, followsFailure = false } = retries.get(request) ?? {};
-  const isServedAtOnce = isServedDurably && completed - invoked < minOutage;
+  const isServedAtOnce = isServedDurably && completed - invoked < (slowRead ?? minOutage);
   // No write may follow a read, so only a read that is slow or fails can start an outage.
   if (isServedAtOnce && isReadStep && !followsFailure) return undefined;
   const stoppedAt = isServedAtOnce ? undefined : scopes.findClientStop?.(attempt.process, invoked);

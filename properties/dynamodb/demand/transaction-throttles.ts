@@ -1,7 +1,7 @@
 /** Finds the limits that canceled transactions, because their cancellation reasons name none. */
 
 import type { Operation } from "../../../sim/client/history.ts";
-import type { Throttle } from "../../../sim/client/operation.ts";
+import type { RequestId, Throttle } from "../../../sim/client/operation.ts";
 import { isThrottled } from "../../../sim/client/request-classes.ts";
 import type { Move } from "../../../sim/kernel/observer.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
@@ -62,7 +62,7 @@ export class TransactionThrottles {
   }
 }
 
-function findOrigin({ asks, running, readings }: Readonly<CoordinatorState>, id: number) {
+function findOrigin({ asks, running, readings }: Readonly<CoordinatorState>, id: RequestId) {
   const purpose = asks.get(id)?.about;
   switch (purpose?.kind) {
     case "part":

@@ -4,7 +4,7 @@ import type { CapacityPlan, ReachedLimit } from "./capacity-plan.ts";
 import { describeCost, exceedsMaxCost } from "./cost-answer.ts";
 import type { ThrottlingFacts } from "./facts/table-facts.ts";
 import { countOf, countText, dollarText, plainText, shareText } from "./number-text.ts";
-import { describeThrottling } from "./outcome/throttling-text.ts";
+import { describeThrottling, formatUnits } from "./outcome/throttling-text.ts";
 import { describeRecordedEvents } from "./recorded-metrics-text.ts";
 
 export interface CapacityAnswer {
@@ -206,7 +206,20 @@ function describeRunThrottling(run: RunOutcome, [limit, other]: readonly Reached
   if (limit === undefined) return [`${count} with ${run.throttlingReason}.`];
   // The plan names the limit, but only the run knows when its own throttling began.
   const sentence = `${count}, ${describeLimit({ ...limit, from: run.firstThrottledAfter ?? limit.from })}.`;
-  return other === undefined ? [sentence] : [sentence, `In addition, ${describeShortfall(other)}.`];
+  return [
+    sentence,
+    ...describeLaterCapacity(run, limit),
+    ...(other === undefined ? [] : [`In addition, ${describeShortfall(other)}.`]),
+  ];
+}
+
+/** The plan has only the value that a limit had when throttling started. */
+function describeLaterCapacity({ mainLimit }: RunOutcome, named: ReachedLimit): string[] {
+  if (mainLimit?.laterCapacity === undefined) return [];
+  const { limit, resource, laterCapacity } = mainLimit;
+  return limit === named.kind && resource.name === named.resource && laterCapacity !== named.limit
+    ? [`Throttling continued after that limit changed to ${formatUnits(laterCapacity, mainLimit)}.`]
+    : [];
 }
 
 /** Describes the throttling of a plan that continues beyond the run. */

@@ -6,8 +6,10 @@ import {
   findOutages,
   isOnMinoritySide,
   listWriteRequests,
+  minOutage,
   type Outage,
 } from "../../sim/client/outage.ts";
+import { classifyFailure } from "../../sim/client/request-classes.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { minExcess } from "./possible-outage.ts";
 
@@ -42,6 +44,19 @@ export function findLocalOutage(history: History, end: SimTime, overall: Outage)
 export const overlaps = (one: { from: number; until: number }, other: Outage): boolean =>
   one.from < other.until && other.from < one.until;
 
+/** If most attempts were throttled or rejected, only those that failed or waited show an outage. */
+function countEvidence(attempts: readonly Operation[]): number {
+  const admitted = attempts.filter((each) => {
+    const cause = classifyFailure(each)?.cause;
+    return cause !== "throttled" && cause !== "rejected";
+  });
+  if (2 * admitted.length >= attempts.length) return attempts.length;
+  return admitted.filter(
+    (each) =>
+      classifyFailure(each)?.cause === "failed" || each.completed! - each.invoked >= minOutage,
+  ).length;
+}
+
 function listOutages(history: History, end: SimTime, kind: "region" | "zone") {
   const scopes = history.scopes!;
   const groups = new Map<string, Operation[]>();
@@ -59,6 +74,6 @@ function listOutages(history: History, end: SimTime, kind: "region" | "zone") {
         !isOnMinoritySide(scopes, each),
     );
     const followsFault = scopes.faults!.some(({ from }) => from < outage.until);
-    return followsFault && attempts.length >= minAttempts ? [{ name, outage, writes }] : [];
+    return followsFault && countEvidence(attempts) >= minAttempts ? [{ name, outage, writes }] : [];
   });
 }

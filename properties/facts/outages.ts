@@ -172,13 +172,15 @@ function describeReads(
   const attempts = history.operations.filter(
     (each) => each.phase === "load" && !mayWrite(each) && !isOnMinoritySide(history.scopes!, each),
   );
+  const mayBeLonger = (outage: Outage) => isUndersampled(history, attempts, outage);
+  const noticeable = outages.all.filter((each) => each.length >= shortest);
   return {
     readOutage: {
       from,
       until,
       ...(isUnfinished && { isUnfinished }),
-      ...(isUndersampled(history, attempts, longest) && { isLowerBound: true }),
-      ...(isPartial && { isPartial }),
+      ...(mayBeLonger(longest) && { isLowerBound: true }),
+      ...(isPartial ? { isPartial } : describeSeries(longest, noticeable, mayBeLonger)),
     },
   };
 }

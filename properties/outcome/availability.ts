@@ -69,6 +69,7 @@ export function describeAvailability(
   const mainHarms = [
     ...checks.slice(0, 1),
     ...outages,
+    ...findSlowdownBesideOutages(result, facts),
     ...listFailureHarms(facts, outages.length > 0),
   ];
   const harms = mainHarms.length > 0 ? mainHarms : findMinorHarm(facts, retriedTexts);
@@ -130,8 +131,8 @@ function describeUnsupported(failures: readonly FailureCount[]): string | undefi
 /** A fault must raise p99 latency by this factor, and to at least this many ms, to be a finding. */
 const [notableSlowdown, notableLatency] = [10, 20];
 
-/** Describes the highest p99 latency during the faults that is far above its usual value. */
-export function describeSlowdown(result: MeasuredCase): string | undefined {
+/** Describes the highest p99 latency during the faults that is far above its usual value and at least `min` µs. */
+export function describeSlowdown(result: MeasuredCase, min = 0): string | undefined {
   const [slowest] = Object.entries({ write: "write", strongRead: "read", eventualRead: "read" })
     .map(([kind, noun]) => {
       const read = (period: string) => readMetric(result, `${kind}Latency${period}FaultsP99`);
@@ -139,13 +140,30 @@ export function describeSlowdown(result: MeasuredCase): string | undefined {
     })
     .filter(
       ({ usual, during }) =>
-        usual > 0 && during >= Math.max(notableLatency, notableSlowdown * usual),
+        usual > 0 && during >= Math.max(notableLatency, notableSlowdown * usual, min / 1_000),
     )
     .sort((one, other) => other.during - one.during);
   return (
     slowest &&
     `faults raised p99 ${slowest.noun} latency from ${lengthText(slowest.usual * 1_000)} to ${lengthText(slowest.during * 1_000)}`
   );
+}
+
+/** An outage can span a few overlapping requests, so it can slightly exceed their latency. */
+const latencyTolerance = 0.9;
+
+/** An outage that is no longer than a slow request may be a small part of a long slowdown. */
+function findSlowdownBesideOutages(result: MeasuredCase, facts: CaseFacts): Harm[] {
+  const { outage, minorityOutage, localOutage, readOutage, leadership } = facts;
+  const [longest] = [outage, minorityOutage, localOutage, readOutage]
+    .filter((each) => each !== undefined)
+    .sort((one, other) => other.until - other.from - (one.until - one.from));
+  if (longest === undefined) return [];
+  const { from, until } = longest;
+  // The latency of requests that waited for a failover only repeats the outage.
+  if (leadership?.takeovers.some(({ at }) => from <= at && at <= until)) return [];
+  const text = describeSlowdown(result, latencyTolerance * (until - from));
+  return text === undefined ? [] : [degraded(text, "availability")];
 }
 
 /** For a case that served every request, returns its retried throttling or its long wait, if any. */

@@ -151,7 +151,7 @@ function describeSideOutages(facts: CaseFacts): string | undefined {
 
 export const describeReadOutage = ({ readOutage }: CaseFacts): string | undefined =>
   readOutage &&
-  `${readOutage.isPartial ? "some " : ""}reads unavailable for ${formatOutageLength(readOutage)}`;
+  `${readOutage.isPartial ? "some " : ""}reads unavailable for ${formatOutageLength(readOutage)}${describeSeries(readOutage)}`;
 
 /** Returns undefined if the outage affected all keys. */
 function describeKeys({ partitions, isPartial }: OutageFacts, { leadership }: CaseFacts) {

@@ -13,7 +13,7 @@ function nameResource({ kind, name, region }: ResourceName): string {
   return region === undefined ? subject : `${subject} in ${region}`;
 }
 
-const formatUnits = (units: number, { access }: ThrottlingFacts): string =>
+export const formatUnits = (units: number, { access }: ThrottlingFacts): string =>
   `${plainText(units)}\u00a0${access === "read" ? "RCU" : "WCU"}`;
 
 /** Rounds to two digits, so that random variation does not look like a different request rate. */
@@ -22,10 +22,13 @@ const formatDemand = (demand: number, facts: ThrottlingFacts): string =>
 
 /** For example, "a partition's limit of 1,000 WCU". */
 function nameLimit(facts: ThrottlingFacts): string {
-  const { limit, resource, capacity } = facts;
+  const { limit, resource, capacity, laterCapacity } = facts;
   const owner = resource.kind === "gsi" ? nameResource(resource) : "the table";
   const sharing = facts.isSharedByRegions ? ", which Regions share only in the simulation" : "";
-  const amount = capacity === undefined ? "" : ` of ${formatUnits(capacity, facts)}${sharing}`;
+  const later =
+    laterCapacity === undefined ? "" : ` and later ${formatUnits(laterCapacity, facts)}`;
+  const amount =
+    capacity === undefined ? "" : ` of ${formatUnits(capacity, facts)}${later}${sharing}`;
   switch (limit) {
     case "partition":
       return `a partition's limit${amount}${resource.kind === "gsi" ? ` in ${owner}` : ""}`;
@@ -85,11 +88,10 @@ export function summarizeThrottling(facts: ThrottlingFacts): string {
 
 /** Adds the period and the demand to the summary. */
 export function describeThrottling(facts: ThrottlingFacts): string {
-  const { affects, limit, laterCapacity, from, until, isUnfinished } = facts;
+  const { affects, limit, from, until, isUnfinished } = facts;
   const notes = [
     limit === "previous-peak" && "twice the previous peak, or the warm throughput",
     limit === "backlog" && "the GSI itself was not throttled",
-    laterCapacity !== undefined && `later ${formatUnits(laterCapacity, facts)}`,
   ].filter(Boolean);
   const period =
     from === until

@@ -1,4 +1,4 @@
-/** The limits and losses that the output of a scenario file names. */
+/** The limits, outages and losses that the output of a scenario file names. */
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -101,4 +101,74 @@ test("initial items are not counted as acknowledged writes [long]", async (t) =>
     await print(t, `${file}expect: { holds: acknowledged-writes-survive }`),
     /lost \d+ of \d\d acknowledged writes and \d+ preloaded items/,
   );
+});
+
+test("throttling names a changed capacity, and is not the outage of a zone [long]", async (t) => {
+  const file = `systems: [ { system: dynamodb, label: mine } ]
+table: { ttl: until, wcu: 1, updateTable: 2s:150/50 }
+workload: { rate: 10/s, requests: { delete: 2, transact-add-one: 1 }, itemBytes: 20KB, keys: 3, attributes: { until: 2s } }
+duration: 16s
+client: { timeout: 5s }
+faults:
+  - { at: 1s, crash: leader, for: 1s }
+  - { at: 8s, crash: routers, until: 10s }
+settings: { handOver: false, tableUpdate: 1s, expiryDelayMost: 2s, expiryInterval: 1s }`;
+  const out = await print(t, file, "run", 93025);
+  t.regex(
+    out,
+    /outcome: [^:]*capacity of 1 WCU and later 150 WCU\), writes unavailable for 1\.86 s/,
+  );
+  t.regex(out, /has 1 provisioned\. Throttling continued after that limit changed to 150 WCU/);
+  t.notRegex(out, /writes from zone/);
+});
+
+test("a brief outage does not hide a slowdown [long]", async (t) => {
+  const file = `systems: [ dynamodb ]
+table: { sortKey: day, regions: [ us-east-1, us-west-2 ], partitions: 1, stored: 25GB }
+workload: { rate: 5..30/s, requests: { add-one: 3, get: 2 }, keys: 200, sortKeys: time, reads: strong }
+duration: 24s
+faults:
+  - { at: 2s, clock-jump: leader, by: -3s }
+  - { at: 13s, priorities: [ us-west-2, us-east-1 ] }
+settings: { handOver: false }`;
+  const out = await print(t, file, "run", 93035);
+  t.regex(out, /outcome: [^:]*in total\), faults raised p99 write latency from 2\.98 ms to 353 ms/);
+});
+
+test("repeated read outages are counted if writes are rare [long]", async (t) => {
+  const file = `systems: [ { system: mongodb:w:1+local, label: mine } ]
+table: { indexes: [ { name: by-state, partitionKey: state, projection: [ note ] } ], stored: 25GB }
+topology: { zones: { a: {}, b: { nodes: 2, clients: 1 }, c: { priority: 2 } }, leader: b }
+workload: { rate: 2/s, keys: 3, shards: 4, attributes: { state: 3 } }
+duration: 45s
+client: { timeout: 300ms }
+picture: lag
+faults:
+  - { at: 1s, crash: leader, for: 30s }`;
+  const out = await print(t, file, "run", 93022);
+  t.regex(out, /reads unavailable for at least 10\.7 s \(longest of 2 outages, /);
+});
+
+test("two failovers are two read outages, and not a slowdown [long]", async (t) => {
+  const file = `systems: [ mongodb ]
+workload: { rate: "40/s:2s,10/s", itemBytes: 200B, keys: sequential:40, reads: eventual, clients: 12 }
+duration: 45s
+faults:
+  - { at: 1s, slow-disk: followers, for: 7s }
+  - { at: 16s, crash: leader, until: 17s }
+  - { at: 30s, crash: leader, for: 2s }`;
+  const out = await print(t, file, "run", 93046);
+  t.regex(out, /reads unavailable for 11\.2 s \(longest of 2 outages, /);
+  t.notRegex(out, /faults raised/);
+});
+
+test("the verdict gives the share of a failure that affected under half of the requests [long]", async (t) => {
+  const file = `systems: [ cassandra ]
+table: { indexes: [ { name: by-state, partitionKey: state, sortKey: total } ], stream: keys-only }
+workload: { rate: 10/s, requests: { transact-add-one: 2, put: 1, put-if-absent: 2 }, keys: 3, items: 0, attributes: { state: zipf:0.99:10 } }
+duration: 45s
+faults:
+  - { at: 2s, crash: followers, for: 12s }`;
+  const out = await print(t, file, "run", 93030);
+  t.regex(out, /served 43\.4 % of requests: 36\.3 % rejected \(unsupported\)/);
 });

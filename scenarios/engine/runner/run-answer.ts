@@ -167,7 +167,9 @@ function describeSystem(
   const { requests } = getCaseFacts(result);
   const share = requests === undefined ? 0 : requests.served / requests.total;
   const [failure] = share < 0.5 ? groupFailures(requests?.failures ?? [], "reason") : [];
-  const mainFailure = failure && `most ${failure.members[0]!.cause} (${failure.name})`;
+  const failedShare = failure ? failure.count / requests!.total : 0;
+  const amount = failedShare > 0.5 ? "most" : shareText(failedShare);
+  const mainFailure = failure && `${amount} ${failure.members[0]!.cause} (${failure.name})`;
   const findings = [mainFailure, requests && describeUnsent(requests), ...writeFindings].filter(
     Boolean,
   );

@@ -116,9 +116,13 @@ function* checkOutage({ attempts, measures, facts, faults, loadEnds }: CaseRun) 
     // A rolled-back write looks like a served one in the history.
     if (outage === undefined || outage.hasRolledBackWrites) continue;
     let [streak, troubleEnds] = [0, 0];
+    const affected = new Set<string>();
     for (const attempt of selectWorkload(attempts)) {
       if (attempt.error === "unsupported") continue;
       if (attempt.completed < outage.from || attempt.invoked > outage.until) continue;
+      if (!isPrompt(attempt)) affected.add(attempt.client);
+      // The majority's writes say nothing about a minority whose clients have stopped.
+      if (outage === facts.minorityOutage && !affected.has(attempt.client)) continue;
       if (!isPrompt(attempt)) [streak, troubleEnds] = [0, Math.max(troubleEnds, attempt.completed)];
       else if (isWrite(attempt) && attempt.invoked > troubleEnds) streak += 1;
       if (streak === 60)

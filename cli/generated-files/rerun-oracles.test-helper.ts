@@ -73,7 +73,10 @@ async function* checkKeyEffect(run: FileRun): Complaints {
   if (
     path.at(-1) === "itemBytes" &&
     !hasWrites &&
-    (file.workload.items === 0 || typeof file.workload.sortKeys === "string")
+    (file.workload.items === 0 ||
+      typeof file.workload.sortKeys === "string" ||
+      (!file.table && !file.workload.items) ||
+      run.cases.every(({ facts }) => !facts.requests?.served))
   )
     return;
   const changed = removePath(file, path);

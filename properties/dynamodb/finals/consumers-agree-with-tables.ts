@@ -105,9 +105,11 @@ function computeInitialTotals(world: World, table: string): Totals {
   }
   const unchangedItems = partitions.flatMap(({ items, followed }) => {
     const since = followed?.get(streamSince) ?? 0;
-    // Preloaded items have the value 0. A put of that value changes nothing, so it has no record.
+    // Preloaded items have the value 0 or -1. A write that keeps that value has no record.
     return listSortedEntries(items).flatMap(([key, item]) =>
-      item.lsn <= since || (item.value === 0 && !firstRecordByKey.has(key)) ? [item] : [],
+      item.lsn <= since || ((item.value === 0 || item.value === -1) && !firstRecordByKey.has(key))
+        ? [item]
+        : [],
     );
   });
   const oldImages = [...firstRecordByKey.values()].flatMap(({ before }) => before ?? []);

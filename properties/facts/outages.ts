@@ -4,6 +4,7 @@ import type { History } from "../../sim/client/history.ts";
 import {
   coversOutage,
   findOutages,
+  findSlowLatency,
   isOnMinoritySide,
   listWriteRequests,
   minOutage,
@@ -52,7 +53,11 @@ export function measureOutages(
 } {
   const outages = findOutages(history, 0 as SimTime, loadEnds);
   const { minority } = outages;
-  const isNoticeable = ({ length }: Outage): boolean => length >= getShortestOutage(usualLatency);
+  const shortest = Math.max(
+    getShortestOutage(usualLatency),
+    findSlowLatency(history.operations, history.scopes?.faults),
+  );
+  const isNoticeable = ({ length }: Outage): boolean => length >= shortest;
   const longest = selectLongest(outages);
   const reads = findReadOutages(history, 0 as SimTime, loadEnds);
   const possibleOutage = measurePossibleOutage(history, outages, reads);
@@ -84,7 +89,7 @@ export function measureOutages(
   };
   return {
     ...(outage && { outage }),
-    ...(reads && describeReads(history, reads, outages, getShortestOutage(usualLatency))),
+    ...(reads && describeReads(history, reads, outages, shortest)),
     ...(possibleOutage > longest.length && { possibleOutage }),
     ...(outages.ongoing && { endsInOutage: true }),
     ...(minority &&

@@ -116,8 +116,12 @@ function estimateUsualLatency(
   // Without faults or errors, writes pause only for the locks and think time of transactions.
   if (transactions.attempted > 0 && !hasFaults && !hasErrors) return Number.POSITIVE_INFINITY;
   // A long outage can delay most writes, so the median is not the usual latency.
-  return writeLatencies.size === 0 ? 0 : writeLatencies.quantile(0.1);
+  const latency = writeLatencies.size === 0 ? 0 : writeLatencies.quantile(0.1);
+  return hasFaults ? Math.min(latency, maxUsualLatency) : latency;
 }
+
+/** In µs. A fault can delay every write of a short run, which must not make its outage seem usual. */
+const maxUsualLatency = 400_000;
 
 /**
  * `lostDeletes` counts the deletes among the lost writes, and is omitted if there are none.

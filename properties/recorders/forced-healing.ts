@@ -8,6 +8,9 @@ import type { RequestId } from "../../sim/client/operation.ts";
 import { minOutage } from "../../sim/client/outage.ts";
 import { classifyFailure, classifyRequest } from "../../sim/client/request-classes.ts";
 
+/** In µs. */
+const minHang = 5_000_000;
+
 /**
  * Returns a function that takes each attempt as it completes, and is true if it needed the healing.
  *
@@ -20,6 +23,7 @@ export function watchForcedHealing(
   const failingSince = new Map<RequestId, number>();
   /** By client and request class, the longest wait that ended although the faults were active. */
   const longestWaits = new Map<string, number>();
+  const lastServedStarts = new Map<number, number>();
   const blockedClients = new Set<number>();
   return (attempt) => {
     const { request, retryOf, client, phase, invoked, completed = invoked } = attempt;
@@ -33,11 +37,14 @@ export function watchForcedHealing(
     const [wait, longestWait] = [completed - since, longestWaits.get(group) ?? 0];
     if (completed < healedAt) {
       if (since >= from && wait > longestWait) longestWaits.set(group, wait);
+      lastServedStarts.set(client, since);
       return false;
     }
     // This is the next step of an earlier request, such as the write of a read-modify-write.
     if (since >= healedAt && blockedClients.has(client)) return true;
-    const isBlocked = wait > 2 * longestWait && (wait >= minOutage || since < invoked);
+    // After a long failover, a request can still hang on the connection to the old leader.
+    const isHung = wait >= minHang && (lastServedStarts.get(client) ?? 0) > since;
+    const isBlocked = isHung || (wait > 2 * longestWait && (wait >= minOutage || since < invoked));
     if (isBlocked) blockedClients.add(client);
     return isBlocked;
   };

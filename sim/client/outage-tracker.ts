@@ -24,7 +24,7 @@ export interface PendingWrite {
   /** The time of the response or, after a failure, of the request's next attempt. */
   readonly pendingUntil: number;
   readonly servedAt: number | undefined;
-  /** When this attempt or a retry got a response other than a failure. Infinite if none did. */
+  /** When this attempt or its first retry got a response other than a failure. Infinite if neither did. */
   readonly resolvedAt: number;
   /** True for the first attempt of a request that was slow or failed. */
   readonly startsWaiting: boolean;

@@ -96,7 +96,7 @@ export function findOutages(
     ),
   }));
   const isReadStep = (attempt: Operation): boolean => access === "write" && !mayWrite(attempt);
-  const slowRead = findSlowReadLatency(attempts.filter(isReadStep), faults);
+  const slowRead = findSlowLatency(attempts.filter(isReadStep), faults);
   for (const attempt of attempts) {
     if (attempt.invoked >= until) break;
     const write = isAboutAvailability(attempt)
@@ -127,18 +127,24 @@ export function findOutages(
   };
 }
 
-/** Between distant Regions, a healthy read can take longer than the shortest outage. */
-function findSlowReadLatency(
-  reads: readonly Operation[],
-  faults: readonly { readonly from: number }[],
+/**
+ * Returns a latency well above those before the first fault, from `minOutage` to 1 s. Between
+ * distant Regions, a healthy request can take longer than the shortest outage.
+ */
+export function findSlowLatency(
+  attempts: readonly Operation[],
+  faults: OutageScopes["faults"] = [],
 ): number {
   const firstFault = Math.min(...faults.map(({ from }) => from));
-  return reads
-    .filter((read) => isServed(read) && read.completed! < firstFault)
-    .reduce<number>(
-      (max, { invoked, completed }) => Math.max(max, 2 * (completed! - invoked)),
-      minOutage,
-    );
+  const latencies: number[] = [];
+  for (const attempt of attempts) {
+    const { phase, invoked, completed = invoked } = attempt;
+    if (invoked >= firstFault || latencies.length === 1_000) break;
+    if (phase === "load" && completed < firstFault && isServed(attempt))
+      latencies.push(completed - invoked);
+  }
+  const [, , thirdLongest = 0] = latencies.sort((one, other) => other - one);
+  return Math.max(minOutage, Math.min(2.5 * thirdLongest, 1_000_000));
 }
 
 /**
@@ -166,7 +172,9 @@ function toPendingWrite(
   const stoppedAt = isServedAtOnce ? undefined : scopes.findClientStop?.(attempt.process, invoked);
   let last = attempt;
   for (let retry = next; retry; retry = retries.get(retry.request)?.next) last = retry;
-  const isResolved = !hasFailed(last) && !scopes.rolledBack?.has(last.request);
+  // An outdated route explains one failure on a database that has recovered, but not two.
+  const failsAgain = next !== undefined && hasFailed(next);
+  const isResolved = !failsAgain && !hasFailed(last) && !scopes.rolledBack?.has(last.request);
   return {
     invoked,
     // A client that has stopped is no longer waiting for the database.

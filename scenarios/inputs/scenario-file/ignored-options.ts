@@ -36,13 +36,22 @@ export function reportIgnoredOptions(
 
 /** The keys that other keys can leave without an effect on any system. */
 function listInapplicable({ fields, table, load }: FileSetup) {
-  const { items, reads, filter, segments } = load.fields;
+  const { items, reads, filter, segments, attributes, sets, condition, index } = load.fields;
   const { mix, sort } = load.workload;
+  const hasOnlyUpdates = Object.entries(mix).every(
+    ([kind, weight]) => !weight || /^(get|update|delete)$/.test(kind),
+  );
+  const isEmpty = isGeneratedSortKey(sort) || items?.value === 0;
   const isOnDemand = table.capacity.mode === "on-demand";
   return [
     [items, isGeneratedSortKey(sort), "every put generates a new sort key"],
     [reads, !mix.get && !mix.query && !mix.scan, "the workload has no gets, queries or scans"],
     [filter, !mix.query && !mix.scan, "the workload has no queries or scans"],
+    [
+      attributes,
+      hasOnlyUpdates && isEmpty && !(sets ?? condition ?? filter ?? index),
+      "no request writes them; use put or sets",
+    ],
     [segments, !mix.scan, "the workload has no scans"],
     [readTableFields(fields.table).start, isOnDemand, "the table starts in on-demand mode"],
   ] as const;

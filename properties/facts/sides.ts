@@ -121,7 +121,8 @@ function locateSide(
 ): SideFacts["places"] {
   const clientZones = clients.flatMap((client) => scopes?.clientPlaces?.get(client)?.zone ?? []);
   const names = [...new Set([...zones, ...clientZones])];
-  if (names.length > zones.length) return { kind: "zone", names: names.sort() };
+  if (names.length > zones.length)
+    return { kind: "zone", names: names.sort((one, other) => (one < other ? -1 : 1)) };
   return regions.length > 0 ? { kind: "region", names: regions } : { kind: "zone", names };
 }
 

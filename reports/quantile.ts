@@ -15,7 +15,7 @@ export interface Quantiles {
 /** Returns undefined if there are no values. */
 export function computeQuantiles(values: readonly number[]): Quantiles | undefined {
   if (values.length === 0) return undefined;
-  const sorted = new Float64Array(values).sort((one, other) => (one < other ? -1 : 1));
+  const sorted = new Float64Array(values).sort();
   return {
     count: sorted.length,
     p50: quantile(sorted, 0.5),

@@ -56,9 +56,7 @@ interface VersionChain {
 
 function buildVersionChain({ transactions }: VersionIndex, entry: VersionKey): VersionChain {
   const { key, writes, reads, unplaced: unversionedWriterByValue } = entry;
-  const versionNumbers = Float64Array.from(new Set([...writes.version, ...reads.version])).sort(
-    (one, other) => (one < other ? -1 : 1),
-  ); // A typed array sorts numerically.
+  const versionNumbers = Float64Array.from(new Set([...writes.version, ...reads.version])).sort(); // A typed array sorts numerically.
   const writtenVersions = versionNumbers.filter((version) => version > 0);
   const positionByVersion = new Map<number, number>();
   writtenVersions.forEach((version, position) => {

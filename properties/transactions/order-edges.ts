@@ -96,7 +96,7 @@ function sortIndices(indices: Int32Array, times: Float64Array): Int32Array {
       return indices.sort((one, two) => times[one]! - times[two]! || one - two);
     }
   }
-  packed.sort((one, other) => (one < other ? -1 : 1)); // A typed array sorts numerically.
+  packed.sort(); // A typed array sorts numerically.
   const order = new Int32Array(packed.length);
   for (let position = 0; position < order.length; position += 1) {
     order[position] = packed[position]! - Math.floor(packed[position]! / size) * size;

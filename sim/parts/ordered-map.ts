@@ -154,4 +154,4 @@ const getKeyOrder = <Value>(map: OrderedMap<Value>): KeyPages =>
 
 const sortedKeys = <Value>({ buckets }: OrderedMap<Value>): string[] =>
   // Without a comparator, `sort` orders strings by code unit and is much faster.
-  buckets.flatMap((bucket) => [...bucket.keys()]).sort((one, other) => (one < other ? -1 : 1)); // as text
+  buckets.flatMap((bucket) => [...bucket.keys()]).sort(); // as text

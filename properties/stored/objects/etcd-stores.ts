@@ -64,7 +64,7 @@ function rankTimes(
     times.add(invoked);
     if (returned !== undefined) times.add(returned);
   }
-  const sorted = BigInt64Array.from(times).sort((one, other) => (one < other ? -1 : 1));
+  const sorted = BigInt64Array.from(times).sort();
   return new Map(Array.from(sorted, (time, rank) => [time, rank]));
 }
 

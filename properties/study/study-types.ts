@@ -1,0 +1,97 @@
+/** A study runs scenarios with many seeds, for each combination of varied values. */
+
+import type { OutcomeTone } from "../outcome/outcome-types.ts";
+import type { Measure, Verdict } from "../property.ts";
+
+/** The values of each varied setting or path, as the user wrote them. */
+export type Variation = Readonly<Record<string, readonly string[]>>;
+
+/** One combination of varied values. */
+export interface Variant {
+  readonly values: Readonly<Record<string, string>>;
+  /** The runs have no faults. */
+  readonly baseline?: true;
+}
+
+/** What a study keeps of one case of one run. It is stored in `results.jsonl`. */
+export interface CaseSample {
+  readonly case: string;
+  readonly label?: string;
+  readonly verdict: Verdict;
+  /** The verdict of a file's `expect` alone. Absent if it has none. */
+  readonly expectation?: Verdict;
+  readonly tone: OutcomeTone;
+  readonly metrics: Readonly<Record<string, Measure & { readonly isLowerBound?: true }>>;
+}
+
+export interface RunSample extends Variant {
+  readonly scenario: string;
+  readonly seed: number;
+  readonly cases: readonly CaseSample[];
+}
+
+/** A mean with its 95% confidence interval. */
+export interface MeanEstimate {
+  readonly mean: number;
+  readonly low: number;
+  readonly high: number;
+}
+
+export interface MetricDistribution {
+  readonly unit: string;
+  /** The number of runs that have the metric. */
+  readonly count: number;
+  readonly min: number;
+  readonly p50: number;
+  /** Absent with fewer than 20 runs. */
+  readonly p95?: number;
+  readonly max: number;
+  /** `max`, or `min` if higher values are better. */
+  readonly worst: number;
+  readonly worstSeed: number;
+  /** The number of values that are only lower bounds, such as outages that had not ended. */
+  readonly lowerBounds?: number;
+  /** Absent with one run. */
+  readonly interval?: MeanEstimate;
+  /** The difference from the same case with the first values, paired by seed. */
+  readonly difference?: MeanEstimate;
+  /** The difference from the same runs without faults, paired by seed. */
+  readonly addedByFaults?: MeanEstimate;
+}
+
+/** The runs of one case with one combination of values. */
+export interface StudyPoint extends Variant {
+  readonly scenario: string;
+  readonly case: string;
+  readonly label?: string;
+  readonly runs: number;
+  /** The number of runs with each verdict of a file's `expect`. */
+  readonly expectation?: Readonly<Record<Verdict, number>>;
+  readonly metrics: Readonly<Record<string, MetricDistribution>>;
+}
+
+/** The single runs of a point, as columns in the order of the seeds. */
+export interface PointRuns {
+  readonly seeds: readonly number[];
+  readonly verdicts: readonly Verdict[];
+  readonly tones: readonly OutcomeTone[];
+  /** NaN marks a run without the metric. */
+  readonly metrics: Readonly<Record<string, readonly number[]>>;
+  /** For each metric, the seeds on which its value is only a lower bound. */
+  readonly lowerBounds: Readonly<Record<string, readonly number[]>>;
+}
+
+export interface Study {
+  readonly vary: Variation;
+  readonly outcome: { readonly tone: OutcomeTone; readonly label: string };
+  /** The metrics that answer the question, with the most important first. */
+  readonly leadMetrics: readonly string[];
+  /** The run to look at first. `point` is an index into `points`. */
+  readonly worst?: { readonly point: number; readonly seed: number };
+  readonly points: readonly StudyPoint[];
+  /** In the order of `points`. */
+  readonly columns: readonly PointRuns[];
+}
+
+/** Returns the command that repeats one run of a study. */
+export type FormatReplay = (point: StudyPoint, seed: number) => string;

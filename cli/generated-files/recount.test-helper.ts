@@ -222,7 +222,7 @@ export function findLongestStall(
   const writes = selectWorkload(attempts).filter((it) => selects(it) && it.invoked < loadEnds);
   const responses = writes.filter(showsAvailability).map(({ completed }) => completed);
   responses.sort((a, b) => a - b);
-  const answered = new Set(writes.filter(showsAvailability).map(({ request }) => request));
+  const answered = new Set(attempts.filter(showsAvailability).map(({ request }) => request));
   const byNextResponse = groupBy(
     writes.filter((write) => isServed(write) || !showsAvailability(write)),
     ({ invoked }) => Math.min(responses.find((time) => time > invoked) ?? loadEnds, loadEnds),

@@ -3,7 +3,7 @@ import { catalog } from "./catalog.ts";
 import { checkMode } from "./check-mode.ts";
 import { checkStored } from "./check-stored.ts";
 import { checkWindow } from "./check-window.ts";
-import { commands, jobs, longRun, searches } from "./commands.ts";
+import { commands, jobs, longRun, searches, study } from "./commands.ts";
 import { asRun, bare, invariants } from "./event-rates.ts";
 import { expressions } from "./expressions.ts";
 import { holdModel } from "./hold-model.ts";
@@ -26,6 +26,7 @@ export const benchmarks: readonly Benchmark[] = [
   catalog,
   jobs,
   searches,
+  study,
   plan,
   serve,
   holdModel,

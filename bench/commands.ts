@@ -132,3 +132,41 @@ export const longRun: Benchmark = {
     return [{ ...long!, ratio, ratioTo: "15 s", goal: { of: "ratio", atMost: 10 } }];
   },
 };
+
+export const study: Benchmark = {
+  name: "study",
+  about: "a study with its page, compared with one run and with ten times the seeds",
+  run(effort) {
+    const { repetitions } = effort;
+    const seeds = scaled(20, effort);
+    const leases = ["1s", "1.5s", "2s", "3s", "4s"].slice(0, Math.max(2, scaled(5, effort)));
+    const format = (count: number) =>
+      `run leader-crash --vary leaderLease=${leases.join(",")} --seeds 1..${count}`;
+    const measure = (line: string) => measureInEmptyFolder(toArguments(line));
+    const rounds = Array.from({ length: repetitions }, () => ({
+      ...measure(format(seeds)),
+      single: measure("run leader-crash --seed 7"),
+    }));
+    const { megabytes } = measure(format(10 * seeds));
+    return [
+      {
+        name: format(seeds),
+        value: median(rounds.map(({ cpuMs }) => cpuMs)),
+        unit: "ms of CPU time",
+        ratio: median(rounds.map(({ cpuMs, single }) => cpuMs / single.cpuMs)),
+        ratioTo: "one run",
+        goal: { of: "ratio", atMost: 11 },
+        repetitions,
+      },
+      {
+        name: `the same study with ${10 * seeds} seeds`,
+        value: megabytes,
+        unit: "MB of peak memory",
+        ratio: megabytes / median(rounds.map((round) => round.megabytes)),
+        ratioTo: `${seeds} seeds`,
+        goal: { of: "ratio", atMost: 1.3 },
+        repetitions: 1,
+      },
+    ];
+  },
+};

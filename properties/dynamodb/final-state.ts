@@ -3,6 +3,7 @@ import { itemKey } from "../../sim/parts/primary-key.ts";
 import type { ReplicaState } from "../../sim/systems/dynamodb/replication-group/state.ts";
 import { soleTable } from "../../sim/systems/dynamodb/tables.ts";
 import type { SystemChecks } from "../system-checks.ts";
+import { findKeySalt } from "./groups/fleet-groups.ts";
 import { RangeIndex } from "./groups/range-index.ts";
 import { findNewestReplica, listReplicationGroups } from "./groups/replication-groups.ts";
 
@@ -21,10 +22,11 @@ export const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ wo
     if (!tables.has(table)) tables.set(table, new RangeIndex());
     tables.get(table)!.add({ range: newest.range, items: newest.items });
   }
+  const salt = findKeySalt(world);
   return {
     read({ table, key, sort }) {
       // A system with a single table stores its keys without encoding them.
-      const stored = table === undefined ? key : itemKey(key, sort);
+      const stored = table === undefined ? key : itemKey(key, sort, salt);
       const partition = (tables.get(table ?? soleTable) ?? tables.get(soleTable))?.findOwner(
         stored,
       );

@@ -6,6 +6,7 @@ import type { Address, AnyMessage, AnyRole } from "../../sim/kernel/role.ts";
 import { subscribe } from "../../sim/kernel/subscription.ts";
 import type { Placement } from "../../sim/kernel/topology.ts";
 import { formatBallot } from "../../sim/parts/ballot.ts";
+import { readKeySalt } from "../../sim/parts/key-hash.ts";
 import { lookUp } from "../../sim/parts/ordered-map.ts";
 import { itemKey } from "../../sim/parts/primary-key.ts";
 import type { InternalRequest } from "../../sim/systems/dynamodb/messages/internal-requests.ts";
@@ -62,7 +63,8 @@ const lastStatuses = new WeakMap<ReplicaState, RoleStatus>();
 export function copyAt(world: World, at: Address, item: ItemKey): string | undefined {
   const { range, items, setup } = world.at(at, replica)?.state ?? {};
   // A standalone replication group stores items under the request's key, without encoding it.
-  const key = item.table === undefined ? itemName(item) : itemKey(item.key, item.sort);
+  const key =
+    item.table === undefined ? itemName(item) : itemKey(item.key, item.sort, setup?.config.keySalt);
   if (range === undefined || setup?.table !== item.table || !owns(range, key)) return undefined;
   return String((items && lookUp(items, key)?.value) ?? "nothing");
 }
@@ -84,7 +86,7 @@ export function carriedBy(message: AnyMessage, item: ItemKey): number | undefine
   const carried = message.kind === "forward" ? (message as Forward).request : message;
   if (carried.kind !== "index-write" && carried.kind !== "replicate") return undefined;
   const { key, request } = carried as InternalRequest;
-  return key.endsWith(itemKey(item.key, item.sort)) ? request : undefined;
+  return key.endsWith(itemKey(item.key, item.sort, readKeySalt(key))) ? request : undefined;
 }
 
 export const messageGroup = messageGroups({

@@ -42,11 +42,12 @@ const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world }) 
     if (primary !== undefined) primaries.set(name, primary.state.documents);
   }
   const isSharded = sets.has("config");
+  const salt = sets.get("config")?.[0]?.state.setup.config.keySalt;
   const map = primaries.get("config")?.get(mapDocumentName)?.at(-1)?.value;
   const chunks = map === undefined ? [] : (JSON.parse(String(map)) as ClusterMap).chunks;
   return {
     read(item) {
-      const token = isSharded ? itemKey(item.key, item.sort) : "";
+      const token = isSharded ? itemKey(item.key, item.sort, salt) : "";
       const owner = isSharded ? chunks.findLast(({ from }) => from <= token)?.shard : "";
       const documents = owner === undefined ? undefined : primaries.get(owner);
       return documents === undefined ? [] : [documents.get(itemName(item))?.at(-1)?.value];

@@ -94,8 +94,9 @@ export function locateDocuments(world: World): ((item: ItemKey) => string) | und
     .flatMap(({ state }) => state.map ?? [])
     .sort((one, other) => other.version - one.version);
   if (newest === undefined) return undefined;
+  const salt = world.playing(router)[0]!.state.setup.config.keySalt;
   return ({ key }) => {
-    const hash = getCachedKeyHash(key);
+    const hash = getCachedKeyHash(key, salt);
     return newest.chunks.findLast(({ from }) => from <= hash)!.shard;
   };
 }

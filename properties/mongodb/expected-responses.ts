@@ -238,7 +238,7 @@ function listVisibleItems({ state, tree }: Exchange, at: number, chunks?: Cluste
     const change = tree.read(key, at)?.change;
     if (change?.value === undefined || change.isInternal) continue;
     const item = change.of ?? { key };
-    const token = chunks && itemKey(item.key, item.sort);
+    const token = chunks && itemKey(item.key, item.sort, state.setup.config.keySalt);
     const owner = chunks?.findLast(({ from }) => from <= token!)?.shard;
     if (owner !== undefined && owner !== state.setup.cluster?.shard) continue;
     visible.push({ item, value: change.value, attributes: change.attributes });

@@ -4,7 +4,7 @@
  * an index entry continues with a separator and the stored key of its item.
  */
 
-import { keyHash } from "../../sim/parts/key-hash.ts";
+import { computeSaltedHash, readKeySalt } from "../../sim/parts/key-hash.ts";
 import { decodeOrderedNumber } from "../../sim/parts/ordered-text.ts";
 
 const hashDigits = 32;
@@ -45,7 +45,8 @@ export function stripKeyHashes(text: string): string {
 /** Returns the beginning of the text that has this hash. */
 function findPartitionKey(hash: string, text: string): string | undefined {
   for (const { index } of text.slice(0, maxKeyLength).matchAll(keyEndPattern)) {
-    if (keyHash(text.slice(0, index)) === hash) return text.slice(0, index);
+    if (computeSaltedHash(text.slice(0, index), readKeySalt(hash)) === hash)
+      return text.slice(0, index);
   }
   return undefined;
 }

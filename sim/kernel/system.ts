@@ -42,6 +42,10 @@ export interface Plan {
   readonly fullMesh?: boolean | undefined;
   /** Proxies and consumers start as if they had long been running. Defaults to false. */
   readonly warmStart?: boolean | undefined;
+  /** Varies the hashes of keys or the tokens of a ring. If omitted, they are the same in every run. */
+  readonly keySalt?: string | undefined;
+  /** Selects the initial leader, modulo the number of candidates, unless a setting names it. */
+  readonly leaderOffset?: number | undefined;
   /** Clients filter the results of an index. Defaults to false. */
   readonly filtersIndexes?: boolean;
   /** The scenario selects datagrams, even if the deployment has `connections`. Defaults to false. */

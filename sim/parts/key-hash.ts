@@ -18,8 +18,31 @@ const c4 = 0xa1e38b93;
  */
 export const keyHash = (key: string): string => murmur128(encodeUtf8(key), 0);
 
-/** A version of `keyHash` that caches recent keys. */
-export const getCachedKeyHash = memoizeRecent(1 << 16, keyHash);
+/**
+ * Each salt gives an independent placement. A salted hash ends with a marker and its salt, so
+ * that a stored key can be verified, and its index keys derived, without knowing the deployment.
+ */
+export const computeSaltedHash = (key: string, salt: string): string =>
+  salt === "" ? keyHash(key) : keyHash(salt + key).slice(0, 13) + saltMarker + salt;
+
+const saltMarker = "000000000000";
+
+/** Turns a random 32-bit word into a salt of seven hex digits. */
+export const toKeySalt = (word: number): string => hex(word).slice(1);
+
+/** Returns the salt of a hash or stored key, or "" if it has none. */
+export const readKeySalt = (hash: string): string =>
+  hash.startsWith(saltMarker, 13) ? hash.slice(25, 32) : "";
+
+/** Caches the results for recent keys. Only the latest salts are kept, to bound memory. */
+export function memoizeBySalt(capacity: number, compute: (key: string, salt: string) => string) {
+  const createCache = (salt: string) => memoizeRecent(capacity, (key) => compute(key, salt));
+  const [unsalted, getCache] = [createCache(""), memoizeRecent(2, createCache)];
+  return (key: string, salt = ""): string => (salt === "" ? unsalted : getCache(salt))(key);
+}
+
+/** A version of `computeSaltedHash` that caches recent keys. */
+export const getCachedKeyHash = memoizeBySalt(1 << 16, computeSaltedHash);
 
 /** True for the given fraction of all keys, and always the same for one key. */
 export const isKeyInSample = (key: string, fraction: number): boolean =>

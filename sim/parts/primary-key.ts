@@ -5,7 +5,7 @@
  */
 
 import { assert } from "../kernel/assert.ts";
-import { keyHash } from "./key-hash.ts";
+import { computeSaltedHash, memoizeBySalt, readKeySalt } from "./key-hash.ts";
 import type { KeyRange } from "./key-range.ts";
 import {
   decodeOrderedNumber,
@@ -13,7 +13,6 @@ import {
   encodeOrderedNumber,
   encodeOrderedText,
 } from "./ordered-text.ts";
-import { memoizeRecent } from "./recent-map.ts";
 
 /** All sort keys in a table have the same type. Binary sort keys are not supported. */
 export type SortKey = string | number;
@@ -58,8 +57,8 @@ const maxSuffix = "\uffff\uffff";
  * Encodes a primary key as the string under which its item is stored. Distinct keys have distinct
  * encodings, which sort in B-tree order.
  */
-export function itemKey(partition: string, sort?: SortKey): string {
-  const item = encodePartitionKey(partition);
+export function itemKey(partition: string, sort?: SortKey, salt?: string): string {
+  const item = encodePartitionKey(partition, salt);
   return sort === undefined ? item : item + separator + encodeSortKey(sort);
 }
 
@@ -67,9 +66,9 @@ export function itemKey(partition: string, sort?: SortKey): string {
  * Encodes a partition key. Recent results are cached, because most requests repeat a key and
  * because replicas, logs and routers can then share one string.
  */
-const encodePartitionKey = memoizeRecent(1 << 17, (partition) =>
+const encodePartitionKey = memoizeBySalt(1 << 17, (partition, salt) =>
   // `join` creates a flat string, whereas `+` would create a rope that retains its parts.
-  [keyHash(partition), encodeOrderedText(partition)].join(""),
+  [computeSaltedHash(partition, salt), encodeOrderedText(partition)].join(""),
 );
 
 /** The inverse of `itemKey`. */
@@ -77,7 +76,7 @@ export function parseItemKey(item: string): PrimaryKey {
   const end = item.indexOf(separator, hashDigits);
   const partition = decodeOrderedText(item.slice(hashDigits, end === -1 ? undefined : end));
   assert(
-    item.startsWith(keyHash(partition)),
+    item.startsWith(computeSaltedHash(partition, readKeySalt(item))),
     `invalid item key "${item}": expected it to start with the hash of its partition key`,
   );
   return { partition, sort: end === -1 ? undefined : decodeSortKey(item.slice(end + 1)) };
@@ -100,7 +99,7 @@ export interface EntryKey extends PrimaryKey {
  * and are unique per item.
  */
 export const entryKey = ({ partition, sort, of: baseKey }: EntryKey): string =>
-  itemKey(partition, sort) + separator + baseKey;
+  itemKey(partition, sort, readKeySalt(baseKey)) + separator + baseKey;
 
 /** The inverse of `entryKey`. */
 export function parseEntryKey(entry: string): EntryKey {
@@ -124,8 +123,8 @@ export function parseEntryKey(entry: string): EntryKey {
  * Returns the key range of the items or index entries that have this partition key and satisfy
  * `range`. It is empty if none can match.
  */
-export function computeQueryBounds(partition: string, range: SortRange): Bounds {
-  const item = encodePartitionKey(partition);
+export function computeQueryBounds(partition: string, range: SortRange, salt?: string): Bounds {
+  const item = encodePartitionKey(partition, salt);
   const prefix = item + separator;
   switch (range.kind) {
     case "all":

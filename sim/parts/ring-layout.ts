@@ -30,6 +30,8 @@ export interface RingLayoutOptions {
   readonly tokens: number;
   /** Owners that joined later. They take over ranges, and none moves between earlier owners. */
   readonly joined?: readonly string[];
+  /** Each salt gives the same owners different tokens. */
+  readonly salt?: string | undefined;
 }
 
 export interface RingLayout {
@@ -47,6 +49,7 @@ export function createRingLayout({
   names,
   tokens,
   joined = [],
+  salt = "",
 }: RingLayoutOptions): RingLayout {
   const tokenCount = names.length * tokens;
   if (!(tokenCount >= 1)) {
@@ -56,13 +59,15 @@ export function createRingLayout({
   }
   if (strategy === "equal-shares") {
     return {
-      ring: createHashRing(rebalanceTokens(assignTokens(names, tokens), names.length, joined)),
+      ring: createHashRing(
+        rebalanceTokens(assignTokens(names, tokens, salt), names.length, joined),
+      ),
       ranges: tokenCount,
     };
   }
   const ring = createHashRing(
     [...names, ...joined].flatMap((name, owner) =>
-      derivePositions(name, tokens).map((position): Token => ({ position, owner })),
+      derivePositions(salt + name, tokens).map((position): Token => ({ position, owner })),
     ),
   );
   return { ring, ranges: strategy === "random-tokens" ? undefined : tokenCount * rangesPerToken };
@@ -100,8 +105,8 @@ function derivePositions(name: string, count: number): number[] {
  * Places a token at the end of each range. Every owner gets one token per round, in a pseudorandom
  * order.
  */
-function assignTokens(names: readonly string[], tokens: number): Token[] {
-  const sortKeys = names.map((name) => derivePositions(name, tokens));
+function assignTokens(names: readonly string[], tokens: number, salt: string): Token[] {
+  const sortKeys = names.map((name) => derivePositions(salt + name, tokens));
   return Array.from({ length: tokens }, (_, round) =>
     names
       .map((_, owner) => owner)

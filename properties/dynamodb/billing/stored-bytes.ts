@@ -7,7 +7,7 @@ import { itemKey } from "../../../sim/parts/primary-key.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import { isGlobal, type TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import type { World } from "../../property.ts";
-import { listFleetGroups } from "../groups/fleet-groups.ts";
+import { findKeySalt, listFleetGroups } from "../groups/fleet-groups.ts";
 import { findNewestReplica, listReplicationGroups } from "../groups/replication-groups.ts";
 import { computeExpectedEntry } from "../indexes/expected-entry.ts";
 import { owns } from "../rules/key-range.ts";
@@ -68,11 +68,12 @@ function computeIdlePartitionBytes(
 ): number {
   const idle = stored.length === 0 ? [] : listFleetGroups(world).filter((group) => group.idle);
   if (idle.length === 0) return 0;
+  const salt = findKeySalt(world);
   let bytes = 0;
   for (const item of stored) {
     const { table = "", key, sort } = item;
     const spec = tables.get(table);
-    const name = itemKey(key, sort);
+    const name = itemKey(key, sort, salt);
     const isIdle = idle.some((group) => group.table === table && owns(group.range, name));
     if (spec !== undefined && isIdle) bytes += computeBilledItemBytes(item.bytes, spec);
   }

@@ -170,7 +170,8 @@ export class AttemptTracker {
       response.kind === "failed" ? 0 : computeChargedUnits(response, attempt.estimate);
     if (response.kind === "rejected") attempt.throttle = response.throttle;
     // A request that the table's limit throttles is never forwarded.
-    attempt.partition ??= findRouteForKey(router.routes, table, getStoredKey(request))?.id;
+    const salt = router.setup.config.keySalt;
+    attempt.partition ??= findRouteForKey(router.routes, table, getStoredKey(request, salt))?.id;
     if (response.kind !== "done" && isRetriedInternally(request))
       this.countInternalRetry(request, 1);
     this.onEnd(attempt);

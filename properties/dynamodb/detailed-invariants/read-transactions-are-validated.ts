@@ -64,7 +64,8 @@ export const readTransactionsAreValidated: Invariant = {
         const ownReads = [...reads.values()].filter(
           ({ coordinator, sent }) => coordinator === actor.address && sent >= transaction.began,
         );
-        const key = findUnvalidatedKey(transaction.items, message, ownReads);
+        const { keySalt } = actor.state.setup.config;
+        const key = findUnvalidatedKey(transaction.items, message, ownReads, keySalt);
         if (key !== undefined)
           return `${actor.address} completed read transaction r${message.request} without validating its version of ${JSON.stringify(key)}`;
       }
@@ -82,9 +83,10 @@ function findUnvalidatedKey(
   items: TransactGet["items"],
   { parts }: Done,
   reads: readonly ItemRead[],
+  salt: string | undefined,
 ): string | undefined {
   const intervals = items.map(({ table = "", key, sort }, index) => {
-    const name = itemKey(key, sort);
+    const name = itemKey(key, sort, salt);
     let [from, until] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
     for (const { response, ...read } of reads) {
       if (read.table !== table || read.key !== name) continue;

@@ -61,10 +61,11 @@ export function locateFleetItems(world: World): (item: ItemKey) => string | unde
   }
   for (const groups of tables.values())
     groups.sort((one, other) => (one.range.from < other.range.from ? -1 : 1));
+  const salt = findKeySalt(world);
   return ({ table, key, sort }) => {
     const groups = tables.get(table);
     if (groups === undefined || groups.length === 1) return groups?.[0]?.partition;
-    const position = itemKey(key, sort);
+    const position = itemKey(key, sort, salt);
     let [low, high] = [0, groups.length - 1];
     while (low < high) {
       const middle = (low + high + 1) >> 1;
@@ -74,3 +75,6 @@ export function locateFleetItems(world: World): (item: ItemKey) => string | unde
     return groups[low]!.partition;
   };
 }
+
+export const findKeySalt = (world: World): string | undefined =>
+  world.playing(storageNode)[0]?.state.setup.config.keySalt;

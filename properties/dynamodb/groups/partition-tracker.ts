@@ -47,6 +47,7 @@ export function trackPartitions(placements: readonly Placement[]): PartitionTrac
 class FleetTracker implements PartitionTracker {
   /** In the order of the deployment, so the first Region's replica of a global table comes first. */
   private readonly tables = new Map<string, Table>();
+  private keySalt: string | undefined;
 
   readonly observer: Observer = {
     watches: [replica],
@@ -69,6 +70,7 @@ class FleetTracker implements PartitionTracker {
   /** An idle replica takes no step, so a partition starts with the leader that its setup names. */
   addPartition(setup: ReplicaSetup): Table {
     const { table: name = "", partition = "", range = wholeRange, members } = setup;
+    this.keySalt = setup.config.keySalt;
     const table = this.tables.get(name) ?? { partitions: new Map(), requests: new Map() };
     this.tables.set(name, table);
     if (!table.partitions.has(partition)) {
@@ -97,7 +99,7 @@ class FleetTracker implements PartitionTracker {
     const found = this.tables.get(index === undefined ? base : indexTable(base, index));
     if (found === undefined) return [];
     // The items of one partition key can span several partitions.
-    const collection = key === undefined ? undefined : itemKey(key);
+    const collection = key === undefined ? undefined : itemKey(key, undefined, this.keySalt);
     const requests = [...found.requests].filter(
       ([item]) => collection === undefined || getItemCollectionKey(item) === collection,
     );

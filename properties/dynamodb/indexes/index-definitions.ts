@@ -3,11 +3,13 @@ import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-
 import type { RunConditions } from "../../guarantee.ts";
 import { getOperationItem } from "../../histories/possible-writes.ts";
 import type { IndexDefinition } from "../../staleness/index-definition.ts";
+import { findKeySalt } from "../groups/fleet-groups.ts";
 import { computeEntryKeys } from "./expected-entry.ts";
 
 /** Omits the indexes of document tables, whose attributes are not in the history. */
-export const listIndexes = ({ world }: RunConditions): readonly IndexDefinition[] =>
-  [
+export const listIndexes = ({ world }: RunConditions): readonly IndexDefinition[] => {
+  const salt = findKeySalt(world);
+  return [
     ...new Set(world.playing(storageNode).flatMap(({ state }) => [...state.setup.tables.values()])),
   ].flatMap(({ name: table, indexes = [] }) =>
     indexes
@@ -19,8 +21,9 @@ export const listIndexes = ({ world }: RunConditions): readonly IndexDefinition[
           isKeysOnly: index.projection === "keys-only",
           findEntry(write) {
             const { key, sort } = getOperationItem(write);
-            return computeEntryKeys(index, itemKey(key, sort), write.attributes ?? {});
+            return computeEntryKeys(index, itemKey(key, sort, salt), write.attributes ?? {});
           },
         }),
       ),
   );
+};

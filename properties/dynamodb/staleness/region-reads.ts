@@ -6,6 +6,7 @@
 
 import type { Invoked } from "../../../sim/client/facts.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
+import { readKeySalt } from "../../../sim/parts/key-hash.ts";
 import { itemKey } from "../../../sim/parts/primary-key.ts";
 import type { Version } from "../../../sim/systems/dynamodb/global-tables/versions.ts";
 import type { RegionalReplica } from "../../../sim/systems/dynamodb/tables.ts";
@@ -38,10 +39,12 @@ export function watchRegionReads(): RegionReads {
   const regions = new Map<string, RegionalReplica>();
   const items = new Map<string, Item>();
   const tally = createStalenessTally("region");
+  let salt = "";
   return {
     curve: tally.curve,
     committed(replica, table, key, write) {
       regions.set(table, replica);
+      salt = readKeySalt(key);
       const name = `${replica.of} ${key}`;
       const item = items.get(name) ?? createItem();
       items.set(name, item);
@@ -54,7 +57,7 @@ export function watchRegionReads(): RegionReads {
     invoked({ request }, now) {
       const replica = regions.get(request.table ?? "");
       if (replica === undefined || request.kind !== "get") return;
-      const item = items.get(`${replica.of} ${itemKey(request.key, request.sort)}`);
+      const item = items.get(`${replica.of} ${itemKey(request.key, request.sort, salt)}`);
       if (item !== undefined) recordRead(tally, item, replica.region, now);
     },
   };

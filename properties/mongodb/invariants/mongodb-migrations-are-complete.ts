@@ -18,6 +18,8 @@ interface ShardContents {
   readonly last: number;
 }
 
+type OfferedMove = Move & { readonly term: number; readonly salt: string | undefined };
+
 /**
  * A `Move` is the migration of a range of key hashes from a donor shard to a recipient. Its batches are
  * "move-part" messages, and its phase is "deciding" once the donor has asked to commit it.
@@ -39,7 +41,7 @@ export const mongodbMigrationsAreComplete: Invariant = {
     /** By recipient and migration: its contents after the latest batch. */
     const received = new Map<string, ShardContents>();
     /** By donor: the latest range that it has asked to hand over. */
-    const offered = new Map<string, Move & { readonly term: number }>();
+    const offered = new Map<string, OfferedMove>();
     return countingWatcher((step, count) => {
       const memberMove = step.by(member)!;
       const { who: actor, event } = memberMove;
@@ -53,7 +55,8 @@ export const mongodbMigrationsAreComplete: Invariant = {
         received.set(`${shard} ${message.id}`, { tree, last });
       const range = offered.get(shard);
       if (donation?.phase === "deciding" && donation.move.id > (range?.id ?? 0)) {
-        const move = { ...donation.move, to: donation.until, term };
+        const salt = actor.state.setup.config.keySalt;
+        const move = { ...donation.move, to: donation.until, term, salt };
         offered.set(shard, move);
         count();
         const copy = received.get(`${move.recipient} ${move.id}`);
@@ -75,7 +78,7 @@ export const mongodbMigrationsAreComplete: Invariant = {
 /** Returns the key of a routed request for the range, unless the member rejected or queued it. */
 function findServedKey(
   { event, effects, who: { state } }: MemberMove,
-  range: Move,
+  range: OfferedMove,
 ): string | undefined {
   if (event?.kind !== "message" || event.message.kind !== "ask") return undefined;
   const { request, shardVersion } = event.message;
@@ -91,10 +94,10 @@ function findServedKey(
   return isRejected || isQueued ? undefined : request.key;
 }
 
-const isInRange = ({ from, to }: Move, key: string): boolean =>
-  getCachedKeyHash(key) >= from && (to === undefined || getCachedKeyHash(key) < to);
+const isInRange = ({ from, to, salt }: OfferedMove, key: string): boolean =>
+  getCachedKeyHash(key, salt) >= from && (to === undefined || getCachedKeyHash(key, salt) < to);
 
-function knowsOutcome({ id, donor }: Move, { tree, last }: ShardContents): boolean {
+function knowsOutcome({ id, donor }: OfferedMove, { tree, last }: ShardContents): boolean {
   const text = tree.read(mapDocumentName, last)?.change.value;
   if (text === undefined) return false;
   const { version, moves }: ClusterMap = JSON.parse(String(text));
@@ -102,7 +105,7 @@ function knowsOutcome({ id, donor }: Move, { tree, last }: ShardContents): boole
 }
 
 function compareRange(
-  move: Move,
+  move: OfferedMove,
   donor: ShardContents,
   recipient: ShardContents,
 ): string | undefined {

@@ -76,7 +76,12 @@ function withFirstLeader(system: SystemUnderTest, leaderZone?: string): SystemUn
   return {
     ...system,
     settings: [...system.settings, describeFirstLeader(leaderZone)],
-    deploy: (plan) => system.deploy({ ...plan, zones: rotateTo(plan.zones, leaderZone) }),
+    deploy: (plan) =>
+      system.deploy(
+        leaderZone === undefined
+          ? plan
+          : { ...plan, zones: rotateTo(plan.zones, leaderZone), leaderOffset: 0 },
+      ),
     with: ({ firstLeader = leaderZone ?? "first", ...texts }) =>
       withFirstLeader(
         system.with(texts) as SystemUnderTest,
@@ -85,8 +90,7 @@ function withFirstLeader(system: SystemUnderTest, leaderZone?: string): SystemUn
   };
 }
 
-function rotateTo(zones: readonly Zone[], first: string | undefined): readonly Zone[] {
-  if (first === undefined) return zones;
+function rotateTo(zones: readonly Zone[], first: string): readonly Zone[] {
   const start = zones.findIndex(({ name, machines }) => name === first && machines > 0);
   if (start !== -1) return [...zones.slice(start), ...zones.slice(0, start)];
   const names = zones.filter(({ machines }) => machines > 0).map(({ name }) => name);

@@ -39,7 +39,7 @@ function getLayout({ setup, ring }: Ring): CachedLayout {
   let entry = cached.get(ring);
   if (entry === undefined) {
     const members = ring.split(" ") as Address[];
-    const layout = getRingLayoutByName(`${config.tokens} ${ring}`);
+    const layout = getRingLayoutByName(`${config.tokens} ${cluster.keySalt ?? ""} ${ring}`);
     const ofKey = memoizeRecent(1 << 16, (key) =>
       getReplicasAt({ setup, ring }, getCachedRingPosition(key)),
     );
@@ -49,12 +49,12 @@ function getLayout({ setup, ring }: Ring): CachedLayout {
 }
 
 /**
- * Cached ring layouts, keyed by token count and node names. Tokens are derived from the names, so
+ * Cached ring layouts, keyed by token count, salt and node names. These determine the tokens, so
  * runs can share layouts.
  */
 const getRingLayoutByName = memoizeRecent(256, (name) => {
-  const [tokens, ...names] = name.split(" ");
-  return createRingLayout({ strategy: "random-tokens", tokens: Number(tokens), names });
+  const [tokens, salt, ...names] = name.split(" ");
+  return createRingLayout({ strategy: "random-tokens", tokens: Number(tokens), names, salt });
 });
 
 /** Returns the replicas for a ring position, in ring order. */

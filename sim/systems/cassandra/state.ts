@@ -25,6 +25,8 @@ export interface NodeLocation {
 
 /** The static cluster configuration. All nodes share one object. */
 export interface Cluster {
+  /** See `Plan.keySalt`. */
+  readonly keySalt?: string | undefined;
   readonly places: Readonly<Record<Address, NodeLocation>>;
   readonly dataCentres: readonly string[];
   /** The replication factor of each data center. If omitted, it is `copies` everywhere. */

@@ -40,7 +40,7 @@ export function cassandra({ indexes = [], ...changes }: CassandraOptions = {}): 
 }
 
 function deploy(
-  { zones, stored = [] }: Plan,
+  { zones, stored = [], keySalt }: Plan,
   config: Config,
   indexes: readonly SecondaryIndex[],
 ): Deployment {
@@ -60,7 +60,7 @@ function deploy(
   const members = storage.map(({ name }) => name);
   const joining = members.slice(Math.max(0, members.length - config.joining));
   const factors = parseReplication(config, dataCentres);
-  const cluster: Cluster = { places, dataCentres, factors, members, joining };
+  const cluster: Cluster = { places, dataCentres, factors, members, joining, keySalt };
   for (const dataCentre of dataCentres) {
     const nodes = listNodes(dataCentre);
     const { length } = nodes.filter((name) => !joining.includes(name));

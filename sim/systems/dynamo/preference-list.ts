@@ -43,14 +43,14 @@ interface PreferenceList {
 const layouts = new WeakMap<NodeSetup["members"], Map<string, CachedLayout>>();
 
 function getLayout({ setup, joined }: Ring): CachedLayout {
-  const { members } = setup;
+  const { members, keySalt: salt } = setup;
   let cached = layouts.get(members);
   if (cached === undefined) layouts.set(members, (cached = new Map()));
   let entry = cached.get(joined);
   if (entry === undefined) {
     const { strategy, tokens, copies } = setup.config;
     const newcomers = joined === "" ? [] : (joined.split(" ") as Address[]);
-    const parameters: RingParameters = { strategy, tokens, copies, members, newcomers };
+    const parameters: RingParameters = { strategy, tokens, copies, members, newcomers, salt };
     cached.set(joined, (entry = getRingLayoutByName(JSON.stringify(parameters))));
   }
   return entry;
@@ -59,6 +59,7 @@ function getLayout({ setup, joined }: Ring): CachedLayout {
 interface RingParameters extends Pick<Config, "strategy" | "tokens" | "copies"> {
   readonly members: readonly Address[];
   readonly newcomers: readonly Address[];
+  readonly salt: string | undefined;
 }
 
 /**
@@ -66,8 +67,8 @@ interface RingParameters extends Pick<Config, "strategy" | "tokens" | "copies"> 
  * can share the cached layouts.
  */
 const getRingLayoutByName = memoizeRecent(256, (text): CachedLayout => {
-  const { strategy, tokens, copies, members, newcomers } = JSON.parse(text) as RingParameters;
-  const layout = createRingLayout({ strategy, tokens, names: members, joined: newcomers });
+  const { strategy, tokens, copies, members, newcomers, salt } = JSON.parse(text) as RingParameters;
+  const layout = createRingLayout({ strategy, tokens, names: members, joined: newcomers, salt });
   return { layout, machines: [...members, ...newcomers], copies, lists: new Map() };
 });
 

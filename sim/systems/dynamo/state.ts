@@ -10,6 +10,8 @@ import type { Config } from "./settings.ts";
 import type { Version, Versions } from "./versions.ts";
 
 export interface NodeSetup {
+  /** See `Plan.keySalt`. */
+  readonly keySalt?: string | undefined;
   /** All nodes, including this one. These are the possible gossip partners. */
   readonly machines: readonly Address[];
   /** The nodes that are on the ring from the start. */

@@ -28,7 +28,10 @@ export function dynamo(changes: Partial<Config> = {}): System {
   };
 }
 
-function deploy({ zones, stored = [], usesDatagrams = false }: Plan, config: Config): Deployment {
+function deploy(
+  { zones, stored = [], usesDatagrams = false, keySalt }: Plan,
+  config: Config,
+): Deployment {
   const storage = zones.flatMap(({ name: zone, machines }) =>
     Array.from({ length: machines }, (_, index) => ({
       zone,
@@ -48,7 +51,7 @@ function deploy({ zones, stored = [], usesDatagrams = false }: Plan, config: Con
     name: `load-balancer-${zone}` as Address,
   }));
   const initialItems = stored.filter(({ sort }) => sort === undefined);
-  const setup = { machines, members, config, usesDatagrams };
+  const setup = { machines, members, config, usesDatagrams, ...(keySalt && { keySalt }) };
   const disks = createInitialDisks(setup, initialItems);
   return {
     stored: initialItems,

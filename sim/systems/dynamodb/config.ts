@@ -281,6 +281,8 @@ export type Config = Values<typeof settings> & {
   readonly bugs: readonly Bug[];
   /** Added replica lag, for testing programs. See `ConsensusSettings`. */
   readonly applyDelay?: Duration;
+  /** See `Plan.keySalt`. */
+  readonly keySalt?: string;
 };
 
 /** Returns the default settings with `changes` applied. */

@@ -86,10 +86,18 @@ export function fleet(options: FleetOptions): System {
     name: "dynamodb",
     settings: listDynamoDbSettings(config),
     ...(warnings.length > 0 && { warnings }),
-    deploy: ({ zones, stored = [], fullMesh = false, warmStart = false, filtersIndexes }) =>
+    deploy: ({
+      zones,
+      stored = [],
+      fullMesh = false,
+      warmStart = false,
+      filtersIndexes,
+      ...plan
+    }) =>
       deployRegions(groupZonesByRegion(zones, tables), {
         stored: selectPreloadedItems(stored, tables),
-        config,
+        config: plan.keySalt ? asSetup({ ...config, keySalt: plan.keySalt }) : config,
+        leaderOffset: plan.leaderOffset,
         tables: filtersIndexes ? tables.map(withFilterableIndexes) : tables,
         routersPerZone,
         coldRouters,

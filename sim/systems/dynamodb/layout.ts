@@ -43,6 +43,7 @@ export function layOut(
   zones: readonly Zone[],
   tables: readonly TableSpec[],
   alreadyPlaced = 0,
+  leaderOffset = 0,
 ): Layout {
   const storageZones = zones.filter(({ machines }) => machines > 0);
   if (storageZones.length < replicasPerGroup) {
@@ -62,7 +63,7 @@ export function layOut(
       const members = chooseMembers(id, storage, placedCount);
       const witness = findWitness(members, strong);
       const eligibleLeaders = members.filter((member) => member !== witness);
-      const leader = eligibleLeaders[placedCount % eligibleLeaders.length];
+      const leader = eligibleLeaders[(placedCount + leaderOffset) % eligibleLeaders.length];
       routes.push({ table: name, id, range, version: 0, members, leader });
       if (witness !== undefined) witnesses.set(id, witness);
       placedCount += 1;

@@ -80,7 +80,7 @@ export const describeFirstLeader = (zone: string | undefined): SettingInForce =>
 const address = (kind: string, zone: string): Address => `${kind}-${zone}` as Address;
 
 function deploy(
-  { zones, stored = [], warmStart }: Plan,
+  { zones, stored = [], warmStart, leaderOffset = 0 }: Plan,
   config: Config,
   { firstLeader, drains = [], zones: replicaZones }: DynamoOptions,
 ): Deployment {
@@ -93,7 +93,10 @@ function deploy(
     );
   }
   const members = sites.map(({ name }) => address("storage", name));
-  const initialLeader = address("storage", firstLeader ?? sites[0]?.name ?? "");
+  const initialLeader = address(
+    "storage",
+    firstLeader ?? siteNames[leaderOffset % sites.length] ?? "",
+  );
   const machines = zones.flatMap((zone) => listZoneMachines(zone, sites));
   const initialItems = stored.filter(
     ({ table, sort }) => table === undefined && sort === undefined,

@@ -15,9 +15,11 @@ export function listInitialDocuments(
   items: readonly Stored[],
 ): readonly Change[] {
   const map = setup.cluster && createFoundingMap({ setup });
+  const salt = setup.config.keySalt;
   return items
     .filter(
-      ({ key }) => !map || findShardForHash(map, getCachedKeyHash(key)) === setup.cluster!.shard,
+      ({ key }) =>
+        !map || findShardForHash(map, getCachedKeyHash(key, salt)) === setup.cluster!.shard,
     )
     .map((item) => {
       const put = { kind: "put", request: -1 as RequestId, condition: undefined, ...item } as const;

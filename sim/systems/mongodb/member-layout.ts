@@ -8,6 +8,7 @@ interface Layout {
   readonly priorities: string;
   readonly arbiters: string;
   readonly firstLeader: string;
+  readonly leaderOffset?: number | undefined;
 }
 
 interface Machine {
@@ -83,14 +84,17 @@ export function createMembers(machines: readonly Machine[], layout: Layout, prim
     const priority = configured === undefined ? 1 : priorities.get(configured)!;
     return { address: machine.name, isArbiter, priority: isArbiter ? 0 : priority };
   });
-  const electable = members.filter(({ priority }) => priority > 0);
+  const { leaderOffset } = layout;
+  // In a set that has long been running, the primary is a member with the highest priority.
+  const min = leaderOffset === undefined ? 0 : Math.max(...members.map(({ priority }) => priority));
+  const electable = members.filter(({ priority }) => priority > 0 && priority >= min);
   const requested = members.filter((_, index) =>
     listAliases(machines[index]!).includes(layout.firstLeader),
   );
   const first =
     requested.length > 0
       ? requested.find(({ priority }) => priority > 0)
-      : electable[primaryIndex % electable.length];
+      : electable[(primaryIndex + (leaderOffset ?? 0)) % electable.length];
   if (first === undefined) {
     throw new RangeError(
       "the replica set has no valid first primary: it must be a data-bearing member with a priority above 0",

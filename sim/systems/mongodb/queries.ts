@@ -31,7 +31,7 @@ export function findMatchingDocuments(
   documents: Documents,
   request: PageRequest,
   upTo: OpTime | undefined,
-  isVisible: (position: string) => boolean,
+  isVisible: (position: string, key: string) => boolean,
 ): readonly DocumentMatch[] {
   const filter = createFilter(request);
   const matches: DocumentMatch[] = [];
@@ -42,7 +42,7 @@ export function findMatchingDocuments(
     const { of: documentKey = { key: name } } = version;
     if (documentKey.table !== request.table || !filter.document(documentKey, version)) continue;
     const position = itemKey(documentKey.key, documentKey.sort);
-    if (filter.place(position) && isVisible(position))
+    if (filter.place(position) && isVisible(position, documentKey.key))
       matches.push({ place: position, item: toPageItem(request, documentKey, version) });
   }
   return matches;

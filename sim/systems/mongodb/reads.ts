@@ -7,6 +7,7 @@
 import type { Get, PageRequest, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { formatItemName } from "../../parts/item-name.ts";
+import { getCachedKeyHash } from "../../parts/key-hash.ts";
 import { resolveIndexName } from "../../parts/secondary-index.ts";
 import type { ReadConcern } from "./concerns.ts";
 import { getNewestVersion, getVersionAt } from "./documents.ts";
@@ -92,8 +93,9 @@ function readPage(state: MemberState, pageRequest: PageRequest, upTo: OpTime): R
     return { response: { kind: "rejected", request, reason: "unsupported" }, bytes: 0 };
   }
   const snapshot = upTo === state.applied ? undefined : upTo;
-  const isVisible = (place: string): boolean =>
-    concern === "available" || isOwnedByShard(state, place);
+  const isVisible = (_position: string, key: string): boolean =>
+    concern === "available" ||
+    isOwnedByShard(state, getCachedKeyHash(key, state.setup.config.keySalt));
   const page = buildPage(
     findMatchingDocuments(
       state.documents,

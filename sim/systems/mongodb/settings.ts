@@ -3,6 +3,7 @@
  * release 8.0.
  */
 
+import type { Plan } from "../../kernel/system.ts";
 import { minutes, ms, seconds } from "../../kernel/time.ts";
 import {
   choice,
@@ -290,7 +291,10 @@ export const settings = {
 } as const;
 
 /** The active settings and the enabled bugs. */
-export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
+export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] } & Pick<
+    Plan,
+    "keySalt" | "leaderOffset"
+  >;
 
 export const configure = (changes: Partial<Config> = {}): Config => ({
   ...defaults(settings),

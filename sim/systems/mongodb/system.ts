@@ -69,10 +69,11 @@ const markUnused = (setting: DisplayedSetting): DisplayedSetting =>
 const formatList = (items: readonly string[]): string => items.join(",") || "none";
 
 function deploy(
-  { zones, stored = [], warmStart }: Plan,
-  config: Config,
+  { zones, stored = [], warmStart, keySalt, leaderOffset }: Plan,
+  configured: Config,
   indexes: readonly SecondaryIndex[],
 ): Deployment {
+  const config = { ...configured, keySalt, leaderOffset };
   const storage = zones.map(({ name: zone, machines }) =>
     Array.from({ length: machines }, (_, index) =>
       createMachine(zone, `storage-${zone}-${index + 1}`),

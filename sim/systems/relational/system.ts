@@ -86,7 +86,7 @@ function createSystem(options: Options, explicitNames: readonly string[]): Syste
  * primary and more copies would not make it faster.
  */
 function deploy(
-  { zones, stored = [], warmStart }: Plan,
+  { zones, stored = [], warmStart, leaderOffset = 0 }: Plan,
   config: Config,
   layout: Layout,
   explicitNames: readonly string[],
@@ -102,7 +102,7 @@ function deploy(
     isNeverPromoted: neverPromoted.includes(zone),
   }));
   const dataServers = servers.filter(({ isWitness }) => !isWitness).map(({ address }) => address);
-  const first = chooseFirstPrimary(storage, servers, config, layout);
+  const first = chooseFirstPrimary(storage, servers, config, layout, leaderOffset);
   validateReplicationMode(config);
   validateStandbyCount(config, explicitNames, dataServers.length - 1);
   // etcd needs an odd number of members, so the first primary's zone may get a second one.
@@ -160,6 +160,7 @@ function chooseFirstPrimary(
   servers: readonly ServerSpec[],
   { firstLeader }: Config,
   { firstPrimary }: Layout,
+  leaderOffset: number,
 ): Address {
   const requested = storage.find(({ zone }) => zone === firstLeader)?.name;
   // The released option `firstPrimary` may name a zone that a changed topology lacks.
@@ -173,7 +174,7 @@ function chooseFirstPrimary(
   const promotable = servers
     .filter(({ isWitness, isNeverPromoted }) => !isWitness && !isNeverPromoted)
     .map(({ address }) => address);
-  const first = requested ?? promotable[0];
+  const first = requested ?? promotable[leaderOffset % promotable.length];
   if (first !== undefined && promotable.includes(first)) return first;
   throw new RangeError(
     "no valid first primary: its zone must have a server that is neither a witness nor excluded from promotion",

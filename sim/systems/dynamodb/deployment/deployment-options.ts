@@ -33,6 +33,7 @@ export interface DeploymentOptions {
   /** Whether storage nodes exchange heartbeats even if they share no replication group. */
   readonly fullMesh?: boolean;
   readonly warmStart?: boolean;
+  readonly leaderOffset?: number | undefined;
   /** Whether tables can be created, updated and deleted during the run. */
   readonly changingTables: boolean;
   /** The codec that packs old stream records. By default, records are not packed. */

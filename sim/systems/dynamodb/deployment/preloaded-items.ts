@@ -58,6 +58,7 @@ export function groupItemsByPartition(
   routes: readonly Route[],
   stored: readonly Stored[],
   tables: ReadonlyMap<string, TableSpec>,
+  salt?: string,
 ): ReadonlyMap<string, StoredItems> {
   const byPartition = new Map<string, (readonly [string, Item])[]>();
   const routesByTable = new Map<string, Route[]>();
@@ -76,7 +77,7 @@ export function groupItemsByPartition(
   const lsn = preloadLsn;
   for (const each of stored) {
     const { key, sort, table = "" } = each;
-    const storedKey = itemKey(key, sort);
+    const storedKey = itemKey(key, sort, salt);
     const item = toPreloadedItem(each);
     add(table, storedKey, item);
     for (const index of tables.get(table)?.indexes ?? []) {

@@ -67,7 +67,7 @@ function selectRegionOptions(
 }
 
 function deployRegion(zones: readonly Zone[], options: DeploymentOptions): Deployment {
-  const layout = layOut(zones, options.tables);
+  const layout = layOut(zones, options.tables, 0, options.leaderOffset);
   const machines = zones.flatMap((zone) => [
     ...frontMachines(zone, options),
     ...storageMachines(zone),

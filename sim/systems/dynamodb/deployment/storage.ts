@@ -73,7 +73,12 @@ export function storagePlacements(
       ...(options.changingTables ? { helpers: listDerivedDataServers(zone, zones, options) } : {}),
     });
   }
-  const stored = groupItemsByPartition(layout.routes, options.stored, tables);
+  const stored = groupItemsByPartition(
+    layout.routes,
+    options.stored,
+    tables,
+    options.config.keySalt,
+  );
   return [
     ...[...nodeSetups].map(([node, setup]) =>
       place({ address: node, machine: node, role: storageNode, setup }),

@@ -9,6 +9,7 @@ import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { readUnits } from "../../../parts/capacity-units.ts";
 import type { Value } from "../../../parts/condition.ts";
+import { readKeySalt } from "../../../parts/key-hash.ts";
 import { contains, type KeyRange } from "../../../parts/key-range.ts";
 import { keepOrder, lookUp, visitBetween } from "../../../parts/ordered-map.ts";
 import { parseEntryKey, parseItemKey } from "../../../parts/primary-key.ts";
@@ -70,7 +71,10 @@ function startsInRange(range: KeyRange, requestedRange: KeyRange, backwards: boo
  */
 function getRequestedRange(page: PageRequest): KeyRange {
   if (page.kind === "scan" || page.table === undefined) return getRemainingRange(page);
-  return getRemainingRange({ ...page, key: parseItemKey(page.key).partition });
+  return getRemainingRange(
+    { ...page, key: parseItemKey(page.key).partition },
+    readKeySalt(page.key),
+  );
 }
 
 export function sendPage(state: ReplicaState, pending: PendingPage, effects: ReplicaEffects): void {

@@ -36,11 +36,11 @@ import {
   sumBytesRead,
 } from "./state.ts";
 
-export function createPageWalk(request: AnyRequest): PageWalk | undefined {
+export function createPageWalk(request: AnyRequest, salt?: string): PageWalk | undefined {
   if (!isPageRequest(request)) return undefined;
   const { startAfter } = request;
   return {
-    rest: getRemainingRange(request),
+    rest: getRemainingRange(request, salt),
     startAfter,
     items: [],
     read: 0,
@@ -69,7 +69,12 @@ export function onPartitionPage(
   // Forget the ID of this partition's request, so that a duplicate response is ignored if it
   // arrives while the next route is being looked up.
   state.steps.delete(done.request);
-  const page = clipToRoute(request, done.page ?? emptyPage, queriedRoute);
+  const page = clipToRoute(
+    request,
+    done.page ?? emptyPage,
+    queriedRoute,
+    state.setup.config.keySalt,
+  );
   const { last } = page;
   addToWalk(walk, request, page, done);
   if (last !== undefined && !isBoundary(last))
@@ -113,9 +118,9 @@ const getReadCounts = ({ items, read }: Page): NonNullable<Page["read"]> =>
  * Restricts a page to the range that the router requested. A lagging follower may not know about a
  * split yet, and the router queries the other half next.
  */
-function clipToRoute(request: PageRequest, page: Page, { range }: Route): Page {
+function clipToRoute(request: PageRequest, page: Page, { range }: Route, salt?: string): Page {
   const { items, last } = page;
-  const isInside = (item: PageItem): boolean => contains(range, toStoredKey(request, item));
+  const isInside = (item: PageItem): boolean => contains(range, toStoredKey(request, item, salt));
   const firstAndLastItems = [items[0], items[items.length - 1]];
   if (firstAndLastItems.every((item) => item === undefined || isInside(item))) return page;
   const isLastInside = last !== undefined && contains(range, last);
@@ -147,10 +152,14 @@ const sumReturnedBytes = (
 ): number => items.reduce((sum, { bytes }) => sum + Math.min(bytes, maxItemBytes), 0);
 
 /** Returns an item's B-tree key. */
-function toStoredKey({ table }: PageRequest, { key, sort, of: baseKey }: PageItem): string {
+function toStoredKey(
+  { table }: PageRequest,
+  { key, sort, of: baseKey }: PageItem,
+  salt?: string,
+): string {
   if (table === undefined) return key;
-  if (baseKey === undefined) return itemKey(key, sort);
-  return entryKey({ partition: key, sort, of: itemKey(baseKey.key, baseKey.sort) });
+  if (baseKey === undefined) return itemKey(key, sort, salt);
+  return entryKey({ partition: key, sort, of: itemKey(baseKey.key, baseKey.sort, salt) });
 }
 
 function finishPage(

@@ -93,14 +93,19 @@ function onAdmissionDecided(
     const response = { kind: "rejected", request: request.request, reason: "throttled" } as const;
     return respondToClient(state, client, request, { throttle, ...response }, effects);
   }
-  const pending = createPendingRequest(client, request, at);
+  const pending = createPendingRequest(client, request, at, state.setup.config.keySalt);
   state.pending.set(request.request, pending);
   routeRequest(state, pending, at, effects);
 }
 
-function createPendingRequest(client: Address, request: AnyRequest, at: LocalTime): RoutedRequest {
-  const key = getStoredKey(request);
-  const walk = createPageWalk(request);
+function createPendingRequest(
+  client: Address,
+  request: AnyRequest,
+  at: LocalTime,
+  salt?: string,
+): RoutedRequest {
+  const key = getStoredKey(request, salt);
+  const walk = createPageWalk(request, salt);
   return {
     client,
     request,

@@ -92,10 +92,10 @@ export const getRequestTable = ({ table }: AnyRequest): string => table ?? soleT
  * Returns the B-tree key sent to the replica: the full item key, only the partition key for a
  * query, or an empty key for a scan. A single-table system stores keys unencoded.
  */
-export function getStoredKey(request: AnyRequest): string {
+export function getStoredKey(request: AnyRequest, salt?: string): string {
   const { table, key } = request;
   if (isInternalRequest(request) || table === undefined || request.kind === "scan") return key;
-  return itemKey(key, request.kind === "query" ? undefined : request.sort);
+  return itemKey(key, request.kind === "query" ? undefined : request.sort, salt);
 }
 
 /** True for DynamoDB's internal requests, which already carry a B-tree key. */
@@ -122,10 +122,10 @@ export const isTransactionPart = (request: AnyRequest): request is TransactionPa
  * Returns the full key range of a query or scan, ignoring `startAfter`. A single-table system
  * always uses the whole range.
  */
-export function getFullRequestRange(request: PageRequest): KeyRange {
+export function getFullRequestRange(request: PageRequest, salt?: string): KeyRange {
   if (request.kind === "scan") return segmentRange(request);
   if (request.table === undefined) return wholeRange;
-  return computeQueryBounds(request.key, toSortRange(request.wanted));
+  return computeQueryBounds(request.key, toSortRange(request.wanted), salt);
 }
 
 /**
@@ -140,8 +140,8 @@ export function segmentRange({ segment }: Pick<Scan, "segment">): KeyRange {
 }
 
 /** Returns the part of the range that a query or scan has yet to read after `startAfter`. */
-export function getRemainingRange(request: PageRequest): KeyRange {
-  const range = getFullRequestRange(request);
+export function getRemainingRange(request: PageRequest, salt?: string): KeyRange {
+  const range = getFullRequestRange(request, salt);
   const { startAfter } = request;
   if (startAfter === undefined) return range;
   if (isBackwards(request)) return { from: range.from, to: startAfter };

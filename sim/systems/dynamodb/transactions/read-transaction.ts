@@ -39,7 +39,11 @@ export function onTransactGet(
   if (state.readings.has(request)) return;
   if (items.length === 0 || items.length > maxItemsPerTransaction)
     return rejectTransaction(client, "unsupported", effects);
-  const itemKeys = items.map(({ table = "", key, sort }) => ({ table, key: itemKey(key, sort) }));
+  const salt = state.setup.config.keySalt;
+  const itemKeys = items.map(({ table = "", key, sort }) => ({
+    table,
+    key: itemKey(key, sort, salt),
+  }));
   const reading: ReadTransactionState = {
     asker: client,
     items: itemKeys,

@@ -50,7 +50,7 @@ export function onTransactWrite(
   effects: CoordinatorEffects,
 ): void {
   const client = { router, request: request.request };
-  const actions = request.actions.map(toLedgerAction);
+  const actions = request.actions.map((each) => toLedgerAction(each, state.setup.config.keySalt));
   const id = chooseTransactionId(state, request);
   const transaction = state.running.get(id);
   if (transaction !== undefined)
@@ -106,7 +106,8 @@ export function onOneRoundResponse(
   const clientResponse = toOneRoundResponse(client, requested, response);
   if (clientResponse !== undefined) return effects.send(client.router, clientResponse);
   const id = chooseTransactionId(state, requested);
-  beginTwoPhase(state, client, id, requested.actions.map(toLedgerAction), at, effects);
+  const actions = requested.actions.map((each) => toLedgerAction(each, state.setup.config.keySalt));
+  beginTwoPhase(state, client, id, actions, at, effects);
 }
 
 /** Starts the two-phase protocol, which uses the ledger. */
@@ -157,9 +158,9 @@ function findRejectionReason(
   return isValid ? undefined : "unsupported";
 }
 
-function toLedgerAction(requested: TransactAction | ChangeAction): LedgerAction {
+function toLedgerAction(requested: TransactAction | ChangeAction, salt?: string): LedgerAction {
   const { table = "", key, sort } = requested;
-  return { table, key: itemKey(key, sort), action: toPartAction(requested) };
+  return { table, key: itemKey(key, sort, salt), action: toPartAction(requested) };
 }
 
 function toPartAction({ condition, ...requested }: TransactAction | ChangeAction): PartAction {

@@ -51,11 +51,12 @@ function planMigration(state: MemberState, move: Move): OutgoingMigration {
   const { documents, setup, at } = state;
   const candidates: { readonly name: string; readonly hash: string; readonly bytes: number }[] = [];
   const sessionRecords: string[] = [];
+  const salt = setup.config.keySalt;
   for (const name of documents.keys()) {
     const version = getNewestVersion(documents, name);
-    if (version?.value === undefined || !isInMigratedRange(move, name, version)) continue;
+    if (version?.value === undefined || !isInMigratedRange(move, name, version, salt)) continue;
     const { of: documentKey, bytes, isInternal } = version;
-    const hash = getCachedKeyHash(documentKey?.key ?? name);
+    const hash = getCachedKeyHash(documentKey?.key ?? name, salt);
     // A transaction's session record has no key, and migrates with every range.
     if (isInternal && documentKey === undefined) sessionRecords.push(name);
     else candidates.push({ name, hash, bytes: isInternal ? 0 : bytes });

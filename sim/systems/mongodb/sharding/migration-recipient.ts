@@ -65,12 +65,16 @@ const neverVisible = 0 as LocalTime;
 const isReadyForMigrations = ({ leading: primaryState }: MemberState): boolean =>
   primaryState?.isWritable === true && primaryState.shard?.isSure === true;
 
-function listDocumentsInRange({ documents }: MemberState, range: KeyRange): readonly string[] {
+function listDocumentsInRange(
+  { documents, setup }: MemberState,
+  range: KeyRange,
+): readonly string[] {
   const documentNames: string[] = [];
   for (const name of documents.keys()) {
     const version = getNewestVersion(documents, name)!;
     if (version.value === undefined || (version.isInternal && version.of === undefined)) continue;
-    if (contains(range, getCachedKeyHash(version.of?.key ?? name))) documentNames.push(name);
+    if (contains(range, getCachedKeyHash(version.of?.key ?? name, setup.config.keySalt)))
+      documentNames.push(name);
   }
   return documentNames;
 }
@@ -124,7 +128,8 @@ export function deleteOrphans(state: MemberState, effects: MongoEffects): void {
     ...map.moves.filter(({ recipient }) => recipient === shardName),
   ];
   const names = listDocumentsInRange(state, dueRange).filter((each) => {
-    const hash = getCachedKeyHash(getNewestVersion(state.documents, each)!.of?.key ?? each);
+    const key = getNewestVersion(state.documents, each)!.of?.key ?? each;
+    const hash = getCachedKeyHash(key, setup.config.keySalt);
     return !retainedRanges.some((range) => contains(range, hash));
   });
   if (names.length <= deleteBatchSize)

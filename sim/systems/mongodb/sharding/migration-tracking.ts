@@ -21,9 +21,10 @@ export function isInMigratedRange(
   range: KeyRange,
   name: string,
   { of: documentKey, isInternal }: Content,
+  salt?: string,
 ): boolean {
   if (isInternal === true && documentKey === undefined) return name !== mapDocumentName;
-  return contains(range, getCachedKeyHash(documentKey?.key ?? name));
+  return contains(range, getCachedKeyHash(documentKey?.key ?? name, salt));
 }
 
 export const getMigratedRange = ({ move, until }: OutgoingMigration): KeyRange => ({
@@ -32,20 +33,20 @@ export const getMigratedRange = ({ move, until }: OutgoingMigration): KeyRange =
 });
 
 export function trackMigrationChanges(
-  { leading: primaryState }: MemberState,
+  { leading: primaryState, setup }: MemberState,
   changes: readonly Change[],
 ): void {
   const donation = primaryState?.shard?.donation;
   if (donation === undefined) return;
   for (const change of changes) {
-    if (isInMigratedRange(getMigratedRange(donation), change.key, change))
+    if (isInMigratedRange(getMigratedRange(donation), change.key, change, setup.config.keySalt))
       donation.changed.add(change.key);
   }
 }
 
 /** True if the request must wait until ownership of the range is decided. */
 export function isBlockedByMigration(
-  { leading: primaryState }: MemberState,
+  { leading: primaryState, setup }: MemberState,
   request: MongoRequest,
 ): boolean {
   const donation = primaryState?.shard?.donation;
@@ -57,7 +58,7 @@ export function isBlockedByMigration(
   if (request.kind === "scan" || (request.kind === "query" && request.index !== undefined))
     return true;
   return listRequestKeys(request).some((key) =>
-    contains(getMigratedRange(donation), getCachedKeyHash(key)),
+    contains(getMigratedRange(donation), getCachedKeyHash(key, setup.config.keySalt)),
   );
 }
 

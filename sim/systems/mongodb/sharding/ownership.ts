@@ -86,7 +86,10 @@ export function reportShardSize(state: MemberState, to: Address, effects: MongoE
   for (const name of documents.keys()) {
     const version = getNewestVersion(documents, name)!;
     if (version.value === undefined || version.isInternal === true) continue;
-    if (isOwnedByShard(state, getCachedKeyHash(version.of?.key ?? name))) bytes += version.bytes;
+    if (
+      isOwnedByShard(state, getCachedKeyHash(version.of?.key ?? name, state.setup.config.keySalt))
+    )
+      bytes += version.bytes;
   }
   effects.send(to, { kind: "size", shard, bytes });
 }

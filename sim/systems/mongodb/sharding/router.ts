@@ -220,7 +220,7 @@ function routeRequest(
     return enqueueRequest(state, queued, effects);
   }
   const { client, request, retryable } = queued;
-  const shardNames = findTargetShards(map, request);
+  const shardNames = findTargetShards(map, request, setup.config.keySalt);
   if (shardNames === undefined) {
     const { request: id } = request;
     return finishRequest(

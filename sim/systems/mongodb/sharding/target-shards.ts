@@ -9,23 +9,24 @@ import { type ClusterMap, findShardForHash, listShardsWithChunks } from "./clust
 export function findTargetShards(
   map: ClusterMap,
   request: MongoRequest,
+  salt?: string,
 ): readonly string[] | undefined {
+  const findShard = (key: string) => findShardForHash(map, getCachedKeyHash(key, salt));
   switch (request.kind) {
     case "get":
     case "put":
     case "update":
     case "delete":
-      return [findShardForHash(map, getCachedKeyHash(request.key))];
+      return [findShard(request.key)];
     case "query":
-      if (request.index === undefined)
-        return [findShardForHash(map, getCachedKeyHash(request.key))];
+      if (request.index === undefined) return [findShard(request.key)];
       return listShardsWithChunks(map);
     case "scan":
       return listShardsWithChunks(map);
     case "transact-get":
     case "transact-write": {
       const items = request.kind === "transact-get" ? request.items : request.actions;
-      const shards = new Set(items.map(({ key }) => findShardForHash(map, getCachedKeyHash(key))));
+      const shards = new Set(items.map(({ key }) => findShard(key)));
       return shards.size === 1 ? [...shards] : undefined;
     }
     default:

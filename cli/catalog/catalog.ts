@@ -30,6 +30,10 @@ export async function loadAllScenarios(io: Pick<Io, "scenarios">): Promise<reado
 interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" | "renameSystem">> {
   /** The systems that will run, if the user chose them. */
   readonly systems?: readonly string[] | undefined;
+  /** The values of `--set`. Those with a path replace values of a YAML or JSON file. */
+  readonly changes?: Readonly<Record<string, string>>;
+  /** The command runs a file's `vary`. Otherwise, a note says that it does not. */
+  readonly usesVary?: boolean;
 }
 
 /**
@@ -55,7 +59,7 @@ export async function findScenario(
   }
   if (isDataFile(name) && io.directory !== undefined) {
     const { loadDataFile } = await import("./user-scenario/load-data-file.ts");
-    return loadDataFile(io.directory, name, io.err, options.fileOptions, options.systems);
+    return loadDataFile(io.directory, name, io.err, options.fileOptions, options);
   }
   if (isFile(name) && io.directory !== undefined) return loadUserScenario(io.directory, name);
   const currentName = resolveScenarioAlias(name);

@@ -17,11 +17,14 @@ import { describeSystemError, UsageError } from "../usage-error.ts";
 import { checkChanges } from "./settings.ts";
 
 export interface FaultFlags {
-  /** `random`, `random:<intensity>`, or the path of a fault schedule. */
+  /** `none`, `random`, `random:<intensity>`, or the path of a fault schedule. */
   readonly faults?: string;
   /** The intensity of random faults. `--weather` is an alias of `--faults random`. */
   readonly weather?: string;
 }
+
+/** `--faults none`, which gives the runs of `--baseline`. */
+export const noFaults: UserFaultSchedule = { from: "none", faults: [] };
 
 /**
  * Reads the fault flags. Random faults are added to the scenario's own faults, and a schedule
@@ -49,6 +52,7 @@ export function readFaultFlags(
 }
 
 function readFaultFile(io: Io, from: string): UserFaultSchedule {
+  if (from === noFaults.from) return noFaults;
   let text: string;
   try {
     text = readText(resolve(io.directory, from));

@@ -1,6 +1,6 @@
 import type { PlanDemand } from "../../scenarios/capacity/plan/options.ts";
 import { withStartingCapacity } from "../../scenarios/capacity/plan/starting-capacity.ts";
-import { replaceFaults } from "../../scenarios/engine/overrides/fault-replacement.ts";
+import { removeFaults, replaceFaults } from "../../scenarios/engine/overrides/fault-replacement.ts";
 import { withoutControlRuns } from "../../scenarios/engine/overrides/main-cases.ts";
 import { shortenScenario } from "../../scenarios/engine/overrides/shorten-scenario.ts";
 import {
@@ -24,6 +24,7 @@ import { parseDuration } from "../../sim/parts/duration-text.ts";
 import type { RunParameters } from "../run-store/replay-command.ts";
 import type { UserTable } from "../run-store/stored-table.ts";
 import { UsageError, withRangeErrorsAsUsage, withUsageErrors } from "../usage-error.ts";
+import { noFaults } from "./fault-flags.ts";
 
 type ScenarioOptions = Partial<
   Pick<
@@ -80,7 +81,9 @@ function applyOptions(
   if (hasAny(overrides.load))
     current = withRangeErrorsAsUsage(() => applyWorkloadOverrides(current, overrides.load));
   if (workload !== undefined) current = prepareForOtherWorkload(current);
-  if (schedule !== undefined) current = replaceFaults(current, schedule.faults);
+  if (schedule?.from === noFaults.from && schedule.faults.length === 0)
+    current = removeFaults(current);
+  else if (schedule !== undefined) current = replaceFaults(current, schedule.faults);
   // Apply the duration first, because random faults are generated within it.
   if (length !== undefined) current = shortenScenario(current, parseLength(length));
   if (faultIntensity !== undefined) current = underRandomFaults(current, faultIntensity);

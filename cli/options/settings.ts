@@ -2,9 +2,11 @@ import { estimateRunSize, type RunSize } from "../../scenarios/engine/run-size.t
 import { describeClientSettings } from "../../scenarios/engine/runner/client-settings.ts";
 import { prepare } from "../../scenarios/engine/runner/prepare.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import { isPath, omitEdits, pathRoots } from "../../scenarios/engine/study/variants.ts";
+import { optionsByPath, toFlagName } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import { didYouMean } from "../../sim/parts/nearest.ts";
+import { didYouMean, findNearestName } from "../../sim/parts/nearest.ts";
 import type { DisplayedSetting } from "../../sim/parts/setting.ts";
 import { UsageError, withRangeErrorsAsUsage } from "../usage-error.ts";
 
@@ -47,7 +49,7 @@ export function parseChanges(texts: readonly string[] = []): Changes {
  */
 export function checkChanges(scenario: Scenario, changes: Changes, workload?: Workload): SimTime {
   return withRangeErrorsAsUsage(() => {
-    rejectUnknownSettings(scenario, changes);
+    rejectUnknownSettings(scenario, omitEdits(changes, scenario.file));
     const cases = previewCases(scenario, changes, workload);
     return Math.max(...cases.map(({ loadEnds }) => loadEnds)) as SimTime;
   });
@@ -75,8 +77,28 @@ function rejectUnknownSettings(scenario: Scenario, changes: Changes): void {
       throw new UsageError(
         `--sdk (client.sdk) selects an AWS SDK, but ${scenario.name} has no DynamoDB clients`,
       );
-    throw new UsageError(`unknown setting "${name}"${didYouMean(name, [...known])}`);
+    throw new UsageError(describeUnknownName(scenario, name, [...known]));
   }
+}
+
+function describeUnknownName(
+  { file }: Scenario,
+  name: string,
+  settings: readonly string[],
+): string {
+  const flag = optionsByPath.get(name);
+  if (flag !== undefined) return `${name} is not a setting: use ${toFlagName(flag)}`;
+  const [root = "", ...rest] = name.split(".");
+  const nearestRoot = file && !isPath(name) && findNearestName(root, pathRoots);
+  const paths = [
+    ...optionsByPath.keys(),
+    ...(nearestRoot ? [[nearestRoot, ...rest].join(".")] : []),
+  ];
+  const path = findNearestName(name, [...settings, ...paths]);
+  if (path !== undefined && paths.includes(path))
+    return `unknown setting "${name}": did you mean ${path}?`;
+  if (isPath(name)) return `the path ${name} works only in a run of a YAML or JSON scenario`;
+  return `unknown setting "${name}"${didYouMean(name, settings)}`;
 }
 
 export interface CaseSettings {

@@ -104,6 +104,7 @@ export const scenarioKeys = {
   seeds: { first: true, count: true },
   cases: caseKeys,
   compared: caseKeys,
+  file: false,
   omitted: false,
   guidedFaults: false,
   draws: false,

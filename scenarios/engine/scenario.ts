@@ -1,7 +1,4 @@
-/**
- * A scenario is a single value that holds a question, a topology, a workload, faults and the
- * expected results.
- */
+/** A scenario holds a question, a topology, a workload, faults and the expected results. */
 
 import type { ScheduleOptions } from "../../properties/generators/fault-schedule.ts";
 import type { SkippedCheck } from "../../properties/guarantee.ts";
@@ -22,6 +19,7 @@ import type { DeployedTable, DescribedTable } from "./described-table.ts";
 import { type AnswerSource, makeCallable, type WithCallableAnswer } from "./runner/answer.ts";
 import { scenarioKeys } from "./scenario-keys.ts";
 import { removeInternalIds } from "./source-text.ts";
+import type { ScenarioOrigin } from "./study/variants.ts";
 
 export interface Topology {
   readonly zones: readonly Zone[];
@@ -209,6 +207,8 @@ export interface Scenario {
   readonly draws?: () => DrawSource;
   readonly seeds: { readonly first: number; readonly count: number };
   readonly cases: readonly Case[];
+  /** Set if the scenario was read from YAML or JSON. */
+  readonly file?: ScenarioOrigin;
   /** The systems of a scenario file that cannot run its workload. */
   readonly omitted?: readonly { readonly name: string; readonly reason: string }[];
   /**

@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { getFileVariation, selectPaths } from "../../../scenarios/engine/study/variants.ts";
 import { InputError } from "../../../scenarios/inputs/parsing.ts";
 import { type FileNote, formatNotes } from "../../../scenarios/inputs/scenario-file/notes.ts";
 import {
@@ -11,6 +12,7 @@ import {
   parseScenarioFile,
 } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
 import type { Io } from "../../io.ts";
+import type { Changes } from "../../options/settings.ts";
 import { readText } from "../../reading/text-file.ts";
 import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -38,28 +40,42 @@ export async function loadDataFile(
   path: string,
   err?: Io["err"],
   options: ParseScenarioOptions = {},
-  systems?: readonly string[],
+  {
+    systems,
+    changes = {},
+    usesVary,
+  }: { systems?: readonly string[] | undefined; changes?: Changes; usesVary?: boolean } = {},
 ): Promise<Scenario> {
   const textNotes: string[] = [];
   const location = resolve(directory, path);
   const text = readScenarioText(location, path, textNotes);
-  const key = `${JSON.stringify(options)} ${path}`;
+  const edits = selectPaths(changes);
+  const key = JSON.stringify([options, edits, path]);
   let file = loaded.get(key);
   if (file === undefined || !isCurrent(file, location, text)) {
     const texts = new Map([[location, text]]);
     const readTable = /\btable\b/.test(text) && (await createTableReader(dirname(location), texts));
     try {
-      const parsed = await parseScenarioFile(text, {
-        name: path,
-        ...(readTable && { readTable }),
-        ...options,
-      });
+      const parsed = await parseScenarioFile(
+        text,
+        {
+          name: path,
+          ...(readTable && { readTable }),
+          ...options,
+        },
+        edits,
+      );
       file = { texts, ...parsed };
     } catch (error) {
       throw error instanceof InputError ? new UsageError(error.message) : error;
     }
     loaded.set(key, file);
   }
+  const unused = usesVary ? [] : Object.keys(getFileVariation(file.scenario.file, changes));
+  if (unused.length > 0)
+    textNotes.push(
+      `${path}: only run and sweep use vary, so this command does not vary ${unused.join(", ")}`,
+    );
   const notes = formatNotes(systems ? await selectNotes(file, systems) : file.notes);
   for (const note of [...textNotes, ...notes]) err?.write(`quorate: note: ${printable(note)}\n`);
   return attachNotes(file.scenario, notes);

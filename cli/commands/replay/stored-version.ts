@@ -63,7 +63,7 @@ export async function findStoredScenario(
   const adapter = getReleaseAdapter(stored);
   const scenario =
     (await findReleasedFuzzScenario(io.directory, stored)) ??
-    (await findScenario(io, stored.scenario, adapter));
+    (await findScenario(io, stored.scenario, { ...adapter, changes: stored.changes }));
   if (hasEarlierGenerator(stored)) checkFirstDraw(scenario, stored);
   const adapt = ({ generate, about, ...rest }: Scenario): Scenario => ({
     ...adapter.adaptScenario(rest),

@@ -102,7 +102,7 @@ export async function loadCaseRunner(
   io: Io,
   { parameters, options, configHash, slots }: CaseInput,
 ): Promise<TaskRunner<FinishedCase>> {
-  const source = await findScenario(io, parameters.scenario);
+  const source = await findScenario(io, parameters.scenario, parameters);
   const scenario = applyScenarioOptions(source, parameters, options.workload);
   const plan = planRun(scenario, { ...options, scratch: scratchFile() });
   return async (index, thread) => {

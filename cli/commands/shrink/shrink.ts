@@ -97,8 +97,8 @@ const examples = formatExamples(
 );
 
 async function shrinkNamed(io: Io, name: string, flags: Flags): Promise<ExitCode> {
-  const scenario = await findScenario(io, name);
   const options = readSharedOptions(io, flags);
+  const scenario = await findScenario(io, name, options);
   checkChanges(applyScenarioOptions(scenario, options), options.changes);
   const resolveOutputPath = (file: string): string =>
     resolve(io.directory, flags.out ?? join("store", "shrunk", file));

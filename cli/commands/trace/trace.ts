@@ -9,7 +9,7 @@ import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import type { FaultFlags } from "../../options/fault-flags.ts";
 import { type SdkFlag, sdkOption } from "../../options/sdk-flag.ts";
-import { collect } from "../../options/settings.ts";
+import { collect, parseChanges } from "../../options/settings.ts";
 import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
 import { parseTime } from "../../options/time-flag.ts";
 import { type LoadFlags, withLoadFlags } from "../../options/workload/load-flags.ts";
@@ -80,8 +80,10 @@ export const traceCommand: CommandFactory = (io, done) =>
       }),
     )
     .action(async (name: string, flags: Flags) => {
+      const changes = parseChanges(flags.set);
+      const scenario = await findScenario(io, withSystemSuffix(name, flags), { changes });
       // Interpret the flags in the same way as `quorate run`.
-      const runRequest = readRequest(io, await findScenario(io, withSystemSuffix(name, flags)), {
+      const runRequest = readRequest(io, scenario, {
         ...flags,
         ...(flags.bug !== undefined && { set: [...(flags.set ?? []), `bug=${flags.bug}`] }),
         ...{ report: false, color: false },

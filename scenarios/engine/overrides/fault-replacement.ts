@@ -3,11 +3,34 @@
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Case, Scenario } from "../scenario.ts";
 import { withoutControlRuns } from "./main-cases.ts";
-import { modifyCase } from "./modified-case.ts";
+import { isRequiredCase, modifyCase } from "./modified-case.ts";
+import { isBrokenOnPurpose } from "./under-random-faults.ts";
 
 export function replaceFaults(scenario: Scenario, faults: readonly FaultSpec[]): Scenario {
   const { swarm: _, priorities: __, ...rest } = withoutControlRuns(scenario);
   return { ...rest, faults, cases: rest.cases.map(withoutOwnFaults) };
+}
+
+/**
+ * Returns the baseline of a scenario. Bounds and expected failures describe the run with faults, so
+ * they are dropped even from a scenario file, and other checks may have nothing to examine.
+ */
+export function removeFaults({
+  swarm: _,
+  priorities: __,
+  answer: ___,
+  ...rest
+}: Scenario): Scenario {
+  const cases = rest.cases
+    .filter((each) => isRequiredCase(each) || !isBrokenOnPurpose(each))
+    .map((each) => {
+      const expect = each.expect.map((expectation) => {
+        const { isRequired: _, ...optional } = expectation;
+        return optional.property.name === "serves-requests" ? expectation : optional;
+      });
+      return withoutOwnFaults({ ...each, expect });
+    });
+  return { ...rest, faults: [], cases };
 }
 
 function withoutOwnFaults({ faults: _, ...scenarioCase }: Case): Case {

@@ -6,6 +6,7 @@
 import type { Workload } from "../../../sim/client/workload/workload.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { type Case, resolveScenario, type Scenario } from "../scenario.ts";
+import { omitEdits } from "../study/variants.ts";
 import { type Assembled, assemble } from "./assemble.ts";
 import { resolveClientSettings } from "./client-settings.ts";
 import { derivePeakSettings } from "./previous-peak.ts";
@@ -36,7 +37,7 @@ export function prepare(
   const scenario = resolveScenario(source, { seed, changes });
   const clientChanges: Record<string, string> = {};
   const systemChanges: Record<string, string> = {};
-  for (const [name, text] of Object.entries(changes)) {
+  for (const [name, text] of Object.entries(omitEdits(changes, scenario.file))) {
     if (name.startsWith("client.")) clientChanges[name.slice("client.".length)] = text;
     else systemChanges[name] = text;
   }

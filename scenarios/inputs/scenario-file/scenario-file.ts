@@ -12,11 +12,13 @@ import type { FileColumn } from "../../comparison/deployments.ts";
 import { getComparisonProfile } from "../../comparison/system-profiles.ts";
 import { prepare } from "../../engine/runner/prepare.ts";
 import { type Case, type Scenario, scenario } from "../../engine/scenario.ts";
+import type { ScenarioOrigin } from "../../engine/study/variants.ts";
 import { isObject } from "../parsing.ts";
 import { assignClients } from "../tables/table-topology.ts";
 import { assignSettings, readSharedClient } from "./assignments.ts";
 import { type ConfiguredSystem, configureSystem } from "./configure-system.ts";
 import { parseScenarioDocument } from "./document.ts";
+import { applyEdits, readVary } from "./edits.ts";
 import { Entry } from "./entry.ts";
 import { bindExpectations, readExpectations } from "./expectations.ts";
 import { type AssembledSystem, checkFaultEffects, rejectMissingIndexes } from "./fault-effects.ts";
@@ -86,9 +88,10 @@ export const attachNotes = (built: Scenario, notes: readonly string[]): Scenario
 export async function parseScenarioFile(
   text: string,
   options: Omit<ParseScenarioOptions, "onNote">,
+  edits: ScenarioOrigin["edits"] = {},
 ): Promise<{ readonly scenario: Scenario; readonly notes: readonly FileNote[] }> {
   const { name = "scenario.yaml" } = options;
-  const file = new Entry(parseScenarioDocument(text, name));
+  const file = new Entry(applyEdits(parseScenarioDocument(text, name), edits));
   const missingSystems = "expected a line such as systems: [mongodb, cassandra:QUORUM]";
   if (!isObject(file.value)) file.fail(`the file is not a scenario: ${missingSystems}`);
   const setup = readFileSetup(file, options.readTable);
@@ -134,6 +137,7 @@ export async function parseScenarioFile(
       fields.question?.line() ?? "How do the systems in this file handle its workload and faults?",
     ...(picture && { lead: { picture: picture.oneOf(leadPictures, "the name of a picture") } }),
     source: name,
+    file: { vary: readVary(fields.vary), edits, hasSeeds: fields.seeds !== undefined },
     figures: { "–": answerMetrics },
     topology,
     workload,

@@ -196,6 +196,11 @@ export const scenarioFileSchema = {
       description: "The seeds that a sweep runs. Default 100.",
       anyOf: [seedCountSchema, { type: "string", pattern: seedRangePattern, examples: ["1..100"] }],
     },
+    vary: {
+      type: "object",
+      description: "The values to try for each setting, or for each path such as faults.0.for.",
+      additionalProperties: { type: "array", minItems: 1, uniqueItems: true },
+    },
     question: text("The question that the run answers. It is the heading of the report."),
     picture: {
       description: "The picture that opens the report. By default, it is chosen from the run.",

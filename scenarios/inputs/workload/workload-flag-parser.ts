@@ -50,3 +50,11 @@ export const allOptions: Readonly<Record<FlagName, OptionRecord>> = {
 };
 
 export const workloadFlagNames = Object.keys(allOptions) as readonly FlagName[];
+
+/** The options by their paths in a scenario file, such as "workload.rate". */
+export const optionsByPath: ReadonlyMap<string, FlagName> = new Map([
+  ...workloadFlagNames.map(
+    (name) => [`${name in tableOptions ? "table" : "workload"}.${name}`, name] as const,
+  ),
+  ["duration", "length"],
+]);

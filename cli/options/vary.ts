@@ -1,0 +1,182 @@
+/** `--vary` and `--baseline`. Each combination of values becomes the options of an ordinary run. */
+
+import { type Command, Option } from "commander";
+import type { Variant, Variation } from "../../properties/study/study-types.ts";
+import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import { validatePoint } from "../../scenarios/engine/study/validate-point.ts";
+import {
+  formatValues,
+  getFileVariation,
+  listVariants,
+  validateValues,
+} from "../../scenarios/engine/study/variants.ts";
+import {
+  allOptions,
+  optionsByPath,
+  toFlagName,
+} from "../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { findScenario } from "../catalog/catalog.ts";
+import { isDataFile } from "../catalog/user-scenario/path.ts";
+import type { Io } from "../io.ts";
+import type { RunParameters } from "../run-store/replay-command.ts";
+import { UsageError, withRangeErrorsAsUsage } from "../usage-error.ts";
+import { noFaults, validateUserSchedule } from "./fault-flags.ts";
+import { applyScenarioOptions } from "./scenario-options.ts";
+import { type Changes, checkChanges, collect, parseChanges } from "./settings.ts";
+import { splitSystemSuffix } from "./system-flag.ts";
+
+export interface VaryFlags {
+  readonly vary?: readonly string[];
+  readonly baseline?: true;
+  readonly set?: readonly string[];
+}
+
+type Options = Omit<RunParameters, "scenario" | "seed" | "mode">;
+
+export const withVaryFlags = (command: Command): Command =>
+  command
+    .addOption(
+      new Option("--vary <name=a,b>", "try each value of a setting or path; may be repeated")
+        .argParser(collect)
+        .conflicts("claims"),
+    )
+    .addOption(new Option("--baseline", "add the same runs without faults").conflicts("claims"));
+
+export const isStudy = ({ file }: Scenario, { vary, baseline, set }: VaryFlags): boolean =>
+  (vary ?? baseline ?? Object.keys(getFileVariation(file, parseChanges(set)))[0]) !== undefined;
+
+/** Returns the options with which a single run of the scenario `name` is a run of this variant. */
+export function applyVariant<Given extends Options>(
+  name: string,
+  options: Given,
+  variant?: Partial<Variant>,
+): Given {
+  let { changes, load } = options;
+  for (const [path, text] of Object.entries(variant?.values ?? {})) {
+    const flag = isDataFile(name) ? undefined : optionsByPath.get(path);
+    if (flag === undefined) changes = { ...changes, [path]: text };
+    else if (allOptions[flag].value !== undefined) load = { ...load, [flag]: text };
+    else if (text === "true") load = { ...load, [flag]: "" };
+    else if (text !== "false") throw new UsageError(`invalid ${path}: expected true or false`);
+  }
+  const { weather: _, pct: __, ...withoutRandomFaults } = options;
+  const base = variant?.baseline ? { ...withoutRandomFaults, schedule: noFaults } : options;
+  return { ...base, changes, ...(load && { load }) } as Given;
+}
+
+export async function loadVariant(
+  io: Parameters<typeof findScenario>[0],
+  name: string,
+  sharedOptions: Options,
+  variant?: Partial<Variant>,
+): Promise<{ readonly scenario: Scenario; readonly changes: Changes }> {
+  const options = applyVariant(name, sharedOptions, variant);
+  const { changes } = options;
+  const source = await findScenario(io, name, { changes, usesVary: true });
+  return { scenario: applyScenarioOptions(source, options), changes };
+}
+
+/**
+ * Combines `--vary` with the files' key `vary`, and validates every point of every scenario.
+ *
+ * @throws UsageError that names the invalid combination
+ */
+export async function readVariation(
+  io: Io,
+  names: readonly string[],
+  options: Options,
+  flags: VaryFlags,
+): Promise<Variation> {
+  // The caller has printed the notes of the unchanged files.
+  const notes = new Set<string>();
+  const quiet = { ...io, err: { ...io.err, write: (note: string) => void notes.add(note) } };
+  const given = parseVaryFlags(flags.vary);
+  const variations: Variation[] = [];
+  for (const name of names) {
+    const { file } = await findScenario(quiet, name, { changes: options.changes, usesVary: true });
+    variations.push({ ...getFileVariation(file, options.changes), ...given });
+  }
+  const [vary = given] = variations;
+  const other = variations.findIndex((each) => JSON.stringify(each) !== JSON.stringify(vary));
+  if (other !== -1)
+    throw new UsageError(
+      `${names[0]} and ${names[other]} vary different values: sweep them separately`,
+    );
+  if (Object.keys(vary).length === 0 && !flags.baseline) return vary;
+  withRangeErrorsAsUsage(() => validateValues(vary));
+  const printed = notes.size;
+  for (const name of names) {
+    for (const path of Object.keys(vary)) {
+      const flag = findOverridingFlag(name, path, options);
+      if (flag) throw new UsageError(`cannot vary ${path}, because ${flag} overrides it`);
+    }
+    let hasFaults = false;
+    for (const variant of listVariants(vary, flags.baseline))
+      if (await validateVariant(quiet, name, options, variant)) hasFaults = true;
+    if (flags.baseline && !hasFaults)
+      throw new UsageError(`--baseline removes the faults, but this run of ${name} has none`);
+  }
+  for (const note of [...notes].slice(printed)) io.err.write(note);
+  return vary;
+}
+
+async function validateVariant(io: Io, name: string, options: Options, variant: Variant) {
+  try {
+    const { schedule, load = {} } = applyVariant(name, options, variant);
+    if (
+      (load.wcu ?? load.rcu) !== undefined &&
+      (load.onDemand ?? load.maxWcu ?? load.maxRcu) !== undefined
+    )
+      throw new UsageError("a table cannot have options of both provisioned and on-demand mode");
+    const { scenario, changes } = await loadVariant(io, name, options, variant);
+    if (schedule === undefined) checkChanges(scenario, changes);
+    else validateUserSchedule(schedule, scenario, { seed: scenario.seeds.first, changes });
+    const values = Object.entries(variant.values).filter(([each]) => each in changes);
+    return validatePoint(scenario, options.changes, Object.fromEntries(values));
+  } catch (error) {
+    if (!(error instanceof UsageError || error instanceof RangeError)) throw error;
+    throw new UsageError(`with ${formatValues(variant.values) || "--baseline"}: ${error.message}`);
+  }
+}
+
+function findOverridingFlag(name: string, path: string, options: Options): string | undefined {
+  const { load = {} } = options;
+  const [root, key] = path.split(".");
+  const flag = root === "duration" ? "length" : optionsByPath.get(`${root}.${key}`);
+  if (flag !== undefined && flag in load) return toFlagName(flag);
+  if (flag === "length" && options.for) return "--for";
+  if (root === "faults" && options.schedule) return "--faults";
+  if ((root === "workload" || root === "duration") && options.workload) return "--workload";
+  return root === "systems" && splitSystemSuffix(name).system ? "--system" : undefined;
+}
+
+function parseVaryFlags(texts: readonly string[] = []): Variation {
+  const vary = new Map<string, readonly string[]>();
+  for (const text of texts) {
+    const [, name, list = ""] = /^\s*([^=\s]+)\s*=(.*)$/s.exec(text) ?? [];
+    const values = splitValues(list);
+    if (name === undefined || values === undefined) {
+      const expected = values
+        ? "name=a,b, such as client.timeout=1s,2s"
+        : "matching brackets and quotes";
+      throw new UsageError(`invalid --vary "${text}": expected ${expected}`);
+    }
+    if (vary.has(name))
+      throw new UsageError(`--vary specifies ${name} twice: expected one list of values`);
+    vary.set(name, values);
+  }
+  return Object.fromEntries(vary);
+}
+
+/** Splits at the commas outside brackets and quotes. Returns undefined if one is left open. */
+function splitValues(list: string): readonly string[] | undefined {
+  const values = [""];
+  let depth = 0;
+  for (const [token] of list.matchAll(/"[^"]*"|'[^']*'|./gs)) {
+    if ("[{".includes(token)) depth += 1;
+    if ("]}".includes(token)) depth -= 1;
+    if (token === '"' || depth < 0) return undefined;
+    values.push(token === "," && depth === 0 ? "" : values.pop() + token);
+  }
+  return depth > 0 ? undefined : values.map((each) => each.trim().replace(/^(["'])(.*)\1$/s, "$2"));
+}

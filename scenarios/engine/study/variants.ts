@@ -1,0 +1,64 @@
+/** The combinations of values that a study runs. */
+
+import type { Variant, Variation } from "../../../properties/study/study-types.ts";
+import { parseDuration } from "../../../sim/parts/duration-text.ts";
+
+/** What a scenario keeps of the YAML or JSON file that it was read from. */
+export interface ScenarioOrigin {
+  readonly vary: Variation;
+  /** The values that replaced those of the file, by path. */
+  readonly edits: Variant["values"];
+  readonly hasSeeds: boolean;
+}
+
+export const maxCombinations = 500;
+
+/** The keys of a scenario file with which a path can start. `client.NAME` is a setting. */
+export const pathRoots = "systems table topology workload faults duration settings expect".split(
+  " ",
+);
+
+export const isPath = (name: string): boolean => pathRoots.includes(name.split(".")[0]!);
+
+export const selectPaths = (changes: Variant["values"]): Variant["values"] =>
+  Object.fromEntries(Object.entries(changes).filter(([name]) => isPath(name)));
+
+/** Leaves out the changes that were already made to the scenario's file. */
+export const omitEdits = (changes: Variant["values"], file?: ScenarioOrigin): Variant["values"] =>
+  Object.fromEntries(Object.entries(changes).filter(([name, text]) => file?.edits[name] !== text));
+
+/** Returns the file's `vary` without the names that `changes` fixes to one value. */
+export const getFileVariation = (file: ScenarioOrigin | undefined, changes = {}): Variation =>
+  Object.fromEntries(
+    Object.entries(file?.vary ?? {}).filter(([name]) => !Object.hasOwn(changes, name)),
+  );
+
+/** The last name changes fastest, and each combination is followed by its baseline. */
+export function listVariants(vary: Variation = {}, baseline = false): Variant[] {
+  let grid: Variant["values"][] = [{}];
+  for (const [name, texts] of Object.entries(vary))
+    grid = grid.flatMap((values) => texts.map((text) => ({ ...values, [name]: text })));
+  return grid.flatMap((values) => (baseline ? [{ values }, { values, baseline }] : [{ values }]));
+}
+
+export const formatValues = (values: Variant["values"]): string =>
+  Object.entries(values)
+    .map(([name, text]) => `${name}=${text}`)
+    .join(", ");
+
+/** @throws RangeError for an empty or repeated value, or too many combinations */
+export function validateValues(vary: Variation): void {
+  const count = Object.values(vary).reduce((product, { length }) => product * length, 1);
+  if (count > maxCombinations)
+    throw new RangeError(
+      `the varied values have ${count} combinations: expected at most ${maxCombinations}`,
+    );
+  for (const [name, texts] of Object.entries(vary)) {
+    if (texts.length === 0 || texts.some((text) => text.trim() === ""))
+      throw new RangeError(`cannot vary ${name} over an empty value`);
+    const meanings = texts.map((text) => Number(text) || `${parseDuration(text) ?? text}`);
+    const repeated = texts.find((_, index) => meanings.indexOf(meanings[index]!) < index);
+    if (repeated !== undefined)
+      throw new RangeError(`${name} repeats the value ${repeated}: expected each value once`);
+  }
+}

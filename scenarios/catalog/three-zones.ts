@@ -18,4 +18,5 @@ export const threeZones = ({
     return { name, machines, ...(count > 0 && { clients: count }) };
   }),
   ...region,
+  timerPhases: "random",
 });

@@ -69,9 +69,10 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
       ? getComparisonProfile(system).fitZones?.(zones, getSettingValues(system))
       : undefined;
   const { topology: deployedTopology = shared.topology } = deployed;
-  const { warmStart } = scenario.topology;
+  const { timerPhases, warmStart } = scenario.topology;
   const topology = {
     ...deployedTopology,
+    ...(timerPhases && { timerPhases }),
     ...(warmStart !== undefined && { warmStart }),
     zones: resized?.zones ?? deployedTopology.zones,
   };

@@ -14,6 +14,7 @@ const topologyKeys = {
   transport: true,
   fullMesh: true,
   warmStart: true,
+  timerPhases: true,
   preloadsOnlyTables: true,
   halfOpenResponses: true,
   withinZone: true,

@@ -36,6 +36,8 @@ export interface Topology {
   readonly fullMesh?: boolean;
   /** The cluster is already serving at time 0, as in every scenario file. By default, it boots then. */
   readonly warmStart?: boolean;
+  /** "random": the seed sets the phase of periodic timers, as in scenario files. Default "fixed". */
+  readonly timerPhases?: "random" | "fixed";
   /** Only a workload that names its table gets initial items, as up to version 0.3.0. */
   readonly preloadsOnlyTables?: boolean;
   /** A restarted client loses each server's first direct response, as up to version 0.3.0. */
@@ -249,13 +251,15 @@ export function mapScenario(scenario: Scenario, transform: (each: Scenario) => S
 export function withCaseSetup(scenario: Scenario, scenarioCase: CaseSetup): Scenario {
   const { topology, settle, drain, readsBackWrites } = scenarioCase;
   const { workload: _, ...withoutWorkload } = scenario;
-  const { transport, fullMesh, warmStart, preloadsOnlyTables, halfOpenResponses } =
+  const { transport, fullMesh, warmStart, timerPhases, preloadsOnlyTables, halfOpenResponses } =
     scenario.topology;
   const inherited = omitUndefined({ transport, fullMesh, preloadsOnlyTables, halfOpenResponses });
   const hasOnlyTenants = topology?.zones.every(({ clients = 0 }) => clients === 0);
   return {
     ...(hasOnlyTenants ? withoutWorkload : scenario),
-    ...(topology && { topology: { ...inherited, ...topology, ...omitUndefined({ warmStart }) } }),
+    ...(topology && {
+      topology: { ...inherited, ...topology, ...omitUndefined({ timerPhases, warmStart }) },
+    }),
     ...omitUndefined({ settle, drain }),
     ...(readsBackWrites && { readsBackWrites }),
   };

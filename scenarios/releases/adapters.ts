@@ -60,6 +60,7 @@ const release030: ReleaseAdapter = {
     topology: {
       ...scenario.topology,
       warmStart: false,
+      timerPhases: "fixed",
       halfOpenResponses: true,
       // A user's own system already received its initial items.
       preloadsOnlyTables: scenario.cases.every(({ system }) => findListedSystem(system.name)),

@@ -109,7 +109,7 @@ export class Interpreter {
     if (now === 0 && max === 1 && bootsInstantly) wait = 0;
     // The deadline is on the machine's monotonic clock. `whenCounted` converts it to simulation
     // time.
-    const deadline = clock.count(now) + wait;
+    const deadline = clock.count(now) + instance.applyPhase(timer, wait);
     const slot = pending.add(
       clock.whenCounted(deadline, now),
       eventKinds.timer,

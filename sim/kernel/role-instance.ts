@@ -8,7 +8,7 @@ import type { Address, AnyEvent, AnyMessage, AnyRole, Effects, Survived } from "
 import { RoleInstanceView } from "./role-instance-view.ts";
 import type { Run } from "./run.ts";
 import type { InstanceListeners, StepRouter } from "./step-router.ts";
-import type { LocalTime } from "./time.ts";
+import type { Duration, LocalTime } from "./time.ts";
 
 /** Describes the role to create at an address. */
 export interface RoleInstanceSpec {
@@ -52,6 +52,9 @@ export class RoleInstance {
   /** The machine's count of page cache losses when the role last stopped. */
   private pageCacheLosses: number | undefined;
   private stoppedAt: LocalTime | undefined;
+  private uptime: Duration | undefined;
+  /** For each periodic timer that has been set, whether it is still in its first period. */
+  private firstPeriods: Map<string, boolean> | undefined;
   private readonly run: Run;
   private cachedView: RoleView<unknown, unknown> | undefined;
   // The random streams are created on first use, because most roles of a large table never need
@@ -121,7 +124,27 @@ export class RoleInstance {
     const restarted = this.starts > 1 || this.machine.crashes > this.crashesBefore;
     const { killedAt } = this;
     const killFields = killedAt !== undefined && { keptPageCache: true as const, killedAt };
-    return { restarted, ...this.log.survived(), ...killFields };
+    const uptime = this.machine.hasRandomUptime && !restarted ? this.drawUptime() : undefined;
+    this.uptime = uptime;
+    return { restarted, ...this.log.survived(), ...killFields, ...(uptime && { uptime }) };
+  }
+
+  /** Draws up to 9 years, far more than any period, from a stream that nothing else uses. */
+  private drawUptime(): Duration {
+    if (this.uptime !== undefined) return this.uptime;
+    const stream = this.run.streams(`uptime/${this.address}`);
+    return (stream.below(0x1000000) * 0x1000000 + stream.below(0x1000000)) as Duration;
+  }
+
+  /** Returns the delay of a timer that is about to be set, less the part that has already passed. */
+  applyPhase(timer: string, period: number): number {
+    if (this.uptime === undefined || !this.role.periodicTimers?.includes(timer)) return period;
+    this.firstPeriods ??= new Map();
+    // A timer that is replaced before it fires stays in its first period.
+    const wasFirst = this.firstPeriods.get(timer);
+    const isFirst = wasFirst === undefined || (wasFirst && this.timers.has(timer));
+    this.firstPeriods.set(timer, isFirst);
+    return isFirst && period > 0 ? period - (this.uptime % period) : period;
   }
 
   /** The time at which the process last stopped, if the machine has kept its page cache since. */

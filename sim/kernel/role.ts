@@ -176,6 +176,11 @@ export interface Survived<DiskRecord> {
   readonly keptPageCache?: true;
   /** With `keptPageCache`, the time on the machine's clock at which the process stopped. */
   readonly killedAt?: LocalTime;
+  /**
+   * With random timer phases, on the first start: how long the process has already been running.
+   * A periodic task is `uptime % period` into its first period.
+   */
+  readonly uptime?: Duration;
 }
 
 /**
@@ -186,6 +191,8 @@ export interface Survived<DiskRecord> {
  */
 export interface Role<State, Message extends AnyMessage, DiskRecord, Setup> {
   readonly name: string;
+  /** The timers whose first period the kernel shortens according to `Survived.uptime`. */
+  readonly periodicTimers?: readonly string[];
   /**
    * Called on both the first start and restarts; `disk.restarted` distinguishes them. `setup` is
    * the equivalent of a configuration file and survives crashes and wipes.

@@ -21,6 +21,8 @@ export interface MachineSpec {
    * election therefore ends before any request arrives and before any fault begins.
    */
   readonly bootsInstantly?: true;
+  /** The seed gives each role an uptime, which sets the phase of its periodic timers. */
+  readonly hasRandomUptime?: true;
   /** The latency of one append and flush. */
   readonly flush?: Distribution;
   /** The latency of one page read. */

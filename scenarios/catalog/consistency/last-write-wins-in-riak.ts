@@ -114,6 +114,7 @@ export default scenario({
   },
 
   topology: {
+    timerPhases: "random",
     zones: [
       { name: "a", machines: 2, clients: 2 },
       { name: "b", machines: 3, clients: 3 },

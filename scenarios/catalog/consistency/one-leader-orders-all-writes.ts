@@ -75,6 +75,7 @@ export default scenario({
   },
 
   topology: {
+    timerPhases: "random",
     zones: [
       { name: "a", machines: 1, clients: 4 },
       { name: "b", machines: 1, clients: 4 },

@@ -75,6 +75,7 @@ export default scenario({
   },
 
   topology: {
+    timerPhases: "random",
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 2, clients: clients / 3 })),
     ...region,
   },

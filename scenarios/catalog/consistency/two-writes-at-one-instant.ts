@@ -62,6 +62,7 @@ export default scenario({
   },
 
   topology: {
+    timerPhases: "random",
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: name === "c" ? 0 : 1 })),
     // Both clients have the same latency to their drivers, which assign the timestamps.
     withinZone: constant(ms(0.2)),

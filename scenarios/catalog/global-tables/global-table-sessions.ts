@@ -134,7 +134,7 @@ export default scenario({
     ],
   },
 
-  topology: { ...createMultiRegionTopology(regions), warmStart: true },
+  topology: { ...createMultiRegionTopology(regions), warmStart: true, timerPhases: "random" },
   client: { timeout: seconds(3) },
   faults: [],
   duration: seconds(6),

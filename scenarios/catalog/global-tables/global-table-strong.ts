@@ -126,9 +126,12 @@ export default scenario({
     ],
   },
 
-  topology: createMultiRegionTopology(regions, (one, other) =>
-    one === "ap" || other === "ap" ? betweenRegions.far : betweenRegions.near,
-  ),
+  topology: {
+    ...createMultiRegionTopology(regions, (one, other) =>
+      one === "ap" || other === "ap" ? betweenRegions.far : betweenRegions.near,
+    ),
+    timerPhases: "random",
+  },
   client: { timeout: seconds(3) },
   faults: regionOutage,
   duration: seconds(12),

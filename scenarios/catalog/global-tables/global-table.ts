@@ -108,7 +108,7 @@ export default scenario({
     ],
   },
 
-  topology: createMultiRegionTopology(regions),
+  topology: { ...createMultiRegionTopology(regions), timerPhases: "random" },
   tenants,
   faults: [
     cut({ groups: [regions.us, regions.eu], from: seconds(3), until: seconds(5.5) }),

@@ -95,6 +95,7 @@ export default scenario({
   figures: { K7: ["shardsAskedEach", "queryLatencyP50", "queryLatencyP99"] },
 
   topology: {
+    timerPhases: "random",
     zones: Object.entries(machines).map(([name, count]) => ({ name, machines: count, clients: 2 })),
     // Latency is the same between all machines.
     withinZone: longTailLatency,

@@ -96,6 +96,7 @@ export default scenario({
   figures: { K7: ["nodesAskedEach", "queryLatencyP50", "queryLatencyP99"] },
 
   topology: {
+    timerPhases: "random",
     zones: Object.entries(machines).map(([name, count]) => ({ name, machines: count, clients: 2 })),
     // Latency is the same between all machines, so that the cases differ only in the number of
     // nodes.

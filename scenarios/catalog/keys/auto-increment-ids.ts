@@ -152,6 +152,7 @@ export default scenario({
   },
 
   topology: {
+    timerPhases: "random",
     zones,
     ...region,
   },

@@ -94,6 +94,7 @@ export default scenario({
   figures: { "–": ["hintsKept", "hintsDropped", "readRepairs", "lost"] },
 
   topology: {
+    timerPhases: "random",
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: name === "c" ? 0 : 1 })),
     ...region,
   },

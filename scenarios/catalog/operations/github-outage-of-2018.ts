@@ -105,6 +105,7 @@ export default scenario({
   },
 
   topology: {
+    timerPhases: "random",
     zones: [
       { name: "east", machines: 1, clients: 4 },
       { name: "west", machines: 1, clients: 0 },

@@ -147,6 +147,7 @@ export default scenario({
   figures: { F5: ["slackRestoredAfter", "fullyReplicatedAfter"] },
 
   topology: {
+    timerPhases: "random",
     zones: [
       { name: "a", machines: 3, clients: 1 },
       { name: "b", machines: 1, clients: 1 },

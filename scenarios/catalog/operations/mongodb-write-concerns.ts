@@ -88,6 +88,7 @@ export default scenario({
   figures: { "–": ["acknowledged", "lost", "acknowledgedRolledBack"] },
 
   topology: {
+    timerPhases: "random",
     zones: [
       { name: "a", machines: 2 },
       { name: "b", machines: 3 },

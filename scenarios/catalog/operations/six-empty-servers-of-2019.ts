@@ -129,6 +129,7 @@ export default scenario({
   figures: { "–": ["staleReads", "keysMostlyMissing", "requestsServed", "lost"] },
 
   topology: {
+    timerPhases: "random",
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 9, clients: 0 })),
     ...region,
   },

@@ -135,6 +135,7 @@ export default scenario({
   },
 
   topology: {
+    timerPhases: "random",
     zones: zones.map((name) => ({ name, machines: 2, clients: 2 })),
     ...region,
     // TCP would retransmit the lost responses.

@@ -101,6 +101,7 @@ export default scenario({
   },
 
   topology: {
+    timerPhases: "random",
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 3, clients: 0 })),
     ...region,
   },

@@ -114,6 +114,7 @@ export default scenario({
   },
 
   topology: {
+    timerPhases: "random",
     zones: zones.map((name) => ({ name, machines: 2 })),
     ...region,
   },

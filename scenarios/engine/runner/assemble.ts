@@ -145,7 +145,12 @@ export function assemble(
     warmStart,
     usesDatagrams,
   });
-  const machines = [...servers.machines, ...createClientMachines(clientGroups)];
+  const { timerPhases = "fixed" } = topology;
+  if (timerPhases !== "fixed" && timerPhases !== "random")
+    throw new RangeError(`unknown timerPhases "${timerPhases}": expected random or fixed`);
+  const machines = [...servers.machines, ...createClientMachines(clientGroups)].map((machine) =>
+    timerPhases === "random" ? { hasRandomUptime: true as const, ...machine } : machine,
+  );
   const deployment = { ...servers, machines };
   const placements = [
     ...servers.placements,

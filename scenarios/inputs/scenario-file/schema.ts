@@ -75,6 +75,10 @@ export const topologySchema = {
       limits.nodes,
     ),
     leader: text("The zone of the first leader or primary."),
+    timerPhases: {
+      description: "Whether the seed sets the phase of periodic timers (random, the default).",
+      enum: ["random", "fixed"],
+    },
     transport: {
       description:
         "TCP connections (the default), or datagrams, which faults lose, duplicate and reorder.",

@@ -97,6 +97,8 @@ export function readTopology(
     zones: zones.map(({ name, machines, clients = 0 }) => ({ name, machines, clients })),
     ...region,
     warmStart: true,
+    timerPhases:
+      fields.timerPhases?.oneOf(["random", "fixed"] as const, "random or fixed") ?? "random",
     ...(transport && { transport: transport.oneOf(transports, "connections or datagrams") }),
     ...(hasDataCenters && { regions: Object.fromEntries(names.map((name) => [name, [name]])) }),
     ...(hasDataCenters && !fields.dataCenters && { acrossZones: betweenRegions.near }),

@@ -57,9 +57,11 @@ export class Machine {
   held: DeferredEvent[] = [];
 
   readonly bootsInstantly: boolean;
+  readonly hasRandomUptime: boolean;
 
   constructor(spec: MachineSpec, streams: Streams) {
     this.bootsInstantly = spec.bootsInstantly === true;
+    this.hasRandomUptime = spec.hasRandomUptime === true;
     this.name = spec.name;
     this.zone = spec.zone;
     this.endpoint = { machine: spec.name, zone: spec.zone };

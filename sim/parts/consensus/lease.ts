@@ -43,6 +43,19 @@ export function getServingDeadline(state: MemberState<Entry>): LocalTime | undef
   return hasConsensusBug(state, "read-without-lease") ? forever : state.leaseEnd;
 }
 
+/** Only every Nth heartbeat renews the lease, so the uptime also selects the first one that does. */
+export function onHeartbeatTimer<Record extends Entry>(context: Context<Record>): void {
+  const { state, at } = context;
+  if (state.uptime !== undefined) {
+    const { heartbeat, leaseRenewal } = state.setup.config;
+    const beats =
+      1 + (Math.floor(state.uptime / heartbeat) % Math.ceil(leaseRenewal / heartbeat) || 0);
+    state.lastRenewal = Math.min(state.lastRenewal, at - beats * heartbeat) as LocalTime;
+    state.uptime = undefined;
+  }
+  sendHeartbeats(context);
+}
+
 /**
  * Sends heartbeats to the followers, with a lease renewal request if one is due. A quiet follower
  * relies on node-level heartbeats instead, and the timer stops (`beating`) if all are quiet.

@@ -32,7 +32,7 @@ import {
 import type { Entry } from "./entry.ts";
 import { acknowledge, onAppend, onCommitNotice, onHeartbeat } from "./follower.ts";
 import { onHandOverTimeout } from "./hand-over.ts";
-import { sendHeartbeats, tryToServe } from "./lease.ts";
+import { onHeartbeatTimer, tryToServe } from "./lease.ts";
 import { trackLeaseLapse } from "./lease-lapse.ts";
 import { noteDurable } from "./log.ts";
 import type { GroupMessage, GroupRecord } from "./messages.ts";
@@ -102,7 +102,7 @@ export function onGroupTimer<Record extends Entry>(
       onElectionTimeout(context);
       return true;
     case "heartbeat":
-      if (isLeading(context.state)) sendHeartbeats(context);
+      if (isLeading(context.state)) onHeartbeatTimer(context);
       return true;
     case "serve":
       tryToServe(context);

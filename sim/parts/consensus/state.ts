@@ -131,6 +131,8 @@ export interface LeaseState {
   /** On the leader, the end of its own lease (exclusive). */
   leaseEnd: LocalTime;
   lastRenewal: LocalTime;
+  /** `Survived.uptime`, until the first periodic heartbeat has set the phase of lease renewal. */
+  uptime?: number | undefined;
   /** The ballot of the last lease that this member released. */
   released: Ballot;
 }

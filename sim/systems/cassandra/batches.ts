@@ -187,7 +187,8 @@ export function watchBatches(state: NodeState, at: LocalTime, effects: Cassandra
   state.isReplaying = true;
   // Replays run at fixed intervals from the node's start time. After quick restarts, `started` can
   // be ahead of the clock.
-  const wait = (replayEvery - (Math.max(0, at - state.started) % replayEvery)) as Duration;
+  const uptime = Math.max(0, at - state.started) + (state.uptime ?? 0);
+  const wait = (replayEvery - (uptime % replayEvery)) as Duration;
   effects.setTimer("replay-batches", wait, wait);
 }
 

@@ -161,6 +161,7 @@ const scheduleTimer = (timer: string, wait: Duration, effects: CassandraEffects)
 
 export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup> = {
   name: "node",
+  periodicTimers: ["hints", "compact", "repair"],
   describe,
   shutdownTime: computeShutdownTime,
   connectionTimeout: ({ config }) => config.internodeTcpUserTimeout,
@@ -215,6 +216,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       looksAgainAt: Number.POSITIVE_INFINITY,
       lookedAt: at,
       pausedAt: undefined,
+      ...(disk.uptime && { uptime: disk.uptime }),
     };
     noteStatus(state, self, getRingStatus(state, self));
     for (const record of recoverRecords(disk, config, effects)) applyRecord(state, record);

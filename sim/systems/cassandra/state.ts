@@ -255,6 +255,8 @@ export interface NodeState {
   readonly batchLog: Map<string, { readonly writes: readonly KeyedRow[]; readonly at: LocalTime }>;
   /** True while the batch log replay timer is set. */
   isReplaying: boolean;
+  /** `Survived.uptime`, which sets the phase of batch log replay. */
+  readonly uptime?: number;
   readonly searches: Map<number, SearchCall>;
   isWatchingSearches: boolean;
   /** Paxos state by key. */

@@ -45,15 +45,17 @@ const checkEvery = ms(500);
 
 export const loadBalancer: Role<BalancerState, DynamoMessage, never, BalancerSetup> = {
   name: "load-balancer",
+  periodicTimers: ["check"],
   describe,
   poolsConnections: true,
 
-  start(_self, setup, _disk, _at, effects) {
+  start(_self, setup, { uptime }, _at, effects) {
     sendHealthChecks(setup, effects);
     return {
       setup,
       healthy: setup.machines,
-      heard: new Set(),
+      // A shortened first period can end before the responses arrive.
+      heard: new Set(uptime === undefined ? [] : setup.machines),
       received: createDuplicateFilter(),
       forwarded: [],
       olderForwarded: [],

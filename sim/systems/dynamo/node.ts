@@ -35,6 +35,7 @@ import { onStored, onWriteTimeout } from "./write-path.ts";
 
 export const node: Role<NodeState, DynamoMessage, DynamoRecord, NodeSetup> = {
   name: "node",
+  periodicTimers: ["hand-off", "compare", "gossip"],
   describe,
   poolsConnections: true,
 

@@ -32,6 +32,7 @@ import {
   onMonitorTimer,
   onNetworkError,
   runMonitors,
+  startMonitors,
 } from "./server-monitoring.ts";
 import {
   getReadPreference,
@@ -58,7 +59,7 @@ export const clientDriver: Role<DriverState, MongoMessage, never, DriverSetup> =
   describe,
   poolsConnections: true,
 
-  start(self, setup, _disk, at, effects) {
+  start(self, setup, { uptime }, at, effects) {
     const state: DriverState = {
       setup,
       ...createMonitorState(setup.members, at),
@@ -76,7 +77,7 @@ export const clientDriver: Role<DriverState, MongoMessage, never, DriverSetup> =
       // less than one request per microsecond.
       turn: Math.max(0, at),
     };
-    runMonitors(createSender(state, at, effects));
+    startMonitors(createSender(state, at, effects), uptime);
     return state;
   },
 

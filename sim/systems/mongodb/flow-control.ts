@@ -25,10 +25,10 @@ const maxTickets = 1_000_000_000;
 /** A lag of fewer entries than this is ignored (flowControlSamplePeriod). */
 const minLagEntries = 1_000;
 
-export const createFlowControl = (at: LocalTime): FlowControl => ({
+export const createFlowControl = (at: LocalTime, uptime = 0): FlowControl => ({
   permitted: maxTickets,
   left: maxTickets,
-  since: at,
+  since: (at - (uptime % period)) as LocalTime,
   sustained: 0,
   waiting: [],
 });

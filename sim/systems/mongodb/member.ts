@@ -177,6 +177,7 @@ const timerHandlers: Readonly<Record<string, (state: MemberState, effects: Mongo
 
 export const member: Role<MemberState, MongoMessage, MongoRecord, MemberSetup> = {
   name: "member",
+  periodicTimers: ["journal", "report-position", "balance"],
   describe,
   shutdownTime: ({ config }) => config.shutdownTimeout,
   acceptsStepDown: () => true,
@@ -184,8 +185,8 @@ export const member: Role<MemberState, MongoMessage, MongoRecord, MemberSetup> =
   // lost heartbeat must not delay replication.
   poolsConnections: true,
 
-  start(self, setup, { records, restarted }, at, effects) {
-    const state = createMemberState(self, setup, at);
+  start(self, setup, { records, restarted, uptime }, at, effects) {
+    const state = createMemberState(self, setup, at, uptime);
     for (const record of records) replayDiskRecord(state, record);
     state.term = Math.max(state.vote.term, getOpTimeTerm(state.last));
     if (restarted && records.length === 0) state.role = "initial-sync";
@@ -242,7 +243,12 @@ function advanceClock(state: MemberState, at: LocalTime): void {
 
 const immediately = 1 as Duration;
 
-function createMemberState(self: Address, setup: MemberSetup, at: LocalTime): MemberState {
+function createMemberState(
+  self: Address,
+  setup: MemberSetup,
+  at: LocalTime,
+  uptime?: number,
+): MemberState {
   const spec = setup.members.find(({ address }) => address === self)!;
   return {
     self,
@@ -291,6 +297,7 @@ function createMemberState(self: Address, setup: MemberSetup, at: LocalTime): Me
     ...(setup.cluster === undefined
       ? {}
       : { cluster: { map: undefined, readAt: zeroOpTime, kept: [] } }),
+    ...(uptime && { uptime }),
   };
 }
 

@@ -38,7 +38,7 @@ export function becomePrimary(state: MemberState, effects: MongoEffects): void {
     positions: new Map(),
     waiting: [],
     counting: [],
-    flow: createFlowControl(state.at),
+    flow: createFlowControl(state.at, state.uptime),
     open: new Map(),
     blocked: [],
     ...createClusterPrimaryState(state),

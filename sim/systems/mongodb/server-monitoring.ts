@@ -47,6 +47,16 @@ export const createMonitorState = (members: readonly Address[], at: LocalTime) =
   duplicateFilterRotatedAt: at,
 });
 
+/** Checks every member at once. The uptime sets the phase of the later checks. */
+export function startMonitors(sender: MonitoringSender, uptime = 0): void {
+  const { monitors, setup } = sender.state;
+  runMonitors(sender);
+  if (uptime === 0) return;
+  for (const monitor of monitors.values())
+    monitor.checkedAt -= uptime % getHeartbeatFrequency(setup.config);
+  runMonitors(sender);
+}
+
 /** Fails the checks that have timed out, starts those that are due, and sets the timer. */
 export function runMonitors(sender: MonitoringSender): void {
   const { state, at, effects } = sender;

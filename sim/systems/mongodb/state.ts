@@ -205,6 +205,8 @@ export interface Journal {
 }
 
 export interface MemberState {
+  /** `Survived.uptime`, which sets the phase of flow control. */
+  readonly uptime?: number;
   readonly self: Address;
   readonly setup: MemberSetup;
   readonly spec: MemberSpec;

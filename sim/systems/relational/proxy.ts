@@ -29,6 +29,8 @@ interface ProxyState {
   primary: { readonly address: Address; readonly timeline: number } | undefined;
   /** True if `primary` has reported being the primary since the last poll. */
   isHeard: boolean;
+  /** `Survived.uptime`, until the proxy has found its first primary. */
+  uptime?: number | undefined;
   /**
    * Recent request IDs, used to detect network duplicates. After each `duplicateWindow`, `recent`
    * replaces `older` and starts empty.
@@ -63,16 +65,17 @@ export const proxy: Role<ProxyState, RelationalMessage, never, ProxySetup> = {
   describe,
   poolsConnections: true,
 
-  start(self, setup, { restarted }, at, effects) {
+  start(self, setup, { restarted, uptime }, at, effects) {
     // Start at the clock value so that numbers are not reused after a restart. A proxy sends less
     // than one request per microsecond.
     const sequenceNumber = Math.max(0, at);
     const { first, config } = setup;
     const primary = restarted || first === undefined ? undefined : { address: first, timeline: 0 };
     if (primary === undefined) pollServers({ setup, turn: sequenceNumber, primary }, effects);
-    else effects.setTimer("look", config.checkEvery, config.checkEvery);
+    else scheduleFirstPoll(config.checkEvery, uptime ?? 0, effects);
     effects.setTimer("forget", duplicateWindow, duplicateWindow);
     return {
+      ...(primary === undefined && uptime && { uptime }),
       self,
       setup,
       primary,
@@ -119,8 +122,18 @@ function onTimer(state: ProxyState, timer: string, at: LocalTime, effects: Proxy
   }
   // The poll timer fired. Forget a primary that did not respond to the last poll.
   if (!state.isHeard) state.primary = undefined;
+  if (state.primary !== undefined && state.uptime !== undefined) {
+    scheduleFirstPoll(state.setup.config.checkEvery, state.uptime, effects);
+    state.uptime = undefined;
+    return;
+  }
   state.isHeard = false;
   pollServers(state, effects);
+}
+
+function scheduleFirstPoll(period: Duration, uptime: number, effects: ProxyEffects): void {
+  const wait = (period - (uptime % period)) as Duration;
+  effects.setTimer("look", wait, wait);
 }
 
 function forwardRequest(

@@ -152,6 +152,7 @@ const timerHandlers: Readonly<
 
 export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetup> = {
   name: "server",
+  periodicTimers: ["write-log"],
   describe,
   shutdownTime: computeShutdownTime,
   respawnTime: computeRespawnTime,

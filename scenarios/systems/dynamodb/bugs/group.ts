@@ -158,9 +158,12 @@ export const groupBugCatalog = (Object.keys(groupBugs) as readonly GroupBug[]).m
     reproduction: () => buildScenario(name, reproductions[name]),
     underRandomFaults: () => ({
       ...anyWeather,
-      topology: { ...anyWeather.topology, ...datagrams },
+      topology: { ...anyWeather.topology, ...datagrams, timerPhases: "fixed" },
     }),
-    smallGroup: () => leaderCrash,
+    smallGroup: () => ({
+      ...leaderCrash,
+      topology: { ...leaderCrash.topology, timerPhases: "fixed" },
+    }),
   }),
 );
 

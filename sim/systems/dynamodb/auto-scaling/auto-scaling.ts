@@ -61,6 +61,7 @@ type ScalingEffects = Effects<DynamoMessage, never>;
 
 export const autoScaling: Role<AutoScalingState, DynamoMessage, never, AutoScalingSetup> = {
   name: "auto-scaling",
+  periodicTimers: ["minute"],
   describe,
 
   start(_self, setup, { restarted }, _at, effects) {

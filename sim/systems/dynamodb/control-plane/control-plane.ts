@@ -52,6 +52,7 @@ export const controlPlane: Role<
   ControlSetup
 > = {
   name: "auto-admin",
+  periodicTimers: ["health"],
   describe: (item) => ("kind" in item ? describe(item) : `change of ${item.table} accepted`),
 
   start(self, setup, { records, restarted }, at, effects) {

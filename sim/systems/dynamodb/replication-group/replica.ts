@@ -44,6 +44,7 @@ import { filtersDuplicates } from "./write-bugs.ts";
 
 export const replica: Role<ReplicaState, DynamoMessage, DiskRecord, ReplicaSetup> = {
   name: "replica",
+  periodicTimers: ["heartbeat", "expiry", "scrub", "archive", "followed"],
   describe,
   // Service time is modeled only on a storage node. A standalone replica has the machine to itself,
   // and its speed is unknown.
@@ -56,6 +57,7 @@ export const replica: Role<ReplicaState, DynamoMessage, DiskRecord, ReplicaSetup
 
   start(self, setup, disk, at, effects) {
     const state = startReplica(self, setup, disk, at, effects);
+    if (disk.uptime !== undefined) state.uptime = disk.uptime;
     if (hasWorkAtStart(state, setup)) runHousekeeping(state, at, effects);
     return state;
   },

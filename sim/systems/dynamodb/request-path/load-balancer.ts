@@ -51,6 +51,7 @@ type BalancerEffects = Effects<DynamoMessage, never>;
 
 export const loadBalancer: Role<BalancerState, DynamoMessage, never, BalancerSetup> = {
   name: "load-balancer",
+  periodicTimers: ["sweep"],
   describe,
   serviceTime: (_message, { config }) => config.balancerService,
 

@@ -51,6 +51,7 @@ import { findValidationFailure, rejectInvalidRequest } from "./validation.ts";
 
 export const requestRouter: Role<RouterState, DynamoMessage, RangeBackfilled, RouterSetup> = {
   name: "request-router",
+  periodicTimers: ["sweep"],
   describe,
   serviceTime(message, { config }) {
     if (isTransaction(message)) return config.routerService;

@@ -49,6 +49,7 @@ import { onTableSteps } from "./tables.ts";
 
 export const storageNode: Role<NodeState, DynamoMessage, NodeDiskRecord, NodeSetup> = {
   name: "storage-node",
+  periodicTimers: ["beat", "health", "room", "split-watch"],
   describe,
   serviceTime: (message, { config }) =>
     message.kind === "forward" ? config.nodeAdmissionService : (0 as Duration),

@@ -41,6 +41,7 @@ export const streamServer: Role<
   StreamServerSetup
 > = {
   name: "stream-server",
+  periodicTimers: ["trim"],
   describe,
 
   start(_self, setup, { records }, at, effects) {

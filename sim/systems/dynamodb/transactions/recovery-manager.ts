@@ -55,6 +55,7 @@ type ManagerEffects = Effects<DynamoMessage, never>;
 
 export const recoveryManager: Role<ManagerState, DynamoMessage, never, ManagerSetup> = {
   name: "recovery-manager",
+  periodicTimers: ["scan"],
   describe,
 
   start(self, setup, _disk, at, effects) {

@@ -47,6 +47,7 @@ import {
   onMonitorTimer,
   onNetworkError,
   runMonitors,
+  startMonitors,
 } from "../server-monitoring.ts";
 import {
   getReadPreference,
@@ -91,7 +92,7 @@ export const router: Role<RouterState, MongoMessage, never, RouterSetup> = {
   describe,
   poolsConnections: true,
 
-  start(self, setup, _disk, at, effects) {
+  start(self, setup, { uptime }, at, effects) {
     // Start at the clock value so that numbers are not reused after a restart. A router sends less
     // than one request per microsecond.
     const sequenceNumber = Math.max(0, at);
@@ -127,7 +128,7 @@ export const router: Role<RouterState, MongoMessage, never, RouterSetup> = {
       inFlight: new Map(),
       isSocketTimerSet: false,
     };
-    runMonitors(createSender(state, at, effects));
+    startMonitors(createSender(state, at, effects), uptime);
     requestMap(state, at, effects);
     return state;
   },

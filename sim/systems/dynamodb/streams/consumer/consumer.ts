@@ -33,6 +33,7 @@ import type {
 
 export const streamConsumer: Role<ConsumerState, DynamoMessage, ConsumerRecord, ConsumerSetup> = {
   name: "stream-consumer",
+  periodicTimers: ["poll", "sync"],
   describe,
 
   start(self, setup, { records, restarted }, at, effects) {

@@ -1166,7 +1166,8 @@ scenarios/comparison/cuts:
   api/compat/comparison.ts: findZonePartitions as cutsOf
   properties/metrics/client-partitions.ts: type NetworkPartition as Cut, findPartitionSide as sideOf
 scenarios/comparison/over-seeds:
-  scenarios/comparison/seed-statistics.ts: computeConfidenceInterval as intervalOf, createSeedCollector as overSeeds, type SeedCollector
+  properties/study/confidence-interval.ts: computeConfidenceInterval as intervalOf
+  scenarios/comparison/seed-statistics.ts: createSeedCollector as overSeeds, type SeedCollector
 scenarios/comparison/requests:
   properties/metrics/availability.ts: type LogicalRequest as Asked, isServedWithin as isServed
   scenarios/comparison/requests.ts: isUnsupported

@@ -156,7 +156,7 @@ const describeWrites = ({
     : [
         [
           "writes",
-          `${countText(writesAcknowledged)} acknowledged, ${countText(writesReadBack)} of them read back at the end`,
+          `${countText(writesAcknowledged)} acknowledged, ${countText(writesReadBack)} of them checked for loss`,
         ],
       ];
 

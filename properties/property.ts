@@ -30,6 +30,8 @@ export interface CheckDescription {
   readonly violation?: string | { readonly noun: string; readonly predicate: string };
   /** Set if many different anomalies violate the check, so that others describe a failure better. */
   readonly isGeneral?: true;
+  /** The metric that the check limits. */
+  readonly metric?: string;
 }
 
 /** One of the ways in which a check can fail. */

@@ -61,6 +61,8 @@ export interface PropertyResult extends CheckDescription {
   readonly verdict: Verdict;
   /** The verdict that the scenario expects. It is "broken" for control runs. */
   readonly expected: "holds" | "broken";
+  /** Whether the result meets a scenario file's requirement. Absent for other checks. */
+  readonly expectation?: Verdict;
   /** The scenario's reason for expecting that verdict, if it gives one. */
   readonly because: string | undefined;
   /** The number of operations, replicas or instants that were checked. */

@@ -33,6 +33,7 @@ export const outageAtMost = (
   label: `write outage at most ${lengthText(length)}`,
   aspect: "availability",
   violation: "write outage above the limit",
+  metric: "longestOutage",
   statement: `No write outage${scope === "whole-table" ? " of the whole table" : ""} lasts longer than ${toMs(length)} ms, except on the minority side of a network partition.`,
   source: "ATC '22, §6.2 (failure detection); claims F2, O1",
 

@@ -7,6 +7,7 @@ import {
   count,
   dynamodb,
   harmful,
+  higher,
   type MetricRecords,
   needs,
   only,
@@ -23,29 +24,34 @@ const outage = { states: "outage", harmfulAbove: minOutage / 1_000 } as const;
 const side = { topic: "sides", isSuccessShare: true } as const;
 
 export const availability: MetricRecords = {
-  availabilityMinority: share("served in partition, minority side", compared, {
+  availabilityMinority: share("served in partition, minority side", higher, compared, {
     description:
       "Share of requests on the minority side of a network partition that were served within the deadline, including retries.",
   }),
-  writeAvailabilityMinority: share("writes served, minority side", compared),
-  readAvailabilityMinority: share("reads served, minority side", compared),
-  availabilityMajority: share("served in partition, majority side", compared, {
+  writeAvailabilityMinority: share("writes served, minority side", higher, compared),
+  readAvailabilityMinority: share("reads served, minority side", higher, compared),
+  availabilityMajority: share("served in partition, majority side", higher, compared, {
     description: "Share of requests on the majority side that were served within the deadline.",
   }),
-  writeAvailabilityMajority: share("writes served, majority side", compared),
-  readAvailabilityMajority: share("reads served, majority side", compared),
-  availabilityMajorityAfterFailover: share("served after failover, majority side", compared, {
-    description:
-      "Share of requests served on the majority side, from the failover to the end of the partition.",
-  }),
-  availabilityMinorityAfter: share("served after partition, minority side", compared),
-  availabilityMajorityAfter: share("served after partition, majority side", compared),
-  availabilityDuringFaults: share("served during faults", compared, {
+  writeAvailabilityMajority: share("writes served, majority side", higher, compared),
+  readAvailabilityMajority: share("reads served, majority side", higher, compared),
+  availabilityMajorityAfterFailover: share(
+    "served after failover, majority side",
+    higher,
+    compared,
+    {
+      description:
+        "Share of requests served on the majority side, from the failover to the end of the partition.",
+    },
+  ),
+  availabilityMinorityAfter: share("served after partition, minority side", higher, compared),
+  availabilityMajorityAfter: share("served after partition, majority side", higher, compared),
+  availabilityDuringFaults: share("served during faults", higher, compared, {
     description:
       "Share of the requests sent during any fault that were served within the deadline.",
   }),
-  availabilityAfterFaults: share("served after faults", compared),
-  availability: share("served overall", compared, {
+  availabilityAfterFaults: share("served after faults", higher, compared),
+  availability: share("served overall", higher, compared, {
     description: "Share of all requests that were served within the deadline.",
   }),
   throttledOverall: share("throttled overall", zeroIfAbsent, compared, {
@@ -130,21 +136,21 @@ export const availability: MetricRecords = {
   lookUpsFailed: count("DNS lookups failed", catalogOnly, harmful),
   requests: count("requests"),
   attempts: count("attempts", perRegion),
-  strongReadOk: count("strong reads served"),
-  ninesPerMonth: quantity("availability at one outage per month", {
+  strongReadOk: count("strong reads served", higher),
+  ninesPerMonth: quantity("availability at one outage per month", higher, {
     description:
       "Availability, in nines, of a 30-day month in which the longest write outage happens once. An outage of 1.5 s gives 6.24 nines, or 99.99994%.",
   }),
   outageBegins: time("start of the longest outage"),
-  putsPerSecond: quantity("puts per second"),
+  putsPerSecond: quantity("puts per second", higher),
   writesOffered: quantity("writes requested per second"),
   readsOffered: quantity("reads requested per second"),
-  writesAdmitted: quantity("writes admitted per second"),
-  readsAdmitted: quantity("reads admitted per second"),
-  admittedPerSecond: quantity("requests admitted per second", perRegion),
-  writeUnitsPerSecond: quantity("WCU consumed per second", needs("table"), perRegion),
+  writesAdmitted: quantity("writes admitted per second", higher),
+  readsAdmitted: quantity("reads admitted per second", higher),
+  admittedPerSecond: quantity("requests admitted per second", higher, perRegion),
+  writeUnitsPerSecond: quantity("WCU consumed per second", higher, needs("table"), perRegion),
   refusalP99: time("throttled request p99", needs("table")),
-  firstThrottledAfter: time("time until throttling", needs("table")),
+  firstThrottledAfter: time("time until throttling", higher, needs("table")),
   batches: count("batches", dynamodb),
   batchesInPart: count("partial batches", dynamodb),
   callsThatExist: count("request types"),
@@ -152,14 +158,14 @@ export const availability: MetricRecords = {
     description: "1 if the longest write outage lasted until the workload ended.",
   }),
   writeAttempts: count("write attempts"),
-  writeOk: count("write attempts served"),
+  writeOk: count("write attempts served", higher),
   strongReadAttempts: count("strong read attempts"),
   strongReadRefused: count("strong read attempts rejected"),
   strongReadUnknown: count("strong reads without a response", {
     description: "Strong read attempts with an unknown outcome.",
   }),
   eventualReadAttempts: count("eventual read attempts"),
-  eventualReadOk: count("eventual reads served"),
+  eventualReadOk: count("eventual reads served", higher),
   eventualReadRefused: count("eventual read attempts rejected"),
   eventualReadUnknown: count("eventual reads without a response", {
     description: "Eventual read attempts with an unknown outcome.",

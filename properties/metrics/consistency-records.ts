@@ -6,6 +6,7 @@ import {
   createStatistics,
   dynamodb,
   harmful,
+  higher,
   type MetricRecords,
   needs,
   only,
@@ -35,7 +36,7 @@ const sessionViolations: MetricRecords = Object.fromEntries(
 );
 
 export const consistency: MetricRecords = {
-  acknowledged: count("writes acknowledged", {
+  acknowledged: count("writes acknowledged", higher, {
     shown: "with-writes",
     topic: "outcome",
     description: "Acknowledged writes, including each item that a transaction wrote.",
@@ -134,7 +135,7 @@ export const consistency: MetricRecords = {
   additions: count("set additions", only("dynamo")),
   writesOrdered: count("writes checked for order", dynamodb),
   mostSiblings: count("max siblings per key", only("dynamo")),
-  writesReadBack: count("writes read back", {
+  writesReadBack: count("writes read back", higher, {
     description: "Acknowledged writes that the final reads checked.",
   }),
   ...sessionViolations,
@@ -154,11 +155,11 @@ export const transactions: MetricRecords = {
   lockWaits: count("lock waits", only("relational")),
   conditionsFailed: count("failed conditions", zeroIfAbsent),
   rowsDeletedByJobs: count("rows deleted", only("relational")),
-  transactionsPerSecond: quantity("transactions per second"),
+  transactionsPerSecond: quantity("transactions per second", higher),
   transactWrites: count("write transactions", dynamodb),
-  transactWritesDone: count("write transactions committed", dynamodb),
+  transactWritesDone: count("write transactions committed", higher, dynamodb),
   transactGets: count("read transactions", dynamodb),
-  transactGetsDone: count("read transactions completed", dynamodb),
+  transactGetsDone: count("read transactions completed", higher, dynamodb),
   transactWriteToWrite: quantity("write transaction latency vs. put", dynamodb),
   transactGetToGet: quantity("read transaction latency vs. get", dynamodb),
   transactionDurationMax: time("transaction duration max", {

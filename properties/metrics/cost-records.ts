@@ -5,6 +5,7 @@ import {
   count,
   dollars,
   dynamodb,
+  higher,
   type MetricRecords,
   needs,
   only,
@@ -41,7 +42,7 @@ export const cost: MetricRecords = {
     description: "Price of the billed units in provisioned mode.",
   }),
   provisionedToOnDemand: quantity("provisioned vs. on-demand cost", dynamodb),
-  capacityUsed: share("provisioned capacity used", dynamodb),
+  capacityUsed: share("provisioned capacity used", higher, dynamodb),
   units: quantity("capacity units consumed", dynamodb, {
     description:
       "Capacity units consumed, excluding indexes and the responses of `unitsUncertain`.",
@@ -72,7 +73,7 @@ export const cost: MetricRecords = {
   secondHopShare: share("requests with a second hop", needs("table")),
   pathMessagesEach: quantity("messages per request", needs("table")),
   replicationMessagesEach: quantity("replication messages per write", needs("table")),
-  cacheHitShare: share("route cache hits", needs("table")),
+  cacheHitShare: share("route cache hits", higher, needs("table")),
   busiestPartition: share("writes to the busiest partition", needs("table")),
   writePartitions: count("partitions written", needs("table")),
   messagesDropped: count("messages dropped"),

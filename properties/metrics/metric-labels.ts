@@ -70,6 +70,11 @@ export function formatMetric(name: string, measure: Measure): string {
 export const isHarmfulValue = (name: string, { value }: Measure): boolean =>
   value > (findMetricRecord(name)?.harmfulAbove ?? Number.POSITIVE_INFINITY);
 
+export function isHigherBetter(name: string): boolean {
+  const record = findMetricRecord(name);
+  return record?.isHigherBetter ?? record?.isSuccessShare ?? false;
+}
+
 /** The parts of a `RunResult` that decide which metrics are shown. */
 interface MeasuredRun {
   readonly lead?: Lead | undefined;

@@ -28,6 +28,8 @@ export interface MetricRecord {
   readonly harmfulAbove?: number;
   /** The rest of this share are requests that failed. */
   readonly isSuccessShare?: true;
+  /** The lowest value is the worst, as it is for a success share. */
+  readonly isHigherBetter?: true;
   /** When the metric is shown although the scenario does not name it. */
   readonly shown?: "always" | "with-writes" | "if-nonzero";
   /** `compare` has a row for the metric. */
@@ -61,6 +63,7 @@ export const needs = (feature: TableFeature): MetricFields => ({ needs: feature,
 export const perRegion = { isPerRegion: true } as const;
 export const zeroIfAbsent = { isZeroIfAbsent: true } as const;
 export const harmful = { harmfulAbove: 0 } as const;
+export const higher = { isHigherBetter: true } as const;
 export const compared = { isCompared: true } as const;
 
 type Statistic = "P50" | "P95" | "P99" | "Max";

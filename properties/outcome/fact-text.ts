@@ -184,7 +184,7 @@ export function describePhases({ phases }: OutageFacts): string | undefined {
   );
 }
 
-const lossWordings: Readonly<Record<LossKind, readonly [noun: string, fate: string]>> = {
+export const lossWordings: Readonly<Record<LossKind, readonly [noun: string, fate: string]>> = {
   "rolled-back": ["write", "lost"],
   missing: ["write", "lost"],
   "undone-deletes": ["delete", "undone"],

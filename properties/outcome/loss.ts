@@ -1,6 +1,6 @@
 /** Whether acknowledged writes survived. */
 
-import type { WriteFacts } from "../facts/case-facts.ts";
+import type { LossKind, WriteFacts } from "../facts/case-facts.ts";
 import { countRolledBack, survivalCheck } from "../facts/losses.ts";
 import { countOf, countText } from "../number-text.ts";
 import type { PropertyResult } from "../result.ts";
@@ -40,20 +40,21 @@ export function qualifyReason(
   return `${reason}; this counts only writes missing at the end, not ${hidden}`;
 }
 
+/**
+ * A put replaces the whole item in any case, so a conflict harms only some applications.
+ * A repair can restore a write that a replica still has.
+ */
+export const getLossTone = (kind: LossKind): Harm["tone"] =>
+  kind === "conflicts" || kind === "unread" ? "degraded" : "bad";
+
 /** Lists what was lost, the largest count first. */
 export function listLosses(
   result: MeasuredCase,
   { losses }: WriteFacts,
   violations: readonly Violation[],
 ): readonly Harm[] {
-  // A put replaces the whole item in any case, so a conflict harms only some applications.
-  // A repair can restore a write that a replica still has.
   const counted = losses.map((loss) =>
-    (["conflicts", "unread"].includes(loss.kind) ? degraded : bad)(
-      describeLoss(loss),
-      "loss",
-      loss.cause,
-    ),
+    (getLossTone(loss.kind) === "bad" ? bad : degraded)(describeLoss(loss), "loss", loss.cause),
   );
   // These checks count the same writes as the facts do.
   const repeats = ({ check }: Violation): boolean =>

@@ -53,7 +53,7 @@ function rankViolation({ kind, anomaly, isGeneral }: PropertyResult): number {
   return anomaly === undefined ? 1 : 0;
 }
 
-function describeViolation(check: PropertyResult): string {
+export function describeViolation(check: PropertyResult): string {
   const { anomaly, count, violation = `check "${getCheckLabel(check)}" failed` } = check;
   if (anomaly?.commonName !== undefined) return anomaly.commonName;
   if (typeof violation === "string") return violation;

@@ -1,6 +1,6 @@
 /** A study runs scenarios with many seeds, for each combination of varied values. */
 
-import type { OutcomeTone } from "../outcome/outcome-types.ts";
+import type { OutcomeTone, Topic } from "../outcome/outcome-types.ts";
 import type { Measure, Verdict } from "../property.ts";
 
 /** The values of each varied setting or path, as the user wrote them. */
@@ -13,15 +13,41 @@ export interface Variant {
   readonly baseline?: true;
 }
 
+export type SampleMeasure = Measure & { readonly isLowerBound?: true };
+
+/** Something that went wrong in one run. */
+export interface SampleFinding {
+  /** Words without numbers, such as "writes lost". */
+  readonly name: string;
+  readonly topic: Topic;
+  readonly tone: Exclude<OutcomeTone, "good">;
+  readonly amount?: SampleMeasure;
+  /** The metric that shows the finding. */
+  readonly metric?: string;
+}
+
+/** A finding over all seeds. `amount` is the largest amount, and `min` the smallest. */
+export interface FindingCount extends SampleFinding {
+  readonly runs: number;
+  readonly min: number;
+  readonly worstSeed: number;
+}
+
 /** What a study keeps of one case of one run. It is stored in `results.jsonl`. */
 export interface CaseSample {
   readonly case: string;
   readonly label?: string;
+  readonly system?: string;
+  /** The case lacks the mechanism under test, so it does not decide the outcome. */
+  readonly isControl?: true;
+  /** The metrics that the scenario names, or that a file's `expect` limits. */
+  readonly keyMetrics?: readonly string[];
   readonly verdict: Verdict;
   /** The verdict of a file's `expect` alone. Absent if it has none. */
   readonly expectation?: Verdict;
   readonly tone: OutcomeTone;
-  readonly metrics: Readonly<Record<string, Measure & { readonly isLowerBound?: true }>>;
+  readonly findings?: readonly SampleFinding[];
+  readonly metrics: Readonly<Record<string, SampleMeasure>>;
 }
 
 export interface RunSample extends Variant {
@@ -35,7 +61,11 @@ export interface MeanEstimate {
   readonly mean: number;
   readonly low: number;
   readonly high: number;
+  /** Some values are only lower bounds, so the interval may miss the true mean. */
+  readonly isUncertain?: true;
 }
+
+export type Statistic = "min" | "p5" | "p50" | "p95" | "max" | "worst";
 
 export interface MetricDistribution {
   readonly unit: string;
@@ -45,25 +75,35 @@ export interface MetricDistribution {
   readonly p50: number;
   /** Absent with fewer than 20 runs. */
   readonly p95?: number;
+  /** Accompanies `p95` if higher values are better: 95% of the runs reach this value. */
+  readonly p5?: number;
   readonly max: number;
   /** `max`, or `min` if higher values are better. */
   readonly worst: number;
   readonly worstSeed: number;
   /** The number of values that are only lower bounds, such as outages that had not ended. */
   readonly lowerBounds?: number;
+  /** The statistics that are therefore lower bounds too. */
+  readonly atLeast?: readonly Statistic[];
   /** Absent with one run. */
   readonly interval?: MeanEstimate;
-  /** The difference from the same case with the first values, paired by seed. */
+  /** The difference from the point's `reference`, paired by seed. */
   readonly difference?: MeanEstimate;
   /** The difference from the same runs without faults, paired by seed. */
   readonly addedByFaults?: MeanEstimate;
 }
 
 /** The runs of one case with one combination of values. */
-export interface StudyPoint extends Variant {
+export interface StudyPoint
+  extends Variant,
+    Pick<CaseSample, "case" | "label" | "isControl" | "keyMetrics"> {
   readonly scenario: string;
-  readonly case: string;
-  readonly label?: string;
+  /** The index of the same case with the first values or, if nothing is varied, of the first case. */
+  readonly reference?: number;
+  /** The index of this point's baseline. */
+  readonly withoutFaults?: number;
+  /** The most serious finding comes first. */
+  readonly findings?: readonly FindingCount[];
   readonly runs: number;
   /** The number of runs with each verdict of a file's `expect`. */
   readonly expectation?: Readonly<Record<Verdict, number>>;

@@ -9,6 +9,7 @@ import {
   countDivergentKeys,
   findPartitionSide,
 } from "../../properties/metrics/client-partitions.ts";
+import { computeConfidenceInterval } from "../../properties/study/confidence-interval.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { crash } from "../../sim/faults/crash.ts";
 import { cut } from "../../sim/faults/cut.ts";
@@ -20,7 +21,6 @@ import { explainNotComparable } from "./comparable.ts";
 import { compare } from "./compare.ts";
 import { checkLinearizable } from "./consistency.ts";
 import { parseConsistencyLevel } from "./consistency-level.ts";
-import { computeConfidenceInterval } from "./seed-statistics.ts";
 
 const zones = ["a", "b", "c"].map((name) => ({ name, machines: 2 }));
 const apart = findZonePartitions(

@@ -111,7 +111,9 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
   const isRequired = ({ name }: PropertyResult): boolean =>
     scenarioCase.expect.some((each) => each.isRequired && each.property.name === name);
   const skipped = skippable.filter((row) => hadNothingToCheck(row) && !isRequired(row));
-  const retained = rows.filter((row) => !skipped.includes(row));
+  const retained = rows
+    .filter((row) => !skipped.includes(row))
+    .map((row) => (isRequired(row) ? { expectation: expectationVerdict(row), ...row } : row));
   const properties = orderByCause([...retained, ...listMissingEvidence(retained, evidence)]);
   return {
     verdict: worstVerdict(properties.map(expectationVerdict)),

@@ -31,6 +31,7 @@ export function toPropertyResult(
     ...(aspect !== undefined && { aspect }),
     ...(violation !== undefined && { violation }),
     ...(check.isGeneral && { isGeneral: true }),
+    ...(check.metric !== undefined && { metric: check.metric }),
     ...(count !== undefined && { count }),
     ...(anomaly !== undefined && { anomaly }),
     ...(finding.isIncomplete && { isIncomplete: true }),

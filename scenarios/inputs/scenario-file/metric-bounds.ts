@@ -65,6 +65,7 @@ export function readMetricBounds(entry: Entry): FileExpectation {
     label: `${region === undefined ? "" : `${region}: `}${getMetricLabel(name)} ${range}`,
     statement: `${capitalize(range)} for this metric: ${lowerFirst(describeMetric(name, metric))}`,
     source: "the scenario file",
+    metric: name === "ninesPerMonth" ? "longestOutage" : key,
     judge(measures, _earlierCases, facts): Finding {
       const measure = findMeasure(measures, name, metric, region);
       if (measure === undefined)

@@ -1,0 +1,174 @@
+/** The terminal text of a study. With its outcome, it takes at most 26 lines of 100 columns. */
+
+import { getMetricLabel, isHigherBetter } from "../../properties/metrics/metric-labels.ts";
+import { countOf } from "../../properties/number-text.ts";
+import { toneColors, toneSymbols } from "../../properties/outcome/outcome.ts";
+import { sortByWorst, summarizeOutcome, toneOrder } from "../../properties/study/study-outcome.ts";
+import type { FormatReplay, Study, StudyPoint } from "../../properties/study/study-types.ts";
+import {
+  describeExpectations,
+  formatDifference,
+  formatPointName,
+  formatStatistic,
+  isOnlyLatency,
+} from "../../properties/study/study-wording.ts";
+import { printable } from "./printable.ts";
+import { labelFirst, type Paint, renderFields, renderParagraph } from "./terminal.ts";
+
+interface StudyTextOptions {
+  readonly paint: Paint;
+  readonly width: number;
+  readonly formatReplay: FormatReplay;
+  /** Replaces the study's lead metrics. */
+  readonly metrics?: readonly string[] | undefined;
+  /** Shows all lead metrics of all points. */
+  readonly verbose?: boolean | undefined;
+}
+
+const maxLines = 26;
+
+export function renderStudyOutcome(
+  { outcome }: Pick<Study, "outcome">,
+  paint: Paint,
+  width = 100,
+): string {
+  const text = renderParagraph(`outcome: ${toneSymbols[outcome.tone]} ${outcome.label}`, width);
+  return text.replace(/(?<=^outcome: |\n).+/g, (line) =>
+    paint.verdict[toneColors[outcome.tone]](paint.bold(line)),
+  );
+}
+
+/** Renders the distributions, the result of `expect` and the command that replays the worst run. */
+export function renderStudy(study: Study, options: StudyTextOptions): string {
+  const { paint, width, formatReplay, verbose } = options;
+  const { points, worst } = study;
+  const expectations = describeExpectations(points).map((text) =>
+    verbose || text.length <= 160
+      ? text
+      : `${text.slice(0, text.lastIndexOf("; ", 160) + 2 || 160)}…`,
+  );
+  const footer =
+    (expectations.length > 0 ? renderFields(labelFirst("expect:", expectations), width) : "") +
+    (worst ? `worst seed: ${printable(formatReplay(points[worst.point]!, worst.seed))}\n` : "");
+  const scenarios = [...new Set(points.map(({ scenario }) => scenario))];
+  const room = maxLines - countLines(footer + renderStudyOutcome(study, paint, width), width);
+  for (let rows = verbose ? Infinity : room; ; rows -= 1) {
+    const text =
+      scenarios.length > 1
+        ? renderScenarios(study, scenarios, rows, width)
+        : renderMetrics(study, rows, options);
+    if (verbose || rows <= 3 || text.split("\n").length <= room)
+      return `${text && `${text}\n`}${footer}`;
+  }
+}
+
+const countLines = (text: string, width: number): number =>
+  text.split("\n").reduce((sum, line) => sum + Math.ceil(line.length / width), 0);
+
+const describeOmitted = (what: string): string => `Not shown: ${what}. See the page or runs.csv.`;
+
+function renderScenarios({ points }: Study, names: string[], rows: number, width: number): string {
+  const fields = names
+    .map((name) => ({ name, ...summarizeOutcome(points, name).outcome }))
+    .sort((one, other) => toneOrder.indexOf(one.tone) - toneOrder.indexOf(other.tone))
+    .map(({ name, tone, label }) => [name, `${toneSymbols[tone]} ${label}`] as const);
+  const omitted = names.length - rows;
+  const note = omitted > 0 ? `${describeOmitted(countOf(omitted, "scenario"))}\n` : "";
+  return renderFields(fields.slice(0, rows), width) + note;
+}
+
+/** One point has a row for each metric. Several points have a group of rows for each metric. */
+function renderMetrics(study: Study, maxRows: number, options: StudyTextOptions): string {
+  const { paint, width } = options;
+  const all = study.points.filter(({ baseline }) => !baseline);
+  const measured = (options.metrics ?? study.leadMetrics).filter((name) =>
+    all.some(({ metrics }) => metrics[name]),
+  );
+  if (measured.length === 0) return "";
+  const isGrouped = all.length > 1;
+  const names = measured.slice(0, Math.max(1, maxRows / (isGrouped ? all.length + 1 : 1)));
+  const kept = [...new Set([all[0], ...sortByWorst(all, names[0]!), ...all])].slice(0, maxRows - 1);
+  const points = all.filter((each) => kept.includes(each));
+  const varied = Object.keys(study.vary);
+  const getName = (point: StudyPoint): string =>
+    [formatPointName({ ...point, values: {} }, all), ...varied.map((name) => point.values[name])]
+      .filter(Boolean)
+      .join(", ") + (point.isControl ? " (control)" : "");
+  const rows = names.flatMap((name) => [
+    ...(isGrouped
+      ? [[getMetricLabel(name) + (varied.length > 0 ? `, by ${varied.join(", ")}` : "")]]
+      : []),
+    ...points.map((point) => {
+      const count = point.metrics[name]?.count ?? point.runs;
+      const label = isGrouped ? `  ${getName(point)}` : getMetricLabel(name);
+      const scope = count < point.runs ? ` (${countOf(count, "seed")})` : "";
+      return [label + scope, ...listCells(study, point, name)];
+    }),
+  ]);
+  const hasSameReference = points.every(({ reference = 0 }) => reference === 0);
+  const reference = `vs. first ${hasSameReference ? "row" : "value"}`;
+  const head = ["", "median", "p95", "worst", "seed", reference, "no faults", "added by faults"];
+  const omitted = [
+    points.length < all.length &&
+      `${countOf(all.length - points.length, "case")} with a better or equal worst value`,
+    names.length < measured.length && countOf(measured.length - names.length, "metric"),
+  ].filter(Boolean);
+  const has = (column: number) => rows.some((row) => row[column]);
+  const notes = [
+    (has(5) || has(7)) && "Differences are means, paired by seed, with 95 % confidence intervals.",
+    has(6) && '"No faults" is a median.',
+    points.some(({ metrics }) => names.some((name) => metrics[name]?.lowerBounds)) &&
+      "≥ marks a lower bound.",
+    omitted.length > 0 && describeOmitted(omitted.join(" and ")),
+  ].filter(Boolean);
+  return (
+    alignRows(head, rows, options) +
+    (notes.length > 0 ? renderParagraph(notes.join(" "), width, paint.dim) : "")
+  );
+}
+
+function listCells({ points }: Study, point: StudyPoint, name: string): string[] {
+  const metric = point.metrics[name];
+  if (metric === undefined) return ["–"];
+  const [reference, baseline] = [points[point.reference ?? -1], points[point.withoutFaults ?? -1]];
+  const hasNoOutage = isOnlyLatency(point, name, "worst");
+  const compare = (other: StudyPoint | undefined, estimate = metric.difference): string =>
+    !other || !estimate || (hasNoOutage && isOnlyLatency(other, name, "worst"))
+      ? ""
+      : formatDifference(name, metric.unit, estimate);
+  const tail = isHigherBetter(name)
+    ? `${formatStatistic(point, name, "p5")} (p5)`
+    : formatStatistic(point, name, "p95");
+  return [
+    formatStatistic(point, name, "p50"),
+    metric.p95 === undefined ? "" : tail,
+    formatStatistic(point, name, "worst"),
+    hasNoOutage || metric.min === metric.max ? "" : String(metric.worstSeed),
+    compare(reference),
+    baseline ? formatStatistic(baseline, name, "p50") : "",
+    metric.addedByFaults ? compare(baseline, metric.addedByFaults) : "",
+  ];
+}
+
+/** Omits empty columns, and minor ones that do not fit. A long label gets a line of its own. */
+function alignRows(head: string[], rows: string[][], { paint, width }: StudyTextOptions): string {
+  const widths = head.map((title, column) => {
+    const widest = Math.max(...rows.map((row) => (row.length > 1 && row[column]?.length) || 0));
+    return widest && Math.max(widest, title.length) + 2;
+  });
+  const getExcess = () => widths.reduce((sum, each) => sum + each) - 2 - width;
+  for (const column of [4, 6, 2, 5])
+    if (getExcess() > Math.max(0, widths[0]! - 30)) widths[column] = 0;
+  widths[0] = Math.max(2, widths[0]! - Math.max(0, getExcess()));
+  const align = ([label = "", ...cells]: string[]): string => {
+    const values = cells.map((cell, index) =>
+      widths[index + 1] ? printable(cell).padEnd(widths[index + 1]!) : "",
+    );
+    const start =
+      label.length + 2 > widths[0]!
+        ? `${printable(label)}\n${" ".repeat(widths[0]!)}`
+        : printable(label);
+    return (start.padEnd(widths[0]!) + values.join("")).trimEnd();
+  };
+  return `${[paint.dim(align(head)), ...rows.map(align)].join("\n")}\n`;
+}

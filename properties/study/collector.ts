@@ -1,0 +1,195 @@
+/** Collects the runs of a study in columns. The result does not depend on the order of arrival. */
+
+import { findMetricRecord } from "../metrics/metric-labels.ts";
+import type { OutcomeTone } from "../outcome/outcome-types.ts";
+import type { Verdict } from "../property.ts";
+import { estimateDifference, summarizeMetric } from "./distribution.ts";
+import { rankFindings, summarizeOutcome } from "./study-outcome.ts";
+import type {
+  CaseSample,
+  FindingCount,
+  PointRuns,
+  RunSample,
+  SampleFinding,
+  Study,
+  StudyPoint,
+  Variation,
+} from "./study-types.ts";
+
+type PointName = Omit<StudyPoint, "runs" | "metrics">;
+
+/** The runs of one point, in the order of arrival. */
+class PointColumns {
+  readonly rows = new Map<number, number>();
+  readonly verdicts: Verdict[] = [];
+  readonly tones: OutcomeTone[] = [];
+  readonly metrics = new Map<string, { unit: string; values: number[]; open: number[] }>();
+  readonly findings = new Map<string, FindingCount>();
+  expectation: Record<Verdict, number> | undefined;
+  /** The lowest seed describes the point. */
+  first!: { seed: number; position: number; system: string | undefined; name: PointName };
+
+  add({ scenario, values, baseline, seed }: RunSample, sample: CaseSample, position: number): void {
+    if (this.rows.has(seed)) return;
+    const { verdict, tone, expectation, metrics, findings = [], system, ...description } = sample;
+    const row = this.rows.size;
+    if (row === 0 || seed < this.first.seed) {
+      const name = { scenario, values, ...(baseline && { baseline }), ...description };
+      this.first = { seed, position, system, name };
+    }
+    this.rows.set(seed, row);
+    this.verdicts.push(verdict);
+    this.tones.push(tone);
+    if (expectation) {
+      this.expectation ??= { holds: 0, broken: 0, unknown: 0 };
+      this.expectation[expectation] += 1;
+    }
+    for (const [name, { value, unit, isLowerBound }] of Object.entries(metrics)) {
+      if (!Number.isFinite(value)) continue;
+      if (!this.metrics.has(name)) this.metrics.set(name, { unit, values: [], open: [] });
+      this.metrics.get(name)!.values[row] = value;
+      if (isLowerBound) this.metrics.get(name)!.open.push(seed);
+    }
+    for (const each of findings)
+      this.findings.set(each.name, countFinding(this.findings.get(each.name), each, seed));
+  }
+
+  /** Sorts the runs by seed. A count that the scenario's other runs report is 0 where it is absent. */
+  sort(peers: readonly PointColumns[]): { runs: PointRuns; units: Map<string, string> } {
+    const seeds = [...this.rows.keys()].sort(ascending);
+    const rows = seeds.map((seed) => this.rows.get(seed)!);
+    const requests = this.metrics.get("requests")?.values;
+    const units = new Map([...this.metrics].map(([name, { unit }]) => [name, unit]));
+    for (const peer of requests ? peers : [])
+      for (const [name, { unit }] of peer.metrics)
+        if (!units.has(name) && peer.first.system === this.first.system && isZeroIfAbsent(name))
+          units.set(name, unit);
+    const metrics: Record<string, number[]> = {};
+    const lowerBounds: Record<string, number[]> = {};
+    for (const name of [...units.keys()].sort()) {
+      const { values = [], open = [] } = this.metrics.get(name) ?? {};
+      const isZero = isZeroIfAbsent(name);
+      metrics[name] = rows.map(
+        (row) => values[row] ?? (isZero && requests?.[row] !== undefined ? 0 : Number.NaN),
+      );
+      if (open.length > 0) lowerBounds[name] = open.toSorted(ascending);
+    }
+    const verdicts = rows.map((row) => this.verdicts[row]!);
+    const tones = rows.map((row) => this.tones[row]!);
+    return { runs: { seeds, verdicts, tones, metrics, lowerBounds }, units };
+  }
+}
+
+const ascending = (one: number, other: number): number => one - other;
+
+/** A run also omits the count of each error that did not occur, such as `refusedNoLeader`. */
+const isZeroIfAbsent = (name: string): boolean =>
+  !name.includes(".") &&
+  (findMetricRecord(name)?.isZeroIfAbsent ??
+    (/^(refused|unanswered|throttled)[A-Z]/.test(name) &&
+      findMetricRecord(name)?.unit === "count"));
+
+function countFinding(count: FindingCount | undefined, found: SampleFinding, seed: number) {
+  const value = found.amount?.value ?? 0;
+  const next = { ...found, runs: 1, min: value, worstSeed: seed };
+  if (count === undefined) return next;
+  const worst = (value - (count.amount?.value ?? 0) || count.worstSeed - seed) > 0 ? next : count;
+  const isLowerBound = count.amount?.isLowerBound ?? found.amount?.isLowerBound;
+  return {
+    ...worst,
+    ...(isLowerBound && { amount: { ...worst.amount!, isLowerBound } }),
+    tone: count.tone === "bad" ? count.tone : found.tone,
+    runs: count.runs + 1,
+    min: Math.min(count.min, value),
+  };
+}
+
+export class StudyCollector {
+  private readonly points = new Map<string, PointColumns>();
+  private readonly vary: Variation;
+
+  constructor(vary: Variation = {}) {
+    this.vary = vary;
+  }
+
+  /** A run that was already added is ignored. */
+  add(sample: RunSample): void {
+    for (const [position, each] of sample.cases.entries()) {
+      const key = JSON.stringify([
+        sample.scenario,
+        this.locate(sample),
+        sample.baseline,
+        each.case,
+      ]);
+      if (!this.points.has(key)) this.points.set(key, new PointColumns());
+      this.points.get(key)!.add(sample, each, position);
+    }
+  }
+
+  /** Points are ordered by scenario, case and values. A baseline follows its point. */
+  finish(): Study {
+    const all = [...this.points.values()].sort(({ first: one }, { first: other }) => {
+      if (one.name.scenario !== other.name.scenario)
+        return one.name.scenario < other.name.scenario ? -1 : 1;
+      return (
+        one.position - other.position ||
+        this.locate(one.name) - this.locate(other.name) ||
+        Number(!!one.name.baseline) - Number(!!other.name.baseline) ||
+        (one.name.case < other.name.case ? -1 : 1)
+      );
+    });
+    const sorted = all.map((each) =>
+      each.sort(all.filter(({ first }) => first.name.scenario === each.first.name.scenario)),
+    );
+    const columns = sorted.map(({ runs }) => runs);
+    const names = all.map(({ first }) => first.name);
+    const points = all.map(({ first: { name }, expectation, findings }, index): StudyPoint => {
+      const { runs, units } = sorted[index]!;
+      const links = name.baseline ? {} : this.link(name, names);
+      const metrics = Object.keys(runs.metrics).map((metric) => {
+        const [difference, addedByFaults] = [links.reference, links.withoutFaults].map((other) =>
+          other === undefined ? undefined : estimateDifference(runs, columns[other]!, metric),
+        );
+        const differences = {
+          ...(difference && { difference }),
+          ...(addedByFaults && { addedByFaults }),
+        };
+        return [metric, { ...summarizeMetric(runs, metric, units.get(metric)!), ...differences }];
+      });
+      return {
+        ...name,
+        ...links,
+        runs: runs.seeds.length,
+        ...(expectation && { expectation: { ...expectation } }),
+        findings: [...findings.values()].sort(rankFindings(name.keyMetrics)),
+        metrics: Object.fromEntries(metrics),
+      };
+    });
+    return { vary: this.vary, ...summarizeOutcome(points), points, columns };
+  }
+
+  /** Returns the position of the values in the grid. */
+  private locate({ values }: Pick<RunSample, "values">): number {
+    return Object.entries(this.vary).reduce(
+      (position, [name, all]) => position * all.length + all.indexOf(values[name]!),
+      0,
+    );
+  }
+
+  private link(
+    point: PointName,
+    all: PointName[],
+  ): Pick<StudyPoint, "reference" | "withoutFaults"> {
+    const peers = all.filter(({ scenario }) => scenario === point.scenario);
+    const sameCase = peers.filter((each) => each.case === point.case);
+    const varied = sameCase.filter(({ baseline }) => !baseline);
+    const reference = varied.length > 1 ? varied[0]! : peers.find(({ baseline }) => !baseline)!;
+    const baseline = sameCase.find(
+      (each) => each.baseline && this.locate(each) === this.locate(point),
+    );
+    return {
+      ...(reference !== point && { reference: all.indexOf(reference) }),
+      ...(baseline && { withoutFaults: all.indexOf(baseline) }),
+    };
+  }
+}

@@ -1,0 +1,129 @@
+/** Lists what went wrong in one case under names without numbers, so that seeds can be counted. */
+
+import type { CaseFacts, LossKind, OutageFacts } from "../facts/case-facts.ts";
+import { describeSlowdown } from "../outcome/availability.ts";
+import { type CaseFindings, findEarlyStop } from "../outcome/case-outcome.ts";
+import { groupFailures, lossWordings } from "../outcome/fact-text.ts";
+import { listNotableLags } from "../outcome/lag-text.ts";
+import { getLossTone } from "../outcome/loss.ts";
+import type { Topic } from "../outcome/outcome-types.ts";
+import { describeViolation, type Violation } from "../outcome/violations.ts";
+import type { CaseResult } from "../result.ts";
+import type { SampleFinding, SampleMeasure } from "./study-types.ts";
+
+/** The first metric that a run has shows the loss. */
+const lossMetrics: Readonly<Record<LossKind, readonly string[]>> = {
+  "rolled-back": ["acknowledgedRolledBack"],
+  missing: ["lost"],
+  "undone-deletes": ["lostDeletes"],
+  "lost-updates": ["lostUpdates", "lostIncrements"],
+  overwritten: ["overwrittenUpdates"],
+  conflicts: ["writeConflicts"],
+  unread: ["missedByFinalReads"],
+  "lost-additions": ["lostAdditions"],
+};
+
+export const lagKinds = {
+  index: { name: "a GSI lagged", metric: "indexLagMax" },
+  region: { name: "replication between Regions lagged", metric: "replicationLagMax" },
+  stream: { name: "the stream consumer lagged", metric: "streamLagMax" },
+} as const;
+
+/** Names the harms that have no fact of their own. The most serious topic comes first. */
+export const topicNames: Readonly<Record<Topic, string>> = {
+  loss: "data lost",
+  consistency: "wrong results",
+  outage: "requests unavailable",
+  availability: "requests delayed or retried",
+  stream: "stream records set aside",
+  lag: "replication lagged",
+  staleness: "stale or conflicting reads",
+  other: "a metric missed its target",
+};
+
+const measure = (value: number | undefined, unit: string, isLowerBound?: boolean) =>
+  value ? { value, unit, ...(isLowerBound && { isLowerBound }) } : undefined;
+
+const measureOutage = (outage: OutageFacts | undefined) =>
+  outage &&
+  measure((outage.until - outage.from) / 1_000, "ms", outage.isUnfinished ?? outage.isLowerBound);
+
+export function listFindings(
+  result: CaseResult,
+  facts: CaseFacts,
+  { outcome: { tone }, harms }: CaseFindings,
+): readonly SampleFinding[] {
+  const findings = findEarlyStop(result) ? [] : listMeasuredFindings(result, facts);
+  const add = (finding: SampleFinding) =>
+    findings.some(({ name }) => name === finding.name) || findings.push(finding);
+  for (const harm of harms) {
+    const { aspect: topic, tone } = harm;
+    if ("check" in harm) {
+      const { count: _, ...check } = (harm as Violation).check;
+      // The measured finding states a missed limit, with its value.
+      const index = findings.findIndex(({ metric }) => metric && metric === check.metric);
+      if (index >= 0) findings[index] = { ...findings[index]!, tone };
+      else add({ name: describeViolation(check), topic, tone });
+    } else {
+      const index = findings.findIndex((each) => each.topic === topic);
+      if (index < 0) add({ name: topicNames[topic], topic, tone });
+      else if (topic === "staleness") findings[index] = { ...findings[index]!, tone };
+    }
+  }
+  if (facts.failsCapacity)
+    add({ name: "the table cannot sustain the load", topic: "availability", tone: "bad" });
+  if (tone === "unknown") add({ name: "result unknown", topic: "other", tone });
+  if (tone !== "good" && findings.length === 0) {
+    const name = describeSlowdown(result) ? "faults raised p99 latency" : topicNames.other;
+    add({ name, topic: "other", tone });
+  }
+  // A study is never more alarming than its single runs.
+  return findings.map((each) => (tone === "degraded" ? { ...each, tone } : each));
+}
+
+function listMeasuredFindings({ measures }: CaseResult, facts: CaseFacts): SampleFinding[] {
+  const findings: SampleFinding[] = [];
+  const reportAs =
+    (topic: Topic, tone: SampleFinding["tone"] = "degraded") =>
+    (name: string, amount: SampleMeasure | undefined, metric?: string) => {
+      if (amount && !findings.some((each) => each.name === name))
+        findings.push({ name, topic, tone, amount, ...(metric && { metric }) });
+    };
+  const { writes, requests, staleness } = facts;
+  for (const { kind, count, isLowerBound } of writes.losses) {
+    const [noun, predicate] = lossWordings[kind];
+    const metric = lossMetrics[kind].find((name) => name in measures) ?? lossMetrics[kind][0];
+    const amount = measure(count, "count", isLowerBound);
+    reportAs("loss", getLossTone(kind))(`${noun}s ${predicate}`, amount, metric);
+  }
+  const repeats = measure(writes.appliedTwice, "count", true);
+  reportAs("loss", "bad")("increments applied twice", repeats, "appliedTwice");
+  for (const [name, outage, metric] of [
+    ["writes unavailable", facts.outage, "longestOutage"],
+    ["writes unavailable on the minority side", facts.minorityOutage, "minorityOutage"],
+    ["writes from a zone or Region unavailable", facts.localOutage],
+    ["reads unavailable", facts.readOutage],
+  ] as const)
+    reportAs("outage")(name, measureOutage(outage), metric);
+  const reportRequests = reportAs("availability");
+  const failures = groupFailures(requests?.failures ?? [], "cause");
+  for (const { name, count } of failures) {
+    const metric = name === "throttled" ? "requestsThrottled" : "requestsServed";
+    reportRequests(`requests ${name}`, measure(count / requests!.total, "share"), metric);
+  }
+  reportRequests("requests not sent", measure(requests?.notSent, "count"), "requestsNotSent");
+  const throttled = measure(requests?.throttledAttempts, "count");
+  reportRequests("throttled attempts", throttled, "throttledShare");
+  for (const { kind, max, pending } of listNotableLags(facts)) {
+    const { name, metric } = lagKinds[kind];
+    reportAs("lag")(name, measure(max / 1_000, "ms", !!pending), metric);
+  }
+  const [name, metric] =
+    staleness?.reads === "eventual" && measures.staleShare
+      ? ["stale eventual reads", "staleShare"]
+      : ["stale reads", "staleReads"];
+  reportAs("staleness")(name, measure(staleness?.share, "share"), metric);
+  const staleQueries = measure(measures.staleQueries?.value, "share");
+  reportAs("staleness")("stale queries", staleQueries, "staleQueries");
+  return findings;
+}

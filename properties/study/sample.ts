@@ -1,0 +1,66 @@
+/** Reduces the result of a run to what a study keeps. */
+
+import type { CaseFacts } from "../facts/case-facts.ts";
+import { getCaseFacts } from "../facts/stored-facts.ts";
+import { getCaseLabel } from "../lead.ts";
+import { listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
+import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
+import { isControlRun } from "../outcome/expectations.ts";
+import { findHeadlineAnswer } from "../outcome/outcome.ts";
+import type { CaseResult, RunResult } from "../result.ts";
+import { lagKinds, listFindings } from "./findings.ts";
+import type { CaseSample, SampleMeasure } from "./study-types.ts";
+
+export function sampleCases(result: RunResult): CaseSample[] {
+  const failsCapacity = findHeadlineAnswer(result)?.isYes === false;
+  return result.cases.map((each, index) => {
+    const label = getCaseLabel(result, each);
+    // All files have the same key metrics, and every system in a file is a subject.
+    const isFile = each.properties.some(({ expectation }) => expectation);
+    const isControl = !isFile && index !== result.lead?.cases?.[0] && isControlRun(result, each);
+    const facts = getCaseFacts(each);
+    return {
+      ...sampleCase(
+        failsCapacity && index === 0
+          ? { ...each, facts: { failsCapacity: "now", ...facts } }
+          : each,
+      ),
+      ...(label !== each.name && { label }),
+      ...(isControl && { isControl }),
+      ...(!isFile && { keyMetrics: listScenarioMetrics(result) }),
+    };
+  });
+}
+
+export function sampleCase(result: CaseResult): CaseSample {
+  const { name, system, verdict, measures, properties } = result;
+  const facts = getCaseFacts(result);
+  const examined = examineCase(result);
+  const findings = listFindings(result, facts, examined);
+  const expected = properties.filter((each) => each.expectation && each.name !== "serves-requests");
+  const expectation = (["broken", "unknown", "holds"] as const).find((worst) =>
+    expected.some((each) => each.expectation === worst),
+  );
+  const keyMetrics = expected.flatMap(({ metric }) => metric ?? []).sort();
+  // A stopped run counts its pending requests as timeouts, and has no final reads.
+  const metrics: Record<string, SampleMeasure> = findEarlyStop(result)
+    ? {}
+    : { ...selectMetrics(measures, [...keyMetrics, "acknowledgedRolledBack"]), ...measures };
+  const open = findings.flatMap(({ metric, amount }) => (amount?.isLowerBound && metric) || []);
+  for (const metric of [...open, ...listLowerBounds(facts)])
+    if (metrics[metric]) metrics[metric] = { isLowerBound: true, ...metrics[metric] };
+  return {
+    case: name,
+    system,
+    verdict,
+    ...(expectation && { expectation, keyMetrics }),
+    tone: examined.outcome.tone,
+    findings,
+    metrics,
+  };
+}
+
+const listLowerBounds = ({ endsInOutage, localOutage, lags = [] }: CaseFacts): string[] => [
+  ...(endsInOutage || localOutage ? ["longestOutage"] : []),
+  ...lags.filter(({ pending }) => pending).map(({ kind }) => lagKinds[kind].metric),
+];

@@ -1,0 +1,117 @@
+/** Chooses the headline of a study, its worst run and the metrics that answer its question. */
+
+import { findMetricRecord, isHigherBetter } from "../metrics/metric-labels.ts";
+import { countOf, countText, measureText } from "../number-text.ts";
+import { capitalize } from "../outcome/findings.ts";
+import { topicNames } from "./findings.ts";
+import type { FindingCount, Study, StudyPoint } from "./study-types.ts";
+import { formatPointName } from "./study-wording.ts";
+
+export const toneOrder = ["bad", "unknown", "degraded", "good"];
+const topicOrder = Object.keys(topicNames);
+
+/** Among findings that are equally serious, those that the scenario asks about come first. */
+export function rankFindings(keyMetrics: readonly string[] = []) {
+  const rank = ({ tone, topic, metric = "" }: FindingCount): number =>
+    100 * toneOrder.indexOf(tone) +
+    (topic === "loss" || topic === "consistency" || keyMetrics.includes(metric) ? 0 : 10) +
+    topicOrder.indexOf(topic);
+  const getUnit = ({ amount }: FindingCount) =>
+    ["count", "ms", "share"].indexOf(amount?.unit ?? "");
+  return (one: FindingCount, other: FindingCount): number =>
+    rank(one) - rank(other) ||
+    getUnit(other) - getUnit(one) ||
+    (other.amount?.value ?? 0) - (one.amount?.value ?? 0) ||
+    other.runs - one.runs ||
+    Number(one.name > other.name) - Number(one.name < other.name);
+}
+
+const usualMetrics = [
+  "indexLagMax",
+  "replicationLagMax",
+  "requestsServed",
+  "writeLatencyP99",
+  "strongReadLatencyP99",
+  "eventualReadLatencyP99",
+  "streamLagMax",
+];
+
+/** @param scenario limits the summary to the points of one scenario */
+export function summarizeOutcome(
+  points: readonly StudyPoint[],
+  scenario?: string,
+): Pick<Study, "outcome" | "leadMetrics" | "worst"> {
+  const all = points.filter(
+    (each) => !each.baseline && each.scenario === (scenario ?? each.scenario),
+  );
+  const subjects = all.some((each) => !each.isControl)
+    ? all.filter((each) => !each.isControl)
+    : all;
+  if (subjects.length === 0)
+    return { outcome: { tone: "unknown", label: "No run was measured" }, leadMetrics: [] };
+  const keyMetrics = [...new Set(subjects.flatMap((each) => each.keyMetrics ?? []))];
+  const findings = subjects.flatMap((each) => each.findings ?? []).sort(rankFindings(keyMetrics));
+  const found = findings.flatMap(({ metric }) => metric ?? []);
+  // Without an outage, the longest pause between writes is only their latency.
+  const isRelevant = (name: string) =>
+    findMetricRecord(name)?.states === "outage"
+      ? all.some((each) => each.expectation || each.findings?.some(({ metric }) => metric === name))
+      : true;
+  const leadMetrics = [
+    ...new Set([
+      ...keyMetrics.slice(0, 1),
+      ...found.slice(0, 1),
+      ...keyMetrics,
+      ...found,
+      ...usualMetrics,
+    ]),
+  ].filter((name) => isRelevant(name) && subjects.some(({ metrics }) => metrics[name]));
+  const [main] = findings;
+  if (main === undefined) {
+    const [name = ""] = leadMetrics;
+    const [point] = sortByWorst(subjects, name);
+    const seeds = countOf(Math.min(...subjects.map(({ runs }) => runs)), "seed");
+    const scope = subjects.length < all.length ? ", apart from the control cases" : "";
+    return {
+      outcome: { tone: "good", label: `No problem found on ${seeds}${scope}` },
+      leadMetrics,
+      ...(point && {
+        worst: { point: points.indexOf(point), seed: point.metrics[name]!.worstSeed },
+      }),
+    };
+  }
+  const point = subjects.find((each) => each.findings?.includes(main))!;
+  const second = point.findings!.find(({ name }) => name !== main.name);
+  const baseline = points[point.withoutFaults ?? -1];
+  const usual = baseline?.findings?.find(({ name }) => name === main.name);
+  const clauses = [
+    `${main.name} ${describeCount(main, point)}${baseline ? `, and ${describeCount(usual, baseline)} without faults` : ""}`,
+    ...(second ? [`${second.name} ${describeCount(second, point)}`] : []),
+  ];
+  const scope =
+    all.length > 1
+      ? ` (${subjects.length > 1 ? "worst " : ""}case: ${formatPointName(point, all)})`
+      : "";
+  return {
+    outcome: { tone: main.tone, label: capitalize(clauses.join("; ")) + scope },
+    leadMetrics,
+    worst: { point: points.indexOf(point), seed: main.worstSeed },
+  };
+}
+
+/** Lists the points that have the metric, starting with the worst value. */
+export const sortByWorst = (points: readonly StudyPoint[], name: string): StudyPoint[] =>
+  points
+    .filter(({ metrics }) => metrics[name])
+    .sort(
+      (one, other) =>
+        (other.metrics[name]!.worst - one.metrics[name]!.worst) * (isHigherBetter(name) ? -1 : 1),
+    );
+
+function describeCount(finding: FindingCount | undefined, point: StudyPoint): string {
+  const { runs = 0, amount } = finding ?? {};
+  const seeds = `on ${countText(runs)} of ${countOf(point.runs, "seed")}`;
+  if (amount === undefined) return seeds;
+  const [exact, open] = runs > 1 ? ["at most ", "worst: at least "] : ["", "at least "];
+  return `${seeds} (${amount.isLowerBound ? open : exact}${measureText(amount)})`;
+}

@@ -20,7 +20,7 @@ import { theme } from "./style/theme.ts";
  * The content security policy. Even if a value is left unescaped, the browser runs only our scripts
  * and makes no network requests.
  */
-const policy = "default-src 'none'; style-src 'unsafe-inline'; script-src";
+const policy = "default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src";
 
 export interface PageOptions {
   /** The site's navigation bar. It spans the window, above the page's content. */

@@ -27,6 +27,11 @@ test("a link with no target on the site is rendered as plain text", (t) => {
   t.is(drawn("see [x](/y) and [z](z.md)"), '<p>see x and <a href="z.md">z</a></p>');
 });
 
+test("an embedded chart is rendered as an image", (t) => {
+  const chart = "data:image/svg+xml;base64,PHN2Zy8+";
+  t.is(drawn(`![lag](${chart})`), `<p><img src="${chart}" alt="lag"></p>`);
+});
+
 test("HTML in a document is escaped", (t) => {
   t.is(drawn("a <b> `<i>`"), "<p>a &lt;b&gt; <code>&lt;i&gt;</code></p>");
   t.false(drawn("[x](javascript:alert)").includes("href"));

@@ -19,6 +19,9 @@ export interface Article {
 }
 
 const markdownParser = new MarkdownIt();
+// The manual's charts are embedded as SVG images. The link resolver filters the targets of links.
+const { validateLink } = markdownParser;
+markdownParser.validateLink = (url) => url.startsWith("data:image/svg+xml;") || validateLink(url);
 
 type Token = ReturnType<typeof markdownParser.parse>[number];
 type LinkResolver = (target: string) => string | undefined;

@@ -48,7 +48,7 @@ const tour = `
 
 const docs = `
 .docs{display:grid;grid-template-columns:minmax(0,820px) minmax(180px,1fr);gap:0 56px;align-items:start}
-.docs article{overflow-wrap:break-word}.docs h1{margin:16px 0;font-size:32px;letter-spacing:-.02em}.docs h2{margin:40px 0 8px}.docs h3{margin:24px 0 8px}.docs p{margin:12px 0}.docs li{margin:4px 0}
+.docs img{max-width:100%}.docs article{overflow-wrap:break-word}.docs h1{margin:16px 0;font-size:32px;letter-spacing:-.02em}.docs h2{margin:40px 0 8px}.docs h3{margin:24px 0 8px}.docs p{margin:12px 0}.docs li{margin:4px 0}
 .docs pre{padding:14px 18px;font-size:13px;line-height:1.45;background:var(--raised);border-radius:6px}.docs pre code{font-size:1em}.docs div.wide{margin:16px 0}.docs table{font-size:14px}.docs th::first-letter{text-transform:uppercase}
 .contents{position:sticky;top:20px;max-height:calc(100vh - 40px);margin-top:24px;overflow-y:auto;font-size:13px}.contents ul{margin:0;padding:0;list-style:none;border-left:1px solid var(--hair)}.contents li{margin:0}
 .contents li a{display:block;padding:4px 0 4px 14px;color:var(--soft);text-decoration:none;overflow-wrap:anywhere}.contents li a:hover{color:var(--ink)}

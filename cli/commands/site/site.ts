@@ -128,10 +128,16 @@ function readDocumentation(): Site["articles"] {
   const docs = ["../../../docs/", "../../../../docs/"]
     .map((path) => new URL(path, import.meta.url))
     .find((folder) => existsSync(folder))!;
+  const read = (file: string, as: BufferEncoding) => readFileSync(new URL(file, docs), as);
+  const embedCharts = (text: string): string =>
+    text.replaceAll(
+      /(?<=\]\()[\w-]+\.svg(?=\))/g,
+      (file) => `data:image/svg+xml;base64,${read(file, "base64")}`,
+    );
   return readdirSync(docs)
     .filter((file) => file.endsWith(".md"))
     .sort((one, other) => (one < other ? -1 : 1))
-    .map((file) => ({ name: file.slice(0, -3), text: readFileSync(new URL(file, docs), "utf8") }));
+    .map((file) => ({ name: file.slice(0, -3), text: embedCharts(read(file, "utf8")) }));
 }
 
 /** Reads the simulator bundle that `npm run build:playground` creates, if it exists. */

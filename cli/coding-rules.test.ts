@@ -15,10 +15,12 @@ const filesUnder = (folder: string): string[] =>
     .filter((name) => name.endsWith(".ts") && !/\.(test|test-helper)\.ts$/.test(name))
     .map((name) => `${folder}/${name}`);
 
-const pure = ["sim", "scenarios", "properties", "reports"].flatMap(filesUnder);
+/** They include the search and chart libraries, which simulate nothing. Our sources are checked. */
+const bundledScripts = "reports/page-scripts.generated.ts";
 
-/** They include the site's search library, which simulates nothing. Their sources are checked. */
-const bundledScripts = /^reports\/page-scripts\.generated\.ts$/;
+const pure = ["sim", "scenarios", "properties", "reports"]
+  .flatMap(filesUnder)
+  .filter((file) => file !== bundledScripts);
 
 /** Constructs that make a run depend on the machine, the JavaScript engine or the current time. */
 const banned: readonly (readonly [pattern: RegExp, instead: string, except?: RegExp])[] = [
@@ -31,14 +33,10 @@ const banned: readonly (readonly [pattern: RegExp, instead: string, except?: Reg
     "the event queue",
     // These files import a system's code on demand, before a run starts. The playground's scripts
     // wait for their worker and simulate nothing themselves.
-    /^scenarios\/(comparison\/(contenders|port-scenario|deployments)|releases\/adapters|systems\/databases|inputs\/(tables\/other-databases|scenario-file\/(scenario-file|systems)))\.ts$|^reports\/(browser\/(playground|plan-tab)[\w-]*|page-scripts\.generated)\.ts$/,
+    /^scenarios\/(comparison\/(contenders|port-scenario|deployments)|releases\/adapters|systems\/databases|inputs\/(tables\/other-databases|scenario-file\/(scenario-file|systems)))\.ts$|^reports\/browser\/(playground|plan-tab)[\w-]*\.ts$/,
   ],
-  [/\bset(Timeout|Interval|Immediate)\b|\bqueueMicrotask\b/, "effects.setTimer", bundledScripts],
-  [
-    /\bMath\.(log|log2|log10|log1p|exp|expm1|sin|cos|tan|pow|cbrt|sinh|tanh)\b/,
-    "exact-math.ts",
-    bundledScripts,
-  ],
+  [/\bset(Timeout|Interval|Immediate)\b|\bqueueMicrotask\b/, "effects.setTimer"],
+  [/\bMath\.(log|log2|log10|log1p|exp|expm1|sin|cos|tan|pow|cbrt|sinh|tanh)\b/, "exact-math.ts"],
   [/[\w)\]]\s\*\*\s/, "multiplication, or exact-math.ts"],
   [/\.localeCompare\b|\.toLocale\w+|\bIntl\b/, "comparison of code units, our own formatting"],
   // The default sort is correct for typed arrays (numeric) and for map keys (by code unit).
@@ -107,10 +105,8 @@ const proseSearch = new RegExp(
 );
 
 test("no code searches our own notes or error messages; add a field to the note or error", (t) => {
-  const found = [...pure, ...["aws", "api", "cli"].flatMap(filesUnder)].filter(
-    (file) =>
-      !bundledScripts.test(file) &&
-      proseSearch.test(withoutComments(readFileSync(root + file, "utf8"))),
+  const found = [...pure, ...["aws", "api", "cli"].flatMap(filesUnder)].filter((file) =>
+    proseSearch.test(withoutComments(readFileSync(root + file, "utf8"))),
   );
   const allowed = {
     "cli/catalog/user-scenario/user-code-error.ts": "errors of Node.js",

@@ -13,7 +13,7 @@ export default {
     "docs/your-own-code/*.js",
     ".ci/{own-code,released-names}.js",
     "bench/{main,sdk-process,sweep-process}.ts",
-    "reports/browser/{report,zoom,player,list,search,sweep,playground,plan-tab}.ts",
+    "reports/browser/{report,zoom,player,list,search,sweep,study,playground,plan-tab}.ts",
     "scenarios/catalog/*/*.ts",
     "scenarios/systems/*/bugs.ts",
     "**/*.test.ts",

@@ -10,6 +10,7 @@ const maxLengths: Readonly<Record<keyof typeof scripts, number>> = {
   listScript: 6_000,
   searchScript: 30_000,
   sweepScript: 6_000,
+  studyScript: 330_000,
   playgroundScript: 12_000,
   planTabScript: 6_000,
 };
@@ -27,6 +28,9 @@ for (const [key, { text, digest }] of Object.entries(scripts)) {
     t.notRegex(text, /<\/|<!--/);
   });
 
+  // Observable Plot has time scales and XML namespaces, so it gets the test below.
+  if (name === "study") continue;
+
   test(`the ${name} script uses no network, storage or clock`, (t) => {
     t.notRegex(
       // MiniSearch has a map with a method "fetch", and timers for indexing that we do not use.
@@ -37,3 +41,10 @@ for (const [key, { text, digest }] of Object.entries(scripts)) {
     if (name !== "playground" && name !== "planTab") t.notRegex(text, /innerHTML/);
   });
 }
+
+test("the study script has its libraries' licenses, and uses no network or storage", (t) => {
+  const { text } = scripts.studyScript;
+  t.regex(text, /@observablehq\/plot\nCopyright/);
+  t.regex(text, /d3-scale\nCopyright/);
+  t.notRegex(text, /fetch|XMLHttp|import\(|WebSocket|Storage|cookie|eval\(/);
+});

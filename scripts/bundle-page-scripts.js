@@ -6,18 +6,38 @@
  */
 
 import { createHash } from "node:crypto";
-import { readdirSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { root } from "./paths.js";
 
 const folder = new URL("reports/browser/", root);
 const target = new URL("reports/page-scripts.generated.ts", root);
 
+/**
+ * Returns the license of each bundled package as a comment.
+ *
+ * @param {import("esbuild").Metafile} metafile
+ */
+function formatLicenses({ outputs }) {
+  const packages = Object.values(outputs)
+    .flatMap(({ inputs }) => Object.entries(inputs))
+    .filter(([, { bytesInOutput }]) => bytesInOutput > 0)
+    .flatMap(([path]) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []);
+  const notices = [...new Set(packages)].map((path) => {
+    const file = readdirSync(new URL(path, root)).find((name) => /^license/i.test(name));
+    // An HTML parser removes carriage returns, which would change the script's hash.
+    const license = readFileSync(new URL(`${path}/${file}`, root), "utf8").replaceAll("\r", "");
+    return `/*! ${path.split("node_modules/").at(-1)}\n${license}*/\n`;
+  });
+  return notices.join("");
+}
+
 /** Does nothing if the generated file is newer than its sources. */
 export async function bundlePageScripts() {
   const generatedAt = statSync(target, { throwIfNoEntry: false })?.ctimeMs ?? 0;
   const sources = [
     new URL(import.meta.url),
+    new URL("properties/number-text.ts", root),
     ...readdirSync(folder).map((name) => new URL(name, folder)),
   ];
   if (sources.every((source) => statSync(source).ctimeMs < generatedAt)) return;
@@ -30,10 +50,13 @@ export async function bundlePageScripts() {
     "list",
     "search",
     "sweep",
+    "study",
     "playground",
     "plan-tab",
   ].map((name) => {
-    const { outputFiles } = buildSync({
+    const { outputFiles, metafile } = buildSync({
+      metafile: true,
+      absWorkingDir: fileURLToPath(root),
       entryPoints: [fileURLToPath(new URL(`${name}.ts`, folder))],
       bundle: true,
       minify: true,
@@ -41,7 +64,7 @@ export async function bundlePageScripts() {
       target: "es2022",
       write: false,
     });
-    const text = outputFiles.map((file) => file.text).join("");
+    const text = formatLicenses(metafile) + outputFiles.map((file) => file.text).join("");
     const digest = `sha256-${createHash("sha256").update(text).digest("base64")}`;
     const identifier = name.replace(/-(.)/g, (_, letter) => letter.toUpperCase());
     return `export const ${identifier}Script = ${JSON.stringify({ text, digest })};\n`;

@@ -48,7 +48,7 @@ export const splitWords = (text: string): string[] =>
 
 /** Each button copies the element that its `data-copy` names, or selects it if the clipboard is unavailable. */
 export function enableCopyButtons(): void {
-  for (const button of selectAll("button[data-copy]")) {
+  for (const button of selectAll("button[data-copy][hidden]")) {
     button.hidden = false;
     button.addEventListener("click", () => {
       const code = getById(button.dataset.copy!);

@@ -5,12 +5,15 @@
 
 import { describeSearchEvidence } from "../../properties/evidence.ts";
 import { countOf, countText, instantText } from "../../properties/number-text.ts";
+import { toneSymbols } from "../../properties/outcome/outcome.ts";
 import { patternSheet } from "../drawing/patterns.ts";
 import { escapeScript, join, type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";
-import { sweepScript } from "../page-scripts.generated.ts";
+import { studyScript, sweepScript } from "../page-scripts.generated.ts";
 import { renderEvidenceList } from "../panels/evidence-list.ts";
 import { capitalizeFirst, getVerdictGlyph, renderVerdictBadge } from "../panels/verdict-badge.ts";
+import { renderStudyWithScript } from "../study/study-page.ts";
+import { renderStudyBanner } from "../study/study-section.ts";
 import { renderCoverageSection } from "./coverage-section.ts";
 import { chooseGridShape, type GridSquare, groupIntoGridSquares } from "./grid-squares.ts";
 import { drawSeedGrid, type GridRows, layOutGrid, renderGridLegend } from "./seed-grid.ts";
@@ -21,6 +24,7 @@ import type { FailedCheck, FailureKind, ShrunkView, SweepView } from "./sweep-vi
 export const sweepPageMarker = '<header data-page="sweep">';
 
 const style = `
+h1{overflow-wrap:anywhere}.result+.verdict.holds{margin:10px 0;padding:0;border:0;background:none}.result+.verdict.holds :is(p,.badge){min-width:0;margin:0;font-size:14px;line-height:1.5}
 .seeds{fill:none;stroke-width:var(--cell);stroke-dasharray:var(--cell) var(--gap)}#grid{cursor:pointer}
 .seeds.holds{stroke:var(--ok-fill)}.seeds.unknown{stroke:var(--unknown)}.seeds.broken{stroke:var(--failed)}.seeds.crash{stroke:var(--ink)}.seeds.none{stroke:var(--hair)}
 .seeds.over-unknown{stroke:url(#dots)}.seeds.over-broken{stroke:url(#diagonal)}.seeds.over-crash{stroke:url(#vertical)}#ring{stroke:var(--ink)}
@@ -31,22 +35,25 @@ const style = `
 
 export function renderSweepPage(view: SweepView): string {
   const { scenarios, seeds, verdict, version, command } = view;
+  const study = view.study?.study;
+  const glyph =
+    study && verdict === "holds" ? toneSymbols[study.outcome.tone] : getVerdictGlyph(verdict);
   const name = scenarios.length === 1 ? scenarios[0]!.name : countOf(scenarios.length, "scenario");
   const seedRangeText =
     seeds.first === seeds.last
       ? `seed ${seeds.first}`
       : `seeds ${seeds.first} to ${countText(seeds.last)}`;
   return renderPlainPage(
-    `${getVerdictGlyph(verdict)} ${name}, ${seedRangeText}: quorate sweep`,
+    `${glyph} ${name}, ${seedRangeText}: quorate sweep`,
     markup`${trusted(sweepPageMarker)}<style>${trusted(style)}</style>
 <p class="eyebrow">${version} · sweep</p>
-<h1>${name} on ${seedRangeText}</h1>
+<h1>${name} on ${seedRangeText}</h1>${study && renderStudyBanner(study)}
 <div class="verdict ${verdict}">${renderVerdictBadge(verdict, capitalizeFirst(verdict))}<div><p class="answer">${summarizeSweep(view)}</p><p class="cause">${describeSweepConfidence(view)}</p></div></div>
-</header>${patternSheet}${renderGridSection(view)}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
+</header>${view.study && renderStudyWithScript(view.study)}${patternSheet}${renderGridSection(view)}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
 <section><h2>This sweep</h2><p class="replay source"><code id="again">${command}</code><button type="button" data-copy="again" hidden>Copy</button></p>
 <p class="small soft source"><a href="results.jsonl">results.jsonl</a>, in the same folder as this page, has one line per run. The same version, seeds and settings reproduce this page byte for byte.</p></section>
 <script>${trusted(sweepScript.text)}</script>`,
-    `'${sweepScript.digest}'`,
+    `'${sweepScript.digest}' '${studyScript.digest}'`,
   ).markup;
 }
 
@@ -80,7 +87,7 @@ function renderGridSection(view: SweepView): Markup {
   const initialRun = first?.runs.find(({ result }) => result !== "holds") ?? first?.runs[0];
   const command =
     first === undefined ? "" : first.replay.join(String(initialRun?.seed ?? seeds.first));
-  return markup`<section id="seeds"><h2>Every seed</h2><p class="lede">${caption}. Select a square to see the command that reproduces it.</p>
+  return markup`<section id="seeds"><h2>Checks on every seed</h2><p class="lede">${caption}. Select a square to see the command that reproduces it.</p>
 ${renderGridLegend(rows)}<div class="wide" tabindex="0">${drawSeedGrid(rows, shape)}</div>
 <form id="choice" hidden><label${scenarios.length === 1 && markup` hidden`}>Scenario<select name="scenario">${scenarios.map(({ name }, index) => markup`<option value="${String(index)}">${name}</option>`)}</select></label><label>Seed<input type="number" name="seed" min="${String(seeds.first)}" max="${String(seeds.last)}"></label><button type="button" id="earlier">Earlier failure</button><button type="button" id="later">Next failure</button></form>
 <p id="said" role="status"></p>

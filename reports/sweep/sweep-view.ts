@@ -2,6 +2,7 @@
 
 import type { SearchEvidence } from "../../properties/evidence.ts";
 import type { Verdict } from "../../properties/property.ts";
+import type { StudyView } from "../study/study-page.ts";
 
 export type SeedResult = Verdict | "crash";
 
@@ -23,6 +24,8 @@ export interface SweepView {
   readonly failures: readonly FailureKind[];
   /** Checks that were expected to fail in a control run but passed on every seed. */
   readonly idle: readonly FailedCheck[];
+  /** Missing if the results have no metrics, as in a folder of version 0.3. */
+  readonly study?: StudyView;
   /** A summary of what the runs tested. */
   readonly evidence?: SearchEvidence;
   /** Missing if coverage was not measured. */

@@ -1,0 +1,252 @@
+/** Describes a study's charts for Observable Plot. The page and the manual's pictures draw them. */
+
+import * as Plot from "@observablehq/plot";
+import { measureText } from "../../properties/number-text.ts";
+import type { ChartMetric, ChartRun, StudyData } from "./study-protocol.ts";
+
+/** A run that the reader can select, in the units of the chart's scales. */
+export interface Target {
+  readonly x: number;
+  readonly y: number;
+  readonly point: number;
+  readonly run: ChartRun;
+}
+
+export interface StudyChart {
+  readonly kind: "trend" | "heat-map" | "distribution" | "trade-off";
+  readonly title: string;
+  readonly caption: string;
+  /** The names of the series, in the order of `seriesColors`. */
+  readonly legend: readonly string[];
+  readonly targets: readonly Target[];
+  readonly options: Plot.PlotOptions;
+}
+
+export const seriesColors = ["ok", "unknown", "b0", "failed", "b1", "b2", "ink", "kill"].map(
+  (name) => `var(--${name})`,
+);
+const maxHeatMaps = 12;
+const characterWidth = 7;
+const frame = { height: 320, marginLeft: 64, marginRight: 28, marginTop: 28, marginBottom: 44 };
+const axis = { labelArrow: "none", tickSize: 0, tickPadding: 8 } as const;
+
+const listDistinct = (names: readonly string[]): string[] => [...new Set(names)];
+const shorten = (text: string, width: number): string => {
+  const length = Math.floor(width / characterWidth);
+  return text.length > length ? `${text.slice(0, length / 2)}…${text.slice(1 - length / 2)}` : text;
+};
+/** Separates runs with equal values. The golden ratio spreads seeds evenly over ±0.5. */
+const getJitter = ([seed]: ChartRun): number => ((seed * 0.618034) % 1) - 0.5;
+
+const listSpreads = ({ points }: StudyData, { spreads }: ChartMetric) =>
+  spreads.flatMap((spread, point) => (spread ? [{ point, ...points[point]!, ...spread }] : []));
+
+function createMetricScale({ label, unit, spreads }: ChartMetric, ticks: number) {
+  const ends = spreads.flatMap((spread) => (spread ? [spread.min, spread.max] : []));
+  const [min, max] = [Math.min(...ends), Math.max(...ends)];
+  // An axis from 0 would hide the differences between shares near 100%.
+  const start = unit === "share" && min > 0.5 && min < max ? min : Math.min(0, min);
+  return {
+    ...axis,
+    label,
+    domain: [start, max > start ? max : start + 1],
+    nice: true,
+    grid: true,
+    ticks: unit === "count" || max === 0 ? Math.max(1, Math.min(ticks, max)) : ticks,
+    tickFormat: (value: number) =>
+      value === 0 ? "0" : measureText({ value, unit }).replace(/\.0+\b|(\.\d*?)0+\b/, "$1"),
+  };
+}
+
+/** Varied values need not be numbers, so they are evenly spaced. Crowded labels are left out. */
+function createValueScale([label, values]: StudyData["vary"][number], width: number) {
+  const labels = values.map((value) => shorten(value, 112));
+  const needed = (Math.max(...labels.map(({ length }) => length)) + 1) * characterWidth;
+  const step = Math.max(1, Math.ceil((needed * values.length) / width));
+  return {
+    ...axis,
+    label,
+    labelAnchor: "center" as const,
+    domain: [-0.5, values.length - 0.5],
+    ticks: [...values.keys()].filter((index) => index % step === 0),
+    tickFormat: (index: number) => labels[index],
+  };
+}
+
+const drawRuns = (targets: readonly Target[], color: (target: Target) => string | undefined) => [
+  Plot.dot(
+    targets.filter(({ run }) => !run[2]),
+    { x: "x", y: "y", r: 3, fill: color, fillOpacity: 0.55 },
+  ),
+  Plot.dot(
+    targets.filter(({ run }) => run[2]),
+    { x: "x", y: "y", r: 4, stroke: color, symbol: "triangle", className: "lower-bounds" },
+  ),
+];
+
+const describeRuns = (targets: readonly Target[]): string =>
+  `Each dot is one run.${targets.some(({ run }) => run[2]) ? " A triangle is a lower bound: the true value may be higher." : ""}`;
+
+function createTrend(data: StudyData, metric: ChartMetric, width: number): StudyChart[] {
+  const { points, vary } = data;
+  const legend = listDistinct(points.map(({ series }) => series));
+  if (vary[0] === undefined || legend.length > seriesColors.length) return [];
+  const slot = Math.min(0.12, 0.7 / legend.length);
+  const getSeries = (point: number) => legend.indexOf(points[point]!.series);
+  const getX = (point: number) =>
+    points[point]!.position[0]! + (getSeries(point) - (legend.length - 1) / 2) * slot;
+  const stroke = ({ point }: { point: number }) => seriesColors[getSeries(point)];
+  const targets = listSpreads(data, metric).flatMap(({ point, runs }) =>
+    runs.map((run) => ({ point, run, x: getX(point) + getJitter(run) * slot * 0.7, y: run[1] })),
+  );
+  // A point without the metric stays in the list, so that it interrupts the line.
+  const rows = metric.spreads.map((spread, point) => ({ point, x: getX(point), ...spread }));
+  const missing = rows.filter(({ p50 }) => p50 === undefined);
+  const marks = [
+    Plot.ruleX(rows, { x: "x", y1: "min", y2: "max", stroke }),
+    [false, true].map((isBaseline) =>
+      Plot.line(
+        rows.filter(({ point }) => points[point]!.isBaseline === isBaseline),
+        { x: "x", y: "p50", stroke, strokeWidth: 2, strokeDasharray: isBaseline ? "5 5" : "none" },
+      ),
+    ),
+    drawRuns(targets, stroke),
+    Plot.text(missing, { x: "x", text: () => "not measured", rotate: -90, fill: stroke }),
+  ];
+  const [x, y] = [createValueScale(vary[0], width - 92), createMetricScale(metric, 5)];
+  const title = `${metric.label} by ${vary[0][0]}`;
+  const caption = `${describeRuns(targets)} Lines join the medians and span the range. The values are evenly spaced.`;
+  return [{ kind: "trend", title, caption, legend, targets, options: { ...frame, x, y, marks } }];
+}
+
+function createHeatMaps(data: StudyData, metric: ChartMetric, width: number): StudyChart[] {
+  const [columns, rows] = data.vary;
+  const panels = listDistinct(data.points.map(({ panel }) => panel));
+  if (columns === undefined || rows === undefined || panels.length > maxHeatMaps) return [];
+  const medians = listSpreads(data, metric).map(({ p50 }) => p50);
+  const [min, max] = [Math.min(...medians), Math.max(...medians)];
+  const [low, high] = [min, max].map((value) => measureText({ value, unit: metric.unit }));
+  const marginLeft = 16 + characterWidth * Math.min(16, Math.max(...rows[1].map((v) => v.length)));
+  const hasText = (width - marginLeft) / columns[1].length >= 52;
+  return panels.map((name) => {
+    const cells = data.points.flatMap(({ panel, position: [x = 0, y = 0] }, point) =>
+      panel === name ? [{ point, x, y, ...metric.spreads[point] }] : [],
+    );
+    const marks = [
+      Plot.rect(cells, {
+        x1: ({ x }) => x - 0.5,
+        x2: ({ x }) => x + 0.5,
+        y1: ({ y }) => y - 0.5,
+        y2: ({ y }) => y + 0.5,
+        inset: 1,
+        fill: "var(--ok-fill)",
+        fillOpacity: ({ p50 }) => 0.15 + (0.85 * (p50 - min)) / (max - min || 1),
+      }),
+      Plot.text(hasText ? cells : [], { x: "x", y: "y", text: (cell) => cell.medianText ?? "n/a" }),
+    ];
+    return {
+      kind: "heat-map",
+      title: `${metric.label} by ${columns[0]} and ${rows[0]}${name && `: ${name}`}`,
+      caption: `Each cell is a median, from ${low} (faintest) to ${high} (strongest).`,
+      legend: [],
+      targets: cells.flatMap(({ runs = [], worstSeed, point, x, y }) =>
+        runs.filter(([seed]) => seed === worstSeed).map((run) => ({ point, x, y, run })),
+      ),
+      options: {
+        ...frame,
+        height: 72 + 40 * rows[1].length,
+        marginLeft,
+        marginRight: 0,
+        x: createValueScale(columns, width - marginLeft),
+        y: { ...createValueScale(rows, Number.POSITIVE_INFINITY), labelAnchor: "top" },
+        opacity: { type: "identity" },
+        marks,
+      },
+    };
+  });
+}
+
+function createDistribution(data: StudyData, metric: ChartMetric, width: number): StudyChart {
+  const { points } = data;
+  const spreads = listSpreads(data, metric);
+  const targets = spreads.flatMap(({ point, runs }) =>
+    runs.map((run) => ({ point, run, x: run[1], y: point + getJitter(run) * 0.3 })),
+  );
+  const labels = points.map(({ label }, point) => {
+    const spread = metric.spreads[point];
+    const value = spread ? `median ${spread.medianText}` : "not measured";
+    return `${shorten(label, Math.max(width - 150, 80))}: ${value}`;
+  });
+  const marks = [
+    Plot.ruleY(spreads, { y: "point", x1: "min", x2: "max", stroke: "var(--faint)" }),
+    drawRuns(targets, ({ point }) => `var(--${points[point]!.isBaseline ? "soft" : "ok"})`),
+    Plot.ruleX(spreads, {
+      x: "p50",
+      y1: ({ point }) => point - 0.22,
+      y2: ({ point }) => point + 0.22,
+      strokeWidth: 2,
+    }),
+    Plot.text(labels, { y: (_, point) => point - 0.42, frameAnchor: "left" }),
+  ];
+  return {
+    kind: "distribution",
+    title: `Distribution of ${metric.label}`,
+    caption: `${describeRuns(targets)} The vertical bar is the median.`,
+    legend: [],
+    targets,
+    options: {
+      ...frame,
+      height: 32 + 50 * points.length,
+      marginLeft: 20,
+      marginBottom: 4,
+      x: { ...createMetricScale(metric, width / 130), axis: "top", label: null },
+      y: { axis: null, domain: [points.length - 0.65, -0.65] },
+      marks,
+    },
+  };
+}
+
+function createTradeOff(data: StudyData, against: string | undefined, width: number): StudyChart[] {
+  const [stale, other] = [data.tradeOff[0], against].map((name) =>
+    data.metrics.find((metric) => metric.name === name),
+  );
+  if (stale === undefined || other === undefined) return [];
+  const targets = listSpreads(data, stale).flatMap(({ point, runs }) => {
+    const others = new Map(other.spreads[point]?.runs.map((run) => [run[0], run]));
+    return runs.flatMap(([seed, y]) => {
+      const run = others.get(seed);
+      return run ? [{ point, run, x: run[1], y }] : [];
+    });
+  });
+  const names = (["label", "series", "panel"] as const)
+    .map((key) => data.points.map((point) => point[key]))
+    .find((each) => new Set(each).size <= seriesColors.length);
+  const legend = names ? listDistinct(targets.map(({ point }) => names[point]!)) : [];
+  const color = ({ point }: Target) => seriesColors[names ? legend.indexOf(names[point]!) : 0];
+  const [x, y] = [createMetricScale(other, width / 130), createMetricScale(stale, 5)];
+  const options = { ...frame, x, y, marks: drawRuns(targets, color) };
+  const title = `${stale.label} against ${other.label}`;
+  return [{ kind: "trade-off", title, caption: describeRuns(targets), legend, targets, options }];
+}
+
+/** Lists the charts that apply to the study, with the most informative first. */
+export const listStudyCharts = (
+  data: StudyData,
+  metric: ChartMetric,
+  width: number,
+  against = data.tradeOff[1],
+): readonly StudyChart[] => [
+  ...createTrend(data, metric, width),
+  ...createHeatMaps(data, metric, width),
+  createDistribution(data, metric, width),
+  ...createTradeOff(data, against, width),
+];
+
+export function drawStudyChart({ title, options }: StudyChart, overrides: Plot.PlotOptions) {
+  const svg = Plot.plot({ ...options, ...overrides, color: { type: "identity" } });
+  // Plot labels its groups, which ARIA does not allow for elements without a role.
+  for (const group of svg.querySelectorAll("[aria-label]")) group.removeAttribute("aria-label");
+  svg.setAttribute("role", "img");
+  svg.setAttribute("aria-label", title);
+  return svg;
+}

@@ -1,0 +1,103 @@
+/** Draws a study's charts, and shows the replay command of the selected run. */
+
+import { measureText } from "../../properties/number-text.ts";
+import { appendSvg, enableCopyButtons, getById, readJson } from "./dom.ts";
+import {
+  drawStudyChart,
+  listStudyCharts,
+  type StudyChart,
+  seriesColors,
+  type Target,
+} from "./study-charts.ts";
+import type { StudyData } from "./study-protocol.ts";
+
+const data = readJson<StudyData>("study-data");
+const container = getById("study-charts");
+const getField = (name: string) => getById<HTMLSelectElement>(`study-${name}`);
+const getMetric = () => data.metrics[getField("metric").selectedIndex]!;
+let { selected } = data;
+let width = 0;
+/** Each function marks the selected run in one chart. */
+let markers: (() => void)[] = [];
+
+function select(
+  point: number,
+  seed = getMetric().spreads[point]?.worstSeed ?? selected.seed,
+): void {
+  selected = { point, seed };
+  const { spreads, unit } = getMetric();
+  const runs = spreads[point]?.runs.toSorted((one, other) => other[1] - one[1]) ?? [];
+  const options = runs.map(
+    ([each, value, isBound]) =>
+      new Option(`seed ${each}: ${isBound ? "≥ " : ""}${measureText({ value, unit })}`, `${each}`),
+  );
+  if (!runs.some(([each]) => each === seed)) options.push(new Option(`seed ${seed}`, `${seed}`));
+  getField("run").replaceChildren(...options);
+  getField("run").value = String(seed);
+  getField("point").selectedIndex = point;
+  getById("study-replay").textContent = data.points[point]!.replay.join(String(seed));
+  getById("study-replay").nextElementSibling!.textContent = "Copy";
+  for (const mark of markers) mark();
+}
+
+function createElement(tag: string, ...children: readonly (Node | string)[]): HTMLElement {
+  const element = document.createElement(tag);
+  element.append(...children);
+  return element;
+}
+
+function createFigure(chart: StudyChart): HTMLElement {
+  const { kind, title, caption, legend, targets } = chart;
+  const svg = drawStudyChart(chart, { width });
+  const [x, y] = [svg.scale("x")!, svg.scale("y")!];
+  const locate = (target: Target) => ({ cx: x.apply(target.x), cy: y.apply(target.y) });
+  svg.onclick = ({ clientX, clientY }) => {
+    const { left, top } = svg.getBoundingClientRect();
+    const distances = targets
+      .map(locate)
+      .map(({ cx, cy }) => Math.hypot(left + cx - clientX, top + cy - clientY));
+    const nearest = targets[distances.indexOf(Math.min(...distances))];
+    if (nearest) select(nearest.point, nearest.run[0]);
+  };
+  markers.push(() => {
+    svg.querySelector(".selected-run")?.remove();
+    const isCell = kind === "heat-map";
+    const target = targets.find(
+      ({ point, run }) => point === selected.point && (isCell || run[0] === selected.seed),
+    );
+    const size = isCell ? { rx: 34, ry: 15 } : { rx: 7, ry: 7 };
+    if (target) appendSvg(svg, "ellipse", { class: "selected-run", ...size, ...locate(target) });
+  });
+  const keys = legend.filter(Boolean).map((name, index) => {
+    const key = createElement("li", name);
+    key.style.setProperty("--series", seriesColors[index]!);
+    return key;
+  });
+  const figure = createElement(
+    "figure",
+    createElement("figcaption", createElement("h3", title), caption),
+    Object.assign(createElement("ul", ...keys), { className: "key-list" }),
+    Object.assign(createElement("div", svg), { className: "wide", tabIndex: 0 }),
+  );
+  figure.dataset.chart = kind;
+  return figure;
+}
+
+function draw(): void {
+  width = container.clientWidth;
+  markers = [];
+  const charts = listStudyCharts(data, getMetric(), width, getField("against").value);
+  container.replaceChildren(...charts.map(createFigure));
+  select(selected.point, selected.seed);
+}
+
+getField("metric").onchange = draw;
+getField("against").onchange = draw;
+getField("point").onchange = () => select(getField("point").selectedIndex);
+getField("run").onchange = () => select(selected.point, Number(getField("run").value));
+getById("study-fields").hidden = false;
+enableCopyButtons();
+draw();
+new ResizeObserver(() => {
+  if (container.clientWidth > 0 && container.clientWidth !== width) requestAnimationFrame(draw);
+}).observe(container);

@@ -1,0 +1,111 @@
+/** Selects the data that a study's page embeds. Its size is bounded for any number of runs. */
+
+import { formatMetric, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
+import { countOf, countText } from "../../properties/number-text.ts";
+import type {
+  FormatReplay,
+  PointRuns,
+  Study,
+  StudyPoint,
+} from "../../properties/study/study-types.ts";
+import type { ChartRun, Spread, StudyData } from "../browser/study-protocol.ts";
+
+const limits = { points: 400, runs: 2_000, values: 40_000 };
+/** The statistics and extreme runs of a point take as much space as this many runs. */
+const spreadSize = 10;
+const staleMetrics = ["staleReads", "staleShare", "staleQueries"];
+const costMetrics = ["availability", "requestsServed", "readLatencyP99", "writeLatencyP99"];
+
+/** Returns the text before and after the seed in a replay command. */
+export function splitAtSeed(format: (seed: number) => string): readonly [string, string] {
+  const [one, other] = [format(1), format(2)];
+  const offset = one.split("").findIndex((character, index) => character !== other[index]);
+  return [one.slice(0, offset), one.slice(offset + 1)];
+}
+
+export function selectStudyData(study: Study, formatReplay: FormatReplay) {
+  const { worst = { point: 0, seed: study.columns[0]?.seeds[0] ?? 1 } } = study;
+  const indexes = [...study.points.keys()].filter((at) => at < limits.points || at === worst.point);
+  const points = indexes.map((index) => study.points[index]!);
+  const runsPerPoint = Math.ceil(limits.runs / points.length);
+  const isMeasured = (name: string) => points.some(({ metrics }) => Object.hasOwn(metrics, name));
+  const stale = staleMetrics.find((name) => points.some(({ metrics }) => metrics[name]?.max));
+  const tradeOff = stale === undefined ? [] : [stale, ...costMetrics.filter(isMeasured)];
+  const others = points.flatMap(({ metrics }) => Object.keys(metrics));
+  // Scenarios can report one name in different units, which must not share an axis.
+  const measured = [...new Set([...study.leadMetrics, ...tradeOff, ...others])].flatMap((name) =>
+    [...new Set(points.flatMap(({ metrics }) => metrics[name]?.unit ?? []))].map(
+      (unit) => [name, unit] as const,
+    ),
+  );
+  const size = points.reduce((sum, { runs }) => sum + Math.min(runs, runsPerPoint) + spreadSize, 0);
+  const metrics = measured
+    .filter(([name], index) => index < limits.values / size || tradeOff.includes(name))
+    .map(([name, unit]) => ({
+      name,
+      label: getMetricLabel(name),
+      unit: unit.replace(/^share .*/, "share"),
+      spreads: points.map((point, at) =>
+        point.metrics[name]?.unit === unit
+          ? createSpread(name, point, study.columns[indexes[at]!]!, runsPerPoint)
+          : null,
+      ),
+    }));
+  const vary = Object.entries(study.vary);
+  const [hasScenarios, hasCases, hasBaseline] = (["scenario", "case", "baseline"] as const).map(
+    (key) => points.some((point) => point[key] !== points[0]![key]),
+  );
+  const formatLabel = (point: StudyPoint, omittedValues: number): string =>
+    [
+      hasScenarios && point.scenario,
+      (hasCases || vary.length === 0) && (point.label ?? point.case),
+      ...vary.slice(omittedValues).map(([name]) => `${name}=${point.values[name]}`),
+      point.baseline ? "no faults" : hasBaseline && "with faults",
+    ]
+      .filter(Boolean)
+      .join(", ");
+  const data: StudyData = {
+    vary,
+    metrics,
+    tradeOff,
+    selected: { point: indexes.indexOf(worst.point), seed: worst.seed },
+    points: points.map((point) => ({
+      label: formatLabel(point, 0),
+      series: formatLabel(point, 1),
+      panel: formatLabel(point, 2),
+      position: vary.map(([name, values]) => values.indexOf(point.values[name]!)),
+      isBaseline: point.baseline === true,
+      replay: splitAtSeed((seed) => formatReplay(point, seed)),
+    })),
+  };
+  const omissions = [
+    points.length < study.points.length &&
+      `This page shows ${points.length} of ${countText(study.points.length)} cases.`,
+    points.some(({ runs }) => runs > runsPerPoint) &&
+      `The dots are the first ${countText(runsPerPoint)} seeds of each case and its extremes. Medians and ranges cover every seed.`,
+    metrics.length < measured.length &&
+      `The list has ${metrics.length} of ${countOf(measured.length, "metric")}.`,
+  ].filter(Boolean);
+  return { data, points, omissions };
+}
+
+function createSpread(name: string, point: StudyPoint, column: PointRuns, limit: number): Spread {
+  const { min, p50, max, unit, count, worstSeed } = point.metrics[name]!;
+  const values = column.metrics[name]!;
+  const bounds = new Set(column.lowerBounds[name]);
+  const extremes = [values.indexOf(min), values.indexOf(max), column.seeds.indexOf(worstSeed)];
+  const runs: ChartRun[] = [];
+  let lowestBound = Number.POSITIVE_INFINITY;
+  column.seeds.forEach((seed, index) => {
+    const value = values[index]!;
+    if (bounds.has(seed)) lowestBound = Math.min(lowestBound, value);
+    if (Number.isFinite(value) && (index < limit || extremes.includes(index)))
+      runs.push(bounds.has(seed) ? [seed, value, 1] : [seed, value]);
+  });
+  // A percentile can rise only if a run at or below it is a lower bound.
+  const format = (value: number) =>
+    `${value >= lowestBound ? "≥ " : ""}${formatMetric(name, { value, unit })}`;
+  const coverage = count < point.runs ? ` (${count} of ${point.runs} runs)` : "";
+  const rangeText = (min < max ? `${format(min)} to ${format(max)}` : "") + coverage;
+  return { min, p50, max, medianText: format(p50), rangeText, worstSeed, runs };
+}

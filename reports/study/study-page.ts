@@ -1,0 +1,27 @@
+import type { FormatReplay, Study } from "../../properties/study/study-types.ts";
+import { type Markup, markup, trusted } from "../escape.ts";
+import { renderPlainPage } from "../html-page.ts";
+import { studyScript } from "../page-scripts.generated.ts";
+import { renderStudyBanner, renderStudySection } from "./study-section.ts";
+
+export interface StudyView {
+  readonly study: Study;
+  readonly formatReplay: FormatReplay;
+}
+
+/** The page's content security policy must allow `studyScript`. */
+export function renderStudyWithScript({ study, formatReplay }: StudyView): Markup | undefined {
+  const section = renderStudySection(study, formatReplay);
+  return section && markup`${section}<script>${trusted(studyScript.text)}</script>`;
+}
+
+/** Renders a study that has no sweep folder. `command` repeats it. */
+export const renderStudyPage = (
+  view: StudyView & Readonly<Record<"title" | "version" | "command", string>>,
+): string =>
+  renderPlainPage(
+    `${view.title}: quorate study`,
+    markup`<header><p class="eyebrow">${view.version} · study</p><h1 class="question">${view.title}</h1>${renderStudyBanner(view.study)}</header>${renderStudyWithScript(view)}
+<section><h2>This study</h2><p class="replay source"><code>${view.command}</code></p></section>`,
+    `'${studyScript.digest}'`,
+  ).markup;

@@ -32,7 +32,7 @@ table: {indexes: [${["a", "b", "c", "d"].map(index).join(", ")}]}
 workload: {rate: 10/s}
 duration: 1s`);
   const full = renderShortResult(result, layout);
-  t.regex(full, /\); by-c:\s+max [\d.]+\sms\n/);
+  t.regex(full, /\); by-c:\s+max\s+[\d.]+\sms\n/);
   const height = countLines(full) - 1;
   const brief = renderShortResult(result, { ...layout, height });
   t.true(countLines(brief) <= height);

@@ -93,9 +93,19 @@ export {
   type Outcome,
 } from "../properties/outcome/outcome.ts";
 export type { CaseResult, PropertyResult, RunResult } from "../properties/result.ts";
+export type {
+  MeanEstimate,
+  MetricDistribution,
+  PointRuns,
+  Study,
+  StudyPoint,
+  Variant,
+  Variation,
+} from "../properties/study/study-types.ts";
 export { type FuzzOptions, fuzz } from "../scenarios/engine/fuzz/fuzz.ts";
 export type { FuzzGenerator, FuzzRun } from "../scenarios/engine/fuzz/fuzz-scenario.ts";
 export { type RunOptions, type RunOutput, runScenario } from "../scenarios/engine/run.ts";
+export { type StudyOptions, study } from "../scenarios/engine/study/study.ts";
 export { BrokenPromise, CheckFailure } from "../scenarios/engine/testing/check-failure.ts";
 export {
   everyScenarioHolds,

@@ -88,6 +88,7 @@ const samples: Readonly<Record<string, readonly [option: string, ...before: unkn
   simulatedDynamoDB: ["tables"],
   slowDisk: ["factor"],
   slowLink: ["jitter"],
+  study: ["baseline", leaderCrash],
   topologies: ["zones"],
   tornWrite: ["machine"],
   underTest: ["invariants", system],

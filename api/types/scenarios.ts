@@ -30,6 +30,7 @@ export type {
   FingerprintParts,
 } from "../../scenarios/engine/runner/case-fingerprint.ts";
 export type { CaseSetup, MissingFeature, Transport } from "../../scenarios/engine/scenario.ts";
+export type { ScenarioOrigin } from "../../scenarios/engine/study/variants.ts";
 export type { TableNote } from "../../scenarios/engine/table-note.ts";
 export type { FailedCheck, FailedRun } from "../../scenarios/engine/testing/check-failure.ts";
 export type { TableReader } from "../../scenarios/inputs/scenario-file/table.ts";

@@ -249,6 +249,8 @@ export const keyRules: KeyRules = {
   settings: { chance: 1, value: drawSettings },
   client: { chance: 0.25, value: drawClient },
   // An oracle adds expectations, because only a finished run tells which of them hold.
+  // The `study` oracle adds this key.
+  vary: { when: () => false },
   expect: { chance: 0 },
   question: { value: oneOf("Does <b>it</b> work?") },
   $schema: { chance: 0.02, value: oneOf("scenario.schema.json") },

@@ -1,6 +1,7 @@
 /** Oracles that run the file again with another command, a flag or one key less. */
 
 import type { RunResult } from "../../properties/result.ts";
+import type { StudyPoint } from "../../properties/study/study-types.ts";
 import {
   type FileData,
   getValue,
@@ -122,8 +123,43 @@ function mayHaveNoEffect(file: FileData, path: readonly (string | number)[]): bo
   }
 }
 
+/** A study that restores a changed rate and a removed key has the metrics of the file's own run. */
+async function* checkStudy({ file, seed, cases, rerun }: FileRun): Complaints {
+  const paths = listPaths(file).filter(
+    (path) =>
+      /^(table|workload|topology|faults|settings)\.(?!rate)/.test(path.join(".")) &&
+      typeof path.at(-1) === "string",
+  );
+  const path = pickBySeed(paths, seed)!;
+  // The last key of a mapping is restored in its place, and the order of zones or requests matters.
+  const last = [...path.slice(0, -1), Object.keys(getValue(file, path.slice(0, -1))).at(-1)!];
+  const vary = { "workload.rate": [file.workload.rate], [last.join(".")]: [getValue(file, last)] };
+  const flags = Object.entries(vary).map(
+    ([name, [value]]) => `--vary=${name}=${JSON.stringify(value)}`,
+  );
+  const runStudy = (base: FileData) => {
+    const changed = { ...base, workload: { ...base.workload, rate: "7/s" } };
+    return pickBySeed([true, false], seed + 1)
+      ? rerun("run", { ...changed, vary }, "--json")
+      : rerun("run", changed, "--json", ...flags);
+  };
+  const first = await runStudy(removePath(file, last));
+  // Another key may need the removed one.
+  const { code, out, err } = first.code === 254 ? await runStudy(file) : first;
+  if (code > 2) return yield `exit code ${code}: ${flags.join(" ")} ${err}`;
+  const points: readonly StudyPoint[] = JSON.parse(out).points;
+  for (const { name, measures } of cases) {
+    const metrics = points.find((point) => point.case === name)?.metrics ?? {};
+    for (const [metric, { value }] of Object.entries(measures)) {
+      const studied = metrics[metric]?.p50;
+      if (studied !== value) return yield `${metric}: ${studied} in the study, ${value} in run`;
+    }
+  }
+}
+
 export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>> = {
   compare: checkComparison,
   expectation: checkExpectation,
   "key-effect": checkKeyEffect,
+  study: checkStudy,
 };

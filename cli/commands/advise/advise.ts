@@ -83,7 +83,7 @@ export const adviseCommand: CommandFactory = (io, done) =>
       const prices = flags.prices === undefined ? undefined : readPrices(io, flags.prices);
       const given = toPlanOptions({ parameters, input, prices });
       const file = isDataFile(parameters.scenario)
-        ? planScenarioFile(given, await findScenario(io, parameters.scenario))
+        ? planScenarioFile(given, await findScenario(io, parameters.scenario, parameters))
         : undefined;
       const options = file?.options ?? given;
       const progress = createProgress(io, true);

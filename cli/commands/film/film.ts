@@ -9,8 +9,10 @@ import { findScenario } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { chooseSeed } from "../../options/seed.ts";
-import { checkChanges, collect, parseChanges } from "../../options/settings.ts";
+import type { FaultFlags } from "../../options/fault-flags.ts";
+import { collect, parseChanges } from "../../options/settings.ts";
+import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
+import { type LoadFlags, withLoadFlags } from "../../options/workload/load-flags.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
 import { displayPath } from "../../run-store/store.ts";
@@ -18,8 +20,9 @@ import { replaceFile } from "../../run-store/write-file.ts";
 import { printable } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { UsageError } from "../../usage-error.ts";
+import { readRequest } from "../run/run-request.ts";
 
-interface Flags {
+interface Flags extends LoadFlags, FaultFlags, SystemFlag {
   readonly seed?: string;
   readonly set?: readonly string[];
   readonly case?: string;
@@ -28,15 +31,19 @@ interface Flags {
 
 /** `quorate film`: writes an animation of the key steps of a run, for a class or a presentation. */
 export const filmCommand: CommandFactory = (io, done) =>
-  createCommand(io, "film", "write a step-by-step, full-screen animation of a run")
-    .argument("<scenario>", "a scenario name from `quorate list`, or a scenario file")
-    .option(
-      "--seed <n>",
-      "the random seed: a number or a commit hash; default $QUORATE_SEED, else random",
-    )
-    .option("--case <name>", "the case to animate; default the most eventful one")
-    .option("--set <name=value>", "change a setting; may be repeated", collect)
-    .option("--out <file>", "write the page to this file; default <scenario>-film.html")
+  withLoadFlags(
+    createCommand(io, "film", "write a step-by-step, full-screen animation of a run")
+      .argument("<scenario>", "a scenario name from `quorate list`, or a scenario file")
+      .option(
+        "--seed <n>",
+        "the random seed: a number or a commit hash; default $QUORATE_SEED, else random",
+      )
+      .option("--case <name>", "the case to animate; default the most eventful one")
+      .option("--set <name=value>", "change a setting; may be repeated", collect)
+      .option("--out <file>", "write the page to this file; default <scenario>-film.html")
+      .option("--faults <which>", "none, random, random:3 or a file, as in the run to animate")
+      .addOption(systemOption()),
+  )
     .addHelpText(
       "after",
       formatExamples({
@@ -50,11 +57,14 @@ export const filmCommand: CommandFactory = (io, done) =>
       }),
     )
     .action(async (name: string, flags: Flags) => {
-      const scenario = await findScenario(io, name);
       const changes = parseChanges(flags.set);
-      checkChanges(scenario, changes);
-      const { seed } = chooseSeed(io, flags.seed);
-      const output = run(io, scenario, { seed, changes });
+      const source = await findScenario(io, withSystemSuffix(name, flags), { changes });
+      const { scenario, parameters } = readRequest(io, source, {
+        ...flags,
+        report: false,
+        color: false,
+      });
+      const output = run(io, scenario, { seed: parameters.seed, changes });
       const chosen = selectAnimation(output, scenario, flags.case);
       const file = resolve(io.directory, flags.out ?? `${scenario.name}-film.html`);
       replaceFile(file, [renderAnimationPage(output.recording, chosen)]);

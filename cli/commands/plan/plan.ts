@@ -7,6 +7,7 @@ import { type CommandFactory, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { missesTargets } from "../../options/capacity-targets.ts";
+import { parseChanges } from "../../options/settings.ts";
 import { checkFolder, displayPath, withFolderWriteError } from "../../run-store/store.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { printableJson } from "../../terminal/printable.ts";
@@ -48,7 +49,7 @@ async function planAndPrint(io: Io, file: string | undefined, flags: PlanFlags):
   const request = readPlanRequest(
     io,
     flags,
-    file === undefined ? undefined : await loadFile(io, file),
+    file === undefined ? undefined : await loadFile(io, file, flags),
   );
   const result = runPlan(request);
   const { plan, opposites, warnings } = result;
@@ -81,14 +82,14 @@ async function planAndPrint(io: Io, file: string | undefined, flags: PlanFlags):
     : exitCode.holds;
 }
 
-async function loadFile(io: Io, file: string) {
+async function loadFile(io: Io, file: string, { set }: PlanFlags) {
   if (!isDataFile(file)) {
     throw new UsageError(
       `"${file}" is not a scenario file: expected a name that ends in .yaml or .json; other files need --table or --workload`,
     );
   }
   const { loadDataFile } = await import("../../catalog/user-scenario/load-data-file.ts");
-  return loadDataFile(io.directory, file);
+  return loadDataFile(io.directory, file, undefined, {}, { changes: parseChanges(set) });
 }
 
 /** The folder is checked first, so that a plan is not computed in vain. */

@@ -108,7 +108,7 @@ function formatConditionsPrefix(parameters: RunRequest["parameters"]): string {
       .filter(([name]) => !isUserSetup || name === "bug")
       .map(([name, value]) => `${name}=${value}`),
     ...(faultIntensity === undefined ? [] : ["random faults"]),
-    ...(schedule === undefined ? [] : ["custom faults"]),
+    ...(schedule === undefined ? [] : [schedule.faults.length > 0 ? "custom faults" : "no faults"]),
   ];
   if (conditions.length === 0) return "";
   const last = conditions.at(-1)!;

@@ -64,7 +64,7 @@ const withShrinkOptions = (command: Command): Command =>
     .addOption(systemOption())
     .addOption(sdkOption())
     .option("--set <name=value>", "change a setting; may be repeated", collect)
-    .option("--faults <which>", "random, random:3 or a file, as in the run that failed")
+    .option("--faults <which>", "none, random, random:3 or a file, as in the run that failed")
     .option("--weather <x>", "the same as --faults random:<x>")
     .option("--pct <n>", "the depth of random server priorities, as in the run that failed")
     .option(

@@ -56,7 +56,7 @@ export const traceCommand: CommandFactory = (io, done) =>
     .option("--case <name>", "the case to trace; default the first")
     .option("--set <name=value>", "change a setting; may be repeated", collect)
     .option("--bug <name>", "inject a bug; the same as --set bug=<name>")
-    .option("--faults <which>", "random, random:3 or a file, as in the run to trace")
+    .option("--faults <which>", "none, random, random:3 or a file, as in the run to trace")
     .option("--weather <x>", "the same as --faults random:<x>")
     .option("--pct <n>", "the depth of random server priorities, as in the run to trace")
     .addOption(systemOption())

@@ -3,6 +3,7 @@
 import { type PlanOptions, withSharedCapacity } from "../../../scenarios/capacity/plan/options.ts";
 import { hasOwnLength } from "../../../scenarios/engine/overrides/rate-schedule.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { getFileVariation, omitEdits } from "../../../scenarios/engine/study/variants.ts";
 import { regionName } from "../../../scenarios/inputs/tables/table-topology.ts";
 import {
   parseWorkloadFlags,
@@ -64,7 +65,7 @@ export function addFileOptions(
     ...options,
     table: { ...table, indexes: table.indexes.map(({ addedAt: _, ...index }) => index) },
     load: (workload ?? metrics) ? load : { ...timed, ...load },
-    changes: { ...Object.fromEntries(settings), ...changes },
+    changes: { ...Object.fromEntries(settings), ...omitEdits(changes ?? {}, scenario.file) },
   };
 }
 
@@ -89,6 +90,7 @@ export function planScenarioFile(given: PlanOptions, scenario: Scenario): FilePl
   const { table, expect } = cases[position]!;
   const omitted = [
     faults.length > 0 && "faults",
+    Object.keys(getFileVariation(scenario.file, given.changes)).length > 0 && "vary",
     expect.some(({ property }) => property.name !== "serves-requests") && "expectations",
     ...cases.map(({ column }, other) => other !== position && `system ${column?.name}`),
   ].filter(Boolean);

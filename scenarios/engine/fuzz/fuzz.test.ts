@@ -13,7 +13,7 @@ import { simulate } from "../testing/simulate.ts";
 import { customGenerator } from "./custom-target.ts";
 import { fuzzGenerators } from "./databases.ts";
 import { fuzz } from "./fuzz.ts";
-import { fuzzScenario } from "./fuzz-scenario.ts";
+import { type FuzzGenerator, fuzzScenario } from "./fuzz-scenario.ts";
 
 test("a passing search returns its evidence", (t) => {
   const evidence = fuzz(singleCopy(), { seeds: 5 });
@@ -65,6 +65,21 @@ test("a protocol that serves reads but no writes after a restart has not recover
 
 test("a search that stops early does not pass", (t) => {
   t.throws(() => fuzz(singleCopy(), { seeds: 1, maxEvents: 50 }), { message: /is unknown/ });
+});
+
+test("one run in 100 may have nothing to check, as in the command [long]", (t) => {
+  const draw = customGenerator(singleCopy());
+  const unchecked = protocol({ name: "unchecked", deploy: singleCopy().deploy, guarantees: [] });
+  // Only odd seeds use datagrams.
+  const target: FuzzGenerator = (random, transport) => ({
+    ...draw(random, transport),
+    ...(transport === "datagrams" && { system: unchecked, expect: [] }),
+  });
+  const seeds = [1, ...Array.from({ length: 99 }, (_, index) => 2 * index + 2)];
+  t.is(fuzz(target, { seeds }).runs, 100);
+  t.throws(() => fuzz(target, { seeds: [1, 2] }), {
+    message: /system-checked is unknown on seed 1/,
+  });
 });
 
 test("unknown system names and options are rejected", (t) => {

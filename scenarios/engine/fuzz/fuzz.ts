@@ -1,13 +1,9 @@
-import {
-  EvidenceTotals,
-  explainEmptySearch,
-  type SearchEvidence,
-  seedEvidence,
-} from "../../../properties/evidence.ts";
+import type { SearchEvidence } from "../../../properties/evidence.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { validateOptions } from "../../../sim/parts/options.ts";
 import { CheckFailure } from "../testing/check-failure.ts";
-import { checkSeed, listSeeds, type SeedOptions, seedKeys } from "../testing/every-seed-holds.ts";
+import { checkSeed, type SeedOptions, seedKeys } from "../testing/every-seed-holds.ts";
+import { SeedSearch } from "../testing/seed-search.ts";
 import { type CustomTarget, customGenerator } from "./custom-target.ts";
 import { fuzzGenerators } from "./databases.ts";
 import { type FuzzGenerator, fuzzScenario } from "./fuzz-scenario.ts";
@@ -31,14 +27,11 @@ export function fuzz(target: string | CustomTarget, options: FuzzOptions = {}): 
   const scenario = isNamed
     ? fuzzScenario(target, findGenerator(target))
     : fuzzScenario(target.name || "custom", customGenerator(target));
-  const totals = new EvidenceTotals();
-  let undecided: string | undefined;
-  for (const seed of listSeeds(scenario, { seeds })) {
+  const search = new SeedSearch(scenario, seeds);
+  const runs = search.run((seed) => {
     const replay = `fuzz(${isNamed ? `"${target}"` : "target"}, ${JSON.stringify({ ...options, seeds: [seed] })})`;
     try {
-      const { cases, verdict, sentence } = checkSeed(scenario, seed, options, [replay]);
-      if (verdict === "unknown") undecided ??= `on seed ${seed}, ${sentence}`;
-      totals.add(seedEvidence(cases));
+      return checkSeed(scenario, seed, options, [replay]);
     } catch (error) {
       if (error instanceof CheckFailure) throw error;
       throw new Error(
@@ -46,12 +39,9 @@ export function fuzz(target: string | CustomTarget, options: FuzzOptions = {}): 
         { cause: error },
       );
     }
-  }
-  const evidence = totals.summarize();
-  undecided ??= explainEmptySearch(evidence);
-  if (undecided !== undefined)
-    throw new Error(`The result of ${scenario.name} is unknown: ${undecided}`);
-  return evidence;
+  });
+  for (const _ of runs);
+  return search.requireConclusive();
 }
 
 function findGenerator(name: string): FuzzGenerator {

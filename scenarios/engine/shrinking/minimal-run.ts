@@ -16,6 +16,7 @@ import type { Trace, TraceRecord } from "../../../sim/kernel/trace/trace.ts";
 import { describeTraceEvent } from "../../../sim/kernel/trace/trace-text.ts";
 import { type RunOutput, runScenario } from "../run.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
+import { omitEdits } from "../study/variants.ts";
 import { formatScriptOperation } from "./operation-text.ts";
 import type { Script } from "./script.ts";
 import { scriptedScenario } from "./scripted-scenario.ts";
@@ -129,7 +130,7 @@ function runVariations(
   failing: RunOutput,
 ): readonly Variation[] {
   const { changes, property } = target;
-  const settings = Object.entries(changes).map(([name, value]) => {
+  const settings = Object.entries(omitEdits(changes, target.scenario.file)).map(([name, value]) => {
     const { [name]: _, ...reduced } = changes;
     const reducedTarget = { ...target, changes: reduced };
     return {

@@ -1,10 +1,8 @@
-import { explainEmptySearch } from "../../../properties/evidence.ts";
 import type { RunResult } from "../../../properties/result.ts";
-import { counted } from "../../../sim/parts/counted.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
-import { decideSearch, seedOutcome } from "../search-verdict.ts";
 import { CheckFailure, findFailedCheck } from "./check-failure.ts";
+import { SeedSearch } from "./seed-search.ts";
 import {
   applyRandomFaultOption,
   collectSettings,
@@ -40,10 +38,11 @@ export function everySeedHolds(
   options: SeedOptions = {},
 ): readonly RunResult[] {
   validateOptions("everySeedHolds", options, seedKeys);
-  const results = listSeeds(scenario, options).map((seed) =>
-    checkSeed(scenario, seed, options, formatReplayLines(scenario, seed, options)),
-  );
-  requireConclusiveResults(scenario, results);
+  const search = new SeedSearch(scenario, options.seeds ?? 10);
+  const runSeed = (seed: number) =>
+    checkSeed(scenario, seed, options, formatReplayLines(scenario, seed, options));
+  const results = [...search.run(runSeed)];
+  search.requireConclusive();
   return results;
 }
 
@@ -62,18 +61,6 @@ export function checkSeed(
   const failedCheck = findFailedCheck(scenario, result);
   if (failedCheck === undefined) return result;
   throw new CheckFailure({ scenario, seed, changes, result, replay, budget }, failedCheck);
-}
-
-export function listSeeds(
-  { name, seeds: scenarioSeeds }: Scenario,
-  { seeds = 10 }: SeedOptions,
-): readonly number[] {
-  const chosen =
-    typeof seeds === "number"
-      ? Array.from({ length: seeds }, (_, index) => scenarioSeeds.first + index)
-      : seeds;
-  if (chosen.length > 0) return chosen;
-  throw new RangeError(`expected at least one seed for ${name}, got 0`);
 }
 
 /** Returns the replay lines: one for a test, and a shell command that works for built-in scenarios. */
@@ -97,30 +84,4 @@ function formatReplayLines(
     `everySeedHolds(scenario, { ${optionTexts.join(", ")} })`,
     `npx quorate run ${name} --seed ${seed}${faultFlag}${setFlags.join("")} (built-in scenarios only)`,
   ];
-}
-
-/**
- * Throws if a check was inconclusive, or if a check that is expected to fail (a control) failed on
- * no seed.
- */
-function requireConclusiveResults({ name }: Scenario, results: readonly RunResult[]): void {
-  const { evidence, undecided, idle } = decideSearch(results.map(seedOutcome));
-  const rows = results.flatMap(({ seed, cases }) =>
-    cases.flatMap((each) => each.properties.map((row) => ({ seed, inCase: each.name, row }))),
-  );
-  const unknown = rows.find(({ row }) => row.expected === "holds" && row.verdict === "unknown");
-  if (undecided > 0 && unknown !== undefined) {
-    const { seed, inCase, row } = unknown;
-    throw new Error(
-      `The result of ${row.name} is unknown on seed ${seed} of ${name} (${inCase}): ${row.reason}.`,
-    );
-  }
-  const emptySearchReason = explainEmptySearch(evidence);
-  if (emptySearchReason !== undefined)
-    throw new Error(`The result of ${name} is unknown: ${emptySearchReason}`);
-  const [neverFailed] = idle;
-  if (neverFailed === undefined) return;
-  throw new Error(
-    `${neverFailed.property} (${neverFailed.case}) of ${name} was expected to fail on one of ${counted(results.length, "seed")}, and did not.`,
-  );
 }

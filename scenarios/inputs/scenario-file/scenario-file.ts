@@ -12,6 +12,7 @@ import type { FileColumn } from "../../comparison/deployments.ts";
 import { getComparisonProfile } from "../../comparison/system-profiles.ts";
 import { prepare } from "../../engine/runner/prepare.ts";
 import { type Case, type Scenario, scenario } from "../../engine/scenario.ts";
+import { fileEditors } from "../../engine/study/edit-scenario.ts";
 import type { ScenarioOrigin } from "../../engine/study/variants.ts";
 import { isObject } from "../parsing.ts";
 import { assignClients } from "../tables/table-topology.ts";
@@ -76,7 +77,9 @@ export async function parseScenario(
   const parsed = await parseScenarioFile(text, options);
   const notes = formatNotes(parsed.notes);
   for (const note of notes) options.onNote?.(note);
-  return attachNotes(parsed.scenario, notes);
+  const built = attachNotes(parsed.scenario, notes);
+  fileEditors.set(built, async (edits) => (await parseScenarioFile(text, options, edits)).scenario);
+  return built;
 }
 
 export const attachNotes = (built: Scenario, notes: readonly string[]): Scenario => ({

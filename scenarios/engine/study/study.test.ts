@@ -1,0 +1,43 @@
+import test from "ava";
+import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
+import { simulate } from "../testing/simulate.ts";
+import { type StudyOptions, study } from "./study.ts";
+
+const head = "systems: dynamodb-partition\nworkload: { rate: 10/s }\nduration: 4s\n";
+const withCrash = (length: string) =>
+  `${head}faults: [{ at: 1s, crash: leader, for: ${length} }]\n`;
+
+test("each point has the metrics of the edited file, and its baseline those without faults", async (t) => {
+  const file = `${withCrash("1s")}seeds: 5..6\nvary: { faults.0.for: [500ms, 2s] }`;
+  const { points, columns, verdict } = await study(await parseScenario(file), { baseline: true });
+  t.is(verdict, "holds");
+  t.is(points.length, 4);
+  for (const [index, { values, baseline }] of points.entries()) {
+    const edited = await parseScenario(baseline ? head : withCrash(values["faults.0.for"]!));
+    t.deepEqual(columns[index]!.seeds, [5, 6]);
+    for (const [name, { value }] of Object.entries(
+      simulate(edited, { seed: 6 }).cases[0]!.measures,
+    ))
+      t.is(columns[index]!.metrics[name]?.[1], value, name);
+  }
+});
+
+test("an unmet expectation shows in the verdict", async (t) => {
+  const scenario = await parseScenario(`${withCrash("2s")}expect: { maxOutage: 10ms }`);
+  t.is((await study(scenario, { seeds: 1 })).verdict, "broken");
+});
+
+test("invalid options are rejected before the first run", async (t) => {
+  const scenario = await parseScenario(head);
+  const reject = (options: StudyOptions, message: RegExp, source = scenario) =>
+    t.throwsAsync(study(source, { ...options, onProgress: () => t.fail() }), {
+      instanceOf: RangeError,
+      message,
+    });
+  await reject({ vary: { "workload.rate": ["5/s", "fast"] } }, /^with workload.rate=fast: /);
+  await reject({ vary: { leaderLeese: ["1s"] } }, /leaderLease/);
+  await reject({ vary: { leaderLease: "1s" as never } }, /expected lists/);
+  await reject({ vary: { duration: ["1s"] } }, /as parseScenario returned it/, { ...scenario });
+  await reject({ seeds: [1, 1] }, /distinct seeds/);
+  await reject({ baseline: true }, /has none/);
+});

@@ -1,0 +1,55 @@
+import type { SearchEvidence } from "../../../properties/evidence.ts";
+import type { RunResult } from "../../../properties/result.ts";
+import { counted } from "../../../sim/parts/counted.ts";
+import type { Scenario } from "../scenario.ts";
+import { SearchTotals, seedOutcome } from "../search-verdict.ts";
+
+/** The seed loop of `study`, `everySeedHolds` and `fuzz`. It has the verdict rule of the commands. */
+export class SeedSearch {
+  readonly totals = new SearchTotals();
+  readonly seeds: readonly number[];
+  private readonly name: string;
+  /** For each undecided check, a sentence about its first occurrence. */
+  private readonly undecided = new Map<string, string>();
+
+  /** @param seeds the number of seeds, starting at the scenario's first, or a list of seeds */
+  constructor({ name, seeds: { first } }: Scenario, seeds: number | readonly number[]) {
+    this.name = name;
+    this.seeds =
+      typeof seeds === "number"
+        ? Array.from({ length: seeds }, (_, index) => first + index)
+        : seeds;
+    if (this.seeds.length === 0)
+      throw new RangeError(`expected at least one seed for ${name}, got 0`);
+  }
+
+  /** Yields each result, and keeps only the totals. */
+  *run(runSeed: (seed: number) => RunResult): Generator<RunResult> {
+    for (const seed of this.seeds) {
+      const result = runSeed(seed);
+      this.totals.add(seedOutcome(result));
+      for (const each of result.cases) {
+        for (const { name, expected, verdict, reason } of each.properties) {
+          if (expected !== "holds" || verdict !== "unknown" || this.undecided.has(name)) continue;
+          const place = `seed ${seed} of ${this.name} (${each.name})`;
+          this.undecided.set(name, `The result of ${name} is unknown on ${place}: ${reason}.`);
+        }
+      }
+      yield result;
+    }
+  }
+
+  /** @throws Error if the verdict is unknown */
+  requireConclusive(): SearchEvidence {
+    const { verdict, evidence, blocked, idle, emptyReason } = this.totals.decide();
+    if (verdict !== "unknown") return evidence;
+    for (const [check, sentence] of this.undecided)
+      if (blocked === 0 || check !== "system-checked") throw new Error(sentence);
+    const [neverFailed] = idle;
+    throw new Error(
+      neverFailed === undefined
+        ? `The result of ${this.name} is unknown: ${emptyReason ?? "no check was expected to pass."}`
+        : `${neverFailed.property} (${neverFailed.case}) of ${this.name} was expected to fail on one of ${counted(this.seeds.length, "seed")}, and did not.`,
+    );
+  }
+}

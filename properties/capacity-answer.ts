@@ -270,6 +270,11 @@ function composeAnswer(
       `The stream consumer falls behind ${formatStart(fallsBehindAt)} and does not catch up.`,
     );
   }
+  if (plan?.placementRisk !== undefined) {
+    parts.push(
+      `Throttling depends on which keys share a partition: about ${Math.round(100 * plan.placementRisk)}% of the possible placements overload one at the peak rate, until it splits.`,
+    );
+  }
   if (!isCostFirst) parts.push(...cost);
   return { isYes, sentence: parts.join(" ") };
 }

@@ -39,6 +39,8 @@ export interface CapacityPlan {
   readonly resources: readonly PlannedResource[];
   /** The busiest partition keys, with the highest utilization first. */
   readonly hotKeys: readonly HotKey[];
+  /** The share of key placements that overload a partition. Absent if nearly all or none do. */
+  readonly placementRisk?: number;
   /** The GSIs whose backlog is growing at the end, but has not yet throttled the table. */
   readonly laggingIndexes?: readonly string[];
   /** Absent if the table has no stream consumer. */

@@ -69,9 +69,10 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
       ? getComparisonProfile(system).fitZones?.(zones, getSettingValues(system))
       : undefined;
   const { topology: deployedTopology = shared.topology } = deployed;
-  const { timerPhases, warmStart } = scenario.topology;
+  const { timerPhases, placement, warmStart } = scenario.topology;
   const topology = {
     ...deployedTopology,
+    ...(placement && { placement }),
     ...(timerPhases && { timerPhases }),
     ...(warmStart !== undefined && { warmStart }),
     zones: resized?.zones ?? deployedTopology.zones,

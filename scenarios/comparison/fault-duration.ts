@@ -12,6 +12,7 @@ import { endOfWorkload } from "../../sim/faults/fault-interval.ts";
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import { withFixedLeaders } from "../engine/placement.ts";
 import { type Assembled, listDerivedFaults } from "../engine/runner/assemble.ts";
 import { prepare } from "../engine/runner/prepare.ts";
 import type { Scenario } from "../engine/scenario.ts";
@@ -78,7 +79,8 @@ export function extendLeaderFault(
 /** Searches the scenario's own faults, which precede the random ones in a run's schedule. */
 function findPlannedLeaderFault(scenario: Scenario, plannedCount: number, seed: number) {
   const cases = [findBaseCase(scenario)];
-  const { assembled } = prepare({ ...scenario, cases }, { seed, changes: {} })[0]!;
+  const topology = withFixedLeaders(scenario.topology);
+  const { assembled } = prepare({ ...scenario, topology, cases }, { seed, changes: {} })[0]!;
   const planned = listDerivedFaults(assembled, (index) => index < plannedCount);
   const { storage, zoneOf } = findFaultTargets(assembled.deployment.machines, []);
   const leader = storage.find((name) => zoneOf.get(name) === findLeaderZone(scenario));

@@ -10,6 +10,7 @@ import type {
 } from "../../properties/comparison-result.ts";
 import { type Cut, cut } from "../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import { withFixedLeaders } from "../engine/placement.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import type { Script } from "../engine/shrinking/script.ts";
 import { listedSystems } from "../systems/databases.ts";
@@ -44,7 +45,8 @@ export function planTradeOffs(
   contenders: readonly Contender[],
   options: CompareOptions,
 ): ColumnPlan<TradeOffs> {
-  const faultFree = withoutFaults(withoutColumnLevels(scenario));
+  const topology = withFixedLeaders(scenario.topology);
+  const faultFree = withoutFaults(withoutColumnLevels({ ...scenario, topology }));
   const normal = planComparison(faultFree, contenders, options, scenario);
   const columns = contenders.map((contender) => setUpColumn(faultFree, contender));
   const duration = computeFaultDuration(listTimedSystems(columns, options));

@@ -17,6 +17,7 @@ const topologyKeys = {
   timerPhases: true,
   preloadsOnlyTables: true,
   halfOpenResponses: true,
+  placement: true,
   withinZone: true,
   acrossZones: true,
   pairs: true,

@@ -42,9 +42,13 @@ export interface Topology {
   readonly preloadsOnlyTables?: boolean;
   /** A restarted client loses each server's first direct response, as up to version 0.3.0. */
   readonly halfOpenResponses?: boolean;
+  /** The seed places keys and initial leaders ("random"), or only keys. Default "fixed". */
+  readonly placement?: "random" | "random-keys" | "fixed";
   /** The zones of each Region, by the name that users know, such as "us-east-1". */
   readonly regions?: Readonly<Record<string, readonly string[]>>;
 }
+
+export const placementModes = ["random", "random-keys", "fixed"] as const;
 
 export const transports = ["connections", "datagrams"] as const;
 
@@ -254,11 +258,16 @@ export function withCaseSetup(scenario: Scenario, scenarioCase: CaseSetup): Scen
   const { transport, fullMesh, warmStart, timerPhases, preloadsOnlyTables, halfOpenResponses } =
     scenario.topology;
   const inherited = omitUndefined({ transport, fullMesh, preloadsOnlyTables, halfOpenResponses });
+  const { placement } = scenario.topology;
   const hasOnlyTenants = topology?.zones.every(({ clients = 0 }) => clients === 0);
   return {
     ...(hasOnlyTenants ? withoutWorkload : scenario),
     ...(topology && {
-      topology: { ...inherited, ...topology, ...omitUndefined({ timerPhases, warmStart }) },
+      topology: {
+        ...inherited,
+        ...topology,
+        ...omitUndefined({ placement, timerPhases, warmStart }),
+      },
     }),
     ...omitUndefined({ settle, drain }),
     ...(readsBackWrites && { readsBackWrites }),

@@ -62,6 +62,7 @@ const release030: ReleaseAdapter = {
       warmStart: false,
       timerPhases: "fixed",
       halfOpenResponses: true,
+      placement: "fixed",
       // A user's own system already received its initial items.
       preloadsOnlyTables: scenario.cases.every(({ system }) => findListedSystem(system.name)),
     },

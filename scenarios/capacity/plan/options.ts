@@ -52,8 +52,10 @@ export interface PlanOptions extends PlanDemand {
   readonly settings?: Readonly<Record<string, string>> | undefined;
   /** @deprecated Use `settings`. */
   readonly changes?: Readonly<Record<string, string>> | undefined;
-  /** Chooses how long each partition split takes. Default: 1. */
+  /** Chooses the placement of keys, as in a run, and how long each partition split takes. Default: 1. */
   readonly seed?: number | undefined;
+  /** As `Topology.placement`. Default: "random". */
+  readonly placement?: "random" | "random-keys" | "fixed" | undefined;
   /** Default: the prices of us-east-1. */
   readonly prices?: RegionalPrices | undefined;
 }
@@ -64,6 +66,7 @@ export const planKeys: OptionKeys<PlanOptions> = {
   scale: true,
   settings: true,
   seed: true,
+  placement: true,
   prices: true,
   table: describedTableKeys,
   workload: workloadKeys,

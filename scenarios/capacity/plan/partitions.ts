@@ -48,14 +48,18 @@ export interface PartitionMap {
   maxSharedWriteShare: number;
 }
 
-export function createPartitionMap(keys: readonly PopularKey[], count: number): PartitionMap {
+export function createPartitionMap(
+  keys: readonly PopularKey[],
+  count: number,
+  salt?: string,
+): PartitionMap {
   const even = {
     read: Math.max(0, 1 - sumBy(keys, ({ read }) => read)),
     write: Math.max(0, 1 - sumBy(keys, ({ write }) => write)),
   };
   const groups = Array.from({ length: count }, (): PlacedKey[] => []);
   const placed = keys.map(({ name, read, write, parts, fromHotItems = 0 }) => {
-    const position = computeHashSpaceFraction({ from: "", to: getCachedKeyHash(name) });
+    const position = computeHashSpaceFraction({ from: "", to: getCachedKeyHash(name, salt) });
     return { name, read, write, parts, fromHotItems, position };
   });
   for (const key of placed.sort((left, right) => left.position - right.position)) {

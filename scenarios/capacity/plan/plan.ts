@@ -6,6 +6,7 @@
 import type { CapacityPlan, HotKey, StreamBacklog } from "../../../properties/capacity-plan.ts";
 import { defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import { validateOptions } from "../../../sim/parts/options.ts";
+import { drawPlacement } from "../../engine/placement.ts";
 import { applyTableOverrides } from "../../inputs/workload/table-overrides.ts";
 import { parseWorkloadFlags } from "../../inputs/workload/workload-flag-parser.ts";
 import { listAssumptions } from "./assumptions.ts";
@@ -13,6 +14,7 @@ import { billPlan, listPriceAssumptions } from "./bill.ts";
 import { listCaveats } from "./caveats.ts";
 import { listReachedLimits, roundRate } from "./limits.ts";
 import { type PlanOptions, planKeys, resolveInput } from "./options.ts";
+import { estimatePlacementRisk } from "./placement-risk.ts";
 import { summarizeRecordedThrottling } from "./recorded-limits.ts";
 import type { Resource } from "./resource.ts";
 import { chooseWindow, toCapacitySeries } from "./series.ts";
@@ -48,7 +50,8 @@ export function planVariation(
   const given = buildTraffic(input);
   const traffic = { ...given, timeline: vary(given.timeline) };
   const table = scaleToFirstRate(input, traffic);
-  const state = createPlanState({ ...input, table }, traffic, seed);
+  const { keySalt } = drawPlacement({ placement: options.placement ?? "random" }, seed);
+  const state = createPlanState({ ...input, table }, traffic, seed, keySalt);
   simulate(state);
 
   const { ends } = traffic.timeline;
@@ -69,6 +72,8 @@ export function planVariation(
   const isOnDemand = writes.throughput.growth !== undefined;
   const mode = isOnDemand ? "on-demand" : "provisioned";
   const costs = billPlan(state, { length, mode, prices, described });
+  // Recorded metrics already reflect the placement of the real table.
+  const placementRisk = traffic.recorded ? undefined : estimatePlacementRisk(resources);
   return {
     table: table.name,
     mode,
@@ -93,6 +98,7 @@ export function planVariation(
       recordedThrottling: traffic.recorded.throttling,
       unobserved: traffic.recorded.unobserved,
     }),
+    ...(placementRisk && { placementRisk }),
     laggingIndexes: listLaggingIndexes(state),
     ...(state.stream && { stream: describeStream(state) }),
     storedBytes: { start, end },

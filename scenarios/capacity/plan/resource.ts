@@ -58,13 +58,14 @@ export function computeReadLimit(config: Config, strongShare: number): number {
 export function createResource(
   { strongShare, start, ...identity }: ResourceOptions,
   config: Config,
+  salt?: string,
 ): Resource {
   const { spec, keys } = identity;
   const initialPartitions = countInitialPartitions(spec);
   return {
     ...identity,
     hottest: { read: findHottest(keys, "read"), write: findHottest(keys, "write") },
-    partitions: createPartitionMap(keys, initialPartitions),
+    partitions: createPartitionMap(keys, initialPartitions, salt),
     initialPartitions,
     read: createThroughput(spec, "read", config, computeReadLimit(config, strongShare), start),
     write: createThroughput(spec, "write", config, config.partitionWriteLimit, start),

@@ -62,11 +62,16 @@ export interface Moment {
   readonly capacities: readonly ByDirection[];
 }
 
-export function createPlanState(input: PlanInput, traffic: Traffic, seed: number): PlanState {
+export function createPlanState(
+  input: PlanInput,
+  traffic: Traffic,
+  seed: number,
+  salt?: string,
+): PlanState {
   const { table, config, client, workload } = input;
   const { regions: _regions, strong: _strong, ...inOneRegion } = table;
   const specs = listSpecs(input, inOneRegion, traffic);
-  const resources = createResources(input, specs, traffic);
+  const resources = createResources(input, specs, traffic, salt);
   const updates = evaluateTableChanges(
     listTableChanges(inOneRegion),
     new Map(specs.map((spec) => [spec.name, spec])),
@@ -127,6 +132,7 @@ function createResources(
   { table, config }: PlanInput,
   specs: readonly TableSpec[],
   traffic: Traffic,
+  salt: string | undefined,
 ) {
   const gsis = table.indexes.filter(({ kind }) => kind === "global");
   const start = table.start ?? (traffic.recorded && "in-service");
@@ -136,7 +142,7 @@ function createResources(
       ? { kind: "gsi" as const, name: gsi.name, index: table.indexes.indexOf(gsi), strongShare: 0 }
       : { kind: "table" as const, name: table.name, index: -1, strongShare: traffic.strongShare };
     const keys = traffic.keys[position]!;
-    const resource = createResource({ ...identity, spec, keys, start }, config);
+    const resource = createResource({ ...identity, spec, keys, start }, config, salt);
     if (table.start === undefined) matchRecordedBurst(resource, position, traffic);
     matchRecordedPartitions(resource, position, traffic);
     return resource;

@@ -59,7 +59,7 @@ function createScenario(
     },
 
     ...deployment,
-    topology: { warmStart: true, timerPhases: "random", ...topology },
+    topology: { warmStart: true, placement: "random", timerPhases: "random", ...topology },
     ...clients,
     faults: [],
     duration: seconds(10),

@@ -1,6 +1,7 @@
 /** Replaces the faults of any scenario. See `modifyCase` for the checks that stay on. */
 
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { fitPlacementToFaults } from "../placement.ts";
 import type { Case, Scenario } from "../scenario.ts";
 import { withoutControlRuns } from "./main-cases.ts";
 import { isRequiredCase, modifyCase } from "./modified-case.ts";
@@ -8,7 +9,8 @@ import { isBrokenOnPurpose } from "./under-random-faults.ts";
 
 export function replaceFaults(scenario: Scenario, faults: readonly FaultSpec[]): Scenario {
   const { swarm: _, priorities: __, ...rest } = withoutControlRuns(scenario);
-  return { ...rest, faults, cases: rest.cases.map(withoutOwnFaults) };
+  const topology = fitPlacementToFaults(rest.topology, faults);
+  return { ...rest, topology, faults, cases: rest.cases.map(withoutOwnFaults) };
 }
 
 /**

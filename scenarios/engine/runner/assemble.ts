@@ -20,6 +20,7 @@ import type { Deployment, System } from "../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import type { NetworkSpec, Placement } from "../../../sim/kernel/topology.ts";
 import { suggestNearest } from "../../../sim/parts/nearest.ts";
+import { drawPlacement } from "../placement.ts";
 import {
   type Case,
   defaultSettle,
@@ -137,6 +138,7 @@ export function assemble(
       "mix" in each && [each.queries, each.scans].some((pages) => pages?.index && pages.filterBy),
   );
   const servers = system.deploy({
+    ...drawPlacement(topology, seed),
     filtersIndexes,
     zones,
     clients,

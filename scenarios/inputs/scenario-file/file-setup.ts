@@ -4,6 +4,7 @@ import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../sim/parts/duration-text.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
+import { fitPlacementToFaults } from "../../engine/placement.ts";
 import { describeImplicitTable } from "../tables/implicit-table.ts";
 import { parseWorkloadFlags } from "../workload/workload-flag-parser.ts";
 import { workloadOptions } from "../workload/workload-options.ts";
@@ -54,6 +55,7 @@ export function readFileSetup(file: Entry, readTableFile?: TableReader): FileSet
   const { sortKey, transactions } = describeImplicitTable([load.workload]);
   if (!table.isImplicit && table.sortKey === undefined)
     load.fields.sortKeys?.fail("the table has no sort key: add sortKey to table", "key");
+  const layout = withDefaultPlacement(regional.layout, faults);
   return {
     fields,
     table: {
@@ -62,11 +64,18 @@ export function readFileSetup(file: Entry, readTableFile?: TableReader): FileSet
       ...(transactions && { transactions }),
       notes: [...(table.notes ?? []), ...describeDefaults(table, load)],
     },
-    layout: clients === undefined ? regional.layout : withClientCount(regional.layout, clients),
+    layout: clients === undefined ? layout : withClientCount(layout, clients),
     load,
     faults,
     actions,
   };
+}
+
+function withDefaultPlacement(layout: FileTopology, faults: readonly FileFault[]): FileTopology {
+  if (layout.topology.placement !== undefined) return layout;
+  const placement = layout.leader === undefined ? "random" : "random-keys";
+  const specs = faults.map(({ spec }) => spec);
+  return { ...layout, topology: fitPlacementToFaults({ ...layout.topology, placement }, specs) };
 }
 
 /** Notes the assumed workload options. A file with a table uses the defaults of `my-table`. */

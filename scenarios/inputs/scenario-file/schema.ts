@@ -4,7 +4,7 @@
  */
 
 import { leadPictures } from "../../../properties/lead.ts";
-import { transports } from "../../engine/scenario.ts";
+import { placementModes, transports } from "../../engine/scenario.ts";
 import { systemNames } from "../../systems/databases.ts";
 import { workloadOptions } from "../workload/workload-options.ts";
 import { faultDefinitions, faultSchema } from "./fault-schema.ts";
@@ -78,6 +78,11 @@ export const topologySchema = {
     timerPhases: {
       description: "Whether the seed sets the phase of periodic timers (random, the default).",
       enum: ["random", "fixed"],
+    },
+    placement: {
+      description:
+        "What the seed places: keys and initial leaders (random), only keys, or nothing.",
+      enum: placementModes,
     },
     transport: {
       description:

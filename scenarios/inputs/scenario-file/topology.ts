@@ -9,7 +9,7 @@ import type { Zone } from "../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
 import { betweenRegions } from "../../../sim/systems/dynamodb/hardware.ts";
-import { type Topology, transports } from "../../engine/scenario.ts";
+import { placementModes, type Topology, transports } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
 import { type Entry, suggest } from "./entry.ts";
 import { limits } from "./limits.ts";
@@ -64,7 +64,7 @@ export function readTopology(
   tableRegions?: readonly FileZone[],
 ): FileTopology {
   const fields = entry?.fields(topologySchema) ?? {};
-  const { roundTrip, replicationFactor, leader, transport } = fields;
+  const { roundTrip, replicationFactor, leader, placement, transport } = fields;
   const [zoneList, another] = [fields.zones, fields.regions, fields.dataCenters].filter(Boolean);
   another?.fail(`topology has both ${zoneList!.key} and ${another.key}: expected only one`, "key");
   if (tableRegions !== undefined)
@@ -99,6 +99,7 @@ export function readTopology(
     warmStart: true,
     timerPhases:
       fields.timerPhases?.oneOf(["random", "fixed"] as const, "random or fixed") ?? "random",
+    ...(placement && { placement: placement.oneOf(placementModes, "a placement mode") }),
     ...(transport && { transport: transport.oneOf(transports, "connections or datagrams") }),
     ...(hasDataCenters && { regions: Object.fromEntries(names.map((name) => [name, [name]])) }),
     ...(hasDataCenters && !fields.dataCenters && { acrossZones: betweenRegions.near }),

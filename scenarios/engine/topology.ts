@@ -1,0 +1,35 @@
+import type { Distribution } from "../../sim/kernel/random/distribution.ts";
+import type { Zone } from "../../sim/kernel/system.ts";
+
+export interface Topology {
+  readonly zones: readonly Zone[];
+  /** One-way delay of a message. */
+  readonly withinZone: Distribution;
+  readonly acrossZones: Distribution;
+  /** One-way delays for specific pairs of zones, which override `acrossZones`. */
+  readonly pairs?: Readonly<Record<string, Distribution>>;
+  /** Bytes per second of one link. */
+  readonly bandwidth?: number;
+  /** Replaces the system's own choice between TCP connections and datagrams. */
+  readonly transport?: Transport;
+  /** Servers exchange heartbeats even if they share no data, as they did up to version 0.2.0. */
+  readonly fullMesh?: boolean;
+  /** The cluster is already serving at time 0, as in every scenario file. By default, it boots then. */
+  readonly warmStart?: boolean;
+  /** "random": the seed sets the phase of periodic timers, as in scenario files. Default "fixed". */
+  readonly timerPhases?: "random" | "fixed";
+  /** Only a workload that names its table gets initial items, as up to version 0.3.0. */
+  readonly preloadsOnlyTables?: boolean;
+  /** A restarted client loses each server's first direct response, as up to version 0.3.0. */
+  readonly halfOpenResponses?: boolean;
+  /** The seed places keys and initial leaders ("random"), or only keys. Default "fixed". */
+  readonly placement?: "random" | "random-keys" | "fixed";
+  /** The zones of each Region, by the name that users know, such as "us-east-1". */
+  readonly regions?: Readonly<Record<string, readonly string[]>>;
+}
+
+export const placementModes = ["random", "random-keys", "fixed"] as const;
+
+export const transports = ["connections", "datagrams"] as const;
+
+export type Transport = (typeof transports)[number];

@@ -63,6 +63,7 @@ export function addFileOptions(
     .map(({ name, value }) => [name, value]);
   return {
     ...options,
+    ...(scenario.topology.placement === "fixed" && { placement: "fixed" }),
     table: { ...table, indexes: table.indexes.map(({ addedAt: _, ...index }) => index) },
     load: (workload ?? metrics) ? load : { ...timed, ...load },
     changes: { ...Object.fromEntries(settings), ...omitEdits(changes ?? {}, scenario.file) },

@@ -4,7 +4,7 @@
  */
 
 import type { SweepUnit } from "../cli/commands/sweep/plan.ts";
-import { openLocalWorkers } from "../cli/commands/sweep/pool.ts";
+import { openLocalWorkers } from "../cli/commands/sweep/sweep-workers.ts";
 import type { SweepTiming } from "./sweep.ts";
 
 const [runs, jobs] = process.argv.slice(2).map(Number) as [number, number];
@@ -15,7 +15,8 @@ const units = Array.from(
 const scenarios = new URL("../scenarios/catalog/", import.meta.url);
 const started = process.hrtime.bigint();
 let events = 0;
-const runners = await openLocalWorkers({ scenarios }, { changes: {}, for: "2s" }, jobs);
+const io = { scenarios, directory: process.cwd(), now: () => new Date() };
+const runners = await openLocalWorkers(io, { sharedOptions: { changes: {}, for: "2s" } }, jobs);
 await runners.runAll(units, {
   shouldStart: () => true,
   onResult(line) {

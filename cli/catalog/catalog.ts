@@ -27,13 +27,15 @@ export async function loadAllScenarios(io: Pick<Io, "scenarios">): Promise<reado
   return found;
 }
 
-interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" | "renameSystem">> {
+export interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" | "renameSystem">> {
   /** The systems that will run, if the user chose them. */
   readonly systems?: readonly string[] | undefined;
   /** The values of `--set`. Those with a path replace values of a YAML or JSON file. */
   readonly changes?: Readonly<Record<string, string>>;
   /** The command runs a file's `vary`. Otherwise, a note says that it does not. */
   readonly usesVary?: boolean;
+  /** The content of a YAML or JSON file on another machine. No local file is read. */
+  readonly text?: string | undefined;
 }
 
 /**
@@ -57,9 +59,9 @@ export async function findScenario(
     const { findFuzzScenario } = await import("../commands/fuzz/fuzz-target.ts");
     return findFuzzScenario(io.directory, name.slice(fuzzPrefix.length));
   }
-  if (isDataFile(name) && io.directory !== undefined) {
+  if (isDataFile(name) && (io.directory ?? options.text) !== undefined) {
     const { loadDataFile } = await import("./user-scenario/load-data-file.ts");
-    return loadDataFile(io.directory, name, io.err, options.fileOptions, options);
+    return loadDataFile(io.directory ?? "", name, io.err, options.fileOptions, options);
   }
   if (isFile(name) && io.directory !== undefined) return loadUserScenario(io.directory, name);
   const currentName = resolveScenarioAlias(name);

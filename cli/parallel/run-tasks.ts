@@ -5,23 +5,38 @@
 
 import { setImmediate } from "node:timers/promises";
 import { MessageChannel } from "node:worker_threads";
+import type { ThreadPool } from "../commands/sweep/pool.ts";
+import { untilInterrupted } from "../interruption.ts";
 import type { Io } from "../io.ts";
 import type { Parallelism } from "../options/jobs.ts";
 import { claimTask, type TaskList, type TaskQueue, type TaskReport } from "./task-list.ts";
 import { countWorkers } from "./worker-count.ts";
 
+export type TaskIo = Pick<
+  Io,
+  "scenarios" | "directory" | "now" | "readCpuTime" | "receivesSignals"
+>;
+
 /**
  * Yields the results in task order, and throws the error of the first task that fails. Neither
  * depends on the number of jobs.
+ *
+ * @param pool performs all tasks, and stays open so that its threads are warm for the next list
  */
 export async function* runTasks<Result>(
-  io: Io,
+  io: TaskIo,
   parallelism: Parallelism,
   tasks: TaskList<Result>,
+  pool?: ThreadPool,
 ): AsyncGenerator<Result> {
-  const scheduler = new TaskScheduler(io, parallelism, tasks);
+  const scheduler = new TaskScheduler(io, parallelism, tasks, pool);
   try {
-    for (let index = 0; index < tasks.count; index += 1) yield await scheduler.takeResult(index);
+    for (let index = 0; scheduler.hasTask(index); index += 1) {
+      const outcome = await scheduler.takeOutcome(index);
+      if (outcome === undefined) return;
+      yield await outcome();
+      if (tasks.interruption !== undefined) await setImmediate();
+    }
   } finally {
     await scheduler.close();
   }
@@ -31,18 +46,26 @@ export async function* runTasks<Result>(
 type Outcome<Result> = () => Result | Promise<Result>;
 
 class TaskScheduler<Result> {
-  private readonly io: Io;
+  private readonly io: TaskIo;
   private readonly parallelism: Parallelism;
   private readonly tasks: TaskList<Result>;
   private readonly startTime: number;
   private queue: TaskQueue;
   private readonly outcomes = new Map<number, Outcome<Result>>();
+  private readonly pool: ThreadPool | undefined;
+  private readonly keepsMainThreadFree: boolean;
+  /** The number of tasks that have started or may still start. */
+  private limit: number;
   private finished = 0;
   private stopWorkers: (() => Promise<void>) | undefined;
   private workerFailure: { readonly error: unknown } | undefined;
   private wake = (): void => {};
 
-  constructor(io: Io, parallelism: Parallelism, tasks: TaskList<Result>) {
+  constructor(io: TaskIo, parallelism: Parallelism, tasks: TaskList<Result>, pool?: ThreadPool) {
+    this.pool = pool;
+    this.keepsMainThreadFree =
+      pool !== undefined || Boolean(tasks.interruption && io.receivesSignals);
+    this.limit = tasks.count;
     this.io = io;
     this.parallelism = parallelism;
     this.tasks = tasks;
@@ -50,28 +73,42 @@ class TaskScheduler<Result> {
     this.queue = { count: tasks.count, next: new BigInt64Array(new SharedArrayBuffer(8)) };
   }
 
-  /** Performs tasks on the main thread until this one has finished on any thread. */
-  async takeResult(index: number): Promise<Result> {
-    await this.startWorkersIfUseful(index);
-    while (!this.outcomes.has(index)) {
+  hasTask(index: number): boolean {
+    const next = Number(Atomics.load(this.queue.next, 0));
+    if (next < this.limit && this.tasks.shouldStart?.(next) === false) this.closeQueue();
+    return index < this.limit && !this.tasks.interruption?.aborted;
+  }
+
+  /** Works or waits until the task has finished on any thread. Returns undefined if interrupted. */
+  async takeOutcome(position: number): Promise<Outcome<Result> | undefined> {
+    await this.startWorkersIfUseful(position);
+    const { isUnordered, interruption } = this.tasks;
+    while (isUnordered ? this.outcomes.size === 0 : !this.outcomes.has(position)) {
+      if (interruption?.aborted) return undefined;
       if (this.workerFailure !== undefined) throw this.workerFailure.error;
-      const claimedIndex = claimTask(this.queue);
+      const claimedIndex = this.keepsMainThreadFree ? undefined : claimTask(this.queue);
       await (claimedIndex === undefined ? this.waitForOutcome() : this.perform(claimedIndex));
       // Lets the workers' reports arrive.
       if (this.stopWorkers !== undefined) await setImmediate();
     }
-    const outcome = this.outcomes.get(index)!;
+    const index = isUnordered ? this.outcomes.keys().next().value! : position;
+    const outcome = this.outcomes.get(index);
     this.outcomes.delete(index);
-    return outcome();
+    return outcome;
+  }
+
+  private closeQueue(): void {
+    const { next, count } = this.queue;
+    this.limit = Math.min(this.limit, Number(Atomics.exchange(next, 0, BigInt(count))));
   }
 
   async close(): Promise<void> {
-    const { next, count } = this.queue;
-    const startedCount = Math.min(count, Number(Atomics.exchange(next, 0, BigInt(count))));
+    this.closeQueue();
     // After an error, let the started tasks finish, because they may be writing files.
     while (
       !this.tasks.canAbandon &&
-      this.finished < startedCount &&
+      !this.tasks.interruption?.aborted &&
+      this.finished < this.limit &&
       this.workerFailure === undefined
     ) {
       await this.waitForOutcome();
@@ -94,14 +131,16 @@ class TaskScheduler<Result> {
     if (this.stopWorkers !== undefined) return;
     const { count, estimates, kind, input, run } = this.tasks;
     const spentMs = this.readTime() - this.startTime;
-    const threads = countWorkers(this.parallelism, { count, estimates, done, spentMs });
+    const threads = this.keepsMainThreadFree
+      ? Math.min(this.parallelism.jobs, count)
+      : countWorkers(this.parallelism, { count, estimates, done, spentMs });
     if (threads <= 0) return;
     const { openPool } = await import("../commands/sweep/pool.ts");
-    const pool = await openPool(threads);
+    const pool = this.pool ?? (await openPool(threads));
     const channels = Array.from({ length: threads }, () => new MessageChannel());
-    this.stopWorkers = () => {
+    this.stopWorkers = async () => {
       for (const { port1 } of channels) port1.close();
-      return pool.destroy();
+      if (pool !== this.pool) await pool.destroy();
     };
     const order = estimates && orderLongestFirst(estimates, Number(this.queue.next[0]));
     this.queue = { ...this.queue, order };
@@ -125,9 +164,8 @@ class TaskScheduler<Result> {
   }
 
   private waitForOutcome(): Promise<void> {
-    return new Promise((resolve) => {
-      this.wake = resolve;
-    });
+    const woken = new Promise<void>((resolve) => (this.wake = resolve));
+    return untilInterrupted(woken, this.tasks.interruption);
   }
 
   private readTime(): number {

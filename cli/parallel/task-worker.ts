@@ -12,7 +12,7 @@ const factories: Readonly<Record<TaskAssignment["kind"], () => Promise<RunnerFac
   seeds: async () => (await import("../commands/compare/run-comparison.ts")).loadSeedRunner,
   site: async () => (await import("../commands/site/page-tasks.ts")).createPageRunner,
   claims: async () => (await import("../commands/run/claim-tasks.ts")).loadClaimRunner,
-  "seed-range": async () => (await import("../commands/run/seed-range.ts")).loadSeedRangeRunner,
+  sweep: async () => (await import("../commands/sweep/run-unit.ts")).createUnitRunner,
   bugs: async () => (await import("../commands/bugs/bug-tasks.ts")).loadBugRunner,
 };
 

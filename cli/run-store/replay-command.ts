@@ -1,3 +1,4 @@
+import type { Variation } from "../../properties/study/study-types.ts";
 import type { SeedRange } from "../options/seed.ts";
 import { splitSystemSuffix } from "../options/system-flag.ts";
 import { formatWorkloadArgs } from "../options/workload/load-flags.ts";
@@ -79,7 +80,9 @@ interface SweepParameters {
   readonly scenarios: readonly string[];
   readonly seeds: SeedRange;
   /** The options that apply to every run of the sweep. */
-  readonly manner: ReplayOptions;
+  readonly manner: RunOptions;
+  readonly vary?: Variation;
+  readonly baseline?: true;
   readonly coverage?: true;
   readonly untilPlateau?: number;
   readonly guided?: true;
@@ -93,11 +96,13 @@ export function formatSweepCommand({
   manner: sharedOptions,
   ...plan
 }: SweepParameters): string {
-  const { coverage, untilPlateau, guided, shard } = plan;
+  const { coverage, untilPlateau, guided, shard, vary = {}, baseline } = plan;
+  // Only `run` has --workload and --check.
+  const command = (sharedOptions.workload ?? sharedOptions.mode) ? "run" : "sweep";
   const args = [
     "npx",
     "quorate",
-    "sweep",
+    command,
     ...scenarios,
     "--seeds",
     `${seeds.first}..${seeds.last}`,
@@ -106,9 +111,12 @@ export function formatSweepCommand({
   else if (untilPlateau === undefined && coverage) args.push("--coverage");
   if (untilPlateau !== undefined) args.push("--until-plateau", String(untilPlateau));
   if (shard !== undefined) args.push("--shard", `${shard.index}/${shard.of}`);
-  return [...args, ...settingArgs(sharedOptions), ...optionArgs(sharedOptions)]
-    .map(shellQuote)
-    .join(" ");
+  for (const [name, values] of Object.entries(vary)) {
+    const quoted = values.map((value) => (/^[^[{].*,/.test(value) ? `"${value}"` : value));
+    args.push("--vary", `${name}=${quoted.join(",")}`);
+  }
+  if (baseline) args.push("--baseline");
+  return [...args.map(shellQuote), ...listQuotedOptions(sharedOptions)].join(" ");
 }
 
 const settingArgs = ({ changes }: ReplayOptions): readonly string[] =>

@@ -23,9 +23,8 @@ interface StudyTextOptions {
   readonly metrics?: readonly string[] | undefined;
   /** Shows all lead metrics of all points. */
   readonly verbose?: boolean | undefined;
+  readonly maxLines?: number | undefined;
 }
-
-const maxLines = 26;
 
 export function renderStudyOutcome(
   { outcome }: Pick<Study, "outcome">,
@@ -40,7 +39,7 @@ export function renderStudyOutcome(
 
 /** Renders the distributions, the result of `expect` and the command that replays the worst run. */
 export function renderStudy(study: Study, options: StudyTextOptions): string {
-  const { paint, width, formatReplay, verbose } = options;
+  const { paint, width, formatReplay, verbose, maxLines = 26 } = options;
   const { points, worst } = study;
   const expectations = describeExpectations(points).map((text) =>
     verbose || text.length <= 160

@@ -12,10 +12,10 @@ import {
   parseScenarioFile,
 } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
 import type { Io } from "../../io.ts";
-import type { Changes } from "../../options/settings.ts";
 import { readText } from "../../reading/text-file.ts";
 import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
+import type { LoadOptions } from "../catalog.ts";
 import { readScenarioText } from "./scenario-text.ts";
 
 interface LoadedFile {
@@ -40,21 +40,20 @@ export async function loadDataFile(
   path: string,
   err?: Io["err"],
   options: ParseScenarioOptions = {},
-  {
-    systems,
-    changes = {},
-    usesVary,
-  }: { systems?: readonly string[] | undefined; changes?: Changes; usesVary?: boolean } = {},
+  { systems, changes = {}, usesVary, text: remoteText }: LoadOptions = {},
 ): Promise<Scenario> {
   const textNotes: string[] = [];
   const location = resolve(directory, path);
-  const text = readScenarioText(location, path, textNotes);
+  const text = remoteText ?? readScenarioText(location, path, textNotes);
   const edits = selectPaths(changes);
-  const key = JSON.stringify([options, edits, path]);
+  const key = JSON.stringify([options, edits, location, path, remoteText === undefined]);
   let file = loaded.get(key);
   if (file === undefined || !isCurrent(file, location, text)) {
     const texts = new Map([[location, text]]);
-    const readTable = /\btable\b/.test(text) && (await createTableReader(dirname(location), texts));
+    const readTable =
+      remoteText === undefined &&
+      /\btable\b/.test(text) &&
+      (await createTableReader(dirname(location), texts));
     try {
       const parsed = await parseScenarioFile(
         text,
@@ -80,6 +79,13 @@ export async function loadDataFile(
   for (const note of [...textNotes, ...notes]) err?.write(`quorate: note: ${printable(note)}\n`);
   return attachNotes(file.scenario, notes);
 }
+
+/** Returns the text of a loaded scenario file, followed by those of the table files it refers to. */
+export const listLoadedTexts = (location: string): readonly string[] => [
+  ...new Map(
+    [...loaded.values()].flatMap(({ texts }) => (texts.has(location) ? [...texts] : [])),
+  ).values(),
+];
 
 async function selectNotes({ scenario, notes }: LoadedFile, systems: readonly string[]) {
   if (notes.every(({ system }) => system === undefined)) return notes;

@@ -14,7 +14,7 @@ import { type ExitCode, exitCode } from "../../exit-code.ts";
 import { watchInterruption } from "../../interruption.ts";
 import type { Io } from "../../io.ts";
 import { collect } from "../../options/settings.ts";
-import { runUntilInterrupted } from "../../parallel/interruptible-tasks.ts";
+import { runTasks } from "../../parallel/run-tasks.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { createPaint, getOutputWidth, type Paint, renderVerdict } from "../../terminal/terminal.ts";
@@ -163,9 +163,10 @@ async function searchForBugs(
   const options = { ...searchLimits, randomFaults: swarm, everyOrder: explore };
   const input = { names: bugs.map(({ name }) => name), options };
   const run = await loadBugRunner(io, input);
-  const tasks = { kind: "bugs", count: bugs.length, input, run } as const;
+  const interruption = watchInterruption(io);
+  const tasks = { kind: "bugs", count: bugs.length, input, run, interruption } as const;
   const reports: SearchedBug[] = [];
-  for await (const report of runUntilInterrupted(io, tasks, watchInterruption(io))) {
+  for await (const report of runTasks(io, { jobs: 1, isAutomatic: false }, tasks)) {
     const listed = bugs[reports.length]!;
     reports.push({ ...report, bug: listed.name, listed });
     const [falseAlarm] = report.falseAlarms;

@@ -12,6 +12,7 @@ import { describeSystemError, UsageError } from "../../usage-error.ts";
 import { mergeResults, type NamedResults } from "../sweep/merge-results.ts";
 import { readResults, writeResults } from "../sweep/results-file.ts";
 import { type Summary, summarizeSweep, sweepExitCode } from "../sweep/summary.ts";
+import { collectStudy, renderSweepStudy } from "../sweep/sweep-study.ts";
 import {
   renderFailureGroups,
   renderScenarioTable,
@@ -63,15 +64,19 @@ export const mergeCommand: CommandFactory = (io, done) =>
           throw new UsageError(`cannot write ${flags.out}: ${describeSystemError(error)}`);
         }
       }
-      const summary = noteMissingRuns(summarizeSweep(merged.head, merged.lines), shards);
+      const study = collectStudy(merged.head, merged.lines);
+      const summary = noteMissingRuns(summarizeSweep(merged.head, merged.lines, study), shards);
       const paint = createPaint(io.out, io, flags.color);
       if (flags.json) io.out.write(`${printableJson(summary, 2)}\n`);
       if (!flags.json && !flags.quiet) {
         io.out.write(
+          renderSweepStudy(merged.head, study, { paint, width: getOutputWidth(io.out) }),
+        );
+        io.out.write(
           `${renderScenarioTable(summary, paint, getOutputWidth(io.out))}${renderFailureGroups(summary, paint)}\n`,
         );
       }
-      if (!flags.json) io.out.write(renderSweepVerdict(summary, paint));
+      if (!flags.json) io.out.write(renderSweepVerdict(summary, paint, study));
       done(sweepExitCode(summary));
     });
 

@@ -1,10 +1,11 @@
 import { describeSearchEvidence } from "../../../properties/evidence.ts";
 import { countText } from "../../../properties/number-text.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
-import { describeFailureRate } from "../../failure-rate.ts";
 import type { Io } from "../../io.ts";
+import { parseJobs } from "../../options/jobs.ts";
 import type { SeedRange } from "../../options/seed.ts";
-import { printable, printableJson } from "../../terminal/printable.ts";
+import { printable } from "../../terminal/printable.ts";
+import { renderStudyOutcome } from "../../terminal/study-text.ts";
 import {
   createPaint,
   getOutputWidth,
@@ -15,32 +16,61 @@ import {
   verdictSymbols,
 } from "../../terminal/terminal.ts";
 import { renderLogSummary } from "../../terminal/workload-lines.ts";
+import { runSweep, type SweepFormatter, type SweepReport } from "../sweep/run-sweep.ts";
+import { addVariants, type SweepRequest } from "../sweep/sweep-request.ts";
+import { renderCheckSummary, renderFailureRate } from "../sweep/terminal-output.ts";
+import { summarizeCampaign } from "./campaign-summary.ts";
 import { renderRunHeader } from "./header.ts";
-import type { RunRequest } from "./run-request.ts";
-import { type Campaign, runSeedRange } from "./seed-range.ts";
+import { canCopyWorkload, type RunRequest, warnAboutUnusedJobs } from "./run-request.ts";
 import { rowVerdict, type TallyRow } from "./tally.ts";
 
-/** Runs and checks every seed in the range, and prints a summary. Does not write a run folder. */
+/** Performs `run --seeds`, `--vary` or `--baseline` as a sweep. */
 export async function runCampaign(
   io: Io,
   request: RunRequest,
   seeds: SeedRange,
 ): Promise<ExitCode> {
-  const { flags } = request;
-  const paint = createPaint(io.out, io, flags.color);
-  const printsDetails = !flags.json && !flags.quiet;
-  if (printsDetails) io.out.write(renderRunHeader(request, paint, getOutputWidth(io.out)));
-  else if (!flags.json) io.out.write(renderLogSummary(request.input, getOutputWidth(io.out)));
-  const campaign = await runSeedRange(io, request, seeds);
-  if (flags.json) io.out.write(`${printableJson(campaign, 2)}\n`);
-  if (printsDetails) {
-    const evidence = describeSearchEvidence(campaign.evidence, false);
-    io.out.write(
-      `${renderCheckTable(campaign.rows, paint, getOutputWidth(io.out))}\n${renderFields(evidence, getOutputWidth(io.out))}`,
-    );
-  }
-  if (!flags.json) io.out.write(renderSummary(request, campaign, paint));
-  return exitCode[campaign.verdict];
+  const { flags, input } = request;
+  const { scenario, seed: _, mode, ...options } = request.parameters;
+  const usesThreads = canCopyWorkload(request);
+  if (!usesThreads) warnAboutUnusedJobs(io, request);
+  if (flags.quiet && !flags.json) io.out.write(renderLogSummary(input, getOutputWidth(io.out)));
+  const manner = { ...options, ...(mode === "check" && { mode }) };
+  const sweep: SweepRequest = {
+    plan: await addVariants(io, { scenarios: [scenario], seeds, manner }, flags),
+    requested: [request.scenario],
+    jobs: usesThreads ? parseJobs(flags.jobs ?? "1") : 1,
+    redis: undefined,
+    budget: undefined,
+    inputs: { isCampaign: true, ...(input && { workload: input.workload }) },
+    // A shrunk scenario has neither --workload nor --check.
+    flags: {
+      ...flags,
+      metrics: flags.figures,
+      shrink: flags.shrink !== false && flags.report && !input && !flags.check,
+    },
+  };
+  const formatter = createCampaignFormatter(io, { ...request, seeds });
+  // On the main thread, a signal waits for the current run.
+  const { receivesSignals: __, ...mainThreadIo } = io;
+  return exitCode[(await runSweep(usesThreads ? io : mainThreadIo, sweep, formatter)).verdict];
+}
+
+function createCampaignFormatter(io: Io, request: RunRequest): SweepFormatter {
+  const { color, verbose } = request.flags;
+  const paint = createPaint(io.out, io, color);
+  const width = getOutputWidth(io.out);
+  return {
+    renderHeader: () => renderRunHeader(request, paint, width),
+    renderFindings(report) {
+      const { study, summary } = report;
+      if (study !== undefined && !verbose) return renderCheckSummary(summary, width);
+      const { rows, evidence } = summarizeCampaign(report);
+      return `${renderCheckTable(rows, paint, width)}\n${renderFields(describeSearchEvidence(evidence, false), width)}`;
+    },
+    renderEnding: (report) => renderSummary(request, report, paint),
+    toJson: summarizeCampaign,
+  };
 }
 
 function renderCheckTable(rows: readonly TallyRow[], paint: Paint, width: number): string {
@@ -72,14 +102,14 @@ function formatVerdict(row: TallyRow): string {
   return row.expected === "broken" ? "as predicted" : verdict;
 }
 
-function renderSummary({ flags }: RunRequest, campaign: Campaign, paint: Paint): string {
-  const { verdict, sentence, failures, failureShare, failing } = campaign;
-  const verdictLine = renderVerdict(verdict, sentence, paint);
+function renderSummary({ flags }: RunRequest, report: SweepReport, paint: Paint): string {
+  const { verdict, sentence, failing } = summarizeCampaign(report);
+  const outcome = report.study ? renderStudyOutcome(report.study, paint) : "";
+  const verdictLine = outcome + renderVerdict(verdict, sentence, paint);
   const [first] = failing;
   if (flags.quiet)
     return first === undefined ? verdictLine : `replay: ${printable(first.replay)}\n${verdictLine}`;
-  const confidence = describeFailureRate(failures.broken, failureShare);
   const firstFailure =
     first && `first failure: ${printable(first.sentence)}\nreplay: ${printable(first.replay)}\n`;
-  return `\n${printable(confidence)}\n${verdictLine}${firstFailure ?? ""}`;
+  return `${renderFailureRate(report.summary)}${verdictLine}${firstFailure ?? ""}`;
 }

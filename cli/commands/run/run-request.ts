@@ -19,6 +19,7 @@ import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { type ChosenSeed, chooseSeed, parseSeedRange, type SeedRange } from "../../options/seed.ts";
 import { checkChanges, parseChanges } from "../../options/settings.ts";
 import type { SystemFlag } from "../../options/system-flag.ts";
+import type { VaryFlags } from "../../options/vary.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { chooseWorkload, type WorkloadInput } from "../../options/workload-input.ts";
 import { type RunParameters, replayCommand } from "../../run-store/replay-command.ts";
@@ -32,6 +33,7 @@ export interface RunFlags
     SdkFlag,
     SystemFlag,
     TargetFlags,
+    VaryFlags,
     OutputFlags {
   readonly claims?: readonly string[];
   readonly jobs?: string;

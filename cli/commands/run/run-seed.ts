@@ -100,7 +100,9 @@ function planSeed(request: RunRequest, { seed, record, scratch, onProgress }: Se
  * string for an unmodified scenario. With a user's own table or workload, settings other than `bug`
  * are part of that setup and are not listed.
  */
-function formatConditionsPrefix(parameters: RunRequest["parameters"]): string {
+export function formatConditionsPrefix(
+  parameters: Omit<RunRequest["parameters"], "scenario" | "seed" | "mode">,
+): string {
   const { changes, weather: faultIntensity, schedule, table, load, workload } = parameters;
   const isUserSetup = table !== undefined || load !== undefined || workload !== undefined;
   const conditions = [

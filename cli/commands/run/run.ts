@@ -5,8 +5,9 @@ import type { ExitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { maxCostOption, maxThrottledOption } from "../../options/capacity-targets.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
-import { collect } from "../../options/settings.ts";
+import { collect, parseChanges } from "../../options/settings.ts";
 import { systemOption, withSystemSuffix } from "../../options/system-flag.ts";
+import { isStudy, withVaryFlags } from "../../options/vary.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { UsageError } from "../../usage-error.ts";
 import { runCampaign } from "./campaign.ts";
@@ -20,18 +21,18 @@ export const runCommand: CommandFactory = (io, done) =>
     .argument("[scenario]", "a scenario name from `quorate list`, or a scenario file")
     .usage("[options] <scenario>")
     .addHelpText("after", examples)
-    .action(async (name: string | undefined, parsed: ParsedFlags) => {
+    .action(async (name: string | undefined, parsed: ParsedFlags, command: Command) => {
       const flags = resolveAliases(parsed);
       done(
         flags.claims === undefined
-          ? await runNamed(io, name, flags)
+          ? await runNamed(io, name, flags, command)
           : await runSelectedClaims(io, name, flags),
       );
     });
 
 /** The help lists the options in this order. */
 const withRunOptions = (command: Command): Command =>
-  withAdvancedOptions(withLoadFlags(withCapacityOptions(withMainOptions(command))));
+  withAdvancedOptions(withLoadFlags(withCapacityOptions(withVaryFlags(withMainOptions(command)))));
 
 const withMainOptions = (command: Command): Command =>
   command
@@ -41,12 +42,10 @@ const withMainOptions = (command: Command): Command =>
       "the random seed: a number or a commit hash; default $QUORATE_SEED, else random",
     )
     .addOption(
-      new Option("--seeds <a..b>", "run every seed from a to b, without reports").conflicts([
-        "seed",
-        "out",
-        "traceAll",
-        "checkDeterminism",
-      ]),
+      new Option(
+        "--seeds <a..b>",
+        "run every seed from a to b, and show the distributions",
+      ).conflicts(["seed", "traceAll", "checkDeterminism"]),
     )
     .addOption(
       new Option(
@@ -76,13 +75,13 @@ const withMainOptions = (command: Command): Command =>
         "print these metrics above the verdict, such as writeLatencyP99 (--verbose shows all)",
       )
         .argParser(splitOnCommas)
-        .conflicts(["claims", "seeds"]),
+        .conflicts("claims"),
     )
     // The name of --metrics up to release 0.2.0.
     .addOption(
       new Option("--figures <names>")
         .argParser(splitOnCommas)
-        .conflicts(["claims", "seeds", "metrics"])
+        .conflicts(["claims", "metrics"])
         .hideHelp(),
     );
 
@@ -205,18 +204,41 @@ const resolveAliases = ({ bug, metrics, ...flags }: ParsedFlags): RunFlags => ({
   ...(metrics !== undefined && { figures: metrics }),
 });
 
-async function runNamed(io: Io, name: string | undefined, flags: RunFlags): Promise<ExitCode> {
+async function runNamed(
+  io: Io,
+  name: string | undefined,
+  flags: RunFlags,
+  command: Command,
+): Promise<ExitCode> {
   if (name === undefined) throw new UsageError(`run requires a scenario or --claims: ${usage}`);
-  const request = readRequest(io, await findScenario(io, withSystemSuffix(name, flags)), flags);
-  const { seeds } = request;
-  return seeds === undefined ? runOnce(io, request) : runCampaign(io, request, seeds);
+  const options = { changes: parseChanges(flags.set), usesVary: true };
+  const scenario = await findScenario(io, withSystemSuffix(name, flags), options);
+  const request = readRequest(io, scenario, flags);
+  if (request.seeds !== undefined) return runCampaign(io, request, request.seeds);
+  if (!isStudy(scenario, flags)) return runOnce(io, request);
+  const unsupported = command.options.find(
+    (option) => singleRunFlags.test(option.name()) && option.attributeName() in flags,
+  );
+  if (unsupported !== undefined)
+    throw new UsageError(
+      `${unsupported.long} applies to a single run, not to varied values or a baseline`,
+    );
+  const { seed } = request.parameters;
+  if (flags.seed !== undefined) return runCampaign(io, request, { first: seed, last: seed });
+  const { first, count } = scenario.file?.hasSeeds ? scenario.seeds : { first: 1, count: 20 };
+  return runCampaign(io, request, { first, last: first + count - 1 });
 }
+
+const singleRunFlags =
+  /^(trace-all|check-determinism|report-only|bill|prices|advise|max-throttled|max-cost)$/;
 
 async function runSelectedClaims(
   io: Io,
   name: string | undefined,
   flags: RunFlags,
 ): Promise<ExitCode> {
+  if (flags.seeds !== undefined && flags.out !== undefined)
+    throw new UsageError("with --claims, --out stores one seed, so it cannot be used with --seeds");
   if (name === undefined) return runClaims(io, await loadAllScenarios(io), flags);
   throw new UsageError(`unexpected scenario "${name}": --claims selects the scenarios itself`);
 }

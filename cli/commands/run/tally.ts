@@ -1,7 +1,7 @@
 /** Counts the verdicts of each check over many seeds of one scenario. */
 
 import type { Verdict } from "../../../properties/property.ts";
-import type { CaseResult, RunResult } from "../../../properties/result.ts";
+import type { PropertyResult } from "../../../properties/result.ts";
 
 /** The counts for one property of one case over all seeds. */
 export interface TallyRow {
@@ -14,10 +14,15 @@ export interface TallyRow {
   readonly unknown: number;
 }
 
+export interface CaseVerdicts {
+  readonly name: string;
+  readonly properties: readonly Pick<PropertyResult, "name" | "expected" | "verdict">[];
+}
+
 export class Tally {
   private readonly rowsById = new Map<string, TallyRow>();
 
-  add({ cases }: RunResult): void {
+  add({ cases }: { readonly cases: readonly CaseVerdicts[] }): void {
     for (const each of cases) countCase(this.rowsById, each);
   }
 
@@ -27,7 +32,7 @@ export class Tally {
   }
 }
 
-function countCase(rows: Map<string, TallyRow>, { name, properties }: CaseResult): void {
+function countCase(rows: Map<string, TallyRow>, { name, properties }: CaseVerdicts): void {
   for (const { name: property, expected, verdict } of properties) {
     const id = JSON.stringify([name, property]);
     const row = rows.get(id) ?? { case: name, property, expected, holds: 0, broken: 0, unknown: 0 };

@@ -1,9 +1,11 @@
 /** Failures of the same check in the same case, which probably have one cause. */
 
+import type { Variant } from "../../../properties/study/study-types.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { applyVariant } from "../../options/vary.ts";
 import { formatSearchCommand, replayCommand } from "../../run-store/replay-command.ts";
-import type { SharedOptions, SweepPlan, SweepUnit } from "./plan.ts";
-import { sortByScenarioAndSeed } from "./results-file.ts";
+import type { SweepPlan, SweepUnit } from "./plan.ts";
+import { compare, sortInPlanOrder } from "./results-file.ts";
 import type { Failure, SeedLine } from "./seed-line.ts";
 
 export interface FailureGroup {
@@ -27,6 +29,7 @@ export interface FailureGroup {
 
 interface FailureExample {
   readonly seed: number;
+  readonly variant?: Variant;
   /** Simulated time in microseconds. */
   readonly at: number;
   readonly reason: string;
@@ -46,7 +49,9 @@ export function groupFailures(
   lines: readonly SeedLine[],
 ): readonly FailureGroup[] {
   const groups = new Map<string, FailureGroup>();
-  for (const line of sortByScenarioAndSeed(lines)) {
+  for (const line of sortInPlanOrder(lines).toSorted((one, other) =>
+    compare(one.scenario, other.scenario),
+  )) {
     for (const failure of listRunFailures(line)) {
       const id = groupId(line.scenario, failure);
       groups.set(id, withFailure(groups.get(id), line, failure, plan));
@@ -54,6 +59,8 @@ export function groupFailures(
   }
   return [...groups.values()].sort(byImportance);
 }
+
+type ReplayedRun = Omit<SweepUnit, "variant"> & { readonly variant?: Variant | undefined };
 
 type KindedFailure = Failure & Pick<FailureGroup, "kind">;
 
@@ -75,7 +82,7 @@ export function listRunFailures({ broken, unknown, crash }: SeedLine): readonly 
 
 function withFailure(
   group: FailureGroup | undefined,
-  { scenario, seed, faults, broken }: SeedLine,
+  { scenario, seed, variant, faults, broken }: SeedLine,
   { kind, case: caseName, property, label, reason, at }: KindedFailure,
   plan: SweepPlan,
 ): FailureGroup {
@@ -84,7 +91,8 @@ function withFailure(
     seed,
     at,
     reason,
-    replay: formatReproCommand({ scenario, seed }, plan),
+    replay: formatReproCommand({ scenario, seed, variant }, plan),
+    ...(variant && { variant }),
     ...(faults === undefined ? {} : { faults }),
   };
   const seeds = group?.seeds ?? [];
@@ -99,7 +107,7 @@ function withFailure(
     property,
     ...(label !== undefined && { label }),
     runs: (group?.runs ?? 0) + 1,
-    seeds: seeds.length < maxSeeds ? [...seeds, seed] : seeds,
+    seeds: seeds.length < maxSeeds && !seeds.includes(seed) ? [...seeds, seed] : seeds,
     shortest:
       previousShortest !== undefined && previousShortest.at <= at ? previousShortest : example,
     ...(isConsequence && follows !== undefined && { follows }),
@@ -111,7 +119,7 @@ function withFailure(
  * that chose its faults. The file of the shrunk run also contains those faults.
  */
 export const formatReproCommand = (
-  unit: SweepUnit,
+  unit: ReplayedRun,
   { scenarios, seeds, manner: sharedOptions, guided }: SweepPlan,
 ): string =>
   guided
@@ -126,5 +134,8 @@ const byImportance = (one: FailureGroup, other: FailureGroup): number =>
   one.shortest.at - other.shortest.at ||
   other.runs - one.runs;
 
-export const formatUnitReplay = ({ scenario, seed }: SweepUnit, options: SharedOptions): string =>
-  replayCommand({ scenario, seed, mode: "fast", ...options });
+export const formatUnitReplay = (
+  { scenario, seed, variant }: ReplayedRun,
+  options: SweepPlan["manner"],
+): string =>
+  replayCommand({ scenario, seed, mode: "fast", ...applyVariant(scenario, options, variant) });

@@ -4,8 +4,8 @@
  * immediately, so that thousands of runs do not store the same names.
  */
 
-import { type SweepUnit, unitName } from "./plan.ts";
-import type { SeedLine } from "./seed-line.ts";
+import { isBefore, type SweepUnit, type UnitList, unitName } from "./plan.ts";
+import { compactLine, type SeedLine } from "./seed-line.ts";
 
 export interface FinishedRuns {
   /** Records a result and returns it with the already reached features removed. */
@@ -17,32 +17,27 @@ export interface FinishedRuns {
   at(index: number): SeedLine | undefined;
 }
 
-export function trackFinishedRuns(
-  units: readonly SweepUnit[],
-  earlierRuns: readonly SeedLine[],
-): FinishedRuns {
-  const indexes = new Map(units.map((unit, index) => [unitName(unit), index]));
-  const lines = new Map<number, SeedLine>();
-  const firstReachedAt = new Map<string, number>();
-  const keepOnlyNewFeatures = (line: SeedLine, index: number): SeedLine => {
-    if (line.reached === undefined) return line;
-    const isNew = (feature: string) =>
-      index <= (firstReachedAt.get(feature) ?? Number.POSITIVE_INFINITY);
-    return { ...line, reached: line.reached.filter(isNew) };
+export function trackFinishedRuns(units: UnitList, earlierRuns: readonly SeedLine[]): FinishedRuns {
+  const lines = new Map<string, SeedLine>();
+  const firstReachedBy = new Map<string, SweepUnit>();
+  const keepOnlyNewFeatures = (line: SeedLine): SeedLine => {
+    const isNew = (feature: string) => !isBefore(firstReachedBy.get(feature) ?? line, line);
+    if (line.reached === undefined || line.reached.every(isNew)) return line;
+    return compactLine({ ...line, reached: line.reached.filter(isNew) });
   };
   const take = (line: SeedLine): SeedLine => {
-    const index = indexes.get(unitName(line))!;
-    const reducedLine = keepOnlyNewFeatures(line, index);
-    for (const feature of reducedLine.reached ?? []) firstReachedAt.set(feature, index);
-    lines.set(index, reducedLine);
+    const reducedLine = keepOnlyNewFeatures(line);
+    for (const feature of reducedLine.reached ?? []) firstReachedBy.set(feature, reducedLine);
+    lines.set(unitName(line), reducedLine);
     return reducedLine;
   };
   for (const line of earlierRuns) take(line);
   return {
     record: take,
     at(index) {
-      const line = lines.get(index);
-      return line && keepOnlyNewFeatures(line, index);
+      const unit = units.at(index);
+      const line = unit && lines.get(unitName(unit));
+      return line && keepOnlyNewFeatures(line);
     },
   };
 }

@@ -64,7 +64,14 @@ function requireSameVersion(
 
 /** Returns the first field in which two plans differ, ignoring the shard. */
 function findPlanDifference(one: ResultsHeader, other: ResultsHeader): string | undefined {
-  const fields: readonly (keyof SweepPlan)[] = ["scenarios", "seeds", "manner", "coverage"];
+  const fields: readonly (keyof SweepPlan)[] = [
+    "scenarios",
+    "seeds",
+    "manner",
+    "coverage",
+    "vary",
+    "baseline",
+  ];
   return fields.find((field) => JSON.stringify(one[field]) !== JSON.stringify(other[field]));
 }
 
@@ -76,7 +83,11 @@ interface SourcedLine {
 function requireSameResult(one: SourcedLine, other: SourcedLine): void {
   // `reached` lists the coverage features that no earlier run in the same shard reached. It depends
   // on how the sweep was sharded, so it is not compared.
-  const [first, second] = [one, other].map(({ line }) => ({ ...line, reached: undefined }));
+  const [first, second] = [one, other].map(({ line }) => ({
+    ...line,
+    reached: undefined,
+    campaign: undefined,
+  }));
   if (JSON.stringify(first) === JSON.stringify(second)) return;
   throw new UsageError(
     `seed ${one.line.seed} of ${one.line.scenario} has different results in ${one.from} and ${other.from}: expected identical results on every machine`,

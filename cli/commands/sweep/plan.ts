@@ -4,6 +4,8 @@
  */
 
 import { createHash } from "node:crypto";
+import type { Variant, Variation } from "../../../properties/study/study-types.ts";
+import { listVariants } from "../../../scenarios/engine/study/variants.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import type { SeedRange } from "../../options/seed.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
@@ -23,7 +25,10 @@ export interface SweepPlan {
    * The options shared by all runs. The field name is stored and hashed into folder names, so it
    * must not change.
    */
-  readonly manner: SharedOptions;
+  readonly manner: SharedOptions & Partial<Pick<RunFile, "mode" | "workload">>;
+  readonly vary?: Variation;
+  /** Whether each run is repeated without faults. */
+  readonly baseline?: true;
   /** Whether runs report their coverage. */
   readonly coverage?: true;
   /** Stop after this many consecutive runs without new coverage. */
@@ -46,40 +51,61 @@ export interface Shard {
 export interface SweepUnit {
   readonly scenario: string;
   readonly seed: number;
+  /** Absent if the plan varies nothing. */
+  readonly variant?: PlanVariant | undefined;
 }
+
+export interface PlanVariant extends Variant {
+  /** The position among the plan's variants. */
+  readonly index: number;
+}
+
+export const listPlanVariants = ({
+  vary,
+  baseline,
+}: SweepPlan): readonly (PlanVariant | undefined)[] =>
+  vary === undefined && !baseline
+    ? [undefined]
+    : listVariants(vary, baseline).map((each, index) => ({ index, ...each }));
+
+/** A plan can have millions of runs, so they are computed on demand. */
+export type UnitList = Pick<readonly SweepUnit[], "length" | "at">;
 
 /**
- * Lists the runs of a plan in start order: the first seed of every scenario, then the second, and
- * so on. A sweep that ends early has therefore covered every scenario.
+ * Lists the runs of a plan in start order: the first seed of every scenario and variant, then the
+ * second, and so on. A sweep that ends early has therefore covered all of them.
  */
-export function listPlanUnits({
-  scenarios,
-  seeds,
-  shard = singleShard,
-}: SweepPlan): readonly SweepUnit[] {
-  const units: SweepUnit[] = [];
-  let position = 0;
-  for (let seed = seeds.first; seed <= seeds.last; seed += 1) {
-    for (const scenario of scenarios) {
-      if (position % shard.of === shard.index - 1) units.push({ scenario, seed });
-      position += 1;
-    }
-  }
-  return units;
+export function listPlanUnits(plan: SweepPlan): UnitList {
+  const { scenarios, seeds, shard = { index: 1, of: 1 } } = plan;
+  const points = scenarios.flatMap((scenario) =>
+    listPlanVariants(plan).map((variant) => ({ scenario, ...(variant && { variant }) })),
+  );
+  return {
+    length: Math.floor((countPlannedRuns(plan) - shard.index) / shard.of) + 1,
+    at(index) {
+      const position = index * shard.of + shard.index - 1;
+      const seed = seeds.first + Math.floor(position / points.length);
+      return seed > seeds.last ? undefined : { seed, ...points[position % points.length]! };
+    },
+  };
 }
 
-const singleShard: Shard = { index: 1, of: 1 };
+/** Orders runs by scenario, and then by variant. */
+export const comparePoints = (one: SweepUnit, other: SweepUnit): number =>
+  Number(one.scenario > other.scenario) - Number(one.scenario < other.scenario) ||
+  (one.variant?.index ?? 0) - (other.variant?.index ?? 0);
 
 /** True if `one` starts before `other` in a plan that contains both. */
 export const isBefore = (one: SweepUnit, other: SweepUnit): boolean =>
-  one.seed < other.seed || (one.seed === other.seed && one.scenario < other.scenario);
+  (one.seed - other.seed || comparePoints(one, other)) < 0;
 
 /** Returns the total number of runs across all shards. */
-export const countPlannedRuns = ({ scenarios, seeds }: SweepPlan): number =>
-  scenarios.length * (seeds.last - seeds.first + 1);
+export const countPlannedRuns = (plan: SweepPlan): number =>
+  plan.scenarios.length * listPlanVariants(plan).length * (plan.seeds.last - plan.seeds.first + 1);
 
 /** Returns a unique key for a run. */
-export const unitName = ({ scenario, seed }: SweepUnit): string => `${scenario} ${seed}`;
+export const unitName = ({ scenario, seed, variant }: SweepUnit): string =>
+  `${scenario} ${seed} ${variant?.index ?? 0}`;
 
 /** Returns a folder name that is unique to the plan. */
 export const planName = (plan: SweepPlan): string => {

@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
-import { extname, join } from "node:path";
+import { extname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { filePath } from "../../catalog/user-scenario/path.ts";
 import { listSourceFiles } from "../../catalog/user-scenario/source-files.ts";
 import { toLoadableUrl } from "../../module-url.ts";
 
@@ -26,6 +27,12 @@ export function hashProgram(
   for (const file of userFiles.flatMap(listSourceFiles))
     hash.update(`${file}\n`).update(readFileSync(file));
   return hash.digest("hex").slice(0, 16);
+}
+
+/** Returns the text of a YAML or JSON scenario, followed by those of its table files. */
+export async function listScenarioTexts(directory: string, name: string) {
+  const { listLoadedTexts } = await import("../../catalog/user-scenario/load-data-file.ts");
+  return listLoadedTexts(resolve(directory, filePath(name)));
 }
 
 /** A bundle is one folder that has the whole program in far fewer files. */

@@ -4,6 +4,7 @@
  * count and sharding.
  */
 
+import * as v from "valibot";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { splitIntoLines } from "../../../sim/parts/lines.ts";
 import {
@@ -18,7 +19,7 @@ import { runOptionSchemas } from "../../run-store/run-file.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";
 import { readVersionFields } from "../../version.ts";
-import type { SweepPlan } from "./plan.ts";
+import { comparePoints, type SweepPlan } from "./plan.ts";
 import { parseLine, type SeedLine } from "./seed-line.ts";
 
 /** The first line of the file. */
@@ -54,20 +55,18 @@ export function createResultsHeader({
 
 /** Writes the file atomically, so that it is never seen incomplete. */
 export function writeResults(path: string, { head, lines }: SweepResults): void {
-  const texts = [head, ...sortByScenarioAndSeed(lines)].map((part) => `${JSON.stringify(part)}\n`);
-  replaceFile(path, texts);
+  function* formatLines(): Generator<string> {
+    for (const part of [head, ...sortByScenarioAndSeed(lines)]) yield `${JSON.stringify(part)}\n`;
+  }
+  replaceFile(path, formatLines());
 }
 
 export const sortByScenarioAndSeed = (lines: readonly SeedLine[]): readonly SeedLine[] =>
-  [...lines].sort(
-    (one, other) => compare(one.scenario, other.scenario) || compare(one.seed, other.seed),
-  );
+  [...lines].sort((one, other) => comparePoints(one, other) || compare(one.seed, other.seed));
 
 /** Sorts lines in start order: the first seed of every scenario, then the second, and so on. */
 export const sortInPlanOrder = (lines: readonly SeedLine[]): readonly SeedLine[] =>
-  [...lines].sort(
-    (one, other) => compare(one.seed, other.seed) || compare(one.scenario, other.scenario),
-  );
+  [...lines].sort((one, other) => compare(one.seed, other.seed) || comparePoints(one, other));
 
 export function compare<T extends string | number>(one: T, other: T): number {
   return one < other ? -1 : one > other ? 1 : 0;
@@ -75,19 +74,19 @@ export function compare<T extends string | number>(one: T, other: T): number {
 
 /** @throws UsageError if the file is invalid or is not a sweep's results */
 export function readResults(path: string, name: string): SweepResults {
-  const [headerLine = "", ...resultLines] = readLines(path, name);
-  const head = parseResultsHeader(headerLine, name);
+  const texts = readLines(path, name);
+  const head = parseResultsHeader(texts.next().value ?? "", name);
   // Skip blank lines. Editors may add them or remove the final newline.
-  const lines = resultLines.flatMap((text, index) =>
+  const lines = Array.from(texts, (text, index) =>
     text.trim() === "" ? [] : [parseLine(text, `${name}, line ${index + 2},`)],
-  );
+  ).flat();
   return { head, lines };
 }
 
 /** Reads the file in chunks, because the results of a large sweep do not fit into one string. */
-function readLines(path: string, name: string): readonly string[] {
+function* readLines(path: string, name: string): Generator<string, undefined> {
   try {
-    return [...splitIntoLines(readTextChunks(path))].flat();
+    for (const lines of splitIntoLines(readTextChunks(path))) yield* lines;
   } catch (error) {
     throw new UsageError(
       `cannot read ${name}: ${describeSystemError(error)}; expected the results.jsonl of a sweep`,
@@ -100,6 +99,7 @@ const headerSchema = looseObjectSchema({
   scenarios: listOf(text),
   seeds: looseObjectSchema({ first: count, last: count }),
   manner: looseObjectSchema(runOptionSchemas),
+  vary: v.exactOptional(v.record(text, listOf(text), "a list of values for each name")),
 });
 
 /** @throws UsageError if the line is not the header of a sweep's results */

@@ -1,27 +1,17 @@
-import { join } from "node:path";
-import { countOf, countText, plainText } from "../../../properties/number-text.ts";
+import { countText } from "../../../properties/number-text.ts";
+import type { Study } from "../../../properties/study/study-types.ts";
 import { watchInterruption } from "../../interruption.ts";
 import type { Io } from "../../io.ts";
-import { shellQuote } from "../../run-store/replay-command.ts";
-import { displayPath } from "../../run-store/store.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import {
-  createPaint,
-  type Field,
-  getOutputWidth,
-  type Paint,
-  renderFields,
-} from "../../terminal/terminal.ts";
-import { formatVersion, readVersion } from "../../version.ts";
-import { formatShrunkScenario } from "../shrink/shrink-failure.ts";
+import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
+import { UsageError } from "../../usage-error.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
-import type { Coverage } from "./coverage.ts";
 import { formatReproCommand } from "./failure-groups.ts";
 import { countPlannedRuns, type SweepPlan } from "./plan.ts";
-import { openLocalWorkers, type SweepWorkers } from "./pool.ts";
-import { formatRedisAddress } from "./redis/address.ts";
 import { openRedisWorkers } from "./redis/redis-workers.ts";
+import { createResultsHeader } from "./results-file.ts";
 import { type SweepListener, scheduleRuns } from "./scheduler.ts";
+import type { SeedLine } from "./seed-line.ts";
 import { type ShrunkGroup, shrinkGroups } from "./shrink-groups.ts";
 import { type Summary, summarizeSweep } from "./summary.ts";
 import {
@@ -31,13 +21,33 @@ import {
   type Timing,
   writeSweepPage,
 } from "./sweep-folder.ts";
-import type { SweepRequest } from "./sweep-request.ts";
 import {
-  createNewFailureRenderer,
-  renderFailureGroups,
-  renderScenarioTable,
-  renderSweepVerdict,
-} from "./terminal-output.ts";
+  createSweepFormatter,
+  hasBriefOutput,
+  renderShrunkFailures,
+  renderTiming,
+} from "./sweep-output.ts";
+import type { SweepRequest } from "./sweep-request.ts";
+import { collectStudy, renderSweepStudy } from "./sweep-study.ts";
+import { openLocalWorkers, type SweepWorkers } from "./sweep-workers.ts";
+import { createNewFailureRenderer } from "./terminal-output.ts";
+
+export interface SweepReport {
+  readonly plan: SweepPlan;
+  /** In plan order. */
+  readonly lines: readonly SeedLine[];
+  readonly summary: Summary;
+  readonly study: Study | undefined;
+  readonly folder: SweepFolder | undefined;
+}
+
+/** The parts of the output in which `sweep` and `run --seeds` differ. */
+export interface SweepFormatter {
+  renderHeader(): string;
+  renderFindings(report: SweepReport): string;
+  renderEnding(report: SweepReport): string;
+  toJson(report: SweepReport, shrunk: readonly ShrunkGroup[]): object;
+}
 
 /**
  * Performs the remaining runs of the plan, stores the results and prints the summary. An open-ended
@@ -45,38 +55,60 @@ import {
  * when they are found. SIGINT or SIGTERM ends the search or the shrinking, and the results so far
  * are stored and printed.
  */
-export async function runSweep(io: Io, request: SweepRequest): Promise<Summary> {
+export async function runSweep(
+  io: Io,
+  request: SweepRequest,
+  formatter = createSweepFormatter(io, request),
+): Promise<Summary> {
   const { plan, jobs, redis } = request;
+  const inputs = { sharedOptions: plan.manner, ...request.inputs };
   // Connect first, so that nothing is written if the Redis server is unreachable.
   const workers = await (redis === undefined
-    ? openLocalWorkers(io, plan.manner, jobs)
-    : openRedisWorkers(io, redis, plan.manner));
+    ? openLocalWorkers(io, inputs, jobs)
+    : openRedisWorkers(io, redis, plan));
   try {
-    const folder = await openSweepFolder(io, plan, request.flags.out);
+    const folder = await openFolderIfWanted(io, request);
     try {
-      return await sweepInto(io, folder, request, workers);
+      return await sweepInto(io, folder, request, workers, formatter);
     } finally {
-      folder.release();
+      folder?.release();
     }
   } finally {
     await workers.close();
   }
 }
 
+async function openFolderIfWanted(io: Io, request: SweepRequest): Promise<SweepFolder | undefined> {
+  const { flags, inputs } = request;
+  if (flags.report === false) return undefined;
+  return openSweepFolder(io, request).catch((error) => {
+    // `run --seeds` also works in a read-only directory, and twice at the same time.
+    if (!inputs?.isCampaign || flags.out || !(error instanceof UsageError)) throw error;
+    io.err.write(`quorate: warning: the results are not stored: ${printable(error.message)}\n`);
+    return undefined;
+  });
+}
+
+const screenLines = 40;
+
 async function sweepInto(
   io: Io,
-  folder: SweepFolder,
+  folder: SweepFolder | undefined,
   request: SweepRequest,
   workers: SweepWorkers,
+  formatter: SweepFormatter,
 ): Promise<Summary> {
   const { jobs, redis, flags, isOpenEnded = false } = request;
-  const paint = createPaint(io.out, io, flags.color);
   const printsDetails = !flags.json && !flags.quiet;
   const interruption = watchInterruption(io);
-  if (printsDetails) io.out.write(renderHeader(io, request, folder, paint));
+  const header = printsDetails ? formatter.renderHeader() : "";
+  io.out.write(header);
+  const resumed = folder?.journal.earlierRuns.length ?? 0;
+  if (printsDetails && resumed > 0)
+    io.out.write(`resumed  ${countText(resumed)} runs were already complete\n`);
 
   const started = io.now().getTime();
-  const outcome = await scheduleRuns(io, request, folder.journal, workers, {
+  const outcome = await scheduleRuns(io, request, folder?.journal, workers, {
     interruption,
     ...createFailureLog(io, request),
   });
@@ -89,15 +121,28 @@ async function sweepInto(
     seeds: { ...seeds, last: lastSeed },
     ...(isInterrupted && { interrupted: true }),
   };
-  const summary = summarizeSweep(plan, outcome.lines);
+  const { lines } = outcome;
+  const study = collectStudy(plan, lines);
+  const countsSeeds = request.inputs?.isCampaign && !plan.vary && !plan.baseline;
+  const summary = summarizeSweep(plan, lines, study, countsSeeds ? "seed" : "run");
+  const report = { plan, lines, summary, study, folder };
+  const results = { head: createResultsHeader(plan), lines };
   const timing: Timing = {
     seconds,
     ...(redis === undefined ? { jobs } : {}),
     runs: outcome.newRunCount,
   };
-  storeSweep(io, folder, plan, outcome, summary, timing);
-  if (printsDetails)
-    io.out.write(renderFindings(io, summary, paint) + renderTiming(io, folder, timing, summary));
+  if (folder !== undefined) storeSweep(io, folder, results, study, summary, timing);
+  if (printsDetails) {
+    const findings = formatter.renderFindings(report) + renderTiming(io, report, timing);
+    const used = (header + findings + formatter.renderEnding(report)).split("\n").length;
+    // A failure takes three lines when it is found, and one when it is shrunk.
+    const maxLines = hasBriefOutput(request)
+      ? screenLines - used - (summary.broken > 0 ? 4 : 0)
+      : undefined;
+    const screen = { paint: createPaint(io.out, io, flags.color), width: getOutputWidth(io.out) };
+    io.out.write(renderSweepStudy(plan, study, { ...flags, ...screen, maxLines }) + findings);
+  }
   if (
     isOpenEnded &&
     lastSeed === seeds.last &&
@@ -108,152 +153,45 @@ async function sweepInto(
       `The search reached its limit of ${countText(countPlannedRuns(plan))} runs early. Continue with --first-seed ${lastSeed + 1}.\n`,
     );
   }
-  const shrunk = await shrinkGroups(
-    io,
-    folder.path,
-    request,
-    summary.groups,
-    workers,
-    interruption,
-  );
+  const shrunk =
+    folder === undefined
+      ? []
+      : await shrinkGroups(io, folder.path, request, summary.groups, workers, interruption);
   if (interruption.aborted && summary.broken > 0 && flags.shrink && !flags.quiet)
     io.err.write(
       "The interruption came before shrinking had finished. Use `quorate shrink` with a failing seed.\n",
     );
-  writeSweepPage(io, folder.path);
-  if (flags.out === undefined) updateStoreIndex(io);
-  if (outcome.isComplete || (isOpenEnded && !isInterrupted)) folder.journal.discard();
-  else folder.journal.close();
+  if (folder !== undefined) {
+    writeSweepPage(io, folder.path, results, study);
+    if (flags.out === undefined) updateStoreIndex(io);
+    if (outcome.isComplete || (isOpenEnded && !isInterrupted)) folder.journal.discard();
+    else folder.journal.close();
+  }
 
-  io.out.write(renderEnding(io, request, folder, summary, shrunk));
+  if (printsDetails) io.out.write(renderShrunkFailures(io, request, shrunk));
+  io.out.write(
+    flags.json
+      ? `${printableJson(formatter.toJson(report, shrunk), 2)}\n`
+      : formatter.renderEnding(report),
+  );
   return summary;
 }
 
 /** With `--json`, standard output holds only the document, so failures go to standard error. */
-function createFailureLog(
-  io: Io,
-  { plan, flags }: SweepRequest,
-): Omit<SweepListener, "interruption"> {
+function createFailureLog(io: Io, request: SweepRequest): Omit<SweepListener, "interruption"> {
+  const { plan, flags } = request;
+  let isSilent = flags.quiet === true;
   const screen = flags.json ? io.err : io.out;
   const render = createNewFailureRenderer(createPaint(screen, io, flags.color));
   return {
-    describeRun: (line) => (flags.quiet ? "" : render(line, formatReproCommand(line, plan))),
+    describeRun(line) {
+      if (isSilent || line.verdict === "holds") return "";
+      const isBrief = hasBriefOutput(request) && !flags.json;
+      const shown = isBrief ? { ...line, broken: line.broken.slice(0, 1) } : line;
+      const text = render(shown, formatReproCommand(line, plan));
+      isSilent = isBrief && text !== "";
+      return text;
+    },
     print: (text) => screen.write(text),
   };
-}
-
-function renderEnding(
-  io: Io,
-  { flags }: SweepRequest,
-  folder: SweepFolder,
-  summary: Summary,
-  shrunk: readonly ShrunkGroup[],
-): string {
-  if (flags.json) {
-    const files = shrunk.map(({ path }) => displayPath(io, path));
-    return `${printableJson({ ...summary, store: displayPath(io, folder.path), shrunk: files }, 2)}\n`;
-  }
-  const listings = flags.quiet ? [] : shrunk.map((each) => `\n${renderShrunkFailure(io, each)}`);
-  return listings.join("") + renderSweepVerdict(summary, createPaint(io.out, io, flags.color));
-}
-
-function renderHeader(
-  io: Io,
-  { plan, jobs, redis, isOpenEnded, flags }: SweepRequest,
-  { journal }: SweepFolder,
-  paint: Paint,
-): string {
-  const { scenarios, seeds, manner: sharedOptions, shard } = plan;
-  const {
-    changes,
-    weather: faultIntensity,
-    schedule,
-    pct: priorityDepth,
-    for: length,
-    mainOnly,
-  } = sharedOptions;
-  const resumedRunCount = journal.earlierRuns.length;
-  const lines: readonly Field[] = [
-    ["scenarios", scenarios.join(", ")],
-    [
-      "seeds",
-      isOpenEnded
-        ? `from ${seeds.first}, for ${flags.timeBudget}`
-        : `${seeds.first} to ${seeds.last}, ${countOf(countPlannedRuns(plan), "run")}`,
-    ],
-    ...(shard === undefined ? [] : [["shard", `${shard.index} of ${shard.of}`] as const]),
-    ...Object.entries(changes).map(([name, value]) => ["setting", `${name}=${value}`] as const),
-    ...(schedule === undefined ? [] : [["faults", schedule.from] as const]),
-    ...(faultIntensity === undefined
-      ? []
-      : [["random faults", `intensity ${faultIntensity}`] as const]),
-    ...(priorityDepth === undefined ? [] : [["priorities", `depth ${priorityDepth}`] as const]),
-    ...(plan.guided ? [["search", "guided by coverage"] as const] : []),
-    ...(length === undefined ? [] : [["for", length] as const]),
-    ...(mainOnly ? [["cases", "without control runs"] as const] : []),
-    redis === undefined
-      ? ["jobs", `${jobs}`]
-      : ["workers", `connected to ${formatRedisAddress(redis)}`],
-    ...(resumedRunCount > 0
-      ? [["resumed", `${countText(resumedRunCount)} runs were already complete`] as const]
-      : []),
-  ];
-  return `${paint.bold(formatVersion(readVersion()))}\n${renderFields(lines, getOutputWidth(io.out))}\n`;
-}
-
-const renderFindings = (io: Io, summary: Summary, paint: Paint): string =>
-  renderScenarioTable(summary, paint, getOutputWidth(io.out)) +
-  renderFailureGroups(summary, paint) +
-  (summary.coverage === undefined
-    ? ""
-    : formatCoverage(summary.coverage, summary.runs, getOutputWidth(io.out)));
-
-const renderShrunkFailure = (io: Io, { path, file }: ShrunkGroup): string =>
-  `${formatShrunkScenario(file)}replay: npx quorate replay ${printable(shellQuote(displayPath(io, path)))}\n`;
-
-function renderTiming(
-  io: Io,
-  { path, journal }: SweepFolder,
-  { seconds, runs }: Timing,
-  summary: Summary,
-): string {
-  // The results leave out the runs of later seeds that were in progress when the search stopped.
-  const discarded = Math.min(runs, journal.earlierRuns.length + runs - summary.runs);
-  const note = discarded > 0 ? ` (${countText(discarded)} discarded when the search stopped)` : "";
-  const rate = seconds > 0 ? `, ${plainText(runs / seconds)} per second` : "";
-  const lines: readonly Field[] = [
-    ["took", `${seconds.toFixed(1)} s for ${countOf(runs, "run")}${note}${rate}`],
-    ["results", displayPath(io, join(path, "results.jsonl"))],
-    ["page", displayPath(io, join(path, "sweep.html"))],
-  ];
-  return `\n${renderFields(lines, getOutputWidth(io.out))}`;
-}
-
-/** A "sometimes" property must be satisfied in at least one run. */
-function formatCoverage(coverage: Coverage, runs: number, width: number): string {
-  const {
-    features,
-    moves,
-    groups,
-    marks,
-    plateau,
-    marksNeverLeft: unreached,
-    sometimes,
-  } = coverage;
-  const breakdown = `${countOf(moves, "role transition")}, ${countOf(groups, "group state")}, ${countOf(marks, "coverage point")} under faults`;
-  const lines: readonly Field[] = [
-    ["reached", `${countOf(features, "feature")}: ${breakdown}`],
-    ["plateau", `no new coverage in the last ${countText(plateau)} of ${countOf(runs, "run")}`],
-    ...(unreached.length === 0 ? [] : [["not reached", unreached.join(", ")] as const]),
-    ...sometimes.map(
-      ({ scenario, case: caseName, property, met, runs: totalRuns }) =>
-        [
-          "sometimes",
-          printable(
-            `${scenario} (${caseName}): ${property} in ${countText(met)} of ${countOf(totalRuns, "run")}`,
-          ),
-        ] as const,
-    ),
-  ];
-  return `\n${renderFields(lines, width)}`;
 }

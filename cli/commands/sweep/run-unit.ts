@@ -1,10 +1,19 @@
+import type { RunResult } from "../../../properties/result.ts";
+import { sampleCases } from "../../../properties/study/sample.ts";
 import { withExtraFaults } from "../../../scenarios/engine/guided-search/guide.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
+import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
+import type { Workload } from "../../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { describeUserCodeError } from "../../catalog/user-scenario/user-code-error.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
-import type { SharedOptions, SweepUnit } from "./plan.ts";
+import { applyVariant } from "../../options/vary.ts";
+import { OwnCrash } from "../../own-crash.ts";
+import { scratchFile } from "../../run-store/scratch-file.ts";
+import { UsageError } from "../../usage-error.ts";
+import { formatUnitReplay } from "./failure-groups.ts";
+import type { SweepPlan, SweepUnit } from "./plan.ts";
 import { createCrashLine, createSeedLine, type SeedLine } from "./seed-line.ts";
 
 /** One run of a sweep, with the options specific to that run. */
@@ -14,9 +23,19 @@ export interface RunOrder extends SweepUnit {
   readonly faults?: readonly FaultSpec[];
 }
 
+/** The data that all runs of a sweep share. */
+export interface SweepInputs {
+  readonly sharedOptions: SweepPlan["manner"];
+  /** The content of each YAML or JSON scenario by name, for workers on other machines. */
+  readonly texts?: Readonly<Record<string, string>> | undefined;
+  /** The content of `--workload`. */
+  readonly workload?: Workload;
+  /** True for `run --seeds`, which counts every check and ends at the first exception. */
+  readonly isCampaign?: true;
+}
+
 /** Everything that a worker needs to perform a run. */
-export interface WorkerTask extends RunOrder {
-  readonly sharedOptions: SharedOptions;
+export interface WorkerTask extends RunOrder, SweepInputs {
   /** The URL of the folder that contains the scenarios. */
   readonly scenarios: string;
   /**
@@ -31,26 +50,61 @@ export interface WorkerTask extends RunOrder {
  * other runs.
  */
 export async function runUnit(task: WorkerTask): Promise<SeedLine> {
-  const { scenarios, directory, sharedOptions, coverage, faults, scenario: name, seed } = task;
-  const unit = { scenario: name, seed };
-  const baseScenario = await findScenario({ scenarios: new URL(scenarios), directory }, name);
-  const configured = applyScenarioOptions(baseScenario, sharedOptions);
+  const { scenarios, directory, coverage, faults, scenario: name, seed, variant, workload } = task;
+  const options = applyVariant(name, task.sharedOptions, variant);
+  const { changes, maxEvents, mode = "fast" } = options;
+  const io = { scenarios: new URL(scenarios), directory };
+  const source = await findScenario(io, name, { changes, text: task.texts?.[name] });
+  const configured = applyScenarioOptions(source, options, workload);
   const scenario = faults === undefined ? configured : withExtraFaults(configured, faults);
-  const { changes, maxEvents } = sharedOptions;
+  const scratch = scratchFile();
   try {
     const run = runScenario(scenario, {
       seed,
       changes,
-      mode: "fast",
+      mode,
+      scratch,
       record: false,
+      ...(workload && { workload }),
       ...(maxEvents === undefined ? {} : { maxEvents }),
       ...(coverage ? { coverage } : {}),
     });
-    const line = createSeedLine(run.recording.result, coverage ? run.reached : undefined);
-    return faults === undefined ? line : { ...line, faults };
+    const { result } = run.recording;
+    return {
+      ...createSeedLine(result, coverage ? run.reached : undefined),
+      ...(faults && { faults }),
+      ...(variant && { variant }),
+      // Generated deployments differ between seeds, so their metrics are comparable only in pairs.
+      ...((!source.generate || variant) && { samples: sampleCases(result) }),
+      ...(task.isCampaign && { campaign: listCampaignDetails(result) }),
+    };
   } catch (error) {
+    if (task.isCampaign)
+      throw error instanceof UsageError
+        ? error
+        : new OwnCrash(error, formatUnitReplay(task, options));
     const userError = describeUserCodeError(error, directory ?? "");
-    if (userError === undefined) return createCrashLine(unit, error);
-    return { ...createCrashLine(unit, userError), inUserCode: true };
+    return {
+      ...createCrashLine(task, userError ?? error),
+      ...(userError !== undefined && { inUserCode: true }),
+      ...(variant && { variant }),
+    };
+  } finally {
+    scratch.close();
   }
 }
+
+const listCampaignDetails = ({ cases, sentence }: RunResult) => ({
+  cases: cases.map((each) => ({
+    name: each.name,
+    properties: each.properties.map(({ name, expected, verdict }) => ({ name, expected, verdict })),
+  })),
+  ...(seedVerdict({ cases }) !== "holds" && {
+    sentence,
+  }),
+});
+
+export const createUnitRunner =
+  (_: unknown, input: { shared: Omit<WorkerTask, keyof RunOrder>; orders: readonly RunOrder[] }) =>
+  (index: number): Promise<SeedLine> =>
+    runUnit({ ...input.orders[index]!, ...input.shared });

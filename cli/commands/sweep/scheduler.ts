@@ -1,20 +1,15 @@
 import { countText, plainText } from "../../../properties/number-text.ts";
-import {
-  type CoverageGuide,
-  createCoverageGuide,
-} from "../../../scenarios/engine/guided-search/guide.ts";
-import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { createCoverageGuide } from "../../../scenarios/engine/guided-search/guide.ts";
 import type { Io } from "../../io.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { type FinishedRuns, trackFinishedRuns } from "./finished-runs.ts";
 import type { Journal } from "./journal.ts";
-import { isBefore, listPlanUnits, type SweepUnit } from "./plan.ts";
-import type { SweepCallbacks, SweepWorkers } from "./pool.ts";
+import { isBefore, listPlanUnits, type SweepUnit, type UnitList } from "./plan.ts";
 import type { RunOrder } from "./run-unit.ts";
-import type { SeedLine } from "./seed-line.ts";
+import { compactLine, type SeedLine } from "./seed-line.ts";
 import { createStopFinder, isFailedRun } from "./stop-conditions.ts";
 import type { SweepRequest } from "./sweep-request.ts";
+import type { SweepCallbacks, SweepWorkers } from "./sweep-workers.ts";
 
 export interface SweepOutcome {
   /** All finished runs, including those from before a resume, in plan order. */
@@ -40,13 +35,14 @@ export interface SweepListener {
 export async function scheduleRuns(
   io: Io,
   request: SweepRequest,
-  journal: Journal,
+  journal: Journal | undefined,
   workers: SweepWorkers,
   { interruption, describeRun, print }: SweepListener,
 ): Promise<SweepOutcome> {
   const { plan, budget = Number.POSITIVE_INFINITY, flags } = request;
   const units = listPlanUnits(plan);
-  const finished = trackFinishedRuns(units, journal.earlierRuns);
+  const earlierRuns = journal?.earlierRuns ?? [];
+  const finished = trackFinishedRuns(units, earlierRuns);
   const onFailure = flags.stopOnFailure === true;
   const findStoppingRunIndex = createStopFinder(finished, {
     onFailure,
@@ -55,7 +51,7 @@ export async function scheduleRuns(
   const progress = createProgress(io, !flags.quiet);
   const started = io.now().getTime();
   const elapsed = (): number => io.now().getTime() - started;
-  const remainingRuns = units.length - journal.earlierRuns.length;
+  const remainingRuns = units.length - earlierRuns.length;
   let newRunCount = 0;
   let failedRunCount = 0;
   /** With --stop-on-failure, the runs before this one in the plan are still needed. */
@@ -65,7 +61,7 @@ export async function scheduleRuns(
     failedRunCount += 1;
     if (earliestFailure === undefined || isBefore(line, earliestFailure)) earliestFailure = line;
   };
-  for (const line of journal.earlierRuns) recordFailure(line);
+  for (const line of earlierRuns) recordFailure(line);
   let reportedCount = 0;
   const reportFinishedRuns = (): void => {
     const last = findStoppingRunIndex() ?? units.length;
@@ -83,7 +79,8 @@ export async function scheduleRuns(
     shouldStart: (unit) =>
       !isOver() && !(onFailure && earliestFailure !== undefined && isBefore(earliestFailure, unit)),
     onResult(line) {
-      journal.append(finished.record(line));
+      const recorded = finished.record(compactLine(line));
+      journal?.append(recorded);
       newRunCount += 1;
       recordFailure(line);
       reportFinishedRuns();
@@ -104,80 +101,47 @@ export async function scheduleRuns(
     await workers.runAll(orders, callbacks, interruption);
   }
   progress.done();
-  return { newRunCount, ...collectOutcome(units, finished, findStoppingRunIndex()) };
+  // Workers may have finished runs after the one that ended the sweep. Those are dropped, so that
+  // the result does not depend on the speed of the workers.
+  const needed = (findStoppingRunIndex() ?? units.length - 1) + 1;
+  const lines: SeedLine[] = [];
+  for (let at = 0; at < needed && lines.length < earlierRuns.length + newRunCount; at += 1) {
+    const line = finished.at(at);
+    if (line !== undefined) lines.push(line);
+  }
+  return { newRunCount, lines, isComplete: lines.length === needed };
 }
 
 /** Estimates how many runs fit into the time budget, at the rate so far. */
 const countRunsWithin = (budget: number, runs: number, milliseconds: number): number =>
   Math.max(runs, Math.round((runs * budget) / Math.max(1, milliseconds)));
 
-/** Yields the remaining runs in one batch. A guided search has several dependent batches. */
-function* listRemainingBatches(
-  { plan, requested }: SweepRequest,
-  units: readonly SweepUnit[],
-  finished: FinishedRuns,
-): Generator<readonly RunOrder[]> {
-  const coverageOption = plan.coverage === undefined ? {} : { coverage: plan.coverage };
-  const isRemaining = (_: unknown, position: number): boolean =>
-    finished.at(position) === undefined;
-  if (!plan.guided) {
-    yield units.filter(isRemaining).map((unit) => ({ ...unit, ...coverageOption }));
-    return;
-  }
-  for (const { first, faults } of generateGuidedFaults(requested, units, finished)) {
-    yield faults.flatMap((each, index) => {
-      const position = first + index;
-      return isRemaining(each, position)
-        ? [{ ...units[position]!, ...coverageOption, faults: each }]
-        : [];
-    });
-  }
-}
-
-/**
- * Collects the results up to `last`, the index of the run that ended the sweep early. Workers may
- * already have finished later runs. Those are dropped, so that the result does not depend on the
- * speed of the workers.
- */
-function collectOutcome(
-  units: readonly SweepUnit[],
-  finished: FinishedRuns,
-  last: number | undefined,
-): Pick<SweepOutcome, "lines" | "isComplete"> {
-  const range = units.slice(0, last === undefined ? units.length : last + 1);
-  const lines = range.flatMap((_, position) => finished.at(position) ?? []);
-  return { lines, isComplete: lines.length === range.length };
-}
-
-/** The faults for a batch of runs, starting at index `first` in the plan. */
-interface FaultBatch {
-  readonly first: number;
-  readonly faults: readonly (readonly FaultSpec[])[];
-}
-
 /**
  * Faults are chosen for this many runs at a time, based on the coverage of all earlier runs. This
  * makes the search independent of the number of workers, and workers rarely wait for each other.
  */
-const batchSize = 16;
+const guidedBatchSize = 16;
 
-/** Generates the faults of a guided search. Each batch must finish before the next is drawn. */
-function* generateGuidedFaults(
-  scenarios: readonly Scenario[],
-  units: readonly SweepUnit[],
-  finishedRuns: FinishedRuns,
-): Generator<FaultBatch> {
-  const guides = new Map<string, CoverageGuide>(
-    scenarios.map((each) => [each.name, createCoverageGuide(each)]),
-  );
-  for (let first = 0; first < units.length; first += batchSize) {
-    const batchUnits = units.slice(first, first + batchSize);
-    const faults = batchUnits.map(({ scenario, seed }) => guides.get(scenario)!.faultsFor(seed));
-    yield { first, faults };
-    for (const [index, { scenario }] of batchUnits.entries()) {
-      const newFeatureCount = finishedRuns.at(first + index)?.reached?.length ?? 0;
-      guides.get(scenario)!.learn(faults[index]!, newFeatureCount);
-    }
+/** Each thread holds a copy of the batch. */
+const maxBatchSize = 50_000;
+
+/** Yields the remaining runs. Each batch must finish before the next is drawn. */
+function* listRemainingBatches(
+  { plan: { guided, coverage }, requested }: SweepRequest,
+  units: UnitList,
+  finished: FinishedRuns,
+): Generator<readonly RunOrder[]> {
+  const guides = new Map(guided && requested.map((each) => [each.name, createCoverageGuide(each)]));
+  const size = guided ? guidedBatchSize : maxBatchSize;
+  for (let first = 0; first < units.length; first += size) {
+    const orders = Array.from({ length: Math.min(size, units.length - first) }, (_, index) => {
+      const unit = units.at(first + index)!;
+      const faults = guides.get(unit.scenario)?.faultsFor(unit.seed);
+      return { ...unit, ...(coverage && { coverage }), ...(faults && { faults }) };
+    });
+    yield orders.filter((_, index) => finished.at(first + index) === undefined);
+    for (const [index, { scenario, faults }] of orders.entries())
+      guides.get(scenario)?.learn(faults!, finished.at(first + index)?.reached?.length ?? 0);
   }
 }
 

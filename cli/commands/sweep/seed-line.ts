@@ -6,6 +6,7 @@ import { skipCauses } from "../../../properties/guarantee.ts";
 import { getCheckLabel } from "../../../properties/lead.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import type { CaseSample } from "../../../properties/study/study-types.ts";
 import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import {
@@ -17,8 +18,10 @@ import {
   parseJson,
   parseWithSchema,
   text,
+  texts,
 } from "../../reading/file-schemas.ts";
 import { faultListSchema } from "../../run-store/run-file.ts";
+import type { CaseVerdicts } from "../run/tally.ts";
 import type { SweepUnit } from "./plan.ts";
 
 /** A line has no wall-clock time or machine details, so it is the same on every machine. */
@@ -54,6 +57,10 @@ export interface SeedLine extends SweepUnit {
   readonly crash?: string;
   /** True if the exception came from the user's scenario or protocol. */
   readonly inUserCode?: boolean;
+  /** The metrics of each case. Absent for generated scenarios, and in results up to version 0.3.0. */
+  readonly samples?: readonly CaseSample[];
+  /** The details that only `run --seeds` reports. A run that passed has no sentence. */
+  readonly campaign?: { readonly cases: readonly CaseVerdicts[]; readonly sentence?: string };
 }
 
 export interface SometimesResult extends CaseProperty {
@@ -148,11 +155,31 @@ const failures = listOf(
   looseObjectSchema({ ...casePropertyFields, reason: text, at: v.number("a time in µs") }),
 );
 
+const verdictSchema = oneOfThese(["holds", "broken", "unknown"]);
+
+const studySchema = looseObjectSchema({
+  variant: v.exactOptional(looseObjectSchema({ index: count, values: texts })),
+  samples: v.exactOptional(
+    listOf(
+      looseObjectSchema({
+        case: text,
+        verdict: verdictSchema,
+        tone: text,
+        metrics: v.record(
+          text,
+          looseObjectSchema({ value: v.number("a number"), unit: text }),
+          "metrics by name",
+        ),
+      }),
+    ),
+  ),
+});
+
 /** The fields are in the order in which they are written. */
 const lineSchema = looseObjectSchema({
   scenario: text,
   seed: count,
-  verdict: oneOfThese(["holds", "broken", "unknown"]),
+  verdict: verdictSchema,
   configHash: text,
   fingerprint: text,
   events: count,
@@ -189,5 +216,31 @@ const lineSchema = looseObjectSchema({
  * @throws UsageError if the line is invalid or truncated
  */
 export function parseLine(json: string, where: string): SeedLine {
-  return parseWithSchema(lineSchema, parseJson(json, where), where);
+  const line = parseWithSchema(lineSchema, parseJson(json, where), where);
+  // The schema's output is not used, because it would reorder the fields of a sample.
+  parseWithSchema(studySchema, line, where);
+  return compactLine(line);
+}
+
+const templates = new Map<string, string>();
+
+/**
+ * Reduces the memory of a line in place. Its largest fields differ between seeds mostly in their
+ * numbers, so each keeps only those, and is rebuilt from a shared template when it is read.
+ */
+export function compactLine(line: SeedLine): SeedLine {
+  if (line.samples === undefined && line.campaign === undefined) return line;
+  for (const field of ["evidence", "samples", "campaign"] as const) {
+    if (line[field] === undefined) continue;
+    const numbers: number[] = [];
+    const json = JSON.stringify(line[field], (_, value) =>
+      typeof value === "number" ? numbers.push(value) - 1 : value,
+    );
+    const template = templates.get(json) ?? json;
+    templates.set(template, template);
+    const get = () =>
+      JSON.parse(template, (_, value) => (typeof value === "number" ? numbers[value] : value));
+    Object.defineProperty(line, field, { get });
+  }
+  return line;
 }

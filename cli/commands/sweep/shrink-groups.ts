@@ -4,8 +4,8 @@ import type { Io } from "../../io.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { type ScenarioFile, scenarioFileName, writeScenarioFile } from "../shrink/scenario-file.ts";
 import type { FailureGroup } from "./failure-groups.ts";
-import type { SweepWorkers } from "./pool.ts";
 import type { SweepRequest } from "./sweep-request.ts";
+import type { SweepWorkers } from "./sweep-workers.ts";
 
 export interface ShrunkGroup {
   readonly path: string;
@@ -35,10 +35,10 @@ export async function shrinkGroups(
     .filter(({ kind, follows }) => kind === "broken" && follows === undefined)
     .slice(0, maxGroups)) {
     if (interruption.aborted) break;
-    const { seed, at, faults } = group.shortest;
+    const { seed, at, faults, variant } = group.shortest;
     progress.show(() => `shrinking ${group.property} of seed ${seed}`);
     const failure = { ...group, seed, at, ...(faults && { faults }) };
-    const shrinking = workers.shrink({ scenario: group.scenario, failure });
+    const shrinking = workers.shrink({ scenario: group.scenario, variant, failure });
     const file = await untilInterrupted(shrinking, interruption);
     if (file === undefined) continue;
     const path = join(folder, scenarioFileName(file));

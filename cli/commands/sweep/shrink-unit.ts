@@ -1,4 +1,6 @@
+import type { Variant } from "../../../properties/study/study-types.ts";
 import { findScenario } from "../../catalog/catalog.ts";
+import { applyVariant } from "../../options/vary.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import type { CheckFailure } from "../shrink/shrink-failure.ts";
 import type { WorkerTask } from "./run-unit.ts";
@@ -6,6 +8,7 @@ import type { WorkerTask } from "./run-unit.ts";
 /** A failure of a sweep that is to be shrunk. */
 export interface ShrinkOrder {
   readonly scenario: string;
+  readonly variant?: Variant | undefined;
   readonly failure: CheckFailure;
 }
 
@@ -25,9 +28,14 @@ const budget = 10_000_000;
 const fuzzBudget = 1_500_000;
 
 export async function shrinkUnit(task: ShrinkTask): Promise<ScenarioFile | undefined> {
-  const { scenarios, directory, sharedOptions, failure } = task;
+  const { scenarios, directory, failure } = task;
+  const options = applyVariant(task.scenario, task.sharedOptions, task.variant);
   const { shrinkFailure } = await import("../shrink/shrink-failure.ts");
-  const scenario = await findScenario({ scenarios: new URL(scenarios), directory }, task.scenario);
+  const scenario = await findScenario(
+    { scenarios: new URL(scenarios), directory },
+    task.scenario,
+    options,
+  );
   const events = scenario.generate === undefined ? budget : fuzzBudget;
-  return shrinkFailure(scenario, sharedOptions, failure, events);
+  return shrinkFailure(scenario, options, failure, events);
 }

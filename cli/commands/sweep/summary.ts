@@ -3,7 +3,8 @@
 import type { SearchEvidence } from "../../../properties/evidence.ts";
 import { quoteCheckLabel } from "../../../properties/lead.ts";
 import type { Verdict } from "../../../properties/property.ts";
-import { decideSearch } from "../../../scenarios/engine/search-verdict.ts";
+import type { Study } from "../../../properties/study/study-types.ts";
+import { decideSearch, type SearchVerdict } from "../../../scenarios/engine/search-verdict.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import { estimateFailureRate, type FailureRateInterval } from "../../failure-rate.ts";
@@ -13,7 +14,7 @@ import { countPlannedRuns, type SweepPlan } from "./plan.ts";
 import type { CaseProperty, SeedLine } from "./seed-line.ts";
 
 /** The contents of `quorate sweep --json` and `summary.json`. */
-export interface Summary {
+export interface Summary extends Partial<Pick<Study, "outcome" | "points">> {
   readonly verdict: Verdict;
   /** The result in one sentence. */
   readonly sentence: string;
@@ -49,24 +50,32 @@ export interface ScenarioCount {
   readonly failureShare: FailureRateInterval;
 }
 
-export function summarizeSweep(plan: SweepPlan, lines: readonly SeedLine[]): Summary {
-  const summary = summarizeRuns(plan, lines);
-  return plan.interrupted ? markInterrupted(summary) : summary;
+/** `run --seeds` counts seeds if it performs one run for each. */
+type RunNoun = "run" | "seed";
+
+export function summarizeSweep(
+  plan: SweepPlan,
+  lines: readonly SeedLine[],
+  study?: Study,
+  noun: RunNoun = "run",
+): Summary {
+  const summary = {
+    ...summarizeRuns(plan, lines, noun),
+    ...(study && { outcome: study.outcome, points: study.points }),
+  };
+  return plan.interrupted ? markInterrupted(summary, noun) : summary;
 }
 
-function summarizeRuns(plan: SweepPlan, lines: readonly SeedLine[]): Summary {
+function summarizeRuns(plan: SweepPlan, lines: readonly SeedLine[], noun: RunNoun): Summary {
   const groups = groupFailures(plan, lines);
   const counts = countVerdicts(lines);
   const crashes = lines.flatMap(({ crash }) => crash ?? []);
   const crashedInUserCode = lines.filter(({ inUserCode }) => inUserCode).length;
-  const { verdict, evidence, blocked: uncheckedRuns, idle, emptyReason } = decideSearch(lines);
+  const search = decideSearch(lines);
+  const { verdict, evidence, idle, emptyReason } = search;
   return {
     verdict,
-    sentence:
-      emptyReason ??
-      (verdict === "holds" && uncheckedRuns > 0
-        ? `no check failed in any of ${counted(lines.length, "run")}; faults left nothing to check in ${uncheckedRuns}.`
-        : describeVerdict(counts, idle, crashes)),
+    sentence: emptyReason ?? describeVerdict(counts, search, crashes, noun),
     planned: countPlannedRuns(plan),
     ...counts,
     crashed: crashes.length,
@@ -84,10 +93,10 @@ function summarizeRuns(plan: SweepPlan, lines: readonly SeedLine[]): Summary {
 }
 
 /** An interrupted search has not done what was requested, so it can fail but cannot pass. */
-function markInterrupted(summary: Summary): Summary {
+function markInterrupted(summary: Summary, noun: RunNoun): Summary {
   const { verdict, sentence, runs, unknown, crashed } = summary;
   const result =
-    runs === 0 || verdict === "broken" || unknown + crashed > 0
+    noun === "seed" || runs === 0 || verdict === "broken" || unknown + crashed > 0
       ? sentence
       : `no check had failed in ${counted(runs, "run")}.`;
   return {
@@ -114,16 +123,22 @@ function countVerdicts(lines: readonly SeedLine[]): Counts {
 
 function describeVerdict(
   { runs, broken, unknown }: Counts,
-  [unfailedControl]: Summary["idle"],
+  { verdict, blocked, idle: [unfailedControl] }: SearchVerdict,
   crashes: readonly string[],
+  noun: RunNoun,
 ): string {
+  const total = counted(runs, noun);
+  const among = (count: number | "any") => `${noun === "run" ? "in" : "on"} ${count}`;
   if (runs === 0) return "no runs were performed.";
-  if (broken > 0) return `a check failed in ${broken} of ${counted(runs, "run")}.`;
+  if (broken > 0) return `a check failed ${among(broken)} of ${total}.`;
+  if (verdict === "holds" && blocked > 0)
+    return `no check failed ${among("any")} of ${total}; faults left nothing to check ${among(blocked)}.`;
   if (crashes.length > 0)
-    return `${crashes.length} of ${counted(runs, "run")} threw an exception; the first was ${crashes[0]}`;
-  if (unknown > 0) return `a check was undecided in ${unknown} of ${counted(runs, "run")}.`;
-  if (unfailedControl !== undefined) {
-    return `${quoteCheckLabel(unfailedControl.property, unfailedControl.label)} was expected to fail in ${unfailedControl.scenario}, but did not fail on any seed.`;
-  }
-  return `no check failed in any of ${counted(runs, "run")}.`;
+    return `${crashes.length} of ${total} threw an exception; the first was ${crashes[0]}`;
+  if (unknown > 0) return `a check was undecided ${among(unknown)} of ${total}.`;
+  if (unfailedControl === undefined) return `no check failed ${among("any")} of ${total}.`;
+  const check = quoteCheckLabel(unfailedControl.property, unfailedControl.label);
+  return noun === "run"
+    ? `${check} was expected to fail in ${unfailedControl.scenario}, but did not fail on any seed.`
+    : `${check} was expected to fail, but did not fail on any of ${total}.`;
 }

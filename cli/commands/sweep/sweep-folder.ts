@@ -3,10 +3,12 @@
  * holds a journal of completed runs. Afterward, it holds the results and the summary.
  */
 
-import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
+import type { Study } from "../../../properties/study/study-types.ts";
+import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { sweepPageMarker } from "../../../reports/sweep/sweep-page.ts";
-import { filePath, isFile, toFileNamePart } from "../../catalog/user-scenario/path.ts";
+import { filePath, isDataFile, isFile, toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
 import { checkFolder, displayPath, withFolderWriteError } from "../../run-store/store.ts";
 import { clearLeftovers } from "../../run-store/temp-paths.ts";
@@ -16,12 +18,18 @@ import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.
 import { listSubfolders, readQuorateJson, relativeUrl, tryReadFile } from "../stored/folders.ts";
 import { lockFolder } from "./folder-lock.ts";
 import { isJournal, type Journal, openJournal } from "./journal.ts";
-import { planName, type SweepPlan } from "./plan.ts";
-import { hashProgram } from "./program-hash.ts";
-import { createResultsHeader, readResults, writeResults } from "./results-file.ts";
-import type { SweepOutcome } from "./scheduler.ts";
+import { planName } from "./plan.ts";
+import { hashProgram, listScenarioTexts } from "./program-hash.ts";
+import {
+  createResultsHeader,
+  readResults,
+  type SweepResults,
+  writeResults,
+} from "./results-file.ts";
 import type { Summary } from "./summary.ts";
 import { renderSweepResults } from "./sweep-page.ts";
+import type { SweepRequest } from "./sweep-request.ts";
+import { collectStudy } from "./sweep-study.ts";
 
 export interface SweepFolder {
   /** The absolute path. */
@@ -49,8 +57,7 @@ export interface Timing {
  */
 export async function openSweepFolder(
   io: Io,
-  plan: SweepPlan,
-  out: string | undefined,
+  { plan, inputs, flags: { out } }: SweepRequest,
 ): Promise<SweepFolder> {
   const path = resolve(io.directory, out ?? join("store", "sweeps", planName(plan)));
   const name = displayPath(io, path);
@@ -72,6 +79,11 @@ export async function openSweepFolder(
     const head = JSON.stringify({
       ...createResultsHeader(plan),
       is: "journal",
+      isCampaign: inputs?.isCampaign,
+      // A scenario file can refer to table files.
+      texts: await Promise.all(
+        plan.scenarios.filter(isDataFile).map((each) => listScenarioTexts(io.directory, each)),
+      ),
       program: hashProgram(
         io.scenarios,
         plan.scenarios.filter(isFile).map((file) => resolve(io.directory, filePath(file))),
@@ -102,6 +114,7 @@ const fileNames = {
   summary: "summary.json",
   timing: "timing.json",
   page: "sweep.html",
+  runs: "runs.csv",
 };
 
 /** Throws if the sweep would overwrite a file that no earlier sweep wrote. */
@@ -119,7 +132,13 @@ function rejectForeignFiles(path: string, name: string): void {
     foreignJournal ??
     (hasEarlierSweep ? undefined : [fileNames.summary, fileNames.timing].find(has));
   if (conflictingFile !== undefined) throw foreignFileError(name, conflictingFile);
+  if (has(fileNames.runs) && !has(fileNames.journal) && !hasOwnRunsFile(path))
+    throw foreignFileError(name, fileNames.runs);
 }
+
+/** Only a study writes `runs.csv`. Beside any other results, it is the user's file. */
+const hasOwnRunsFile = (path: string): boolean =>
+  tryReadFile(join(path, fileNames.summary))?.includes('\n  "points": [') === true;
 
 const foreignFileError = (name: string, conflictingFile: string): UsageError =>
   new UsageError(
@@ -132,12 +151,12 @@ function rejectForeignPage(path: string, name: string): void {
     throw foreignFileError(name, fileNames.page);
 }
 
-/** Writes the results, summary and timing files. */
+/** Writes the results, their CSV table, the summary and the timing. */
 export function storeSweep(
   io: Io,
   { path }: SweepFolder,
-  plan: SweepPlan,
-  { lines }: SweepOutcome,
+  results: SweepResults,
+  study: Study | undefined,
   summary: Summary,
   timing: Timing,
 ): void {
@@ -145,7 +164,9 @@ export function storeSweep(
   withFolderWriteError(io, path, () => {
     // Create the folder again, because it may have been deleted during the sweep.
     mkdirSync(path, { recursive: true });
-    writeResults(join(path, fileNames.results), { head: createResultsHeader(plan), lines });
+    writeResults(join(path, fileNames.results), results);
+    if (study !== undefined) replaceFile(join(path, fileNames.runs), formatRunsCsv(study));
+    else if (hasOwnRunsFile(path)) rmSync(join(path, fileNames.runs), { force: true });
     replaceFile(join(path, fileNames.summary), text(summary));
     replaceFile(join(path, fileNames.timing), text(timing));
   });
@@ -159,12 +180,16 @@ export const isSweepFolder = (path: string): boolean => existsSync(join(path, fi
  * @throws UsageError if the results are invalid, or if the folder has a `sweep.html` that Quorate
  * did not write
  */
-export function writeSweepPage(io: Io, path: string): void {
-  rejectForeignPage(path, displayPath(io, path));
-  const results = readResults(
+export function writeSweepPage(
+  io: Io,
+  path: string,
+  results = readResults(
     join(path, fileNames.results),
     displayPath(io, join(path, fileNames.results)),
-  );
+  ),
+  study = collectStudy(results.head, results.lines),
+): void {
+  rejectForeignPage(path, displayPath(io, path));
   // The folder's other JSON files may be shrunk scenarios.
   const shrunk = readdirSync(path)
     .filter((name) => name.endsWith(".json") && !Object.values(fileNames).includes(name))
@@ -179,6 +204,7 @@ export function writeSweepPage(io: Io, path: string): void {
       }
     });
   const page = renderSweepResults(results, {
+    study,
     place: displayPath(io, path),
     shrunk: new Map(shrunk),
     reports: findStoredReports(join(io.directory, "store"), results.head.scenarios, path),

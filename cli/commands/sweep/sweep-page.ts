@@ -1,6 +1,7 @@
 /** Renders a sweep's results and related files as an HTML page. */
 
 import { join } from "node:path";
+import type { Study } from "../../../properties/study/study-types.ts";
 import { renderSweepPage } from "../../../reports/sweep/sweep-page.ts";
 import type {
   FailureKind,
@@ -9,6 +10,7 @@ import type {
   SweptScenario,
 } from "../../../reports/sweep/sweep-view.ts";
 import { formatScriptOperation } from "../../../scenarios/engine/shrinking/operation-text.ts";
+import { formatValues } from "../../../scenarios/engine/study/variants.ts";
 import { formatFailureRate, hasBound } from "../../failure-rate.ts";
 import { formatSweepCommand, shellQuote } from "../../run-store/replay-command.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
@@ -18,13 +20,15 @@ import {
   groupId,
   listRunFailures,
 } from "./failure-groups.ts";
-import type { SweepPlan } from "./plan.ts";
+import { listPlanVariants, type SweepPlan, type SweepUnit } from "./plan.ts";
 import { type SweepResults, sortInPlanOrder } from "./results-file.ts";
 import type { SeedLine } from "./seed-line.ts";
 import { summarizeSweep } from "./summary.ts";
+import { createReplayFormatter } from "./sweep-study.ts";
 
 /** The files related to a sweep's results. */
 export interface SweepPageContext {
+  readonly study: Study | undefined;
   /** The sweep's folder, as it is shown to the user. */
   readonly place: string;
   /** The shrunk scenarios (minimal reproductions of failures) in the folder, by file name. */
@@ -49,15 +53,26 @@ export function renderSweepResults(
     runs,
     planned,
     ...(hasBound(broken, failureShare) && { share: formatFailureRate(broken, failureShare) }),
-    scenarios: head.scenarios.map(
-      (name): SweptScenario => ({
-        name,
-        replay: splitReplayCommand(name, head),
-        runs: lines
-          .filter(({ scenario }) => scenario === name)
-          .map((line) => runView(line, groupIndexes, context)),
-      }),
+    scenarios: head.scenarios.flatMap((scenario) =>
+      listPlanVariants(head).map(
+        (variant): SweptScenario => ({
+          name: [
+            scenario,
+            formatValues(variant?.values ?? {}),
+            variant?.baseline && "without faults",
+          ]
+            .filter(Boolean)
+            .join(", "),
+          replay: splitReplayCommand({ scenario, variant }, head),
+          runs: lines
+            .filter((line) => line.scenario === scenario && line.variant?.index === variant?.index)
+            .map((line) => runView(line, groupIndexes, context)),
+        }),
+      ),
     ),
+    ...(context.study && {
+      study: { study: context.study, formatReplay: createReplayFormatter(head) },
+    }),
     failures: groups.map((group) => failureView(group, context)),
     idle: unfailedControls,
     ...(evidence && { evidence }),
@@ -82,8 +97,11 @@ function runView(
 }
 
 /** Returns the text before and after the seed in a replay command. */
-function splitReplayCommand(scenario: string, plan: SweepPlan): readonly [string, string] {
-  const [one, other] = [1, 2].map((seed) => formatReproCommand({ scenario, seed }, plan)) as [
+function splitReplayCommand(
+  point: Omit<SweepUnit, "seed">,
+  plan: SweepPlan,
+): readonly [string, string] {
+  const [one, other] = [1, 2].map((seed) => formatReproCommand({ seed, ...point }, plan)) as [
     string,
     string,
   ];

@@ -13,11 +13,13 @@ import { applyScenarioOptions, parseLength } from "../../options/scenario-option
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { parseSeedRange } from "../../options/seed.ts";
 import { checkChanges, parseChanges, previewCases } from "../../options/settings.ts";
+import { readVariation, type VaryFlags } from "../../options/vary.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parseDepth, parseLimit } from "../run/run-request.ts";
 import { parseShard, type SharedOptions, type SweepPlan } from "./plan.ts";
 import { parseRedisUrl, type RedisAddress } from "./redis/address.ts";
+import type { SweepInputs } from "./run-unit.ts";
 
 /** The flags that determine a run, apart from its scenario and seed. */
 export interface SharedFlags extends FaultFlags, LoadFlags, SdkFlag {
@@ -46,6 +48,10 @@ export interface SweepFlags extends SharedFlags, OutputFlags {
   readonly out?: string;
   /** Set to false by `--no-shrink`. */
   readonly shrink: boolean;
+  /** Set to false by `--no-report`. */
+  readonly report?: boolean;
+  readonly metrics?: readonly string[] | undefined;
+  readonly verbose?: true;
 }
 
 export interface SweepRequest {
@@ -59,6 +65,7 @@ export interface SweepRequest {
   readonly budget: number | undefined;
   /** True if the time budget decides how many seeds run. The plan is then only an upper bound. */
   readonly isOpenEnded?: boolean;
+  readonly inputs?: Omit<SweepInputs, "sharedOptions">;
   readonly flags: SweepFlags;
 }
 
@@ -92,10 +99,10 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
       "--jobs cannot be used with --redis: pass it to each `quorate work` instead",
     );
   }
-  const userScenario = scenarios.find(({ name }) => isFile(name));
+  const userScenario = scenarios.find(({ name }) => isFile(name) && !isDataFile(name));
   if (flags.redis !== undefined && userScenario !== undefined) {
     throw new UsageError(
-      `${userScenario.name} is a local file, which remote workers cannot load: --redis requires scenarios from \`quorate list\``,
+      `${userScenario.name} is a local file with code, which remote workers do not load: --redis requires YAML or JSON files, or scenarios from \`quorate list\``,
     );
   }
   return {
@@ -113,6 +120,18 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
       flags.timeBudget === undefined ? undefined : parseRealTime("--time-budget", flags.timeBudget),
     flags,
   };
+}
+
+/** Adds the varied values and the baseline to a plan. */
+export async function addVariants(io: Io, plan: SweepPlan, flags: VaryFlags): Promise<SweepPlan> {
+  const vary = await readVariation(io, plan.scenarios, plan.manner, flags);
+  const { baseline } = flags;
+  const isVaried = Object.keys(vary).length > 0;
+  if (plan.guided && (isVaried || baseline))
+    throw new UsageError(
+      "--guided chooses different faults for each run, so it cannot compare varied values or a baseline",
+    );
+  return { ...plan, ...(isVaried && { vary }), ...(baseline && { baseline }) };
 }
 
 /** A YAML or JSON scenario gives its own seeds. */

@@ -1,12 +1,14 @@
 import { findScenario, loadAllScenarios } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
+import { parseChanges } from "../../options/settings.ts";
 import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
+import { type VaryFlags, withVaryFlags } from "../../options/vary.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { UsageError } from "../../usage-error.ts";
 import { runSweep } from "./run-sweep.ts";
 import { withAdvancedSearchFlags, withSearchFlags } from "./search-flags.ts";
 import { sweepExitCode } from "./summary.ts";
-import { readSweep, type SweepFlags } from "./sweep-request.ts";
+import { addVariants, readSweep, type SweepFlags } from "./sweep-request.ts";
 
 /** `quorate sweep`: runs many seeds of one or more scenarios on parallel workers. */
 export const sweepCommand: CommandFactory = (io, done) => {
@@ -27,7 +29,8 @@ export const sweepCommand: CommandFactory = (io, done) => {
       "--faults <which>",
       "inject faults: random, random:3 (three times as many) or a file; see docs/faults.md",
     );
-  return withAdvancedSearchFlags(withLoadFlags(withSearchFlags(sweep)))
+  return withAdvancedSearchFlags(withLoadFlags(withSearchFlags(withVaryFlags(sweep))))
+    .option("--verbose", "show every metric, check and kind of failure")
     .addHelpText(
       "after",
       formatExamples({
@@ -35,16 +38,21 @@ export const sweepCommand: CommandFactory = (io, done) => {
         output: ["…", "verdict: holds — no check failed in any of 4 runs."],
       }),
     )
-    .action(async (names: readonly string[], flags: SweepFlags & SystemFlag) => {
+    .action(async (names: readonly string[], flags: SweepFlags & SystemFlag & VaryFlags) => {
       if (names.includes("all") && flags.system !== undefined) {
         throw new UsageError("--system does not apply to all scenarios: name the ones to run");
       }
+      const options = { changes: parseChanges(flags.set), usesVary: true };
       const scenarios = names.includes("all")
         ? await loadAllScenarios(io)
         : await Promise.all(
-            [...new Set(names)].map((name) => findScenario(io, withSystemSuffix(name, flags))),
+            [...new Set(names)].map((name) =>
+              findScenario(io, withSystemSuffix(name, flags), options),
+            ),
           );
-      const summary = await runSweep(io, readSweep(io, scenarios, flags));
+      const request = readSweep(io, scenarios, flags);
+      const plan = await addVariants(io, request.plan, flags);
+      const summary = await runSweep(io, { ...request, plan });
       done(sweepExitCode(summary));
     });
 };

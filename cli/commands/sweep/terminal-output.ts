@@ -3,9 +3,12 @@
 import { describeSearchEvidence } from "../../../properties/evidence.ts";
 import { quoteCheckLabel } from "../../../properties/lead.ts";
 import { countOf, countText, instantText } from "../../../properties/number-text.ts";
+import type { Study } from "../../../properties/study/study-types.ts";
 import { describeFailureRate, formatFailureRate } from "../../failure-rate.ts";
 import { printable } from "../../terminal/printable.ts";
+import { renderStudyOutcome } from "../../terminal/study-text.ts";
 import {
+  type Field,
   type Paint,
   renderFields,
   renderVerdict,
@@ -41,6 +44,22 @@ export function createNewFailureRenderer(paint: Paint): (line: SeedLine, replay:
   };
 }
 
+/** Counts the passed checks in one line, and names the checks that never ran. */
+export function renderCheckSummary({ evidence, groups, runs }: Summary, width: number): string {
+  if (evidence === undefined) return "";
+  const ran = new Set(evidence.checks.map(({ name }) => name));
+  const passed = [...ran].filter((name) => groups.every(({ property }) => property !== name));
+  const unchecked = new Set(
+    evidence.skipped.map(({ name }) => name).filter((name) => !ran.has(name)),
+  );
+  const faults = `${countOf(evidence.faults, "fault")} in ${countOf(runs, "run")}`;
+  const lines: Field[] = [
+    ["checks", `${passed.length} as expected, with ${faults}; --verbose lists them`],
+  ];
+  if (unchecked.size > 0) lines.push(["never checked", [...unchecked].join(", ")]);
+  return renderFields(lines, width);
+}
+
 /** Renders one row per scenario, followed by the evidence. */
 export function renderScenarioTable(
   { scenarios, evidence }: Summary,
@@ -74,11 +93,16 @@ export function renderScenarioTable(
 }
 
 /** Renders each kind of failure with its shortest example and the command that reproduces it. */
-export function renderFailureGroups(summary: Summary, paint: Paint): string {
+export function renderFailureGroups(summary: Summary, paint: Paint, isBrief = false): string {
   const { verdict, groups, idle: unfailedControls } = summary;
-  const groupTexts = groups.slice(0, maxPrintedGroups).map((group) => renderGroup(group, paint));
+  const groupTexts = groups
+    .slice(0, isBrief ? 1 : maxPrintedGroups)
+    .map((group) => renderGroup(group, paint));
   const more = groups.length - groupTexts.length;
-  const omittedNote = more > 0 ? [`\nand ${countText(more)} more kinds of failure\n`] : [];
+  const omittedNote =
+    more > 0
+      ? [`and ${countOf(more, "more kind")} of failure${isBrief ? " (--verbose)" : ""}\n`]
+      : [];
   // Control runs that never failed are omitted after a real failure, so as not to distract from it.
   const passingControlRuns = (verdict === "broken" ? [] : unfailedControls).map(
     ({ scenario, case: caseName, property, label }) =>
@@ -112,18 +136,25 @@ function renderGroup(
  * Renders the failure rate estimate ("with 95 % confidence, fewer than 0.30 % of all seeds fail a
  * check") and the verdict.
  */
-export function renderSweepVerdict(summary: Summary, paint: Paint): string {
-  const { verdict, sentence, runs, planned, broken, failureShare } = summary;
+export function renderSweepVerdict(summary: Summary, paint: Paint, study?: Study): string {
+  const { verdict, sentence, runs, planned } = summary;
   const missingRuns = planned - runs;
   return [
     missingRuns > 0
       ? `${countText(missingRuns)} of ${countText(planned)} planned runs are not included in these results\n`
       : "",
-    verdict === "unknown" ? "" : `${describeFailureRate(broken, failureShare)}\n`,
+    verdict === "unknown" ? "" : renderFailureRate(summary),
+    study ? renderStudyOutcome(study, paint) : "",
     renderVerdict(verdict, printable(sentence), paint),
   ]
     .map(normalizeSpaces)
     .join("");
 }
+
+/** The variants of a study share their seeds, so their runs are not independent samples. */
+export const renderFailureRate = ({ points, broken, failureShare }: Summary): string =>
+  points?.some(({ values, baseline }) => baseline || Object.keys(values).length > 0)
+    ? ""
+    : `${describeFailureRate(broken, failureShare)}\n`;
 
 const normalizeSpaces = (text: string): string => text.replaceAll(/[\u00a0\u2009\u202f]/g, " ");

@@ -1,5 +1,5 @@
 import type { Io } from "../../../io.ts";
-import type { Pool } from "../pool.ts";
+import type { ThreadPool } from "../pool.ts";
 import type { SeedLine } from "../seed-line.ts";
 import type { Batch, BatchResults } from "./batch.ts";
 
@@ -24,18 +24,20 @@ export interface BatchRunner {
  */
 export function createBatchRunner(
   io: Io,
-  pool: Pool,
+  pool: ThreadPool,
   isOpen: (session: string) => Promise<boolean>,
   stop: AbortSignal,
 ): BatchRunner {
   let runs = 0;
   let activeBatches = 0;
   let lastActiveTime = io.now().getTime();
-  const runBatch = async ({ sharedOptions, units }: Batch): Promise<BatchResults> => {
+  const runBatch = async ({ sharedOptions, texts, units }: Batch): Promise<BatchResults> => {
     const lines: SeedLine[] = [];
     for (const unit of units) {
       if (stop.aborted) break;
-      lines.push(await pool.runUnit({ ...unit, sharedOptions, scenarios: io.scenarios.href }));
+      // Without a directory, a batch cannot name a file or code on this machine.
+      const source = { texts, scenarios: io.scenarios.href, directory: undefined };
+      lines.push(await pool.runUnit({ ...unit, sharedOptions, ...source }));
       runs += 1;
     }
     return lines;

@@ -3,14 +3,12 @@
  * job.
  */
 
-import type { SharedOptions } from "../plan.ts";
-import type { RunOrder } from "../run-unit.ts";
+import type { RunOrder, SweepInputs } from "../run-unit.ts";
 import type { SeedLine } from "../seed-line.ts";
 
-export interface Batch {
+export interface Batch extends Pick<SweepInputs, "sharedOptions" | "texts"> {
   /** The session ID of the sweep that the batch belongs to. */
   readonly session: string;
-  readonly sharedOptions: SharedOptions;
   readonly units: readonly RunOrder[];
 }
 

@@ -1,6 +1,6 @@
-import { type SharedOptions, unitName } from "../plan.ts";
-import type { SweepCallbacks } from "../pool.ts";
+import { unitName } from "../plan.ts";
 import type { RunOrder } from "../run-unit.ts";
+import type { SweepCallbacks } from "../sweep-workers.ts";
 import { type Batch, BatchSizer } from "./batch.ts";
 import type { BatchStatus, BatchStatuses } from "./exchange.ts";
 
@@ -28,15 +28,13 @@ export interface Ledger {
 }
 
 /** A sweep dispatches its runs all at once, or in parts that depend on earlier results. */
-interface SweepPart {
-  readonly session: string;
+interface SweepPart extends Omit<Batch, "units"> {
   /** The part number, starting at 1. */
   readonly part: number;
-  readonly sharedOptions: SharedOptions;
 }
 
 export function createLedger(
-  { session, part, sharedOptions }: SweepPart,
+  { session, part, ...inputs }: SweepPart,
   units: readonly RunOrder[],
   callbacks: SweepCallbacks,
 ): Ledger {
@@ -75,7 +73,7 @@ export function createLedger(
         const next = nextUnits();
         if (next.length === 0) return;
         batchCount += 1;
-        inFlight.set(`${session}-${part}-${batchCount}`, { session, sharedOptions, units: next });
+        inFlight.set(`${session}-${part}-${batchCount}`, { session, ...inputs, units: next });
       }
     },
     settle(statuses) {

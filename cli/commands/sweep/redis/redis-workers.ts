@@ -1,10 +1,12 @@
 import { randomUUID } from "node:crypto";
+import { isDataFile } from "../../../catalog/user-scenario/path.ts";
 import type { Io } from "../../../io.ts";
 import { printable } from "../../../terminal/printable.ts";
+import { UsageError } from "../../../usage-error.ts";
 import { formatVersion, readVersion } from "../../../version.ts";
-import type { SharedOptions } from "../plan.ts";
-import { openLocalWorkers, type SweepWorkers } from "../pool.ts";
-import { hashProgram } from "../program-hash.ts";
+import type { SweepPlan } from "../plan.ts";
+import { hashProgram, listScenarioTexts } from "../program-hash.ts";
+import { openLocalWorkers, type SweepWorkers } from "../sweep-workers.ts";
 import { formatRedisAddress, type RedisAddress } from "./address.ts";
 import { type Batch, type BatchResults, prefix } from "./batch.ts";
 import { connectToRedis } from "./connect.ts";
@@ -25,8 +27,18 @@ import { createLedger } from "./ledger.ts";
 export async function openRedisWorkers(
   io: Io,
   address: RedisAddress,
-  sharedOptions: SharedOptions,
+  plan: SweepPlan,
 ): Promise<SweepWorkers> {
+  const texts: Record<string, string> = {};
+  for (const name of plan.scenarios.filter(isDataFile)) {
+    const [text, table] = await listScenarioTexts(io.directory, name);
+    if (table !== undefined)
+      throw new UsageError(
+        `${name} refers to a table file, which remote workers cannot read: describe the table in the scenario`,
+      );
+    texts[name] = text!;
+  }
+  const inputs = { sharedOptions: plan.manner, texts };
   const client = await connectToRedis(address, "fail");
   const { Queue } = await import("bullmq");
   const program = hashProgram(io.scenarios);
@@ -50,11 +62,11 @@ export async function openRedisWorkers(
   return {
     runAll(orders, callbacks, interruption) {
       parts += 1;
-      const ledger = createLedger({ session, part: parts, sharedOptions }, orders, callbacks);
+      const ledger = createLedger({ session, part: parts, ...inputs }, orders, callbacks);
       return dispatchBatches(exchange, ledger, createListener(io, address), interruption);
     },
     async shrink(order) {
-      local ??= await openLocalWorkers(io, sharedOptions, 1);
+      local ??= await openLocalWorkers(io, inputs, 1);
       return local.shrink(order);
     },
     async close() {

@@ -1,0 +1,157 @@
+/** The output of `quorate sweep` and `quorate fuzz`. */
+
+import { join } from "node:path";
+import { countOf, countText, plainText } from "../../../properties/number-text.ts";
+import type { Io } from "../../io.ts";
+import { shellQuote } from "../../run-store/replay-command.ts";
+import { displayPath } from "../../run-store/store.ts";
+import { printable } from "../../terminal/printable.ts";
+import {
+  createPaint,
+  type Field,
+  getOutputWidth,
+  type Paint,
+  renderFields,
+} from "../../terminal/terminal.ts";
+import { formatVersion, readVersion } from "../../version.ts";
+import { formatShrunkScenario } from "../shrink/shrink-failure.ts";
+import type { Coverage } from "./coverage.ts";
+import { countPlannedRuns } from "./plan.ts";
+import { formatRedisAddress } from "./redis/address.ts";
+import type { SweepFormatter, SweepReport } from "./run-sweep.ts";
+import type { ShrunkGroup } from "./shrink-groups.ts";
+import type { Timing } from "./sweep-folder.ts";
+import type { SweepRequest } from "./sweep-request.ts";
+import {
+  renderCheckSummary,
+  renderFailureGroups,
+  renderScenarioTable,
+  renderSweepVerdict,
+} from "./terminal-output.ts";
+
+export function createSweepFormatter(io: Io, request: SweepRequest): SweepFormatter {
+  const { flags } = request;
+  const paint = createPaint(io.out, io, flags.color);
+  const width = getOutputWidth(io.out);
+  const isBrief = hasBriefOutput(request);
+  return {
+    renderHeader: () => renderHeader(io, request, paint),
+    renderFindings({ summary }) {
+      return [
+        isBrief ? renderCheckSummary(summary, width) : renderScenarioTable(summary, paint, width),
+        renderFailureGroups(summary, paint, isBrief),
+        summary.coverage ? formatCoverage(summary.coverage, summary.runs, width) : "",
+      ].join("");
+    },
+    renderEnding: ({ summary, study }) => renderSweepVerdict(summary, paint, study),
+    toJson: ({ summary, folder }, shrunk) => ({
+      ...summary,
+      ...(folder && { store: displayPath(io, folder.path) }),
+      shrunk: shrunk.map(({ path }) => displayPath(io, path)),
+    }),
+  };
+}
+
+/** The study of one scenario fits on a screen, so it shows only one failure. */
+export const hasBriefOutput = ({ plan, requested, flags }: SweepRequest): boolean =>
+  !flags.verbose && requested.length === 1 && (!requested[0]!.generate || plan.vary !== undefined);
+
+function renderHeader(
+  io: Io,
+  { plan, jobs, redis, isOpenEnded, flags }: SweepRequest,
+  paint: Paint,
+): string {
+  const { scenarios, seeds, manner: sharedOptions, shard } = plan;
+  const {
+    changes,
+    weather: faultIntensity,
+    schedule,
+    pct: priorityDepth,
+    for: length,
+    mainOnly,
+  } = sharedOptions;
+  const lines: readonly Field[] = [
+    ["scenarios", scenarios.join(", ")],
+    [
+      "seeds",
+      isOpenEnded
+        ? `from ${seeds.first}, for ${flags.timeBudget}`
+        : `${seeds.first} to ${seeds.last}, ${countOf(countPlannedRuns(plan), "run")}`,
+    ],
+    ...(shard === undefined ? [] : [["shard", `${shard.index} of ${shard.of}`] as const]),
+    ...Object.entries(changes).map(([name, value]) => ["setting", `${name}=${value}`] as const),
+    ...(schedule === undefined ? [] : [["faults", schedule.from] as const]),
+    ...(faultIntensity === undefined
+      ? []
+      : [["random faults", `intensity ${faultIntensity}`] as const]),
+    ...(priorityDepth === undefined ? [] : [["priorities", `depth ${priorityDepth}`] as const]),
+    ...(plan.guided ? [["search", "guided by coverage"] as const] : []),
+    ...(length === undefined ? [] : [["for", length] as const]),
+    ...(mainOnly ? [["cases", "without control runs"] as const] : []),
+    redis === undefined
+      ? ["jobs", `${jobs}`]
+      : ["workers", `connected to ${formatRedisAddress(redis)}`],
+  ];
+  return `${paint.bold(formatVersion(readVersion()))}\n${renderFields(lines, getOutputWidth(io.out))}\n`;
+}
+
+export function renderShrunkFailures(
+  io: Io,
+  request: SweepRequest,
+  shrunk: readonly ShrunkGroup[],
+): string {
+  const replay = ({ path }: ShrunkGroup) =>
+    `npx quorate replay ${printable(shellQuote(displayPath(io, path)))}\n`;
+  if (hasBriefOutput(request)) return shrunk[0] ? `shrunk: ${replay(shrunk[0])}` : "";
+  return shrunk
+    .map((each) => `\n${formatShrunkScenario(each.file)}replay: ${replay(each)}`)
+    .join("");
+}
+
+export function renderTiming(
+  io: Io,
+  { folder, summary, study }: SweepReport,
+  { seconds, runs }: Timing,
+): string {
+  if (folder === undefined) return "";
+  const { path, journal } = folder;
+  // The results leave out the runs of later seeds that were in progress when the search stopped.
+  const discarded = Math.min(runs, journal.earlierRuns.length + runs - summary.runs);
+  const note = discarded > 0 ? ` (${countText(discarded)} discarded when the search stopped)` : "";
+  const rate = seconds > 0 ? `, ${plainText(runs / seconds)} per second` : "";
+  const lines: readonly Field[] = [
+    ["took", `${seconds.toFixed(1)} s for ${countOf(runs, "run")}${note}${rate}`],
+    ["results", displayPath(io, join(path, study ? "runs.csv" : "results.jsonl"))],
+    ["page", displayPath(io, join(path, "sweep.html"))],
+  ];
+  return `\n${renderFields(lines, getOutputWidth(io.out))}`;
+}
+
+/** A "sometimes" property must be satisfied in at least one run. */
+function formatCoverage(coverage: Coverage, runs: number, width: number): string {
+  const {
+    features,
+    moves,
+    groups,
+    marks,
+    plateau,
+    marksNeverLeft: unreached,
+    sometimes,
+  } = coverage;
+  const breakdown = `${countOf(moves, "role transition")}, ${countOf(groups, "group state")}, ${countOf(marks, "coverage point")} under faults`;
+  const lines: readonly Field[] = [
+    ["reached", `${countOf(features, "feature")}: ${breakdown}`],
+    ["plateau", `no new coverage in the last ${countText(plateau)} of ${countOf(runs, "run")}`],
+    ...(unreached.length === 0 ? [] : [["not reached", unreached.join(", ")] as const]),
+    ...sometimes.map(
+      ({ scenario, case: caseName, property, met, runs: totalRuns }) =>
+        [
+          "sometimes",
+          printable(
+            `${scenario} (${caseName}): ${property} in ${countText(met)} of ${countOf(totalRuns, "run")}`,
+          ),
+        ] as const,
+    ),
+  ];
+  return `\n${renderFields(lines, width)}`;
+}

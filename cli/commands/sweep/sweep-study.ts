@@ -1,0 +1,32 @@
+/** Derives a sweep's study from its result lines, and prints it. */
+
+import { StudyCollector } from "../../../properties/study/collector.ts";
+import type { FormatReplay, Study } from "../../../properties/study/study-types.ts";
+import { renderStudy } from "../../terminal/study-text.ts";
+import { formatReproCommand } from "./failure-groups.ts";
+import type { SweepPlan } from "./plan.ts";
+import type { SeedLine } from "./seed-line.ts";
+
+/** Returns undefined if no line has samples. */
+export function collectStudy(plan: SweepPlan, lines: readonly SeedLine[]): Study | undefined {
+  let collector: StudyCollector | undefined;
+  for (const { scenario, seed, variant, samples: cases } of lines) {
+    if (cases === undefined) continue;
+    const { values = {}, baseline } = variant ?? {};
+    collector ??= new StudyCollector(plan.vary);
+    collector.add({ scenario, seed, cases, values, ...(baseline && { baseline }) });
+  }
+  return collector?.finish();
+}
+
+export const createReplayFormatter =
+  (plan: SweepPlan): FormatReplay =>
+  (point, seed) =>
+    formatReproCommand({ scenario: point.scenario, seed, variant: point }, plan);
+
+export const renderSweepStudy = (
+  plan: SweepPlan,
+  study: Study | undefined,
+  options: Omit<Parameters<typeof renderStudy>[1], "formatReplay">,
+): string =>
+  study ? `${renderStudy(study, { formatReplay: createReplayFormatter(plan), ...options })}\n` : "";

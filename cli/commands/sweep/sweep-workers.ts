@@ -1,0 +1,59 @@
+import { runTasks, type TaskIo } from "../../parallel/run-tasks.ts";
+import type { ScenarioFile } from "../shrink/scenario-file.ts";
+import type { SweepUnit } from "./plan.ts";
+import { openPool } from "./pool.ts";
+import { createUnitRunner, type RunOrder, type SweepInputs } from "./run-unit.ts";
+import type { SeedLine } from "./seed-line.ts";
+import { type ShrinkOrder, shrinkUnit } from "./shrink-unit.ts";
+
+export interface SweepCallbacks {
+  /** Receives each result line as it arrives. */
+  onResult(line: SeedLine): void;
+  /** Returns false if a failure or the time limit has made the run unnecessary. */
+  shouldStart(unit: SweepUnit): boolean;
+}
+
+/** The workers that perform runs: threads of this process, or processes on other machines. */
+export interface SweepWorkers {
+  /**
+   * Dispatches the runs in order, several at a time, and waits for all dispatched runs to finish.
+   * An interruption abandons the unfinished runs.
+   */
+  runAll(
+    orders: readonly RunOrder[],
+    callbacks: SweepCallbacks,
+    interruption?: AbortSignal,
+  ): Promise<void>;
+  /** Shrinks a failure on this machine. Returns undefined if it cannot be shrunk. */
+  shrink(order: ShrinkOrder): Promise<ScenarioFile | undefined>;
+  close(): Promise<void>;
+}
+
+/** Performs the runs as tasks of this process. All batches and the shrinking share one pool. */
+export async function openLocalWorkers(
+  io: TaskIo,
+  inputs: SweepInputs,
+  jobs: number,
+): Promise<SweepWorkers> {
+  const pool = jobs === 1 && !io.receivesSignals ? undefined : await openPool(jobs);
+  const shared = { ...inputs, scenarios: io.scenarios.href, directory: io.directory };
+  return {
+    async runAll(orders, { shouldStart, onResult }, interruption) {
+      const input = { shared, orders };
+      const tasks = {
+        kind: "sweep",
+        count: orders.length,
+        input,
+        run: createUnitRunner(io, input),
+        canAbandon: true,
+        interruption,
+        isUnordered: !inputs.isCampaign,
+        shouldStart: (index: number) => shouldStart(orders[index]!),
+      } as const;
+      for await (const line of runTasks(io, { jobs, isAutomatic: false }, tasks, pool))
+        onResult(line);
+    },
+    shrink: (order) => (pool?.shrink ?? shrinkUnit)({ ...order, ...shared }),
+    close: async () => pool?.destroy(),
+  };
+}

@@ -1167,7 +1167,7 @@ scenarios/comparison/cuts:
   properties/metrics/client-partitions.ts: type NetworkPartition as Cut, findPartitionSide as sideOf
 scenarios/comparison/over-seeds:
   properties/study/confidence-interval.ts: computeConfidenceInterval as intervalOf
-  scenarios/comparison/seed-statistics.ts: createSeedCollector as overSeeds, type SeedCollector
+  api/compat/comparison.ts: createSeedCollector as overSeeds, type SeedCollector
 scenarios/comparison/requests:
   properties/metrics/availability.ts: type LogicalRequest as Asked, isServedWithin as isServed
   scenarios/comparison/requests.ts: isUnsupported

@@ -1,8 +1,10 @@
 /** The results of several systems under the same requests and faults, as plain data for reports. */
 
+import type { SeedEvidence } from "./evidence.ts";
 import type { LeadershipFacts } from "./facts/case-facts.ts";
 import type { CheckAspect, Measures, Verdict } from "./property.ts";
 import type { FaultBand } from "./result.ts";
+import type { CaseSample } from "./study/study-types.ts";
 
 export interface Comparison {
   readonly tool: string;
@@ -44,6 +46,8 @@ export interface ComparedExpectation {
   readonly label: string;
   readonly verdict: Verdict;
   readonly reason: string;
+  /** Present if the file expects a violation. */
+  readonly expected?: "broken";
 }
 
 export interface ComparedSystem {
@@ -86,6 +90,9 @@ export interface ComparedSystem {
   readonly leadership?: Leadership;
   /** Present if a check failed and the system has an assumption that could be the cause. */
   readonly control?: ControlRun;
+  /** What a study keeps of the run, in addition to `figures`. */
+  readonly sample?: CaseSample;
+  readonly evidence?: SeedEvidence;
 }
 
 /** What one column of the comparison ran. */
@@ -193,8 +200,10 @@ export interface SystemOverSeeds
   extends Pick<ComparedSystem, "name" | "setup" | "missingFeatures" | "notComparable" | "atLeast"> {
   /** For each check, the number of seeds with each result. */
   readonly results?: Readonly<Record<string, Readonly<Record<CheckResult, number>>>>;
-  /** The worst result of each expectation, with the first seed that had it. */
+  /** The deciding result of each expectation, with the first seed that had it. */
   readonly expectations?: readonly (ComparedExpectation & { readonly seed: number })[];
+  /** The first violation of one of the system's own guarantees. */
+  readonly violation?: { readonly seed: number; readonly reason: string };
   readonly checkLabels?: Readonly<Record<string, string>>;
   /** The assumption that decided a verdict, and the number of seeds on which it did. */
   readonly control?: Pick<ControlRun, "setting" | "assumed" | "value"> & { readonly seeds: number };

@@ -1,5 +1,6 @@
 /** Released functions of comparisons that Quorate itself no longer calls. */
 
+import type { Comparison, ComparisonOverSeeds } from "../../properties/comparison-result.ts";
 import type { LogicalRequest } from "../../properties/metrics/availability.ts";
 import type {
   ClientPartitions,
@@ -7,6 +8,7 @@ import type {
 } from "../../properties/metrics/client-partitions.ts";
 import { listStaleReads } from "../../properties/staleness/stale-reads.ts";
 import { applyLevel, type ConsistencyLevel } from "../../scenarios/comparison/consistency-level.ts";
+import { createComparisonStudy } from "../../scenarios/comparison/seed-statistics.ts";
 import {
   identifyRequests,
   prepareSharedSetup,
@@ -86,4 +88,14 @@ export function buildSharedWorld(scenario: Scenario, seed: number): SharedWorld 
     cuts: findZonePartitions(schedule, script.zones),
     zoneOf: new Map(clients.map(({ address, zone }) => [address, zone])),
   };
+}
+
+export interface SeedCollector {
+  add(comparison: Comparison): void;
+  result(): ComparisonOverSeeds;
+}
+
+export function createSeedCollector(): SeedCollector {
+  const { add, finish } = createComparisonStudy();
+  return { add, result: () => finish().results };
 }

@@ -107,6 +107,7 @@ export function displayPath(io: Io, path: string): string {
 function replaceFiles(tempFolder: string, folder: string): void {
   // Delete the earlier run's event files, because the new run may not overwrite all of them.
   const outdated = isRunFolder(folder) ? eventFileNames : [];
+  if (hasOwnCsv(folder)) rmSync(join(folder, "runs.csv"), { force: true });
   for (const name of [completionMarker, ...outdated]) rmSync(join(folder, name), { force: true });
   const files = readdirSync(tempFolder).filter((name) => name !== completionMarker);
   for (const name of [...files, completionMarker])
@@ -123,6 +124,16 @@ function rejectForeignFiles(io: Io, folder: string): void {
   if (findLeftovers(folder).some(isRunFolder)) return;
   throw new UsageError(
     `${displayPath(io, folder)} contains a ${conflictingName} that was not written by a run: expected an empty or new folder`,
+  );
+}
+
+/** A comparison of many seeds also writes runs.csv. */
+const hasOwnCsv = (folder: string): boolean => "seeds" in Object(readMarker(folder)?.comparison);
+
+export function rejectForeignCsv(io: Io, folder: string): void {
+  if (!existsSync(join(folder, "runs.csv")) || hasOwnCsv(folder)) return;
+  throw new UsageError(
+    `${displayPath(io, folder)} contains a runs.csv that was not written by a comparison: expected an empty or new folder`,
   );
 }
 

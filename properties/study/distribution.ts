@@ -44,14 +44,18 @@ function computeStatistics(values: number[], name: string): Pick<MetricDistribut
   return { min, p50, ...tails, max, worst: isHigherBetter(name) ? min : max };
 }
 
-/** Subtracts the reference, on the seeds on which both have the metric. */
-export function estimateDifference(runs: PointRuns, reference: PointRuns, name: string) {
+/** Subtracts the reference, seed by seed. The result is NaN where either lacks the metric. */
+export function listDifferences(runs: PointRuns, reference: PointRuns, name: string) {
   let other = 0;
-  const differences = runs.seeds.map((seed, row) => {
+  return runs.seeds.map((seed, row) => {
     while (reference.seeds[other]! < seed) other += 1;
     const value = reference.seeds[other] === seed ? reference.metrics[name]?.[other] : undefined;
     return runs.metrics[name]![row]! - (value ?? Number.NaN);
   });
+}
+
+export function estimateDifference(runs: PointRuns, reference: PointRuns, name: string) {
+  const differences = listDifferences(runs, reference, name);
   const open = runs.lowerBounds[name] ?? reference.lowerBounds[name] ?? [];
   return toEstimate(computeConfidenceInterval(differences.filter(isMeasured), ""), open.length);
 }

@@ -1,16 +1,20 @@
 /** Describes the setup and events of each column of a comparison. A column is one database configuration. */
 
 import type {
+  CheckResult,
   ComparedCheck,
   ComparedExpectation,
   ComparedSystem,
   Comparison,
+  ComparisonOverSeeds,
   ControlRun,
   Leadership,
+  SystemOverSeeds,
 } from "../../properties/comparison-result.ts";
 import { getCheckLabel } from "../../properties/lead.ts";
-import { countOf, instantText, shareText } from "../../properties/number-text.ts";
+import { countOf, instantText, lengthText, shareText } from "../../properties/number-text.ts";
 import type { FaultBand } from "../../properties/result.ts";
+import { checkResultLabels } from "./check-names.ts";
 
 /** Longer lists of takeovers and faults end with the number of the others. */
 const maxListed = 3;
@@ -143,4 +147,41 @@ export function describeInapplicableFaults(systems: readonly ComparedSystem[]): 
   const lacking = [...new Set(systems.flatMap(({ lacks = [] }) => lacks))];
   if (lacking.length === 0) return undefined;
   return `not every database has ${lacking.join(", ")}, so these faults affected only some of them`;
+}
+
+/** Describes the checks and assumptions of a comparison over many seeds, with failures first. */
+export function describeSeedResults(
+  { systems, notes = [], deadline }: ComparisonOverSeeds,
+  listsPassed = false,
+) {
+  const list = (describe: (system: SystemOverSeeds) => readonly (string | undefined)[]) =>
+    systems.flatMap((each) =>
+      describe(each).flatMap((text) => (text ? `${each.name} ${text}` : [])),
+    );
+  const names = [...new Set(systems.flatMap(({ results = {} }) => Object.keys(results)))];
+  const labels = Object.assign({}, ...systems.map(({ checkLabels }) => checkLabels));
+  const listChecks = (result: CheckResult) =>
+    names.flatMap((name) => {
+      const found = list(({ results }) => {
+        const count = results?.[name]?.[result];
+        return count ? [`(${countOf(count, "seed")})`] : [];
+      }).join(", ");
+      return found ? `"${labels[name] ?? name}" is ${checkResultLabels[result]}: ${found}` : [];
+    });
+  return [
+    ...list(({ violation: first, expectations }) => [
+      first && `violates one of its own guarantees on seed ${first.seed}: ${first.reason}`,
+      ...describeExpectations(expectations?.filter(({ verdict }) => verdict !== "holds")),
+    ]),
+    ...list(({ notComparable, missingFeatures, control }) => [
+      notComparable && `was not compared, because ${notComparable}`,
+      missingFeatures && `left out: ${describeMissingFeatures(missingFeatures)}`,
+      control &&
+        `assumes ${control.setting}=${control.assumed}; with ${control.value}, a violation disappears on ${countOf(control.seeds, "seed")}`,
+    ]),
+    ...notes.map((note) => `note: ${note}`),
+    ...(["violated", "unknown"] as const).flatMap(listChecks),
+    `"served" means successful within ${lengthText(deadline * 1_000)}, including retries`,
+    ...(listsPassed ? (["not-seen", "guaranteed"] as const).flatMap(listChecks) : []),
+  ];
 }

@@ -18,14 +18,3 @@ export function formatSystemMetric(
   if (metric && sample !== undefined) return `${Math.round(metric.value * sample)} of ${sample}`;
   return metric && `${atLeast.includes(name) ? "at least " : ""}${formatComparisonMetric(metric)}`;
 }
-
-/**
- * Formats a signed difference, such as "+1.20 ms". Shares differ by percentage points, such as
- * "−3.5 points".
- */
-export function formatMetricDifference(value: number, unit: string): string {
-  const sign = value > 0 ? "+" : value < 0 ? "−" : "";
-  const size = Math.abs(value);
-  if (unit === "share") return `${sign}${plainText(size * 100)} points`;
-  return `${sign}${formatComparisonMetric({ value: size, unit })}`;
-}

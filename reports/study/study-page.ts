@@ -17,11 +17,14 @@ export function renderStudyWithScript({ study, formatReplay }: StudyView): Marku
 
 /** Renders a study that has no sweep folder. `command` repeats it. */
 export const renderStudyPage = (
-  view: StudyView & Readonly<Record<"title" | "version" | "command", string>>,
+  view: StudyView &
+    Readonly<Record<"title" | "version" | "command", string>> & {
+      readonly notes?: readonly string[];
+    },
 ): string =>
   renderPlainPage(
     `${view.title}: quorate study`,
     markup`<header><p class="eyebrow">${view.version} · study</p><h1 class="question">${view.title}</h1>${renderStudyBanner(view.study)}</header>${renderStudyWithScript(view)}
-<section><h2>This study</h2><p class="replay source"><code>${view.command}</code></p></section>`,
+<section><h2>This study</h2>${view.notes?.map((note) => markup`<p class="small">${note}</p>`)}<p class="replay source"><code>${view.command}</code></p></section>`,
     `'${studyScript.digest}'`,
   ).markup;

@@ -5,6 +5,7 @@ import type {
   ComparedSystem,
   ControlRun,
 } from "../../properties/comparison-result.ts";
+import { seedEvidence } from "../../properties/evidence.ts";
 import { findFaultTargets } from "../../properties/generators/fault-targets.ts";
 import { getSettingValues, type SystemUnderTest } from "../../properties/system-checks.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
@@ -21,6 +22,7 @@ import { createRequestObserver } from "../engine/shrinking/script-recorder.ts";
 import { findListedSystem } from "../systems/databases.ts";
 import { listWorkloads } from "./base-case.ts";
 import type { Column } from "./column.ts";
+import { sampleColumn } from "./column-sample.ts";
 import { buildColumnScenario, type ComparisonSetup, listColumnFaults } from "./column-scenario.ts";
 import { withExpectations } from "./expectations.ts";
 import { describeShortFault } from "./fault-duration.ts";
@@ -109,6 +111,8 @@ export function runColumn(
   return {
     ...withExpectations(summary, details.expect, result),
     fingerprint: result.fingerprint,
+    sample: sampleColumn(summary, result),
+    evidence: seedEvidence([result]),
     ...(!setup.script && !summary.notComparable && { sentRequests: identifySentRequests(sent) }),
     setup: { ...describeSetup(assembled, column), ...describeLevel(setup.scenario, column), notes },
     ...(missingFeatures.length > 0 && { missingFeatures }),

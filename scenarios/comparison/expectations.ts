@@ -2,8 +2,9 @@
 
 import type { ComparedExpectation, ComparedSystem } from "../../properties/comparison-result.ts";
 import { getCheckLabel } from "../../properties/lead.ts";
+import type { Verdict } from "../../properties/property.ts";
 import type { CaseResult } from "../../properties/result.ts";
-import { expectationVerdict } from "../engine/runner/case-verdict.ts";
+import { expectationVerdict, worstVerdict } from "../engine/runner/case-verdict.ts";
 import type { Case } from "../engine/scenario.ts";
 
 /** @param result absent if the column could not run */
@@ -21,7 +22,17 @@ export function withExpectations(
     if (name === "serves-requests" && (row === undefined || row.verdict === "holds")) return [];
     const label = `${getCheckLabel(property)}${expected === "broken" ? " is violated" : ""}`;
     const verdict = row === undefined ? "unknown" : expectationVerdict(row);
-    return [{ name, label, verdict, reason: row?.reason ?? notComparable ?? "it was not checked" }];
+    const reason = row?.reason ?? notComparable ?? "it was not checked";
+    return [{ name, label, verdict, reason, ...(expected === "broken" && { expected }) }];
   });
   return expectations.length === 0 ? summary : { ...summary, expectations };
 }
+
+/** A weak consistency model is no failure. A violated guarantee or an unmet expectation is. */
+export const decideComparison = (systems: readonly ComparedSystem[]): Verdict =>
+  worstVerdict(
+    systems.flatMap(({ broken, expectations = [] }): Verdict[] => [
+      broken.length > 0 ? "broken" : "holds",
+      ...expectations.map(({ verdict }) => verdict),
+    ]),
+  );

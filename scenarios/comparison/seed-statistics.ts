@@ -1,91 +1,98 @@
-/**
- * Aggregates a comparison over many seeds: means with confidence intervals, and differences paired
- * by seed.
- */
+/** Collects a comparison over many seeds as a study whose cases are systems. */
 
 import type {
   CheckResult,
   ComparedSystem,
   Comparison,
   ComparisonOverSeeds,
-  Interval,
   SystemOverSeeds,
 } from "../../properties/comparison-result.ts";
-import type { Verdict } from "../../properties/property.ts";
+import { StudyCollector } from "../../properties/study/collector.ts";
 import {
   clampInterval,
   computeConfidenceInterval,
 } from "../../properties/study/confidence-interval.ts";
+import { listDifferences } from "../../properties/study/distribution.ts";
+import type { CaseSample, Study } from "../../properties/study/study-types.ts";
 import { worstVerdict } from "../engine/runner/case-verdict.ts";
+import { SearchTotals, type SeedOutcome } from "../engine/search-verdict.ts";
+import { decideComparison } from "./expectations.ts";
 
-export interface SeedCollector {
-  add(comparison: Comparison): void;
-  result(): ComparisonOverSeeds;
-}
-
-interface Series {
-  readonly unit: string;
-  /** Maps a seed to its value. */
-  readonly values: Map<number, number>;
-}
-
-/** The collector keeps only numbers, so a run can be garbage collected after it is added. */
-export function createSeedCollector(): SeedCollector {
-  const systems = new Map<string, { series: Map<string, Series>; verdicts: VerdictCounts }>();
+export function createComparisonStudy() {
+  const collector = new StudyCollector();
+  const totals = new SearchTotals();
   const details = new Map<string, SeedDetails>();
-  const seeds: number[] = [];
-  let last: Comparison | undefined;
+  let header: Omit<ComparisonOverSeeds, "systems"> | undefined;
   return {
-    add(comparison) {
-      last = comparison;
-      seeds.push(comparison.seed);
-      for (const system of comparison.systems) {
-        const { name, figures: metrics, linearizable } = system;
-        details.set(name, addDetails(details.get(name) ?? {}, system, comparison.seed));
-        const entry = systems.get(name) ?? { series: new Map(), verdicts: emptyVerdictCounts() };
-        systems.set(name, entry);
-        entry.verdicts[linearizable.verdict] += 1;
-        for (const [metricName, { value, unit }] of Object.entries(metrics)) {
-          const series = entry.series.get(metricName) ?? { unit, values: new Map() };
-          entry.series.set(metricName, series);
-          series.values.set(comparison.seed, value);
-        }
+    add({ tool, version, scenario, question, deadline, notes, seed, systems }: Comparison): void {
+      const { first = seed, count = 0 } = header?.seeds ?? {};
+      const seeds = { first, last: seed, count: count + 1 };
+      header = { tool, version, scenario, question, deadline, ...(notes && { notes }), seeds };
+      const cases = systems.filter(({ notComparable }) => !notComparable).map(toSample);
+      collector.add({ scenario, seed, values: {}, cases });
+      for (const each of systems) {
+        details.set(each.name, addDetails(details.get(each.name) ?? {}, each, seed));
+        const outcome = toSeedOutcome(scenario, each);
+        // A system that did not run is no evidence that the checks pass.
+        if (!each.notComparable || decideComparison([each]) !== "holds") totals.add(outcome);
       }
     },
-    result() {
-      if (last === undefined) throw new RangeError("expected at least one seed, got none");
-      const { tool, version, scenario, question, deadline, notes } = last;
-      const [first] = systems.values();
-      return {
-        tool,
-        version,
-        scenario,
-        question,
-        deadline,
-        ...(notes && { notes }),
-        seeds: { first: seeds[0]!, last: seeds.at(-1)!, count: seeds.length },
-        systems: [...systems].map(
-          ([name, { series, verdicts }]): SystemOverSeeds => ({
-            name,
-            linearizable: verdicts,
-            ...details.get(name),
-            figures: mapSeries(series, ({ unit, values }) =>
-              clampInterval(computeConfidenceInterval([...values.values()], unit)),
-            ),
-            ...(series === first?.series
-              ? {}
-              : { differences: computeDifferences(series, first!.series) }),
-          }),
-        ),
-      };
+    finish() {
+      if (header === undefined) throw new RangeError("expected at least one seed, got none");
+      const study = collector.finish();
+      const [first] = details.keys();
+      const systems = [...details].map(([name, each]) => ({
+        ...each,
+        figures: listMeans(study, name),
+        ...(name !== first && { differences: listMeans(study, name, first) }),
+      }));
+      return { study, results: { ...header, systems }, ...totals.decide() };
     },
   };
 }
 
-type SeedDetails = Omit<SystemOverSeeds, "name" | "linearizable" | "figures" | "differences">;
+function toSample(system: ComparedSystem): CaseSample {
+  const { name, sample, figures, atLeast = [] } = system;
+  const metrics = { ...sample?.metrics };
+  for (const [key, measure] of Object.entries(figures)) {
+    const isLowerBound = atLeast.includes(key) || metrics[key]?.isLowerBound;
+    metrics[key] = { ...measure, ...(isLowerBound && { isLowerBound }) };
+  }
+  return { tone: "unknown", ...sample, case: name, verdict: decideComparison([system]), metrics };
+}
+
+function toSeedOutcome(scenario: string, system: ComparedSystem): SeedOutcome {
+  const { expectations: all = [], evidence } = system;
+  const [shown = [], idle = []] = ["holds", "unknown"].map((result) =>
+    all
+      .filter(({ expected, verdict }) => expected && verdict === result)
+      .map(({ name }) => ({ case: system.name, property: name })),
+  );
+  const expectations = all.filter(({ expected }) => !expected);
+  const verdict = decideComparison([{ ...system, expectations }]);
+  return { scenario, verdict, unknown: [], shown, idle, ...(evidence && { evidence }) };
+}
+
+/** Returns the mean of each metric of a system, or of its difference from another system. */
+function listMeans({ points, columns }: Study, system: string, other?: string) {
+  const find = (name?: string) => points.findIndex((point) => point.case === name);
+  const [runs, reference] = [columns[find(system)]!, columns[find(other)]];
+  const means = Object.entries(points[find(system)]?.metrics ?? {}).flatMap(([name, { unit }]) => {
+    const all = other ? reference && listDifferences(runs, reference, name) : runs.metrics[name];
+    const mean = computeConfidenceInterval(all?.filter(Number.isFinite) ?? [], unit);
+    return mean.seeds === 0 ? [] : [[name, other ? mean : clampInterval(mean)] as const];
+  });
+  return Object.fromEntries(means);
+}
+
+type SeedDetails = Omit<SystemOverSeeds, "figures" | "differences">;
 
 /** Adds one seed's check results. The setup is that of the first seed. */
-function addDetails(earlier: SeedDetails, system: ComparedSystem, seed: number): SeedDetails {
+function addDetails(
+  earlier: Partial<SeedDetails>,
+  system: ComparedSystem,
+  seed: number,
+): SeedDetails {
   const { setup, missingFeatures, notComparable, control, linearizable, checks } = system;
   const results: Record<string, Record<CheckResult, number>> = { ...earlier.results };
   for (const { name, result } of [{ name: "linearizable", ...linearizable }, ...checks]) {
@@ -99,15 +106,22 @@ function addDetails(earlier: SeedDetails, system: ComparedSystem, seed: number):
   const seeds = (earlier.control?.seeds ?? 0) + 1;
   const expectations = new Map(earlier.expectations?.map((each) => [each.name, each]));
   for (const each of system.expectations ?? []) {
-    const worst = expectations.get(each.name)?.verdict;
-    if (worst === undefined || worstVerdict([worst, each.verdict]) !== worst)
+    const before = expectations.get(each.name)?.verdict;
+    // One seed is enough to show an expected violation.
+    const deciding = each.expected ? "holds" : worstVerdict([before ?? "holds", each.verdict]);
+    if (before === undefined || (each.verdict === deciding && before !== deciding))
       expectations.set(each.name, { ...each, seed });
   }
+  const verdicts = { holds: 0, broken: 0, unknown: 0, ...earlier.linearizable };
+  verdicts[linearizable.verdict] += 1;
   return {
+    name: system.name,
+    ...(system.broken[0] !== undefined && { violation: { seed, reason: system.broken[0] } }),
     ...(setup && { setup }),
     ...(missingFeatures && { missingFeatures }),
     ...(notComparable && { notComparable }),
     ...earlier,
+    linearizable: verdicts,
     results,
     ...(expectations.size > 0 && { expectations: [...expectations.values()] }),
     checkLabels: { ...earlier.checkLabels, ...Object.fromEntries(labels) },
@@ -115,30 +129,3 @@ function addDetails(earlier: SeedDetails, system: ComparedSystem, seed: number):
     ...(decides.length > 0 && { control: { setting, assumed, value, seeds } }),
   };
 }
-
-type VerdictCounts = Record<Verdict, number>;
-const emptyVerdictCounts = (): VerdictCounts => ({ holds: 0, broken: 0, unknown: 0 });
-
-/** Subtracts the baseline's metrics, over the seeds for which both systems have the metric. */
-const computeDifferences = (
-  current: ReadonlyMap<string, Series>,
-  baseline: ReadonlyMap<string, Series>,
-): Readonly<Record<string, Interval>> =>
-  Object.fromEntries(
-    [...current].flatMap(([name, { unit, values }]) => {
-      const baselineValues = baseline.get(name)?.values;
-      const differences = [...values].flatMap(([seed, value]) => {
-        const baselineValue = baselineValues?.get(seed);
-        return baselineValue === undefined ? [] : [value - baselineValue];
-      });
-      return differences.length === 0
-        ? []
-        : [[name, computeConfidenceInterval(differences, unit)] as const];
-    }),
-  );
-
-const mapSeries = (
-  series: ReadonlyMap<string, Series>,
-  summarize: (series: Series) => Interval,
-): Readonly<Record<string, Interval>> =>
-  Object.fromEntries([...series].map(([name, each]) => [name, summarize(each)]));

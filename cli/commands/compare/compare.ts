@@ -52,9 +52,10 @@ const withCompareOptions = (command: Command): Command =>
     .addOption(
       new Option(
         "--seeds <a..b>",
-        "run every seed from a to b, and report means with confidence intervals",
-      ).conflicts(["seed", "out"]),
+        "run every seed from a to b, and report distributions and paired differences",
+      ).conflicts("seed"),
     )
+    .option("--verbose", "with --seeds, print every metric and the setup of each system")
     .addOption(
       new Option(
         "--pacelc",

@@ -10,6 +10,7 @@ import {
   formatSystemMetric,
 } from "../../../reports/comparison/metric-text.ts";
 import { summarizeTradeOff } from "../../../reports/comparison/trade-offs.ts";
+import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
@@ -25,7 +26,6 @@ import {
 import { systemToJson, toValues } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { runColumns } from "./run-comparison.ts";
-import { decideComparison } from "./single-seed.ts";
 import { renderColumnNotes, splitSystemName } from "./table.ts";
 
 /**

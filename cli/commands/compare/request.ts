@@ -42,6 +42,7 @@ export interface CompareFlags extends LoadFlags {
   readonly jobs?: string;
   readonly out?: string;
   readonly report: boolean;
+  readonly verbose?: true;
   readonly json?: true;
   readonly color: boolean;
 }

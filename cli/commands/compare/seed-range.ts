@@ -1,86 +1,84 @@
-import type { SystemOverSeeds } from "../../../properties/comparison-result.ts";
+import { comparedMetrics } from "../../../properties/metrics/metric-labels.ts";
 import { countOf } from "../../../properties/number-text.ts";
-import type { Verdict } from "../../../properties/property.ts";
-import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
-import { describeExpectations, describeSetup } from "../../../reports/comparison/column-text.ts";
-import { createSeedCollector } from "../../../scenarios/comparison/seed-statistics.ts";
-import { worstVerdict } from "../../../scenarios/engine/runner/case-verdict.ts";
+import type { FormatReplay } from "../../../properties/study/study-types.ts";
+import { describeSeedResults, describeSetup } from "../../../reports/comparison/column-text.ts";
+import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
+import { renderStudyPage } from "../../../reports/study/study-page.ts";
+import { createComparisonStudy } from "../../../scenarios/comparison/seed-statistics.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import type { SeedRange } from "../../options/seed.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
+import { chooseFolder, displayPath, rejectForeignCsv } from "../../run-store/store.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
-import { createPaint, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
+import { renderStudy, renderStudyOutcome } from "../../terminal/study-text.ts";
+import { createPaint, getOutputWidth, renderParagraph } from "../../terminal/terminal.ts";
 import { seedComparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { compareWithSeed } from "./run-comparison.ts";
-import { decideComparison } from "./single-seed.ts";
-import { renderColumnNotes, renderDifferencesTable, renderSeedsTable } from "./table.ts";
+import { storeComparison } from "./single-seed.ts";
+import { renderColumnNotes } from "./table.ts";
 
-/**
- * Runs the comparison with every seed in a range, and prints the means with confidence intervals.
- */
+const maxLines = 40;
+
+/** Runs a study whose cases are the compared systems. */
 export async function compareSeeds(
   io: Io,
   request: CompareRequest,
   { first, last }: SeedRange,
 ): Promise<ExitCode> {
   const { flags, scenario } = request;
-  const collector = createSeedCollector();
+  const folder = flags.report ? chooseFolder(io, `compare-${scenario.name}`, flags.out) : undefined;
+  if (folder !== undefined) rejectForeignCsv(io, folder);
+  const collector = createComparisonStudy();
   const progress = createProgress(io, true);
-  let verdict: Verdict = "holds";
   const run = (index: number) =>
     compareWithSeed(request, first + index, (text) =>
       progress.show(() => `seed ${first + index} of ${first} to ${last}, ${text()}`),
     );
   const tasks = { kind: "seeds", input: request.input, count: last - first + 1, run } as const;
-  for await (const comparison of runTasks(io, request.parallelism, tasks)) {
-    collector.add(comparison);
-    verdict = worstVerdict([verdict, decideComparison(comparison.systems)]);
-  }
+  for await (const each of runTasks(io, request.parallelism, tasks)) collector.add(each);
   progress.done();
-  const results = collector.result();
-  const replay = formatCompareReplay(request, "--seeds", `${first}..${last}`);
-  if (flags.json) {
-    io.out.write(`${printableJson(seedComparisonToJson(results, replay), 2)}\n`);
-    return exitCode[verdict];
+  const { results, study, verdict, emptyReason } = collector.finish();
+  const command = formatCompareReplay(request, "--seeds", `${first}..${last}`);
+  const formatReplay: FormatReplay = (_, seed) => formatCompareReplay(request, "--seed", `${seed}`);
+  const { outcome, points } = study;
+  const json = { ...seedComparisonToJson(results, command), verdict, outcome, points };
+  if (folder !== undefined) {
+    const notes = describeSeedResults(results, true);
+    const [title, version] = [results.question, `${results.tool} ${results.version}`];
+    const page = renderStudyPage({ title, version, command, study, formatReplay, notes });
+    storeComparison(io, folder, request, command, json, [
+      { name: "report.html", contents: [page] },
+      { name: "runs.csv", contents: formatRunsCsv(study) },
+    ]);
   }
   const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
-  const [baseline, ...others] = results.systems;
-  io.out.write(
-    [
-      renderFields(
-        [
-          ["scenario", scenario.name],
-          ["question", scenario.question],
-          ["seeds", `${first} to ${last}; parentheses show 95 % confidence intervals of the means`],
-          ...(results.notes ?? []).map((note) => ["note", note] as const),
-        ],
-        width,
-      ),
-      "\n",
-      renderSeedsTable(results, paint, width),
-      others.length === 0
-        ? ""
-        : `\n${paint.bold(`difference from ${baseline!.name}, paired by seed`)}\n`,
-      others.length === 0 ? "" : renderDifferencesTable(others, paint, width),
-      `\n${renderFields([["results", checkResultLegend]], width)}`,
-      `\n${renderColumnNotes(results.systems, listColumnNotes, paint, width)}`,
-      `replay: ${printable(replay)}\n`,
-    ].join(""),
-  );
+  const { verbose } = flags;
+  const notes = describeSeedResults(results, verbose);
+  const metrics = verbose && [...new Set([...study.leadMetrics, ...comparedMetrics])];
+  const wrap = (text: string): string => renderParagraph(text, width);
+  const renderText = (shown: number): string => {
+    const omitted = shown < notes.length ? `${countOf(notes.length - shown, "more note")}, ` : "";
+    const text = [
+      wrap(`${scenario.name}, seeds ${first} to ${last}`),
+      `${wrap(results.question)}\n`,
+      `${renderStudy(study, { paint, width, formatReplay, verbose, metrics })}\n`,
+      ...notes.slice(0, shown).map(wrap),
+      verbose
+        ? `\n${renderColumnNotes(results.systems, describeSetup, paint, width)}\n`
+        : wrap(
+            `--verbose shows ${omitted}the passed checks, every metric and each system's setup.`,
+          ),
+      folder === undefined ? "" : `report: ${displayPath(io, `${folder}/report.html`)}\n`,
+      renderStudyOutcome(study, paint, width),
+      `verdict: ${paint.verdict[verdict](verdict)}${emptyReason ? ` — ${emptyReason}` : ""}\n`,
+      `replay: ${printable(command)}\n`,
+    ].join("");
+    const fits = verbose || shown <= 1 || text.split("\n").length <= maxLines + 1;
+    return fits ? text : renderText(shown - 1);
+  };
+  io.out.write(flags.json ? `${printableJson(json, 2)}\n` : renderText(notes.length));
   return exitCode[verdict];
-}
-
-function listColumnNotes(system: SystemOverSeeds) {
-  const { control } = system;
-  const assumption =
-    control &&
-    `assumes ${control.setting}=${control.assumed}; on ${countOf(control.seeds, "seed")}, a violation disappears in a control run with ${control.value}`;
-  return [
-    ...describeSetup(system),
-    ...(assumption ? [assumption] : []),
-    ...describeExpectations(system.expectations),
-  ];
 }

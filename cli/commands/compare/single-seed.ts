@@ -1,6 +1,5 @@
 import type { ComparedSystem, Comparison } from "../../../properties/comparison-result.ts";
 import { countOf, lengthText } from "../../../properties/number-text.ts";
-import type { Verdict } from "../../../properties/property.ts";
 import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
 import {
   describeEvents,
@@ -12,7 +11,7 @@ import {
 import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
 import { planComparison } from "../../../scenarios/comparison/compare.ts";
-import { worstVerdict } from "../../../scenarios/engine/runner/case-verdict.ts";
+import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { chooseFolder, displayPath, linkLatest, writeFolder } from "../../run-store/store.ts";
@@ -31,45 +30,37 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
   const folder = flags.report ? chooseFolder(io, `compare-${scenario.name}`, flags.out) : undefined;
   const replay = formatCompareReplay(request, "--seed", String(seed));
   const comparison = await runColumns(io, request, planComparison);
-  if (folder !== undefined) storeComparison(io, folder, comparison, request, replay);
+  const json = comparisonToJson(comparison, replay);
+  if (folder !== undefined) {
+    const page = { name: "report.html", contents: [renderComparison(comparison, replay)] };
+    storeComparison(io, folder, request, replay, json, [page]);
+  }
   const reportPath = folder === undefined ? undefined : displayPath(io, `${folder}/report.html`);
   io.out.write(
     flags.json
-      ? `${printableJson(comparisonToJson(comparison, replay), 2)}\n`
+      ? `${printableJson(json, 2)}\n`
       : renderText(io, request, comparison, reportPath, replay),
   );
   return exitCode[decideComparison(comparison.systems)];
 }
 
-/** A weak consistency model is no failure. A violated guarantee or an unmet expectation is. */
-export const decideComparison = (systems: readonly ComparedSystem[]): Verdict =>
-  worstVerdict(
-    systems.flatMap(({ broken, expectations = [] }): Verdict[] => [
-      broken.length > 0 ? "broken" : "holds",
-      ...expectations.map(({ verdict }) => verdict),
-    ]),
-  );
-
-function storeComparison(
+export function storeComparison(
   io: Io,
   folder: string,
-  comparison: Comparison,
-  { flags, contenders }: CompareRequest,
+  { flags, contenders, scenario: { name: scenario }, seed, seeds }: CompareRequest,
   replay: string,
+  json: object,
+  files: Parameters<typeof writeFolder>[2],
 ): void {
-  const { scenario, seed } = comparison;
   const config = {
     tool: "quorate",
     ...readVersionFields(),
-    comparison: { scenario, seed, systems: contenders.map(({ name }) => name) },
+    comparison: { scenario, seed, seeds, systems: contenders.map(({ name }) => name) },
     replay,
   };
   writeFolder(io, folder, [
-    { name: "report.html", contents: [renderComparison(comparison, replay)] },
-    {
-      name: "results.json",
-      contents: [`${JSON.stringify(comparisonToJson(comparison, replay), undefined, 2)}\n`],
-    },
+    ...files,
+    { name: "results.json", contents: [`${JSON.stringify(json, undefined, 2)}\n`] },
     { name: "config.json", contents: [`${JSON.stringify(config, undefined, 2)}\n`] },
   ]);
   if (flags.out !== undefined) return;

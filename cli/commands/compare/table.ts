@@ -1,13 +1,6 @@
-import type {
-  CheckResult,
-  ComparedSystem,
-  ComparisonOverSeeds,
-  Interval,
-  SystemOverSeeds,
-} from "../../../properties/comparison-result.ts";
+import type { ComparedSystem } from "../../../properties/comparison-result.ts";
 import { comparedMetrics, getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
 import {
-  checkResultLabels,
   findCheck,
   findCheckLabel,
   formatCheckResult,
@@ -15,11 +8,7 @@ import {
   isPromised,
   listCheckNames,
 } from "../../../reports/comparison/check-names.ts";
-import {
-  formatComparisonMetric,
-  formatMetricDifference,
-  formatSystemMetric,
-} from "../../../reports/comparison/metric-text.ts";
+import { formatSystemMetric } from "../../../reports/comparison/metric-text.ts";
 import { worstVerdict } from "../../../scenarios/engine/runner/case-verdict.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
@@ -41,57 +30,16 @@ export const renderComparisonTable = (
 ): string =>
   renderInBlocks(
     [
-      createHeader(systems, paint),
+      [
+        { text: "" },
+        ...systems.map(({ name }) => ({ text: splitSystemName(name), paint: paint.bold })),
+      ],
       ...createExpectationRows(systems, paint),
       ...createCheckRows(systems, paint),
-      ...createMetricRows(systems, formatSystemMetric),
+      ...createMetricRows(systems),
     ],
     width,
   );
-
-/** Renders a comparison over many seeds, as means with confidence intervals. */
-export const renderSeedsTable = (
-  { systems }: ComparisonOverSeeds,
-  paint: Paint,
-  width: number,
-): string =>
-  renderInBlocks(
-    [
-      createHeader(systems, paint),
-      ...createExpectationRows(systems, paint),
-      ...createSeedCheckRows(systems),
-      ...createMetricRows(systems, ({ figures: metrics, atLeast = [] }, name) => {
-        const text = formatInterval(metrics[name], (value, unit) =>
-          formatComparisonMetric({ value, unit }),
-        );
-        return text && `${atLeast.includes(name) ? "at least " : ""}${text}`;
-      }),
-    ],
-    width,
-  );
-
-export const renderDifferencesTable = (
-  systems: readonly SystemOverSeeds[],
-  paint: Paint,
-  width: number,
-): string =>
-  renderInBlocks(
-    [
-      createHeader(systems, paint),
-      ...createMetricRows(systems, ({ differences = {} }, name) =>
-        formatInterval(differences[name], formatMetricDifference),
-      ),
-    ],
-    width,
-  );
-
-const createHeader = (
-  systems: readonly { readonly name: string }[],
-  paint: Paint,
-): readonly Cell[] => [
-  { text: "" },
-  ...systems.map(({ name }) => ({ text: splitSystemName(name), paint: paint.bold })),
-];
 
 export const renderColumnNotes = <System extends { readonly name: string }>(
   systems: readonly System[],
@@ -116,22 +64,16 @@ export function splitSystemName(name: string): readonly string[] {
  * Creates one row per metric. A metric that a system lacks is shown as a dash, never as 0. A metric
  * that all systems lack is omitted.
  */
-const createMetricRows = <System>(
-  systems: readonly System[],
-  format: (system: System, name: string) => string | undefined,
-): Rows =>
+const createMetricRows = (systems: readonly ComparedSystem[]): Rows =>
   comparedMetrics.flatMap((name) => {
-    const texts = systems.map((system) => format(system, name));
+    const texts = systems.map((system) => formatSystemMetric(system, name));
     if (texts.every((text) => text === undefined)) return [];
     return [[{ text: getMetricLabel(name) }, ...texts.map((text = "–") => ({ text }))]];
   });
 
 const expectationLabels = { holds: "met", broken: "not met", unknown: "unknown" };
 
-function createExpectationRows(
-  systems: readonly Pick<ComparedSystem, "expectations">[],
-  paint: Paint,
-): Rows {
+function createExpectationRows(systems: readonly ComparedSystem[], paint: Paint): Rows {
   if (systems.every(({ expectations }) => expectations === undefined)) return [];
   const cells = systems.map(({ expectations }): Cell => {
     if (expectations === undefined) return { text: "–" };
@@ -158,31 +100,6 @@ const createCheckRows = (systems: readonly ComparedSystem[], paint: Paint): Rows
       return isPromised(outcome) ? { text, paint: paint.verdict[verdict] } : { text };
     }),
   ]);
-
-const createSeedCheckRows = (systems: readonly SystemOverSeeds[]): Rows =>
-  [...new Set(systems.flatMap(({ results = {} }) => Object.keys(results)))].map((name) => [
-    { text: systems.map(({ checkLabels }) => checkLabels?.[name]).find(Boolean) ?? name },
-    ...systems.map(({ results }) => ({ text: formatSeedResults(results?.[name]) })),
-  ]);
-
-/** Formats the worst result. For a violation or an unknown result, it adds the number of seeds. */
-function formatSeedResults(counts: Readonly<Record<CheckResult, number>> | undefined): string {
-  if (counts === undefined) return "–";
-  const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
-  if (counts.violated > 0) return `violated on ${counts.violated} of ${total} seeds`;
-  if (counts.unknown > 0) return `unknown on ${counts.unknown} of ${total} seeds`;
-  return checkResultLabels[counts["not-seen"] > 0 ? "not-seen" : "guaranteed"];
-}
-
-function formatInterval(
-  interval: Interval | undefined,
-  format: (value: number, unit: string) => string,
-): string | undefined {
-  if (interval === undefined) return undefined;
-  const { mean, low, high, unit } = interval;
-  if (low === undefined || high === undefined || low === high) return format(mean, unit);
-  return `${format(mean, unit)} (${format(low, unit)} to ${format(high, unit)})`;
-}
 
 /**
  * Renders the table. Columns that do not fit in the width continue in another block below, which

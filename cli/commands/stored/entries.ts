@@ -53,12 +53,12 @@ function readRunEntry(folder: string, root: string): StoredEntry | undefined {
 }
 
 function toComparisonEntry(comparison: unknown): StoredEntry {
-  const { scenario, seed, systems } = isObject(comparison) ? comparison : {};
+  const { scenario, seed, seeds, systems } = isObject(comparison) ? comparison : {};
   const names = Array.isArray(systems) ? systems.join(", ") : "";
   return {
     kind: "comparison",
     name: String(scenario),
-    seeds: String(seed),
+    seeds: isObject(seeds) ? `${seeds.first} to ${seeds.last}` : String(seed),
     options: "",
     sentence: names,
   };

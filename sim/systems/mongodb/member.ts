@@ -5,9 +5,7 @@
  */
 
 import { type Address, type Role, shutdownSignal, stepDownSignal } from "../../kernel/role.ts";
-import { type Duration, type LocalTime, minutes, us } from "../../kernel/time.ts";
-import { emptyWindow } from "../../parts/replay-window.ts";
-import { emptyLog, type Lsn } from "../../parts/replicated-log.ts";
+import { type Duration, type LocalTime, us } from "../../kernel/time.ts";
 import { describe } from "./describe.ts";
 import {
   onElectionTimer,
@@ -23,6 +21,7 @@ import {
   retryHeartbeat,
   startHeartbeatRound,
 } from "./heartbeats.ts";
+import { createMemberState } from "./initial-state.ts";
 import { onCheckpointed, onCopy, onCopyRequest, requestInitialSyncCopy } from "./initial-sync.ts";
 import { flushJournal, noteCheckpointed, noteJournaled, replayDiskRecord } from "./journal.ts";
 import type { MemberSetup } from "./member-setup.ts";
@@ -35,7 +34,7 @@ import {
   onWriteConcernTimer,
   writePeriodicNoop,
 } from "./oplog-writer.ts";
-import { getOpTimeTerm, zeroOpTime } from "./optime.ts";
+import { getOpTimeTerm } from "./optime.ts";
 import { catchUp, onMajorityTimer, startAcceptingWrites } from "./primary.ts";
 import { onClientRequest, onFlowTimer, resumeWaitingRequests } from "./requests.ts";
 import { onCannotTail, onRollbackPersisted } from "./rollback.ts";
@@ -242,64 +241,6 @@ function advanceClock(state: MemberState, at: LocalTime): void {
 }
 
 const immediately = 1 as Duration;
-
-function createMemberState(
-  self: Address,
-  setup: MemberSetup,
-  at: LocalTime,
-  uptime?: number,
-): MemberState {
-  const spec = setup.members.find(({ address }) => address === self)!;
-  return {
-    self,
-    setup,
-    spec,
-    startedAt: at,
-    at,
-    clock: at,
-    role: spec.isArbiter ? "arbiter" : "secondary",
-    term: 0,
-    vote: { term: 0, for: self },
-    log: emptyLog(1 as Lsn),
-    terms: [],
-    last: zeroOpTime,
-    applied: zeroOpTime,
-    committed: zeroOpTime,
-    documents: new Map(),
-    journal: {
-      asked: 0,
-      has: zeroOpTime,
-      isBusy: false,
-      isWanted: false,
-      isTimed: false,
-      sinceCheckpoint: 0,
-    },
-    peers: new Map(),
-    heartbeats: new Map(),
-    primary: undefined,
-    // This time is long past, so that a member's start does not postpone other members' elections.
-    primaryAt: (at - setup.config.electionTimeout - minutes(1)) as LocalTime,
-    termAt: undefined,
-    source: undefined,
-    heardSourceAt: at,
-    refetchedAt: undefined,
-    blockedReport: undefined,
-    askedAgainAt: 0 as LocalTime,
-    tailers: new Map(),
-    leading: undefined,
-    standing: undefined,
-    isApplying: false,
-    takeover: undefined,
-    quietUntil: 0 as LocalTime,
-    rollbacks: [],
-    parked: [],
-    turns: emptyWindow(),
-    ...(setup.cluster === undefined
-      ? {}
-      : { cluster: { map: undefined, readAt: zeroOpTime, kept: [] } }),
-    ...(uptime && { uptime }),
-  };
-}
 
 /**
  * Twice per election timeout, an idle secondary reports its position, so that the primary does not

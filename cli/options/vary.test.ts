@@ -67,7 +67,7 @@ test("invalid names and values are rejected with their cause", async (t) => {
     ["systems.0=dynamo", /--system overrides it/, {}, "a.yaml@mongodb"],
     ["client.timeout=1s", /also set to one value/, { changes: { "client.timeout": "2s" } }],
     ["workload.keys=1 workload={}", /workload also sets it/],
-    ["electionTimeoutMillis=5000 electionTimeout=6s", /also sets it|same setting/, {}, "b.yaml"],
+    ["electionTimeoutMillis=5000 electionTimeout=6s", /under different names/, {}, "b.yaml"],
     ["faults.0.for=1s", /only in a run of a YAML/, {}, "leader-crash"],
     ["table.wcu=5", /only with my-table/, {}, "leader-crash"],
     ["table.wcu=5", /both provisioned and on-demand/, { load: { onDemand: "" } }, "my-table"],
@@ -84,12 +84,17 @@ test("invalid names and values are rejected with their cause", async (t) => {
 });
 
 test("paths of a built-in scenario become flags, and a baseline has no random faults", (t) => {
-  const values = { "table.wcu": "5", "table.pitr": "true", duration: "2s", leaderLease: "1s" };
+  const values = {
+    "table.maxWcu": "5",
+    "table.onDemand": "true",
+    duration: "2s",
+    leaderLease: "1s",
+  };
   t.deepEqual(
     applyVariant("my-table", { changes: {}, weather: 2 }, { values, baseline: true }) as object,
     {
       changes: { leaderLease: "1s" },
-      load: { wcu: "5", pitr: "", length: "2s" },
+      load: { maxWcu: "5", onDemand: "", length: "2s" },
       schedule: { from: "none", faults: [] },
     },
   );

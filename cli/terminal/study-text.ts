@@ -85,8 +85,11 @@ function renderMetrics(study: Study, maxRows: number, options: StudyTextOptions)
   );
   if (measured.length === 0) return "";
   const isGrouped = all.length > 1;
+  const maxRuns = Math.max(...all.map(({ runs }) => runs));
   const names = measured.slice(0, Math.max(1, maxRows / (isGrouped ? all.length + 1 : 1)));
-  const kept = [...new Set([all[0], ...sortByWorst(all, names[0]!), ...all])].slice(0, maxRows - 1);
+  const ranked = sortByWorst(all, names[0]!);
+  const first = [all[0], study.points[study.worst?.point ?? 0], ranked[0], ranked.at(-1)];
+  const kept = [...new Set([...first, ...ranked, ...all])].slice(0, maxRows - 1);
   const points = all.filter((each) => kept.includes(each));
   const varied = Object.keys(study.vary);
   const getName = (point: StudyPoint): string =>
@@ -100,46 +103,52 @@ function renderMetrics(study: Study, maxRows: number, options: StudyTextOptions)
     ...points.map((point) => {
       const count = point.metrics[name]?.count ?? point.runs;
       const label = isGrouped ? `  ${getName(point)}` : getMetricLabel(name);
-      const scope = count < point.runs ? ` (${countOf(count, "seed")})` : "";
+      const scope = count < maxRuns ? ` (${countOf(count, "seed")})` : "";
       return [label + scope, ...listCells(study, point, name)];
     }),
   ]);
   const hasSameReference = points.every(({ reference = 0 }) => reference === 0);
   const reference = `vs. first ${hasSameReference ? "row" : "value"}`;
-  const head = ["", "median", "p95", "worst", "seed", reference, "no faults", "added by faults"];
+  const head = [
+    "",
+    "median",
+    "p95",
+    maxRuns > 1 ? "worst" : "value",
+    "seed",
+    reference,
+    "no-fault median",
+    "added by faults",
+  ];
   const omitted = [
     points.length < all.length &&
-      `${countOf(all.length - points.length, "case")} with a better or equal worst value`,
+      `${countOf(all.length - points.length, "case")} between the best and the worst`,
     names.length < measured.length && countOf(measured.length - names.length, "metric"),
   ].filter(Boolean);
   const has = (column: number) => rows.some((row) => row[column]);
   const notes = [
     (has(5) || has(7)) && "Differences are means, paired by seed, with 95 % confidence intervals.",
-    has(6) && '"No faults" is a median.',
     points.some(({ metrics }) => names.some((name) => metrics[name]?.lowerBounds)) &&
       "≥ marks a lower bound.",
-    omitted.length > 0 && describeOmitted(omitted.join(" and ")),
   ].filter(Boolean);
-  return (
-    alignRows(head, rows, options) +
-    (notes.length > 0 ? renderParagraph(notes.join(" "), width, paint.dim) : "")
-  );
+  const lines = [notes.join(" "), omitted.length > 0 ? describeOmitted(omitted.join(" and ")) : ""];
+  const footnotes = lines.map((line) => line && renderParagraph(line, width, paint.dim));
+  return alignRows(head, rows, options) + footnotes.join("");
 }
 
 function listCells({ points }: Study, point: StudyPoint, name: string): string[] {
   const metric = point.metrics[name];
-  if (metric === undefined) return ["–"];
+  if (metric === undefined) return ["", "", "–"];
   const [reference, baseline] = [points[point.reference ?? -1], points[point.withoutFaults ?? -1]];
   const hasNoOutage = isOnlyLatency(point, name, "worst");
   const compare = (other: StudyPoint | undefined, estimate = metric.difference): string =>
     !other || !estimate || (hasNoOutage && isOnlyLatency(other, name, "worst"))
       ? ""
-      : formatDifference(name, metric.unit, estimate);
+      : formatDifference(name, metric.unit, estimate, !!baseline && points.length > 2);
   const tail = isHigherBetter(name)
     ? `${formatStatistic(point, name, "p5")} (p5)`
     : formatStatistic(point, name, "p95");
   return [
-    formatStatistic(point, name, "p50"),
+    metric.count < 3 ? "" : formatStatistic(point, name, "p50"),
     metric.p95 === undefined ? "" : tail,
     formatStatistic(point, name, "worst"),
     hasNoOutage || metric.min === metric.max ? "" : String(metric.worstSeed),
@@ -157,7 +166,7 @@ function alignRows(head: string[], rows: string[][], { paint, width }: StudyText
   });
   const getExcess = () => widths.reduce((sum, each) => sum + each) - 2 - width;
   for (const column of [4, 6, 2, 5])
-    if (getExcess() > Math.max(0, widths[0]! - 30)) widths[column] = 0;
+    if (getExcess() > Math.max(0, widths[0]! - (column === 5 ? 2 : 30))) widths[column] = 0;
   widths[0] = Math.max(2, widths[0]! - Math.max(0, getExcess()));
   const align = ([label = "", ...cells]: string[]): string => {
     const values = cells.map((cell, index) =>

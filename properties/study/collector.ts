@@ -54,16 +54,13 @@ class PointColumns {
       this.findings.set(each.name, countFinding(this.findings.get(each.name), each, seed));
   }
 
-  /** Sorts the runs by seed. A count that the scenario's other runs report is 0 where it is absent. */
-  sort(peers: readonly PointColumns[]): { runs: PointRuns; units: Map<string, string> } {
+  /** Sorts the runs by seed. `counts` has the units of the metrics that are 0 where absent. */
+  sort(counts: ReadonlyMap<string, string>): { runs: PointRuns; units: Map<string, string> } {
     const seeds = [...this.rows.keys()].sort(ascending);
     const rows = seeds.map((seed) => this.rows.get(seed)!);
     const requests = this.metrics.get("requests")?.values;
-    const units = new Map([...this.metrics].map(([name, { unit }]) => [name, unit]));
-    for (const peer of requests ? peers : [])
-      for (const [name, { unit }] of peer.metrics)
-        if (!units.has(name) && peer.first.system === this.first.system && isZeroIfAbsent(name))
-          units.set(name, unit);
+    const units = new Map(requests && counts);
+    for (const [name, { unit }] of this.metrics) units.set(name, unit);
     const metrics: Record<string, number[]> = {};
     const lowerBounds: Record<string, number[]> = {};
     for (const name of [...units.keys()].sort()) {
@@ -138,9 +135,17 @@ export class StudyCollector {
         (one.name.case < other.name.case ? -1 : 1)
       );
     });
-    const sorted = all.map((each) =>
-      each.sort(all.filter(({ first }) => first.name.scenario === each.first.name.scenario)),
-    );
+    // A count is known to exist for a system once one of its runs reports it.
+    const counts = new Map<string, Map<string, string>>();
+    const sorted = all
+      .map(({ first, metrics }) => {
+        const key = JSON.stringify([first.name.scenario, first.system]);
+        const known = counts.get(key) ?? new Map<string, string>();
+        for (const [name, { unit }] of metrics) if (isZeroIfAbsent(name)) known.set(name, unit);
+        counts.set(key, known);
+        return known;
+      })
+      .map((known, index) => all[index]!.sort(known));
     const columns = sorted.map(({ runs }) => runs);
     const names = all.map(({ first }) => first.name);
     const points = all.map(({ first: { name }, expectation, findings }, index): StudyPoint => {

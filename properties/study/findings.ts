@@ -1,6 +1,6 @@
 /** Lists what went wrong in one case under names without numbers, so that seeds can be counted. */
 
-import type { CaseFacts, LossKind, OutageFacts } from "../facts/case-facts.ts";
+import type { CaseFacts, LossKind } from "../facts/case-facts.ts";
 import { describeSlowdown } from "../outcome/availability.ts";
 import { type CaseFindings, findEarlyStop } from "../outcome/case-outcome.ts";
 import { groupFailures, lossWordings } from "../outcome/fact-text.ts";
@@ -23,7 +23,7 @@ const lossMetrics: Readonly<Record<LossKind, readonly string[]>> = {
   "lost-additions": ["lostAdditions"],
 };
 
-export const lagKinds = {
+const lagKinds = {
   index: { name: "a GSI lagged", metric: "indexLagMax" },
   region: { name: "replication between Regions lagged", metric: "replicationLagMax" },
   stream: { name: "the stream consumer lagged", metric: "streamLagMax" },
@@ -43,10 +43,6 @@ export const topicNames: Readonly<Record<Topic, string>> = {
 
 const measure = (value: number | undefined, unit: string, isLowerBound?: boolean) =>
   value ? { value, unit, ...(isLowerBound && { isLowerBound }) } : undefined;
-
-const measureOutage = (outage: OutageFacts | undefined) =>
-  outage &&
-  measure((outage.until - outage.from) / 1_000, "ms", outage.isUnfinished ?? outage.isLowerBound);
 
 export function listFindings(
   result: CaseResult,
@@ -103,8 +99,11 @@ function listMeasuredFindings({ measures }: CaseResult, facts: CaseFacts): Sampl
     ["writes unavailable on the minority side", facts.minorityOutage, "minorityOutage"],
     ["writes from a zone or Region unavailable", facts.localOutage],
     ["reads unavailable", facts.readOutage],
-  ] as const)
-    reportAs("outage")(name, measureOutage(outage), metric);
+  ] as const) {
+    const { from = 0, until = 0, isUnfinished, isLowerBound } = outage ?? {};
+    const isOpen = isUnfinished ?? isLowerBound ?? listLowerBounds(facts).includes(metric ?? "");
+    reportAs("outage")(name, measure((until - from) / 1_000, "ms", isOpen), metric);
+  }
   const reportRequests = reportAs("availability");
   const failures = groupFailures(requests?.failures ?? [], "cause");
   for (const { name, count } of failures) {
@@ -127,3 +126,9 @@ function listMeasuredFindings({ measures }: CaseResult, facts: CaseFacts): Sampl
   reportAs("staleness")("stale queries", staleQueries, "staleQueries");
   return findings;
 }
+
+/** Lists the metrics that may be too low, even if they are too small to be a finding. */
+export const listLowerBounds = ({ endsInOutage, localOutage, lags = [] }: CaseFacts): string[] => [
+  ...(endsInOutage || localOutage ? ["longestOutage"] : []),
+  ...lags.filter(({ pending }) => pending).map(({ kind }) => lagKinds[kind].metric),
+];

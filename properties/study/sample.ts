@@ -1,6 +1,5 @@
 /** Reduces the result of a run to what a study keeps. */
 
-import type { CaseFacts } from "../facts/case-facts.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import { getCaseLabel } from "../lead.ts";
 import { listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
@@ -8,7 +7,7 @@ import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
 import { isControlRun } from "../outcome/expectations.ts";
 import { findHeadlineAnswer } from "../outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../result.ts";
-import { lagKinds, listFindings } from "./findings.ts";
+import { listFindings, listLowerBounds } from "./findings.ts";
 import type { CaseSample, SampleMeasure } from "./study-types.ts";
 
 export function sampleCases(result: RunResult): CaseSample[] {
@@ -41,7 +40,11 @@ export function sampleCase(result: CaseResult): CaseSample {
   const expectation = (["broken", "unknown", "holds"] as const).find((worst) =>
     expected.some((each) => each.expectation === worst),
   );
-  const keyMetrics = expected.flatMap(({ metric }) => metric ?? []).sort();
+  // The model may write "us-east-1" as "us_east_1".
+  const keyMetrics = expected
+    .flatMap(({ metric }) => metric ?? [])
+    .map((each) => (each in measures ? each : each.replaceAll("-", "_")))
+    .sort();
   // A stopped run counts its pending requests as timeouts, and has no final reads.
   const metrics: Record<string, SampleMeasure> = findEarlyStop(result)
     ? {}
@@ -59,8 +62,3 @@ export function sampleCase(result: CaseResult): CaseSample {
     metrics,
   };
 }
-
-const listLowerBounds = ({ endsInOutage, localOutage, lags = [] }: CaseFacts): string[] => [
-  ...(endsInOutage || localOutage ? ["longestOutage"] : []),
-  ...lags.filter(({ pending }) => pending).map(({ kind }) => lagKinds[kind].metric),
-];

@@ -1,11 +1,11 @@
 /** Chooses the headline of a study, its worst run and the metrics that answer its question. */
 
-import { findMetricRecord, isHigherBetter } from "../metrics/metric-labels.ts";
+import { isHigherBetter } from "../metrics/metric-labels.ts";
 import { countOf, countText, measureText } from "../number-text.ts";
 import { capitalize } from "../outcome/findings.ts";
 import { topicNames } from "./findings.ts";
 import type { FindingCount, Study, StudyPoint } from "./study-types.ts";
-import { formatPointName } from "./study-wording.ts";
+import { formatPointName, isOnlyLatency } from "./study-wording.ts";
 
 export const toneOrder = ["bad", "unknown", "degraded", "good"];
 const topicOrder = Object.keys(topicNames);
@@ -15,7 +15,9 @@ export function rankFindings(keyMetrics: readonly string[] = []) {
   const rank = ({ tone, topic, metric = "" }: FindingCount): number =>
     100 * toneOrder.indexOf(tone) +
     (topic === "loss" || topic === "consistency" || keyMetrics.includes(metric) ? 0 : 10) +
-    topicOrder.indexOf(topic);
+    topicOrder.indexOf(topic) +
+    // This outage usually just lasts as long as the network partition.
+    (metric === "minorityOutage" ? 0.5 : 0);
   const getUnit = ({ amount }: FindingCount) =>
     ["count", "ms", "share"].indexOf(amount?.unit ?? "");
   return (one: FindingCount, other: FindingCount): number =>
@@ -51,21 +53,20 @@ export function summarizeOutcome(
     return { outcome: { tone: "unknown", label: "No run was measured" }, leadMetrics: [] };
   const keyMetrics = [...new Set(subjects.flatMap((each) => each.keyMetrics ?? []))];
   const findings = subjects.flatMap((each) => each.findings ?? []).sort(rankFindings(keyMetrics));
-  const found = findings.flatMap(({ metric }) => metric ?? []);
+  const found = [...new Set(findings.flatMap(({ metric }) => metric ?? []))];
+  const asked = found.filter((name) => keyMetrics.includes(name));
+  const first = [asked, keyMetrics, found].flatMap((names) => names.slice(0, 1));
   // Without an outage, the longest pause between writes is only their latency.
   const isRelevant = (name: string) =>
-    findMetricRecord(name)?.states === "outage"
-      ? all.some((each) => each.expectation || each.findings?.some(({ metric }) => metric === name))
-      : true;
-  const leadMetrics = [
-    ...new Set([
-      ...keyMetrics.slice(0, 1),
-      ...found.slice(0, 1),
-      ...keyMetrics,
-      ...found,
-      ...usualMetrics,
-    ]),
-  ].filter((name) => isRelevant(name) && subjects.some(({ metrics }) => metrics[name]));
+    all.some(
+      (each) => each.metrics[name] && (each.expectation || !isOnlyLatency(each, name, "max")),
+    );
+  const isZero = (name: string) => Number(all.every(({ metrics }) => !metrics[name]?.max));
+  const others = [...keyMetrics, ...found].sort((one, other) => isZero(one) - isZero(other));
+  // The nines only restate the outage, and cannot show that it is a lower bound.
+  const leadMetrics = [...new Set([...first, ...others, ...usualMetrics])].filter(
+    (name) => name !== "ninesPerMonth" && isRelevant(name),
+  );
   const [main] = findings;
   if (main === undefined) {
     const [name = ""] = leadMetrics;
@@ -88,10 +89,8 @@ export function summarizeOutcome(
     `${main.name} ${describeCount(main, point)}${baseline ? `, and ${describeCount(usual, baseline)} without faults` : ""}`,
     ...(second ? [`${second.name} ${describeCount(second, point)}`] : []),
   ];
-  const scope =
-    all.length > 1
-      ? ` (${subjects.length > 1 ? "worst " : ""}case: ${formatPointName(point, all)})`
-      : "";
+  const name = formatPointName(point, all);
+  const scope = all.length > 1 ? `. ${subjects.length > 1 ? "Worst case" : "Case"}: ${name}` : "";
   return {
     outcome: { tone: main.tone, label: capitalize(clauses.join("; ")) + scope },
     leadMetrics,

@@ -33,16 +33,22 @@ export function formatStatistic(point: StudyPoint, name: string, statistic: Stat
 }
 
 /** For example, "+1.20 s ± 80 ms". Shares differ by percentage points (pp). */
-export function formatDifference(name: string, unit: string, estimate: MeanEstimate): string {
+export function formatDifference(
+  name: string,
+  unit: string,
+  estimate: MeanEstimate,
+  isBrief = false,
+): string {
   const { mean, low, high, isUncertain } = estimate;
   const format = (value: number): string => {
     if (unit.startsWith("share")) return `${trimZeros(plainText(100 * value))} pp`;
     return unit === "count" ? trimZeros(plainText(value)) : formatMetric(name, { value, unit });
   };
-  if (isUncertain) return "uncertain (lower bounds)";
-  if (low === 0 && high === 0) return "same on every seed";
-  const text = `${mean < 0 ? "−" : "+"}${format(Math.abs(mean))} ± ${format(Number((high - mean).toFixed(9)))}`;
-  return low <= 0 && high >= 0 ? `${text}, within noise` : text;
+  if (isUncertain) return isBrief ? "uncertain" : "uncertain (lower bounds)";
+  if (low === 0 && high === 0) return "no change";
+  const margin = high - mean < 1e-9 ? "on each seed" : `± ${format(high - mean)}`;
+  const text = `${mean < 0 ? "−" : "+"}${format(Math.abs(mean))} ${margin}`;
+  return low <= 0 && high >= 0 ? `${isBrief ? "" : `${text}, `}within noise` : text;
 }
 
 /** Says which points meet a file's `expect` on every seed, and which do not. */

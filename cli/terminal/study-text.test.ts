@@ -1,0 +1,208 @@
+import test from "ava";
+import { parse } from "csv-parse/sync";
+import seedrandom from "seedrandom";
+import { StudyCollector } from "../../properties/study/collector.ts";
+import type {
+  CaseSample,
+  MeanEstimate,
+  RunSample,
+  Study,
+  Variation,
+} from "../../properties/study/study-types.ts";
+import { formatRunsCsv } from "../../reports/study/runs-csv.ts";
+import { renderStudy, renderStudyOutcome } from "./study-text.ts";
+import { createPaint } from "./terminal.ts";
+
+type Fields = Partial<CaseSample>;
+
+const createRuns = (
+  count: number,
+  create: (seed: number) => Fields | Fields[],
+  variant: Partial<RunSample> = {},
+): RunSample[] =>
+  Array.from({ length: count }, (_, index) => ({
+    scenario: "a.yaml",
+    values: {},
+    seed: index + 1,
+    cases: [create(index + 1)]
+      .flat()
+      .map((each) => ({ case: "a", verdict: "holds", tone: "good", metrics: {}, ...each })),
+    ...variant,
+  }));
+
+function collect(runs: readonly RunSample[], vary?: Variation): Study {
+  const collector = new StudyCollector(vary);
+  for (const run of runs) collector.add(run);
+  return collector.finish();
+}
+
+function render(study: Study): string {
+  const paint = createPaint({ isTerminal: false }, { environment: {} });
+  const formatReplay = (_: unknown, seed: number) => `run --seed ${seed}`;
+  return renderStudy(study, { paint, width: 100, formatReplay }) + renderStudyOutcome(study, paint);
+}
+
+const latency = (value: number): Fields => ({
+  metrics: { writeLatencyP99: { value, unit: "ms" } },
+});
+
+function outage(seconds: number, isLowerBound = false): Fields {
+  const amount = { value: seconds * 1_000, unit: "ms", ...(isLowerBound && { isLowerBound }) };
+  const [name, metric] = ["writes unavailable", "longestOutage"];
+  return {
+    metrics: { [metric]: amount },
+    findings: seconds < 1 ? [] : [{ name, metric, topic: "outage", tone: "degraded", amount }],
+  };
+}
+
+function loss(value: number): Fields {
+  const amount = { value, unit: "count" };
+  return {
+    metrics: { lost: amount },
+    findings: value
+      ? [{ name: "writes lost", metric: "lost", topic: "loss", tone: "bad", amount }]
+      : [],
+  };
+}
+
+test("the outcome counts the seeds with a finding, in any order of arrival", (t) => {
+  const runs = createRuns(10, (seed) => loss([3, 0, 21, 1, 21][seed - 1] ?? 2));
+  t.regex(
+    render(collect(runs)),
+    /--seed 3\noutcome: ✖ Writes lost on 9 of 10 seeds \(at most 21\)\n$/,
+  );
+  t.deepEqual(collect([...runs.toReversed(), runs[0]!]), collect(runs));
+});
+
+test("control cases and baselines do not decide the outcome", (t) => {
+  const runs = createRuns(3, () => [loss(0), { case: "b", isControl: true, ...loss(5) }]);
+  const baseline = createRuns(3, () => loss(1), { baseline: true });
+  t.is(collect([...runs, ...baseline]).outcome.tone, "good");
+  t.is(collect([]).outcome.tone, "unknown");
+});
+
+test("a tail needs 20 runs, and is the low one for a share of successes", (t) => {
+  const create = (seed: number): Fields => ({
+    metrics: { ...latency(seed).metrics, requestsServed: { value: seed / 20, unit: "share" } },
+  });
+  t.notRegex(render(collect(createRuns(19, create))), /p9?5/);
+  const text = render(collect(createRuns(20, create)));
+  t.regex(text, /requests served +50 % +10 % \(p5\) +5 % +1\n/);
+  t.regex(text, /write p99 +10 ms +19 ms +20 ms +20\n/);
+});
+
+test("an unfinished outage makes the statistics above it lower bounds", (t) => {
+  const renderWith = (open: number) =>
+    render(
+      collect(
+        createRuns(5, (seed) => [outage(seed), { case: "b", ...outage(seed + 1, seed === open) }]),
+      ),
+    );
+  t.regex(renderWith(4), /b +4 s +≥ 6 s +5 +uncertain/);
+  t.regex(renderWith(1), /b +≥ 4 s +≥ 6 s/);
+  t.regex(renderWith(1), /5 of 5 seeds \(worst: at least 6 s\)/);
+});
+
+test("a pause that is only latency is no outage", (t) => {
+  t.deepEqual(collect(createRuns(3, () => outage(0.004))).leadMetrics, []);
+  const runs = createRuns(3, (seed) => outage(seed === 2 ? 2 : 0.004));
+  t.regex(render(collect(runs)), /outage +none +2 s +2\n/);
+});
+
+test("a missing metric is not 0, unless the system omits it while it is 0", (t) => {
+  const requests = { value: 9, unit: "count" };
+  const rare = { requestsThrottled: requests, ...latency(7).metrics };
+  const { points } = collect(
+    createRuns(3, (seed) => [
+      { system: "a", metrics: { requests, ...(seed === 2 && rare) } },
+      { system: "b", case: "b", metrics: { requests } },
+    ]),
+  );
+  t.like(points[0]!.metrics, {
+    requestsThrottled: { count: 3, p50: 0 },
+    writeLatencyP99: { count: 1, min: 7 },
+  });
+  t.deepEqual(Object.keys(points[1]!.metrics), ["requests"]);
+});
+
+test("differences are paired by seed, and expectations are counted for each value", (t) => {
+  const shifts = { x: [0, 0, 0, 0], y: [0, 1, 2, 3], z: [0, 11, 12, 13] };
+  const runs = Object.entries(shifts).flatMap(([v, shift]) =>
+    createRuns(
+      4,
+      (seed) => ({
+        ...latency(100 * seed + shift[seed - 1]!),
+        expectation: shift[seed - 1]! > 11 ? "broken" : "holds",
+      }),
+      { values: { v } },
+    ),
+  );
+  const text = render(collect(runs.slice(1), { v: Object.keys(shifts) }));
+  // The margin is 4.303 / √3, because the first value lacks seed 1.
+  t.regex(text, /y .* \+2 ms ± 2.48 ms, within noise\n +z .* \+12 ms ± 2.48 ms\n/);
+  t.regex(text, /met on every seed in 2 of 3 cases: v=x; v=y\s+v=z: met on 2 of 4 seeds/);
+});
+
+test("95% intervals cover a known mean in 90% to 99% of 200 trials", (t) => {
+  const random = seedrandom("coverage");
+  for (const count of [3, 20, 40]) {
+    const trials = Array.from({ length: 200 }, () => {
+      const usual = Array.from({ length: count + 1 }, () => 100 + 50 * (random() + random()));
+      return collect([
+        ...createRuns(count, (seed) => latency(usual[seed]! + 5 * (random() + random()))),
+        ...createRuns(count, (seed) => latency(usual[seed]!), { baseline: true }),
+      ]).points[0]!.metrics.writeLatencyP99!;
+    });
+    for (const [field, mean] of [
+      ["interval", 155],
+      ["addedByFaults", 5],
+    ] as const) {
+      const covers = ({ low, high }: MeanEstimate) => low <= mean && mean <= high;
+      const covered = trials.filter((each) => covers(each[field]!)).length;
+      t.true(covered >= 180 && covered <= 198, `${field}, ${count} seeds: ${covered}`);
+    }
+  }
+});
+
+test("a large grid and many scenarios keep to 26 lines of 100 columns", (t) => {
+  const levels = ["1", "2", "3", "4", "5", "6"];
+  const vary = { "workload.rate": levels, "faults.0.for": levels };
+  const runs = levels.flatMap((one) =>
+    levels.flatMap((other) =>
+      createRuns(
+        20,
+        (seed) =>
+          ["dynamodb", "cassandra:QUORUM with one distant replica"].map((name) => ({
+            case: name,
+            expectation: one < "3" ? "holds" : "broken",
+            ...outage(seed * Number(one) + Number(other)),
+          })),
+        { values: { "workload.rate": one, "faults.0.for": other } },
+      ),
+    ),
+  );
+  const baselines = runs.map((each): RunSample => ({ baseline: true, ...each }));
+  const scenarios = runs.map((each) => ({
+    ...each,
+    scenario: `s${Object.values(each.values)}`,
+    values: {},
+  }));
+  for (const study of [collect([...runs, ...baselines], vary), collect(scenarios)]) {
+    const text = render(study);
+    const lines = text.trimEnd().split("\n");
+    t.true(lines.length <= 26 && lines.every(({ length }) => length <= 100), text);
+    t.regex(text, /Not shown: \d+ (cases|scenarios)/);
+  }
+});
+
+test("runs.csv has units, empty cells for missing metrics and no formulas", (t) => {
+  const runs = createRuns(2, (seed) => ({ case: '=A1,"b"', ...(seed === 1 && outage(2, true)) }), {
+    scenario: "@a;+b",
+    values: { "-v": "-1" },
+  });
+  t.deepEqual(parse([...formatRunsCsv(collect(runs, { "-v": ["-1"] }))].join("")), [
+    "scenario,'-v,baseline,case,seed,verdict,outcome,lowerBounds,longestOutage (ms)".split(","),
+    ["'@a;'+b", "-1", "false", `'=A1,"b"`, "1", "holds", "good", "longestOutage", "2000"],
+    ["'@a;'+b", "-1", "false", `'=A1,"b"`, "2", "holds", "good", "", ""],
+  ]);
+});

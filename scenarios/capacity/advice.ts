@@ -77,6 +77,8 @@ export interface CapacityAdvice<Fix = TestedFix> {
 }
 
 export interface AdviceOptions {
+  /** As `Topology.placement`. Default: "random". */
+  readonly placement?: "random" | "random-keys" | "fixed" | undefined;
   /** Default: an on-demand table without indexes. */
   readonly table?: Partial<DescribedTable> | undefined;
   /** The workload and capacity flags of `quorate advise`, in camel case: `{ rate: "30/s", wcu: "5" }`. */

@@ -30,7 +30,7 @@ export interface Members {
   readonly arbiters?: readonly string[] | string;
 }
 
-export type Options = Partial<Omit<Config, keyof Members>> &
+export type Options = Partial<Omit<Config, keyof Members | "keySalt" | "leaderOffset">> &
   Members & {
     /** Named indexes. A query can also give an attribute as the name of its index. */
     readonly indexes?: readonly SecondaryIndex[];

@@ -147,7 +147,7 @@ test("one run of a point can be stored, traced, animated and shrunk [long]", asy
     t.like(await type(`run ${flags} --out run${index}`), { code: 0, err: "" });
     t.like(await type(`replay run${index}`), { code: 0, err: "" });
     t.like(await type(`film ${flags}`), { code: 0, err: "" });
-    t.is(/1\.234.*crash/.test((await type(`trace ${flags} --until 2s`)).out), index === 0);
+    t.is(/1234\.000 .*crash/.test((await type(`trace ${flags} --until 2s`)).out), index === 0);
   }
   t.is((await type(`shrink ${point} --bug ack-before-quorum --out small.json`)).code, 1);
   t.regex((await type("replay small.json")).out, /fails again, with the same events/);

@@ -43,7 +43,7 @@ test("flags replace or fix the file's names, and values can contain commas", asy
   });
 });
 
-test("invalid names and values are rejected with their cause", async (t) => {
+test("invalid names and values are rejected with their cause [long]", async (t) => {
   const { read, io } = withFiles(t, crash, "systems: mongodb\nvary: { duration: [1s] }");
   const many = Array.from({ length: 23 }, (_, index) => index + 1).join();
   const rows: readonly (readonly [string, RegExp, object?, string?])[] = [
@@ -122,6 +122,9 @@ test("a run with paths equals that of the edited file, including its capacity an
     file(", wcu: 2"),
   );
   t.deepEqual(await run("a.yaml --set table.indexes.0.wcu=2"), await run("b.yaml"));
+  const compare = async (line: string) =>
+    JSON.parse((await type(`compare ${line} --seed 1 --json --no-report --jobs 1`)).out).systems;
+  t.deepEqual(await compare("a.yaml --set table.indexes.0.wcu=2"), await compare("b.yaml"));
   t.regex((await type("plan a.yaml --no-report")).out, /parts of a.yaml: vary/);
 });
 

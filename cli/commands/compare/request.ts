@@ -6,6 +6,7 @@ import { findIneffectiveColumnFaults } from "../../../scenarios/comparison/fault
 import { distributeChanges } from "../../../scenarios/comparison/setting-changes.ts";
 import type { WorkloadOverrides } from "../../../scenarios/engine/overrides/workload-overrides.ts";
 import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";
+import { omitEdits } from "../../../scenarios/engine/study/variants.ts";
 import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { databaseNames, listedSystems } from "../../../scenarios/systems/databases.ts";
 import { at } from "../../../sim/kernel/time.ts";
@@ -101,7 +102,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
   const { name, flags, load, faults, seeds, chosen } = input;
   const parallelism = parseParallelism(flags.jobs);
   const changes = parseChanges(flags.set);
-  const source = await findScenario(io, name, { systems: splitSystems(flags) });
+  const source = await findScenario(io, name, { systems: splitSystems(flags), changes });
   const scenario = applyOptions(source, { ...load, ...faults, changes });
   const reason = explainNotComparable(scenario);
   if (reason !== undefined) {
@@ -118,7 +119,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
   }
   const unconfiguredContenders = await readContenders(scenario, flags);
   const contenders = await rejectInvalidInput(async () =>
-    distributeChanges(unconfiguredContenders, changes),
+    distributeChanges(unconfiguredContenders, omitEdits(changes, source.file)),
   );
   const deadline = parseDuration(changes["client.timeout"] ?? "");
   const options = {

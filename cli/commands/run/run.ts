@@ -116,7 +116,7 @@ const withAdvancedOptions = (command: Command): Command =>
     .addOption(
       new Option(
         "--faults <which>",
-        "inject faults: random, random:3 (three times as many) or a file; see docs/faults.md",
+        "inject faults: none, random, random:3 (3x as many) or a file; see docs/faults.md",
       ).conflicts("claims"),
     )
     .addOption(new Option("--weather <x>", "the same as --faults random:<x>").conflicts("claims"))

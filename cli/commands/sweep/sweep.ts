@@ -27,7 +27,7 @@ export const sweepCommand: CommandFactory = (io, done) => {
     .option("--guided", "mutate the faults of runs that reached new coverage")
     .option(
       "--faults <which>",
-      "inject faults: random, random:3 (three times as many) or a file; see docs/faults.md",
+      "inject faults: none, random, random:3 (3x as many) or a file; see docs/faults.md",
     );
   return withAdvancedSearchFlags(withLoadFlags(withSearchFlags(withVaryFlags(sweep))))
     .option("--verbose", "show every metric, check and kind of failure")

@@ -1,0 +1,194 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import fc from "fast-check";
+import type { RunResult } from "../../../properties/result.ts";
+import type { StudyPoint } from "../../../properties/study/study-types.ts";
+import { cliArguments } from "../../../scripts/node-arguments.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+import { startServer, until } from "./redis/server.test-helper.ts";
+
+const crash = `systems: [dynamodb-partition]
+workload: {rate: 10/s}
+faults: [{at: 500ms, crash: leader, for: 3s}]
+duration: 4s
+`;
+
+function createProject(t: ExecutionContext, text = crash) {
+  t.timeout(300_000);
+  const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+  const cli = createTestCli(t).with({ scenarios });
+  const path = (name: string) => join(cli.directory, name);
+  writeFileSync(path("a.yaml"), text);
+  const run = (line: string) => cli.type(...line.split(" "));
+  const read = (name: string) => readFileSync(path(name), "utf8");
+  const json = async (line: string) => {
+    const { out, err } = await run(`${line} --json`);
+    t.not(out, "", err);
+    return JSON.parse(out);
+  };
+  return { cli, path, run, read, json };
+}
+
+type Project = ReturnType<typeof createProject>;
+
+const studies = fc.record({
+  first: fc.integer({ min: 0, max: 1e6 }),
+  count: fc.constantFrom(3, 5),
+  vary: fc.constantFrom("leaderLease=2s,3s", "workload.rate=20/s,5/s", "faults.0.for=1s,3s"),
+  baseline: fc.boolean(),
+  jobs: fc.integer({ min: 1, max: 3 }),
+});
+
+/** Compares the points that `perform` returns with statistics of separate single runs. */
+function checkAgainstSingleRuns(
+  t: ExecutionContext,
+  numRuns: number,
+  perform: (project: Project, study: string, jobs: number) => Promise<{ points: StudyPoint[] }>,
+) {
+  const property = fc.asyncProperty(studies, async ({ first, count, vary, baseline, jobs }) => {
+    const project = createProject(t);
+    const study = `a.yaml --seeds ${first}..${first + count - 1} --vary ${vary}`;
+    const { points } = await perform(project, baseline ? `${study} --baseline` : study, jobs);
+    t.is(points.length, baseline ? 4 : 2);
+    for (const point of points) {
+      const flags = `--set ${Object.entries(point.values)[0]!.join("=")}${point.baseline ? " --faults none" : ""}`;
+      const singles: RunResult[] = [];
+      for (let seed = first; seed < first + count; seed += 1)
+        singles.push(await project.json(`run a.yaml --seed ${seed} ${flags} --no-report`));
+      const measures = singles.map(({ cases }) => cases[0]!.measures);
+      t.is(point.runs, count);
+      for (const name of new Set(measures.flatMap(Object.keys))) {
+        const values = measures.flatMap((each) => each[name]?.value ?? []).sort((a, b) => a - b);
+        const metric = point.metrics[name]!;
+        const expected = {
+          count: values.length,
+          min: values[0],
+          p50: values[Math.ceil(values.length / 2) - 1],
+          max: values.at(-1),
+          worst: measures[metric.worstSeed - first]![name]!.value,
+        };
+        t.like(metric, expected, `${name} of ${study} with ${flags}`);
+      }
+    }
+  });
+  const seed = Number(process.env.PROPERTY_SEED ?? 1);
+  return fc.assert(property, { numRuns, seed, endOnFailure: true });
+}
+
+test("a study equals its single runs with any number of jobs [long]", (t) =>
+  checkAgainstSingleRuns(t, 2, async ({ json }, study, jobs) => {
+    const result = await json(`run ${study} --jobs ${jobs}`);
+    t.deepEqual((await json(`sweep ${study} --jobs ${(jobs % 2) + 1}`)).points, result.points);
+    return result;
+  }));
+
+test("merged shards of a study equal its single runs [long]", (t) =>
+  checkAgainstSingleRuns(t, 3, async ({ run, json, read, path }, study, jobs) => {
+    const shards = Array.from({ length: jobs + 1 }, (_, index) => jobs + 1 - index);
+    for (const shard of shards)
+      await run(`sweep ${study} --jobs 1 --shard ${shard}/${shards.length} --out ${shard}`);
+    mkdirSync(path("merged"));
+    const files = shards.map((shard) => `${shard}/results.jsonl`).join(" ");
+    const merged = await json(`merge ${files} --out merged/results.jsonl`);
+    await run("report merged");
+    await run(`sweep ${study} --jobs 1 --out whole`);
+    for (const file of ["results.jsonl", "runs.csv"])
+      t.is(read(`merged/${file}`), read(`whole/${file}`));
+    return merged;
+  }));
+
+test("a killed and resumed study equals its single runs [long]", (t) =>
+  checkAgainstSingleRuns(t, 1, async ({ run, read, path }, study) => {
+    const line = `run ${study} --out out`;
+    const words = [...cliArguments, ...line.split(" ")];
+    const child = spawn(process.execPath, words, { cwd: path("."), stdio: "ignore" });
+    const exited = once(child, "exit");
+    const journal = "out/journal.jsonl";
+    await until(() => existsSync(path(journal)) && read(journal).split("\n").length > 2);
+    child.kill("SIGKILL");
+    await exited;
+    t.regex((await run(line)).out, /\nresumed +\d+ runs/);
+    return JSON.parse(read("out/summary.json"));
+  }));
+
+test("a study on a worker without the file equals its single runs [needs redis-server]", async (t) => {
+  const { url } = await startServer(t);
+  const end = new AbortController();
+  const askedToEnd = async () => void (await once(end.signal, "abort"));
+  const remote = createProject(t, "not the same file").cli.with({ askedToEnd });
+  const worker = remote.type("work", "--jobs", "1", "--redis", url);
+  try {
+    await checkAgainstSingleRuns(t, 2, ({ json }, study) => json(`sweep ${study} --redis ${url}`));
+    const { run, path } = createProject(t, "systems: [dynamodb]\ntable: t.json\nduration: 1s");
+    const table = {
+      TableName: "orders",
+      BillingMode: "PAY_PER_REQUEST",
+      KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+      AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+    };
+    writeFileSync(path("t.json"), JSON.stringify(table));
+    t.regex((await run(`sweep a.yaml --redis ${url}`)).err, /a\.yaml refers to a table file/);
+  } finally {
+    end.abort();
+    await worker;
+  }
+});
+
+for (const command of ["run", "sweep"])
+  test(`${command} prints a failing study in 40 lines, and its worst seed replays [long]`, async (t) => {
+    const text = `${crash}seeds: 3\nexpect: {maxOutage: 2.3s}\nvary: {leaderLease: [2s, 2.5s, 3s]}`;
+    const { run, json, read } = createProject(t, text);
+    const { code, out } = await run(`${command} a.yaml --baseline --jobs 1 --out out`);
+    t.is(code, 1);
+    t.true(out.trimEnd().split("\n").length <= 40, out);
+    t.regex(out, /\noutcome: ▲ Writes unavailable on 3 of 3 seeds/);
+    t.is(read("out/runs.csv").trimEnd().split("\n").length, 1 + 3 * 3 * 2);
+    const points: StudyPoint[] = JSON.parse(read("out/summary.json")).points;
+    const single = await json(`${/worst seed: npx quorate (.*)/.exec(out)![1]} --no-report`);
+    const longest = Math.max(...points.map(({ metrics }) => metrics.longestOutage!.max));
+    t.is(single.cases[0].measures.longestOutage.value, longest);
+  });
+
+test("a failure is shrunk with the values of its point [long]", async (t) => {
+  const text = `systems: [cassandra:ONE]
+workload: {rate: 20/s, keys: 2}
+faults: [{at: 200ms, isolate: leader-zone, for: 1ms}]
+duration: 2s
+expect: {holds: linearizable}`;
+  const { run } = createProject(t, text);
+  const { out } = await run("run a.yaml --seeds 1..2 --vary faults.0.for=1s,1.5s");
+  const [, replay = out] = /shrunk: npx quorate (.*)/.exec(out) ?? [];
+  t.regex((await run(`${replay} --quiet`)).out, /^reproduced/);
+});
+
+test("run --seeds stores a study unless --no-report is given, and keeps a foreign runs.csv", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const run = (...flags: string[]) => type("run", "all-well", "--seeds", "1..1", ...flags);
+  const { err } = await run("--no-report", "--metrics", "writeLatencyP9");
+  t.regex(err, /no run measured writeLatencyP9: did you mean/);
+  t.deepEqual(readdirSync(directory), []);
+  await run("--out", "out");
+  t.is((await run("--out", "out")).err, "");
+  const csv = join(directory, "out/runs.csv");
+  t.regex(readFileSync(csv, "utf8"), /\nall-well,/);
+  writeFileSync(csv, "mine");
+  t.regex((await run("--out", "out")).err, /runs\.csv was not written by a study/);
+  t.is(readFileSync(csv, "utf8"), "mine");
+});
+
+test("a study rejects flags that it cannot follow", async (t) => {
+  const { run } = createProject(t);
+  t.regex((await run("run a.yaml --baseline --bill")).err, /--bill applies to a single run/);
+  t.regex((await run("sweep a.yaml --baseline --guided")).err, /--guided chooses different/);
+});
+
+test("results of an earlier release get no metrics", async (t) => {
+  const { json, path } = createProject(t);
+  writeFileSync(path("old"), readFileSync(new URL("../../released/0.3.0/one.jsonl", import.meta.url)));
+  const { runs, points, outcome } = await json("merge old");
+  t.true(runs > 0);
+  t.deepEqual([points, outcome], [undefined, undefined]);
+});

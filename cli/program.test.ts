@@ -66,8 +66,8 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
     'option "--seeds <a..b>" cannot be used with option "--seed <n>"',
   ],
   [
-    "run all-well --seeds 1..2 --out x",
-    'option "--seeds <a..b>" cannot be used with option "--out <dir>"',
+    "run all-well --seeds 1..2 --trace-all",
+    'option "--seeds <a..b>" cannot be used with option "--trace-all"',
   ],
   [
     "run all-well --no-report --out x",

@@ -169,6 +169,7 @@ class TaskScheduler<Result> {
   }
 
   private readTime(): number {
+    if (!this.parallelism.isAutomatic) return 0;
     return this.io.readCpuTime?.() ?? this.io.now().getTime();
   }
 }

@@ -4,7 +4,14 @@ import { createTestCli } from "../../commands.test-helper.ts";
 
 test("if all seeds pass, the output gives an upper bound on the failure rate", async (t) => {
   const { type, directory } = createTestCli(t);
-  const { code, out } = await type("run", "all-well", "--seeds", "1..6");
+  const { code, out } = await type(
+    "run",
+    "all-well",
+    "--seeds",
+    "1..6",
+    "--verbose",
+    "--no-report",
+  );
   t.is(code, 0);
   t.true(out.includes("\nseeds     1 to 6\n"));
   t.regex(out, /\ndynamodb +reached write-acknowledged +holds +6 +0 +0 +holds\n/);
@@ -32,6 +39,7 @@ test("an undecided check gives the verdict unknown", async (t) => {
   t.is(
     out,
     "replay: npx quorate run cannot-tell --seed 1\n" +
+      "outcome: ? Result unknown on 2 of 2 seeds\n" +
       "verdict: unknown — a check was undecided on 2 of 2 seeds.\n",
   );
 });

@@ -71,7 +71,7 @@ for (const [command, label] of [
 
 test("a seed range with predicted data loss gets no check mark [long]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
-  const { out } = await type("run", "dynamo-resurrected-key", "--seeds", "1..2");
+  const { out } = await type("run", "dynamo-resurrected-key", "--seeds", "1..2", "--verbose");
   t.regex(out, /acknowledged-writes-survive +broken .*\s+as predicted\n/);
   t.false(out.includes("✔"));
 });

@@ -28,7 +28,7 @@ import {
   renderTiming,
 } from "./sweep-output.ts";
 import type { SweepRequest } from "./sweep-request.ts";
-import { collectStudy, renderSweepStudy } from "./sweep-study.ts";
+import { collectStudy, renderSweepStudy, warnAboutMissingMetrics } from "./sweep-study.ts";
 import { openLocalWorkers, type SweepWorkers } from "./sweep-workers.ts";
 import { createNewFailureRenderer } from "./terminal-output.ts";
 
@@ -123,6 +123,7 @@ async function sweepInto(
   };
   const { lines } = outcome;
   const study = collectStudy(plan, lines);
+  warnAboutMissingMetrics(io, study, flags.metrics);
   const countsSeeds = request.inputs?.isCampaign && !plan.vary && !plan.baseline;
   const summary = summarizeSweep(plan, lines, study, countsSeeds ? "seed" : "run");
   const report = { plan, lines, summary, study, folder };
@@ -132,7 +133,7 @@ async function sweepInto(
     ...(redis === undefined ? { jobs } : {}),
     runs: outcome.newRunCount,
   };
-  if (folder !== undefined) storeSweep(io, folder, results, study, summary, timing);
+  if (folder !== undefined) storeSweep(io, folder, results, summary, timing);
   if (printsDetails) {
     const findings = formatter.renderFindings(report) + renderTiming(io, report, timing);
     const used = (header + findings + formatter.renderEnding(report)).split("\n").length;

@@ -9,12 +9,13 @@ import { currentProcess } from "../../run-store/temp-paths.ts";
 import { lockFolder } from "./folder-lock.ts";
 
 const words = ["sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--quiet", "--out", "mine"];
-const files = ["results.jsonl", "summary.json", "sweep.html", "timing.json"];
+const files = ["results.jsonl", "runs.csv", "summary.json", "sweep.html", "timing.json"];
 
 /** Returns the ID of a process that has exited. */
 const exitedProcessId = (): number => spawnSync(process.execPath, ["--version"]).pid;
 
-for (const name of ["journal.jsonl", ...files]) {
+// A user's runs.csv is kept with a warning, which sweep-study.test.ts covers.
+for (const name of ["journal.jsonl", ...files.filter((each) => each !== "runs.csv")]) {
   test(`a user's own ${name} is neither replaced nor deleted`, async (t) => {
     const { type, directory } = createTestCli(t);
     mkdirSync(join(directory, "mine"));

@@ -10,9 +10,11 @@ import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { sweepPageMarker } from "../../../reports/sweep/sweep-page.ts";
 import { filePath, isDataFile, isFile, toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
+import { readTextChunks } from "../../reading/text-file.ts";
 import { checkFolder, displayPath, withFolderWriteError } from "../../run-store/store.ts";
 import { clearLeftovers } from "../../run-store/temp-paths.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
+import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
 import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.ts";
 import { listSubfolders, readQuorateJson, relativeUrl, tryReadFile } from "../stored/folders.ts";
@@ -132,13 +134,7 @@ function rejectForeignFiles(path: string, name: string): void {
     foreignJournal ??
     (hasEarlierSweep ? undefined : [fileNames.summary, fileNames.timing].find(has));
   if (conflictingFile !== undefined) throw foreignFileError(name, conflictingFile);
-  if (has(fileNames.runs) && !has(fileNames.journal) && !hasOwnRunsFile(path))
-    throw foreignFileError(name, fileNames.runs);
 }
-
-/** Only a study writes `runs.csv`. Beside any other results, it is the user's file. */
-const hasOwnRunsFile = (path: string): boolean =>
-  tryReadFile(join(path, fileNames.summary))?.includes('\n  "points": [') === true;
 
 const foreignFileError = (name: string, conflictingFile: string): UsageError =>
   new UsageError(
@@ -151,12 +147,11 @@ function rejectForeignPage(path: string, name: string): void {
     throw foreignFileError(name, fileNames.page);
 }
 
-/** Writes the results, their CSV table, the summary and the timing. */
+/** Writes the results, summary and timing files. */
 export function storeSweep(
   io: Io,
   { path }: SweepFolder,
   results: SweepResults,
-  study: Study | undefined,
   summary: Summary,
   timing: Timing,
 ): void {
@@ -165,8 +160,6 @@ export function storeSweep(
     // Create the folder again, because it may have been deleted during the sweep.
     mkdirSync(path, { recursive: true });
     writeResults(join(path, fileNames.results), results);
-    if (study !== undefined) replaceFile(join(path, fileNames.runs), formatRunsCsv(study));
-    else if (hasOwnRunsFile(path)) rmSync(join(path, fileNames.runs), { force: true });
     replaceFile(join(path, fileNames.summary), text(summary));
     replaceFile(join(path, fileNames.timing), text(timing));
   });
@@ -175,7 +168,7 @@ export function storeSweep(
 export const isSweepFolder = (path: string): boolean => existsSync(join(path, fileNames.results));
 
 /**
- * Writes `sweep.html` from the folder's contents.
+ * Writes `sweep.html` and `runs.csv` from the folder's contents.
  *
  * @throws UsageError if the results are invalid, or if the folder has a `sweep.html` that Quorate
  * did not write
@@ -210,6 +203,18 @@ export function writeSweepPage(
     reports: findStoredReports(join(io.directory, "store"), results.head.scenarios, path),
   });
   withFolderWriteError(io, path, () => replaceFile(join(path, fileNames.page), [page]));
+  withFolderWriteError(io, path, () => writeRunsFile(io, join(path, fileNames.runs), study));
+}
+
+/** Earlier versions wrote no `runs.csv`, so their folders may have a user's file of that name. */
+function writeRunsFile(io: Io, file: string, study: Study | undefined): void {
+  const [start] = existsSync(file) ? readTextChunks(file) : [];
+  const isOwn = start === undefined || /^scenario,.*,lowerBounds\b/.test(start);
+  const name = printable(displayPath(io, file));
+  if (isOwn && study) replaceFile(file, formatRunsCsv(study));
+  else if (isOwn) rmSync(file, { force: true });
+  else if (study)
+    io.err.write(`quorate: warning: ${name} was not written by a study, so it is kept\n`);
 }
 
 /** Returns the URLs of the scenarios' stored reports, relative to `from`, by run fingerprint. */

@@ -61,14 +61,17 @@ function checkAgainstSingleRuns(
       const measures = singles.map(({ cases }) => cases[0]!.measures);
       t.is(point.runs, count);
       for (const name of new Set(measures.flatMap(Object.keys))) {
-        const values = measures.flatMap((each) => each[name]?.value ?? []).sort((a, b) => a - b);
+        // A run omits the count of an error that did not occur.
+        const isErrorCount = /^(requests|refused|unanswered)[A-Z]/.test(name);
+        const bySeed = measures.map((each) => each[name]?.value ?? (isErrorCount ? 0 : undefined));
+        const values = bySeed.flatMap((each) => each ?? []).sort((a, b) => a - b);
         const metric = point.metrics[name]!;
         const expected = {
           count: values.length,
           min: values[0],
           p50: values[Math.ceil(values.length / 2) - 1],
           max: values.at(-1),
-          worst: measures[metric.worstSeed - first]![name]!.value,
+          worst: bySeed[metric.worstSeed - first],
         };
         t.like(metric, expected, `${name} of ${study} with ${flags}`);
       }
@@ -93,7 +96,7 @@ test("merged shards of a study equal its single runs [long]", (t) =>
     mkdirSync(path("merged"));
     const files = shards.map((shard) => `${shard}/results.jsonl`).join(" ");
     const merged = await json(`merge ${files} --out merged/results.jsonl`);
-    await run("report merged");
+    await run("stored merged");
     await run(`sweep ${study} --jobs 1 --out whole`);
     for (const file of ["results.jsonl", "runs.csv"])
       t.is(read(`merged/${file}`), read(`whole/${file}`));
@@ -187,7 +190,10 @@ test("a study rejects flags that it cannot follow", async (t) => {
 
 test("results of an earlier release get no metrics", async (t) => {
   const { json, path } = createProject(t);
-  writeFileSync(path("old"), readFileSync(new URL("../../released/0.3.0/one.jsonl", import.meta.url)));
+  writeFileSync(
+    path("old"),
+    readFileSync(new URL("../../released/0.3.0/one.jsonl", import.meta.url)),
+  );
   const { runs, points, outcome } = await json("merge old");
   t.true(runs > 0);
   t.deepEqual([points, outcome], [undefined, undefined]);

@@ -2,6 +2,9 @@
 
 import { StudyCollector } from "../../../properties/study/collector.ts";
 import type { FormatReplay, Study } from "../../../properties/study/study-types.ts";
+import { findNearestName } from "../../../sim/parts/nearest.ts";
+import type { Io } from "../../io.ts";
+import { printable } from "../../terminal/printable.ts";
 import { renderStudy } from "../../terminal/study-text.ts";
 import { formatReproCommand } from "./failure-groups.ts";
 import type { SweepPlan } from "./plan.ts";
@@ -30,3 +33,12 @@ export const renderSweepStudy = (
   options: Omit<Parameters<typeof renderStudy>[1], "formatReplay">,
 ): string =>
   study ? `${renderStudy(study, { formatReplay: createReplayFormatter(plan), ...options })}\n` : "";
+
+export function warnAboutMissingMetrics(io: Io, study?: Study, names: readonly string[] = []) {
+  const known = study?.points.flatMap(({ metrics }) => Object.keys(metrics)) ?? [];
+  for (const name of names.filter((each) => !known.includes(each))) {
+    const nearest = findNearestName(name, known);
+    const hint = nearest === undefined ? "" : `: did you mean ${nearest}?`;
+    io.err.write(`quorate: warning: no run measured ${printable(name + hint)}\n`);
+  }
+}

@@ -7,13 +7,21 @@ const read = (...path: readonly string[]): string => readFileSync(join(...path),
 
 test("if all seeds pass, the output gives an upper bound on the failure rate", async (t) => {
   const { type, directory } = createTestCli(t);
-  const { code, out } = await type("sweep", "all-well", "--seeds", "1..6", "--jobs", "1");
+  const { code, out } = await type(
+    "sweep",
+    "all-well",
+    "--seeds",
+    "1..6",
+    "--verbose",
+    "--jobs",
+    "1",
+  );
   t.is(code, 0);
   t.regex(out, /\nall-well +6 +0 +0 +fewer than 50 %\n/);
   t.true(out.endsWith("verdict: holds — no check failed in any of 6 runs.\n"));
   const [folder] = readdirSync(join(directory, "store/sweeps"));
   const files = readdirSync(join(directory, "store/sweeps", folder!));
-  t.deepEqual(files, ["results.jsonl", "summary.json", "sweep.html", "timing.json"]);
+  t.deepEqual(files, ["results.jsonl", "runs.csv", "summary.json", "sweep.html", "timing.json"]);
 });
 
 test("failures are grouped by check and case, with the command for the shortest one", async (t) => {

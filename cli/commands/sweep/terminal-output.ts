@@ -45,10 +45,12 @@ export function createNewFailureRenderer(paint: Paint): (line: SeedLine, replay:
 }
 
 /** Counts the passed checks in one line, and names the checks that never ran. */
-export function renderCheckSummary({ evidence, groups, runs }: Summary, width: number): string {
+export function renderCheckSummary(summary: Summary, width: number): string {
+  const { evidence, groups, idle, runs } = summary;
   if (evidence === undefined) return "";
   const ran = new Set(evidence.checks.map(({ name }) => name));
-  const passed = [...ran].filter((name) => groups.every(({ property }) => property !== name));
+  const unmet = new Set([...groups, ...idle].map(({ property }) => property));
+  const passed = [...ran].filter((name) => !unmet.has(name));
   const unchecked = new Set(
     evidence.skipped.map(({ name }) => name).filter((name) => !ran.has(name)),
   );
@@ -155,6 +157,6 @@ export function renderSweepVerdict(summary: Summary, paint: Paint, study?: Study
 export const renderFailureRate = ({ points, broken, failureShare }: Summary): string =>
   points?.some(({ values, baseline }) => baseline || Object.keys(values).length > 0)
     ? ""
-    : `${describeFailureRate(broken, failureShare)}\n`;
+    : `${printable(describeFailureRate(broken, failureShare))}\n`;
 
 const normalizeSpaces = (text: string): string => text.replaceAll(/[\u00a0\u2009\u202f]/g, " ");

@@ -12,7 +12,7 @@ import { controlRunTag, renderOutcomeBadge } from "../panels/verdict-badge.ts";
 export interface LeadInput {
   readonly result: RunResult;
   readonly cases: readonly CaseView[];
-  /** The main case, and the case to draw next to it if there is one. */
+  /** The main case, followed by the cases to draw next to it. */
   readonly leadCases: readonly CaseView[];
 }
 
@@ -21,8 +21,9 @@ export type LeadRenderer = (input: LeadInput) => Markup | undefined;
 
 const paneGap = 32;
 
-/** Returns the width in pixels of each of `count` pictures in one row. */
-export const getPaneWidth = (count: number): number => (chartWidth - paneGap * (count - 1)) / count;
+/** Returns the width in pixels of each of `count` pictures. A row has at most two. */
+export const getPaneWidth = (count: number): number =>
+  count > 1 ? (chartWidth - paneGap) / 2 : chartWidth;
 
 interface LeadFigure {
   /** States what the picture shows. */

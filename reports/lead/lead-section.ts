@@ -40,9 +40,14 @@ export function renderLeadSection(
   result: RunResult,
   cases: readonly CaseView[],
 ): LeadSection | undefined {
-  const input = { result, cases, leadCases: selectLeadCases(result).map((index) => cases[index]!) };
-  const [main] = input.leadCases;
+  const selected = selectLeadCases(result).map((index) => cases[index]!);
+  const [main] = selected;
+  // Every system of a scenario file is a subject, unless one of them failed a check.
+  const isFile = main?.recording.result.properties.some(({ expectation }) => expectation);
+  const shown = isFile && selected.length > 1 ? [...new Set([...selected, ...cases])] : selected;
   for (const picture of main === undefined ? [] : rankPictures(result, main.recording)) {
+    // The metrics picture always has every case, and emphasizes the lead cases.
+    const input = { result, cases, leadCases: picture === "metrics" ? selected : shown };
     const content = renderers[picture]?.(input);
     if (content !== undefined) return { picture, content, findings: renderFindingList(input) };
   }

@@ -44,7 +44,7 @@ section{margin-top:56px}header+section{margin-top:20px}section>h2+.lede{margin:4
 .headline{display:grid;grid-template-columns:repeat(auto-fit,minmax(150px,1fr));gap:16px 28px;margin:20px 0 0}
 .headline div{display:flex;flex-direction:column-reverse;justify-content:flex-end;gap:2px}.headline dt{font-size:13px;color:var(--soft);line-height:1.35}.headline dd{font-size:27px;line-height:1.25;font-weight:600;letter-spacing:-.012em;font-variant-numeric:tabular-nums}
 .find{margin-top:20px;font-size:13px;color:var(--soft)}.find input{font:13px var(--sans);width:20em;max-width:100%;padding:6px 10px;margin:0 8px;color:var(--ink);background:var(--paper);border:1px solid var(--faint);border-radius:4px}
-.lead h2{font-size:17px}.lead .key-list{margin:4px 0 0}.panes{display:flex;gap:12px 32px;margin-top:8px}.pane{flex:1 1 0;min-width:0}.pane svg:not(.key){min-width:0}@media (max-width:900px){.panes{flex-direction:column}.pane{flex:none}}
+.lead h2{font-size:17px}.lead .key-list{margin:4px 0 0}.panes{display:flex;gap:12px 32px;margin-top:8px}.pane{flex:1 1 0;min-width:0}@media (min-width:901px){.panes:has(>:nth-child(3)){display:grid;grid-template-columns:1fr 1fr}}.pane svg:not(.key){min-width:0}@media (max-width:900px){.panes{flex-direction:column}.pane{flex:none}}
 .wide{overflow-x:auto}
 table{border-collapse:collapse;width:100%;font-size:13px;line-height:1.45;font-variant-numeric:tabular-nums}
 caption{text-align:left;color:var(--soft);padding-bottom:6px}

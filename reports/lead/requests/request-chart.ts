@@ -42,7 +42,7 @@ export function prepareRequestChart(
   const count = Math.max(0, ...[...requests.values()].map(({ length }) => length));
   if (count === 0) return undefined;
   const until = Math.max(...leadCases.map(getWorkloadEnd));
-  const maxBins = Math.min(Math.max(count / requestsPerBin, 40), 240 / leadCases.length);
+  const maxBins = Math.min(Math.max(count / requestsPerBin, 40), leadCases.length > 1 ? 120 : 240);
   return {
     until,
     requests,

@@ -17,6 +17,7 @@ import {
   showView,
   timeSlider,
 } from "./lab-view.ts";
+import { clearSpread, toggleSpread } from "./playground-spread.ts";
 import { enableTabs } from "./playground-tabs.ts";
 import { createWorkerClient } from "./playground-worker-client.ts";
 
@@ -46,6 +47,7 @@ function revealResult(): void {
 
 function showStatus(state: "running" | "done" | "failed", error = ""): void {
   panel.dataset.state = state;
+  getById<HTMLButtonElement>("lab-seeds").disabled = state === "running";
   getById("lab-busy").hidden = state !== "running";
   getById("lab-error").hidden = error === "";
   getById("lab-error").textContent = error;
@@ -84,6 +86,7 @@ async function run(request: LabRequest, options: RunOptions = {}): Promise<void>
     return;
   }
   view = reply.value;
+  clearSpread();
   if (request.edits.length > 0 && view.state.file !== undefined) editor.value = view.state.file;
   showView(view, time);
   if (shouldRevealResult) revealResult();
@@ -215,6 +218,7 @@ onClick("next", () => {
   seedInput.value = String(Number(seedInput.value) + 1 || 1);
   update({ seed: seedInput.value });
 });
+onClick("seeds", () => view && void toggleSpread(view.state));
 onClick("cancel", () => {
   fileReader.cancel();
   fail("The run was canceled");

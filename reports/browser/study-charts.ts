@@ -45,7 +45,8 @@ function createMetricScale({ label, unit, spreads }: ChartMetric, ticks: number)
   const ends = spreads.flatMap((spread) => (spread ? [spread.min, spread.max] : []));
   const [min, max] = [Math.min(...ends), Math.max(...ends)];
   // An axis from 0 would hide the differences between shares near 100%.
-  const start = unit === "share" && min > 0.5 && min < max ? min : Math.min(0, min);
+  const start =
+    unit === "share" && min > 0.5 && min < max ? Math.min(min, max - 0.01) : Math.min(0, min);
   return {
     ...axis,
     label,
@@ -101,7 +102,11 @@ function createTrend(data: StudyData, metric: ChartMetric, width: number): Study
   );
   // A point without the metric stays in the list, so that it interrupts the line.
   const rows = metric.spreads.map((spread, point) => ({ point, x: getX(point), ...spread }));
-  const missing = rows.filter(({ p50 }) => p50 === undefined);
+  const measured = new Set(targets.map(({ point }) => getSeries(point)));
+  const missing = rows.filter(
+    ({ p50, point }) => p50 === undefined && measured.has(getSeries(point)),
+  );
+  const keys = legend.map((name, index) => (measured.has(index) ? name : `${name} (not measured)`));
   const marks = [
     Plot.ruleX(rows, { x: "x", y1: "min", y2: "max", stroke }),
     [false, true].map((isBaseline) =>
@@ -116,7 +121,9 @@ function createTrend(data: StudyData, metric: ChartMetric, width: number): Study
   const [x, y] = [createValueScale(vary[0], width - 92), createMetricScale(metric, 5)];
   const title = `${metric.label} by ${vary[0][0]}`;
   const caption = `${describeRuns(targets)} Lines join the medians and span the range. The values are evenly spaced.`;
-  return [{ kind: "trend", title, caption, legend, targets, options: { ...frame, x, y, marks } }];
+  return [
+    { kind: "trend", title, caption, legend: keys, targets, options: { ...frame, x, y, marks } },
+  ];
 }
 
 function createHeatMaps(data: StudyData, metric: ChartMetric, width: number): StudyChart[] {
@@ -172,10 +179,11 @@ function createDistribution(data: StudyData, metric: ChartMetric, width: number)
   const targets = spreads.flatMap(({ point, runs }) =>
     runs.map((run) => ({ point, run, x: run[1], y: point + getJitter(run) * 0.3 })),
   );
+  const wraps = points.some(({ label }) => label.length * characterWidth > width - 150);
   const labels = points.map(({ label }, point) => {
     const spread = metric.spreads[point];
     const value = spread ? `median ${spread.medianText}` : "not measured";
-    return `${shorten(label, Math.max(width - 150, 80))}: ${value}`;
+    return `${shorten(label, Math.max(width - 20, 80))}:${wraps ? "\n" : " "}${value}`;
   });
   const marks = [
     Plot.ruleY(spreads, { y: "point", x1: "min", x2: "max", stroke: "var(--faint)" }),
@@ -196,7 +204,7 @@ function createDistribution(data: StudyData, metric: ChartMetric, width: number)
     targets,
     options: {
       ...frame,
-      height: 32 + 50 * points.length,
+      height: 32 + (wraps ? 72 : 50) * points.length,
       marginLeft: 20,
       marginBottom: 4,
       x: { ...createMetricScale(metric, width / 130), axis: "top", label: null },

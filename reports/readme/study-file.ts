@@ -41,7 +41,7 @@ export function renderStudyFile(
   const { document } = parseHTML("<html></html>");
   const svg = drawStudyChart(chart, { width: pictureWidth, document });
   for (const name of ["aria-label", "role"]) svg.removeAttribute(name);
-  svg.querySelector("style").remove();
+  svg.querySelector("style")?.remove();
   // Rounded coordinates are the same on every machine.
   const text = String(svg).replace(/\d+\.\d{5,}/g, (digits) => String(round(Number(digits))));
   const medians = data.points.map(

@@ -1,6 +1,6 @@
 /** Selects the data that a study's page embeds. Its size is bounded for any number of runs. */
 
-import { formatMetric, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
+import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { countOf, countText } from "../../properties/number-text.ts";
 import type {
   FormatReplay,
@@ -8,6 +8,7 @@ import type {
   Study,
   StudyPoint,
 } from "../../properties/study/study-types.ts";
+import { formatStatistic } from "../../properties/study/study-wording.ts";
 import type { ChartRun, Spread, StudyData } from "../browser/study-protocol.ts";
 
 const limits = { points: 400, runs: 2_000, values: 40_000 };
@@ -60,6 +61,7 @@ export function selectStudyData(study: Study, formatReplay: FormatReplay) {
       hasScenarios && point.scenario,
       (hasCases || vary.length === 0) && (point.label ?? point.case),
       ...vary.slice(omittedValues).map(([name]) => `${name}=${point.values[name]}`),
+      point.isControl && "control run",
       point.baseline ? "no faults" : hasBaseline && "with faults",
     ]
       .filter(Boolean)
@@ -90,22 +92,18 @@ export function selectStudyData(study: Study, formatReplay: FormatReplay) {
 }
 
 function createSpread(name: string, point: StudyPoint, column: PointRuns, limit: number): Spread {
-  const { min, p50, max, unit, count, worstSeed } = point.metrics[name]!;
+  const { min, p50, max, count, worstSeed } = point.metrics[name]!;
   const values = column.metrics[name]!;
   const bounds = new Set(column.lowerBounds[name]);
   const extremes = [values.indexOf(min), values.indexOf(max), column.seeds.indexOf(worstSeed)];
-  const runs: ChartRun[] = [];
-  let lowestBound = Number.POSITIVE_INFINITY;
-  column.seeds.forEach((seed, index) => {
+  const runs = column.seeds.flatMap((seed, index): ChartRun[] => {
     const value = values[index]!;
-    if (bounds.has(seed)) lowestBound = Math.min(lowestBound, value);
-    if (Number.isFinite(value) && (index < limit || extremes.includes(index)))
-      runs.push(bounds.has(seed) ? [seed, value, 1] : [seed, value]);
+    if (!Number.isFinite(value) || (index >= limit && !extremes.includes(index))) return [];
+    return [bounds.has(seed) ? [seed, value, 1] : [seed, value]];
   });
-  // A percentile can rise only if a run at or below it is a lower bound.
-  const format = (value: number) =>
-    `${value >= lowestBound ? "≥ " : ""}${formatMetric(name, { value, unit })}`;
-  const coverage = count < point.runs ? ` (${count} of ${point.runs} runs)` : "";
-  const rangeText = (min < max ? `${format(min)} to ${format(max)}` : "") + coverage;
-  return { min, p50, max, medianText: format(p50), rangeText, worstSeed, runs };
+  const [low, high] = [formatStatistic(point, name, "min"), formatStatistic(point, name, "max")];
+  const coverage = count < point.runs ? ` (${count} of ${countOf(point.runs, "run")})` : "";
+  const rangeText = (low === high ? "" : `${low} to ${high}`) + coverage;
+  const medianText = formatStatistic(point, name, "p50");
+  return { min, p50, max, medianText, rangeText, worstSeed, runs };
 }

@@ -221,7 +221,7 @@ function listClaimMetrics({
   return names.length === 0 ? {} : { figures: names };
 }
 
-function formatReplayCommand(
+export function formatReplayCommand(
   scenario: string,
   seed: number,
   changes: Readonly<Record<string, string>>,

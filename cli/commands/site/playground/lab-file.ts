@@ -66,6 +66,7 @@ function rejectLargeRun(file: Entry, { fields, load, layout }: FileSetup): void 
     (entry ?? file).fail(
       `${size}, but the lab runs at most ${limit}: use npx quorate run for larger scenarios`,
     );
+  if (fields.vary) reject(fields.vary, "vary lists several configurations", "one");
   if (load.duration > minutes(labLimits.minutes)) {
     const size = `the workload lasts ${formatDuration(load.duration)}`;
     reject(fields.duration, size, `${labLimits.minutes}min`);

@@ -93,6 +93,7 @@ test("the levels are those of each driver [long]", async (t) => {
 const system = "systems: [dynamodb]\n";
 for (const [state, message] of [
   [{ file: `${system}duration: 31min` }, /^lab\.yaml:2:11: .* at most 30min/],
+  [{ file: `${system}vary: {leaderLease: [1s, 2s]}` }, /vary lists .* use npx quorate run/],
   [{ file: `${system}workload: {rate: 1000/s}\nduration: 2min` }, /120,000 requests.* 100,000/],
   [{ file: "systems: [dynamo, mongodb]\nworkload: {rate: 2000/s}" }, /120,000 requests/],
   [{ file: `${system}topology: {zones: {a: 20, b: 10, c: 1}}` }, /31 nodes.* at most 30/],

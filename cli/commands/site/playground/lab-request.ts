@@ -9,9 +9,11 @@ import { createCaseView } from "../../../../reports/case-view.ts";
 import { type Markup, markup } from "../../../../reports/escape.ts";
 import { renderLeadSection } from "../../../../reports/lead/lead-section.ts";
 import { renderOutcomeHeadline } from "../../../../reports/panels/banner.ts";
-import { runWithObservers } from "../../../../scenarios/engine/run.ts";
+import { renderStudyBanner, renderStudySection } from "../../../../reports/study/study-section.ts";
+import { formatReplayCommand, runWithObservers } from "../../../../scenarios/engine/run.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/assemble.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
+import { study } from "../../../../scenarios/engine/study/study.ts";
 import { InputError } from "../../../../scenarios/inputs/parsing.ts";
 import { EntryError } from "../../../../scenarios/inputs/scenario-file/entry.ts";
 import { parseSeed } from "../../../options/seed.ts";
@@ -38,15 +40,8 @@ interface LoadedScenario {
 
 export async function runLabRequest(request: LabRequest, catalog: Catalog): Promise<LabView> {
   const seed = parseSeed(request.state.seed, "the seed");
-  const {
-    scenario,
-    state,
-    entries: faultEntries,
-    file,
-  }: LoadedScenario = request.state.scenario === undefined
-    ? await loadFile(request)
-    : await loadCatalogScenario(catalog, request.state, request.edits);
-  const changes = state.lease === undefined ? {} : { [leaseSetting]: state.lease };
+  const { scenario, state, entries: faultEntries, file } = await loadScenario(request, catalog);
+  const changes = listChanges(state);
   const options = { seed, changes, mode: "fast", record: true, hashStates: false } as const;
   const observed: { assembled: Assembled; fleet: ReturnType<typeof recordFleet> }[] = [];
   const output = runWithObservers(scenario, options, (assembled) => {
@@ -102,6 +97,24 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
     },
   };
 }
+
+/** Runs 20 seeds, and returns their outcome and spread as HTML. */
+export async function runLabSeeds(state: LabState, catalog: Catalog): Promise<string> {
+  const { scenario, file, entries } = await loadScenario({ state, edits: [] }, catalog);
+  const changes = listChanges(state);
+  const result = await study(scenario, { seeds: 20, settings: changes });
+  const formatReplay = (_: unknown, seed: number) =>
+    `${formatReplayCommand(scenario.name, seed, changes)}${!file && entries ? " --faults faults.json" : ""}`;
+  return markup`${renderStudyBanner(result)}${renderStudySection(result, formatReplay)}<h2 class="sub">Seed ${state.seed}</h2>`
+    .markup;
+}
+
+const listChanges = ({ lease }: LabState) => (lease === undefined ? {} : { [leaseSetting]: lease });
+
+const loadScenario = (request: LabRequest, catalog: Catalog): Promise<LoadedScenario> =>
+  request.state.scenario === undefined
+    ? loadFile(request)
+    : loadCatalogScenario(catalog, request.state, request.edits);
 
 async function loadFile({ state, edits }: LabRequest): Promise<LoadedScenario> {
   let text = state.file!;

@@ -2,6 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import { gzip } from "pako";
+import { measureText } from "../../../../properties/number-text.ts";
 import { findAccessibilityViolations } from "../../../../reports/browser.test-helper.ts";
 import leaderCrash from "../../../../scenarios/catalog/failover/leader-crash.ts";
 import { replaceFaults } from "../../../../scenarios/engine/overrides/fault-replacement.ts";
@@ -123,6 +124,31 @@ test.serial(
     ] as const)
       t.regex((await follow(link))!, message);
     t.is(await page.textContent("#lab-fingerprint"), first);
+    assertQuiet();
+  },
+);
+
+test.serial(
+  "the command line replays a run from the spread of 20 seeds [needs chromium]",
+  async (t) => {
+    const file = `${smallFile.replace("30s", "5s")}faults: [{at: 1s, crash: leader}]\n`;
+    const { page, click, assertQuiet } = await openLab(t, linkTo(file));
+    await page.click("#lab-seeds");
+    await page.selectOption("#study-metric", "longestOutage", { timeout: 300_000 });
+    t.is(
+      await page.locator("[data-chart=distribution] :is(circle, .lower-bounds path)").count(),
+      20,
+    );
+    await page.selectOption("#study-run", "13");
+    const cli = createTestCli(t);
+    writeFileSync(join(cli.directory, "lab.yaml"), file);
+    const words = (await page.textContent("#study-replay"))!.split(" ").slice(2);
+    const { cases } = JSON.parse((await cli.type(...words, "--json", "--no-report")).out);
+    const outage = measureText(cases[0].measures.longestOutage);
+    t.is((await page.textContent("#study-run :checked"))!.replace("≥ ", ""), `seed 13: ${outage}`);
+    t.deepEqual(await findAccessibilityViolations(page), []);
+    await click(4, "Partition zone a");
+    t.is(await page.locator("#study").count(), 0, "an edit removes the outdated spread");
     assertQuiet();
   },
 );

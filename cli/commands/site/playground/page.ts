@@ -4,6 +4,7 @@ import {
   planTabScript,
   playerScript,
   playgroundScript,
+  studyScript,
 } from "../../../../reports/page-scripts.generated.ts";
 import { renderSiteNavigation } from "../../../../reports/site/navigation.ts";
 import type { ListedScenario } from "../../../catalog/listed-scenario.ts";
@@ -25,8 +26,9 @@ export function playgroundPage(scenarios: readonly ListedScenario[], worker: str
     "Quorate: playground",
     markup`<style>${trusted(tabStyle + labStyle)}</style>${renderTabs("Playground", tabs)}
 <script type="application/json" id="simulator">${trusted(escapeScript(worker))}</script>
-${scripts.map(({ text }) => markup`<script>${trusted(text)}</script>`)}${renderTerraformParser()}`,
-    `${scripts.map(({ digest }) => `'${digest}'`).join(" ")} 'wasm-unsafe-eval' blob:; worker-src blob:`,
+${scripts.map(({ text }) => markup`<script>${trusted(text)}</script>`)}${renderTerraformParser()}
+<script type="text/plain" id="study-script">${trusted(studyScript.text)}</script>`,
+    `${[...scripts, studyScript].map(({ digest }) => `'${digest}'`).join(" ")} 'wasm-unsafe-eval' blob:; worker-src blob:`,
     { navigation: renderSiteNavigation({ current: "playground", hasPlayground: true }) },
   ).markup;
 }

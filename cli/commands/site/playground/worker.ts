@@ -1,9 +1,9 @@
 /** The playground's web worker. `reports/browser/playground-worker-client.ts` is its client. */
 
-import type { LabRequest } from "../../../../reports/browser/lab-protocol.ts";
+import type { LabRequest, LabState } from "../../../../reports/browser/lab-protocol.ts";
 import type { PlanTabRequest } from "../../../../reports/browser/plan-tab-request.ts";
 import type { Catalog } from "./lab-catalog.ts";
-import { runLabRequest } from "./lab-request.ts";
+import { runLabRequest, runLabSeeds } from "./lab-request.ts";
 
 interface Port {
   onmessage: (event: { readonly data: { readonly kind: string; readonly request: never } }) => void;
@@ -20,6 +20,7 @@ export function serve(
 ): void {
   const handlers: Readonly<Record<string, (request: never) => unknown>> = {
     lab: (request: LabRequest) => runLabRequest(request, catalog),
+    spread: (state: LabState) => runLabSeeds(state, catalog),
     async plan(request: PlanTabRequest) {
       await loadHclParser(request.terraformParser);
       return (await import("../plan-tab/plan-files.ts")).planFiles(request);

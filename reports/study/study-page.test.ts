@@ -1,0 +1,99 @@
+import test from "ava";
+import { StudyCollector } from "../../properties/study/collector.ts";
+import type { FormatReplay, Study, Variation } from "../../properties/study/study-types.ts";
+import { listVariants } from "../../scenarios/engine/study/variants.ts";
+import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
+import { renderStudyFile } from "../readme/study-file.ts";
+import { selectStudyData } from "./study-data.ts";
+import { renderStudyPage } from "./study-page.ts";
+
+const hostile = "</script><img id=injected src=x>";
+const grid = { lease: ["1", "2", "3"], mode: ["red", hostile] };
+const formatReplay: FormatReplay = ({ values }, seed) =>
+  `run 😀 --seed ${seed} ${Object.values(values)}`;
+const render = (study: Study) =>
+  renderStudyPage({ title: hostile, version: "quorate", command: hostile, study, formatReplay });
+
+/** The lag is lease × seed seconds. It is a lower bound on seed 5, and missing with a lease of 3. */
+function createStudy(vary: Variation, seeds: number, extraMetrics = 0): Study {
+  const collector = new StudyCollector(vary);
+  for (const variant of listVariants(vary, false))
+    for (let seed = 1; seed <= seeds; seed++) {
+      const lease = Number(variant.values.lease ?? 1);
+      const lag = { value: lease * seed, unit: "s", ...(seed === 5 && { isLowerBound: true }) };
+      const extra = { value: seed / 7, unit: "ms" };
+      const metrics = Object.fromEntries([
+        ...(lease === 3 ? [] : [["lag", lag]]),
+        ["staleReads", { value: 0.1 / seed, unit: "share" }],
+        ["availability", { value: 1 / lease, unit: "share" }],
+        ...Array.from({ length: extraMetrics }, (_, index) => [`extra${index}`, extra]),
+      ]);
+      const cases = [{ case: hostile, verdict: "holds", tone: "good", metrics } as const];
+      collector.add({ ...variant, scenario: "example", seed, cases });
+    }
+  return { ...collector.finish(), leadMetrics: ["lag"] };
+}
+
+test("the table marks lower bounds, and does not show a missing metric as 0", (t) => {
+  const rows = render(createStudy({ lease: grid.lease }, 5)).match(/<tr><td>.*/g)!;
+  const [first, , third] = rows.map((row) => row.replace(/(<.*?>|\s)+/g, " ").trim());
+  t.is(first, "lease=1 5 3 s 1 s to ≥ 5 s");
+  t.is(third, "lease=3 5 not measured");
+});
+
+test("a page of 10,000 runs stays under 2 MB, and keeps the extremes [long]", (t) => {
+  const manySeeds = createStudy({}, 10_000, 30);
+  const lease = Array.from({ length: 500 }, (_, index) => String(index + 1));
+  for (const study of [manySeeds, createStudy({ lease }, 20, 30)]) {
+    const page = render(study);
+    t.true(page.length < 2_000_000, `${page.length}`);
+    t.true(page.includes("Medians and ranges cover every seed"));
+  }
+  const { runs } = selectStudyData(manySeeds, formatReplay).data.metrics[0]!.spreads[0]!;
+  t.deepEqual(runs.at(-1), [10_000, 10_000]);
+});
+
+test("a chart file has a dot for each exact value, and escapes names", (t) => {
+  const study = createStudy(grid, 5);
+  t.is(renderStudyFile(study, { title: "Lag" }).match(/<circle/g)?.length, 16);
+  t.notRegex(renderStudyFile(study, { title: hostile, chart: "distribution" }), /<img|NaN/);
+  t.throws(() => renderStudyFile(study, { title: "", metric: "lga" }), { message: /lga/ });
+});
+
+test("the mouse and the keyboard select a run and a metric [needs chromium]", async (t) => {
+  const { page, errors, requests } = await openPage(
+    t,
+    await openBrowser(t),
+    render(createStudy(grid, 5)),
+  );
+  const getCommand = () => page.textContent("#study-replay");
+  t.is(await page.locator("[data-chart=trend] .lower-bounds path").count(), 4);
+  await page.locator("[data-chart=distribution] circle").nth(7).click();
+  t.is(await getCommand(), `run 😀 --seed 4 1,${hostile}`);
+  await page.press("#study-run", "ArrowDown");
+  t.is(await getCommand(), `run 😀 --seed 3 1,${hostile}`);
+  await page.press("#study-point", "ArrowDown");
+  t.is(await getCommand(), "run 😀 --seed 5 2,red");
+  await page.locator("[data-chart=heat-map]").getByText("3 s", { exact: true }).first().click();
+  t.is(await getCommand(), "run 😀 --seed 5 1,red");
+  await page.selectOption("#study-metric", "staleReads");
+  for (const chart of ["trend", "distribution", "trade-off"])
+    t.is(await page.locator(`[data-chart=${chart}] circle`).count(), 30);
+  t.deepEqual([errors, requests, await page.locator("#injected").count()], [[], [], 0]);
+});
+
+test("the page is accessible, fits a phone and works without scripts [needs chromium]", async (t) => {
+  const [browser, study] = [await openBrowser(t), createStudy(grid, 5)];
+  for (const [colorScheme, width] of [
+    ["light", 1280],
+    ["dark", 390],
+  ] as const) {
+    const look = { colorScheme, viewport: { width, height: 844 } };
+    const { page } = await openPage(t, browser, render(study), look);
+    t.deepEqual(await findAccessibilityViolations(page), []);
+    t.is(await page.evaluate("document.documentElement.scrollWidth"), width);
+  }
+  const { page } = await openPage(t, browser, render(study), { javaScriptEnabled: false });
+  t.true((await page.innerText(".result")).includes(study.outcome.label));
+  t.is(await page.locator("#study tbody tr:visible").count(), 6);
+});

@@ -3,17 +3,21 @@
  * regenerates them. `.ci/package` runs the README's other commands.
  */
 
-import { readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { renderAnimationFile } from "../reports/readme/animation-file.ts";
 import { renderCapacityFile } from "../reports/readme/capacity-file.ts";
 import { renderScorecardFile } from "../reports/readme/scorecard-file.ts";
+import { renderStudyFile } from "../reports/readme/study-file.ts";
 import leaderZoneOutage from "../scenarios/catalog/partitions/leader-zone-outage.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import { loadAllScenarios } from "./catalog/catalog.ts";
+import { readResults } from "./commands/sweep/results-file.ts";
+import { collectStudy } from "./commands/sweep/sweep-study.ts";
 import { createTestCli } from "./commands.test-helper.ts";
+import { runExamples } from "./examples.test-helper.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { main } from "./program.ts";
 import { settingsPage } from "./settings-page.test-helper.ts";
@@ -66,6 +70,47 @@ test.serial("the README's animation shows the run that `npm start` produces [lon
   });
   checkPicture(t, "docs/fail-over.svg", renderAnimationFile(recording.cases[0]!.film!));
 });
+
+/** Runs the example under a heading of docs/studies.md, and checks its output. */
+async function runStudyExample(t: ExecutionContext, heading: string) {
+  const sections = readFileSync(new URL("docs/studies.md", root), "utf8").split(/^#+ /m);
+  const section = sections.find((each) => each.startsWith(heading))!;
+  const cli = createTestCli(t).with({ scenarios });
+  cpSync(new URL("docs/example", root), join(cli.directory, "docs/example"), { recursive: true });
+  const type: typeof cli.type = async (...words) => {
+    const result = await cli.type(...words, "--jobs", "1", "--out", "out");
+    t.is(result.code, 0, result.out + result.err);
+    return result;
+  };
+  t.is(await runExamples(t, { ...cli, type }, section, 0), 1);
+  const { head, lines } = readResults(join(cli.directory, "out/results.jsonl"), "results.jsonl");
+  return collectStudy(head, lines)!;
+}
+
+for (const [name, title, metric, direction] of [
+  ["lease", "Outage against lease length", "longestOutage", 1],
+  ["quorum", "Stale reads against quorum size", "staleReads", -1],
+  ["partition", "Availability against partition length", "requestsServed", -1],
+  ["gsi", "GSI lag against GSI capacity", "indexLagMax", -1],
+  ["shards", "Throttling against shard count", "throttledShare", -1],
+] as const) {
+  test.serial(`the manual's study "${title}" shows the result of its command [long]`, async (t) => {
+    const study = await runStudyExample(t, title);
+    const picture = renderStudyFile(study, { title, metric, chart: "trend" });
+    checkPicture(t, `docs/study-${name}.svg`, picture);
+    const { low, high } = study.points.at(-1)!.metrics[metric]!.difference!;
+    t.deepEqual([low, high].map(Math.sign), [direction, direction]);
+  });
+}
+
+test.serial(
+  "the manual's study of an isolated Region loses most updates anyway [long]",
+  async (t) => {
+    const { points } = await runStudyExample(t, "What the faults added");
+    const { p50, addedByFaults } = points[0]!.metrics.overwrittenUpdates!;
+    t.true(addedByFaults!.mean > 0.2 * p50 && addedByFaults!.mean < 0.3 * p50);
+  },
+);
 
 /** Returns the rows of a table, from its header to the next blank line. */
 function rowsAfter(text: string, head: string): readonly string[] {

@@ -29,6 +29,7 @@ export type {
   OutcomeSeries,
   OutcomeWindow,
 } from "../../properties/comparison-result.ts";
+export type { SeedEvidence } from "../../properties/evidence.ts";
 export type {
   CaseFacts,
   FailoverPhases,
@@ -74,4 +75,5 @@ export type {
   StalenessCurve,
   TurningPoint,
 } from "../../properties/result.ts";
+export type { CaseSample } from "../../properties/study/study-types.ts";
 export type { Chargeable } from "../../sim/parts/prices.ts";

@@ -1,0 +1,8 @@
+# yaml-language-server: $schema=../scenario.schema.json
+question: How many requests are served if the leader's zone is isolated?
+systems: [dynamodb-partition]
+topology: { leader: a }
+workload: { rate: 20/s }
+faults:
+  - { at: 1s, isolate: a, for: 4s }
+duration: 12s

@@ -137,9 +137,9 @@ async function sweepInto(
   if (printsDetails) {
     const findings = formatter.renderFindings(report) + renderTiming(io, report, timing);
     const used = (header + findings + formatter.renderEnding(report)).split("\n").length;
-    // A failure takes three lines when it is found, and one when it is shrunk.
+    // A failure takes three lines when it is found, and two when it is shrunk.
     const maxLines = hasBriefOutput(request)
-      ? screenLines - used - (summary.broken > 0 ? 4 : 0)
+      ? screenLines - used - (summary.broken > 0 ? 5 : 0)
       : undefined;
     const screen = { paint: createPaint(io.out, io, flags.color), width: getOutputWidth(io.out) };
     io.out.write(renderSweepStudy(plan, study, { ...flags, ...screen, maxLines }) + findings);

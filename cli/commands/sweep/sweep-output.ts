@@ -102,7 +102,10 @@ export function renderShrunkFailures(
 ): string {
   const replay = ({ path }: ShrunkGroup) =>
     `npx quorate replay ${printable(shellQuote(displayPath(io, path)))}\n`;
-  if (hasBriefOutput(request)) return shrunk[0] ? `shrunk: ${replay(shrunk[0])}` : "";
+  if (hasBriefOutput(request))
+    return shrunk[0]
+      ? `A failure was shrunk (--verbose prints it).\nreplay: ${replay(shrunk[0])}`
+      : "";
   return shrunk
     .map((each) => `\n${formatShrunkScenario(each.file)}replay: ${replay(each)}`)
     .join("");

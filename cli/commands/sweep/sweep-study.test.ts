@@ -163,7 +163,7 @@ duration: 2s
 expect: {holds: linearizable}`;
   const { run } = createProject(t, text);
   const { out } = await run("run a.yaml --seeds 1..2 --vary faults.0.for=1s,1.5s");
-  const [, replay = out] = /shrunk: npx quorate (.*)/.exec(out) ?? [];
+  const [, replay = out] = /npx quorate (replay .*)/.exec(out) ?? [];
   t.regex((await run(`${replay} --quiet`)).out, /^reproduced/);
 });
 

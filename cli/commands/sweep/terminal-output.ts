@@ -56,7 +56,7 @@ export function renderCheckSummary(summary: Summary, width: number): string {
   );
   const faults = `${countOf(evidence.faults, "fault")} in ${countOf(runs, "run")}`;
   const lines: Field[] = [
-    ["checks", `${passed.length} as expected, with ${faults}; --verbose lists them`],
+    ["checks", `${countText(passed.length)} as expected, with ${faults}; --verbose lists them`],
   ];
   if (unchecked.size > 0) lines.push(["never checked", [...unchecked].join(", ")]);
   return renderFields(lines, width);

@@ -135,7 +135,7 @@ export const consistency: MetricRecords = {
   additions: count("set additions", only("dynamo")),
   writesOrdered: count("writes checked for order", dynamodb),
   mostSiblings: count("max siblings per key", only("dynamo")),
-  writesReadBack: count("writes read back", higher, {
+  writesReadBack: count("writes checked for loss", higher, {
     description: "Acknowledged writes that the final reads checked.",
   }),
   ...sessionViolations,

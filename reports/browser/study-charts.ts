@@ -22,9 +22,9 @@ export interface StudyChart {
   readonly options: Plot.PlotOptions;
 }
 
-export const seriesColors = ["ok", "unknown", "b0", "failed", "b1", "b2", "ink", "kill"].map(
-  (name) => `var(--${name})`,
-);
+export const seriesColors = "ok unknown b0 failed b1 b2 ink kill packet b3 faint"
+  .split(" ")
+  .map((name) => `var(--${name})`);
 const maxHeatMaps = 12;
 const characterWidth = 7;
 const frame = { height: 320, marginLeft: 64, marginRight: 28, marginTop: 28, marginBottom: 44 };

@@ -94,6 +94,6 @@ test("the page is accessible, fits a phone and works without scripts [needs chro
     t.is(await page.evaluate("document.documentElement.scrollWidth"), width);
   }
   const { page } = await openPage(t, browser, render(study), { javaScriptEnabled: false });
-  t.true((await page.innerText(".result")).includes(study.outcome.label));
+  t.true((await page.textContent(".result"))!.includes(study.outcome.label));
   t.is(await page.locator("#study tbody tr:visible").count(), 6);
 });

@@ -62,6 +62,11 @@ for (const [letters, answer] of [
   });
 }
 
+test("a failure links to the variant in which it occurred", (t) => {
+  const page = renderSweepPage({ ...sweepOf("hhh", "hhb"), variedScenarios: ["one"] });
+  t.true(page.includes('href="#scenario=number-2&amp;seed=3"'));
+});
+
 test("a page with very many seeds stays small by grouping several seeds per square", (t) => {
   const alternating = "hb".repeat(100_000);
   for (const scenarios of [[alternating], Array(120).fill("hbhu".repeat(500))]) {

@@ -38,7 +38,8 @@ export function renderSweepPage(view: SweepView): string {
   const study = view.study?.study;
   const glyph =
     study && verdict === "holds" ? toneSymbols[study.outcome.tone] : getVerdictGlyph(verdict);
-  const name = scenarios.length === 1 ? scenarios[0]!.name : countOf(scenarios.length, "scenario");
+  const names = view.variedScenarios ?? scenarios.map((each) => each.name);
+  const name = names.length === 1 ? names[0] : countOf(names.length, "scenario");
   const seedRangeText =
     seeds.first === seeds.last
       ? `seed ${seeds.first}`
@@ -51,7 +52,7 @@ export function renderSweepPage(view: SweepView): string {
 <div class="verdict ${verdict}">${renderVerdictBadge(verdict, capitalizeFirst(verdict))}<div><p class="answer">${summarizeSweep(view)}</p><p class="cause">${describeSweepConfidence(view)}</p></div></div>
 </header>${view.study && renderStudyWithScript(view.study)}${patternSheet}${renderGridSection(view)}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
 <section><h2>This sweep</h2><p class="replay source"><code id="again">${command}</code><button type="button" data-copy="again" hidden>Copy</button></p>
-<p class="small soft source"><a href="results.jsonl">results.jsonl</a>, in the same folder as this page, has one line per run. The same version, seeds and settings reproduce this page byte for byte.</p></section>
+<p class="small soft source"><a href="results.jsonl">results.jsonl</a>, in the same folder as this page, has one line per run${study && markup`, and <a href="runs.csv">runs.csv</a> has their metrics`}. The same version, seeds and settings reproduce this page byte for byte.</p></section>
 <script>${trusted(sweepScript.text)}</script>`,
     `'${sweepScript.digest}' '${studyScript.digest}'`,
   ).markup;
@@ -136,7 +137,7 @@ function renderFailureSection({ failures, idle, scenarios }: SweepView): Markup 
   const isSingleScenario = scenarios.length === 1;
   const omittedCount = failures.length - maxFailureKinds;
   return markup`<section id="failures"><h2>Failures by kind</h2><p class="lede">Failures of the same check in the same case probably have one cause.</p>
-${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failure, index, isSingleScenario))}${omittedCount > 0 && markup`<p class="note">${countOf(omittedCount, "more kind")} of failure: see results.jsonl.</p>`}${idle.map(
+${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failure, index, scenarios))}${omittedCount > 0 && markup`<p class="note">${countOf(omittedCount, "more kind")} of failure: see results.jsonl.</p>`}${idle.map(
   ({ scenario, ...check }) =>
     markup`<article class="failure unknown"><h3>${renderVerdictBadge("unknown", "did not fail")} ${!isSingleScenario && `${scenario}: `}${formatCheckName(check)}</h3><p>This check passed on every seed of a control run in which it should fail, so it may be unable to detect the problem.</p></article>
 `,
@@ -146,19 +147,26 @@ ${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failu
 
 const resultLabels = { broken: "failed", unknown: "inconclusive", crash: "crashed" } as const;
 
-function renderFailure(failure: FailureKind, index: number, isSingleScenario: boolean): Markup {
+function renderFailure(failure: FailureKind, index: number, rows: SweepView["scenarios"]): Markup {
+  const isSingleScenario = rows.length === 1;
   const { result, scenario, runs, smallestSeed, soonest, shrunk } = failure;
   const tone = result === "unknown" ? "unknown" : "broken";
   const link = (seed: number): Markup => {
+    // Each variant of a scenario has its own row, and the check may pass in some of them.
+    const row =
+      rows.find(({ replay }) => replay.join(String(seed)) === soonest.replay) ??
+      rows.find(({ runs: all }) =>
+        all.some((run) => run.seed === seed && run.failures.includes(index)),
+      );
     const query = new URLSearchParams({
-      ...(isSingleScenario ? {} : { scenario }),
+      ...(isSingleScenario ? {} : { scenario: row?.name ?? scenario }),
       seed: String(seed),
     });
     return markup`<a href="#${query.toString()}">${String(seed)}</a>`;
   };
   const id = `replay-${index + 1}`;
   return markup`<article class="failure ${tone}"><h3>${renderVerdictBadge(tone, resultLabels[result])} ${!isSingleScenario && `${scenario}: `}${formatCheckName(failure)}</h3>
-<p>Occurred on ${countOf(runs, "seed")} (lowest: ${link(smallestSeed)}). The earliest failure was on seed ${link(soonest.seed)}${result !== "crash" && `, at ${instantText(soonest.at)}`}: ${soonest.reason}</p>
+<p>Occurred in ${countOf(runs, "run")} (lowest seed: ${link(smallestSeed)}). The earliest failure was on seed ${link(soonest.seed)}${result !== "crash" && `, at ${instantText(soonest.at)}`}: ${soonest.reason}</p>
 <p class="replay"><code id="${id}">${soonest.replay}</code><button type="button" data-copy="${id}" hidden>Copy</button></p>${shrunk && renderShrunkRun(shrunk)}</article>
 `;
 }

@@ -7,6 +7,7 @@ import type { FailureKind, SeedResult, SweepView, SweptScenario } from "./sweep-
 export function summarizeSweep(view: SweepView): string {
   const { scenarios, runs, idle } = view;
   if (runs === 0) return "No seeds were run.";
+  const noun = view.variedScenarios ? "variant" : "scenario";
   const [firstScenario] = scenarios;
   const crashed = countSweepRuns(view, "crash");
   const crashNote = crashed === 0 ? "" : ` Quorate itself crashed in ${countOf(crashed, "run")}.`;
@@ -15,7 +16,7 @@ export function summarizeSweep(view: SweepView): string {
     return (
       (scenarios.length === 1
         ? describeFailedChecks(view, firstScenario!)
-        : describeFailedScenarios(scenarios, broken)) + crashNote
+        : describeFailedScenarios(scenarios, broken, noun)) + crashNote
     );
   }
   if (crashNote !== "") return crashNote.trim();
@@ -24,7 +25,7 @@ export function summarizeSweep(view: SweepView): string {
   const scope =
     scenarios.length === 1
       ? `on ${runs === 1 ? "the only seed" : `all ${countText(runs)} seeds`}`
-      : `in all ${countText(runs)} runs of ${countText(scenarios.length)} scenarios`;
+      : `in all ${countText(runs)} runs of ${countOf(scenarios.length, noun)}`;
   const unknown = countSweepRuns(view, "unknown");
   if (unknown > 0) {
     return `No check failed, but a check was inconclusive in ${countText(unknown)} of ${countOf(runs, "run")}.`;
@@ -40,13 +41,20 @@ export function summarizeSweep(view: SweepView): string {
 }
 
 /** States the confidence bound on the failure rate, and how many planned runs were skipped. */
-export function describeSweepConfidence({ runs, planned, share }: SweepView): string {
+export function describeSweepConfidence({
+  runs,
+  planned,
+  share,
+  variedScenarios,
+}: SweepView): string {
   const remaining = planned - runs;
   const estimate =
     share === undefined
       ? "These runs are too few to estimate how many"
       : `With 95% confidence, ${share} of all`;
-  return `${estimate} seeds fail a check.${remaining > 0 ? ` ${countText(remaining)} of ${countText(planned)} planned runs were not completed.` : ""}`;
+  // Variants share their seeds, so their runs are not independent samples.
+  const bound = variedScenarios ? "" : `${estimate} seeds fail a check.`;
+  return `${bound}${remaining > 0 ? ` ${countText(remaining)} of ${countText(planned)} planned runs were not completed.` : ""}`;
 }
 
 const hasResult = ({ runs }: SweptScenario, targetResult: SeedResult): boolean =>
@@ -90,6 +98,7 @@ const isBroken = ({ result }: FailureKind): boolean => result === "broken";
 function describeFailedScenarios(
   all: readonly SweptScenario[],
   broken: readonly SweptScenario[],
+  noun: string,
 ): string {
   const counts = broken
     .map(({ name, runs }) => ({ name, of: runs.length, count: countRuns(runs, "broken") }))
@@ -98,7 +107,7 @@ function describeFailedScenarios(
     ({ name, of: seedCount, count }) =>
       `${name} on ${countText(count)} of ${countOf(seedCount, "seed")}`,
   );
-  return `A check failed in ${countText(broken.length)} of ${countText(all.length)} scenarios: ${formatList(named, "scenario")}.`;
+  return `A check failed in ${countText(broken.length)} of ${countOf(all.length, noun)}: ${formatList(named, noun)}.`;
 }
 
 function formatList(texts: readonly string[], noun: string): string {

@@ -21,6 +21,8 @@ export interface SweepView {
   /** The 95% confidence bound on the share of failing seeds, such as "fewer than 0.3 %". */
   readonly share?: string;
   readonly scenarios: readonly SweptScenario[];
+  /** The names of the scenarios, if `scenarios` has several variants of each. */
+  readonly variedScenarios?: readonly string[];
   readonly failures: readonly FailureKind[];
   /** Checks that were expected to fail in a control run but passed on every seed. */
   readonly idle: readonly FailedCheck[];

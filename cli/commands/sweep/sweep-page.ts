@@ -2,6 +2,7 @@
 
 import { join } from "node:path";
 import type { Study } from "../../../properties/study/study-types.ts";
+import { splitAtSeed } from "../../../reports/study/study-data.ts";
 import { renderSweepPage } from "../../../reports/sweep/sweep-page.ts";
 import type {
   FailureKind,
@@ -20,7 +21,7 @@ import {
   groupId,
   listRunFailures,
 } from "./failure-groups.ts";
-import { listPlanVariants, type SweepPlan, type SweepUnit } from "./plan.ts";
+import { listPlanVariants } from "./plan.ts";
 import { type SweepResults, sortInPlanOrder } from "./results-file.ts";
 import type { SeedLine } from "./seed-line.ts";
 import { summarizeSweep } from "./summary.ts";
@@ -50,6 +51,7 @@ export function renderSweepResults(
     seeds: head.seeds,
     verdict,
     ...(head.interrupted && { isInterrupted: true }),
+    ...(listPlanVariants(head).some(Boolean) && { variedScenarios: head.scenarios }),
     runs,
     planned,
     ...(hasBound(broken, failureShare) && { share: formatFailureRate(broken, failureShare) }),
@@ -57,13 +59,13 @@ export function renderSweepResults(
       listPlanVariants(head).map(
         (variant): SweptScenario => ({
           name: [
-            scenario,
+            (head.scenarios.length > 1 || formatValues(variant?.values ?? {}) === "") && scenario,
             formatValues(variant?.values ?? {}),
             variant?.baseline && "without faults",
           ]
             .filter(Boolean)
             .join(", "),
-          replay: splitReplayCommand({ scenario, variant }, head),
+          replay: splitAtSeed((seed) => formatReproCommand({ scenario, seed, variant }, head)),
           runs: lines
             .filter((line) => line.scenario === scenario && line.variant?.index === variant?.index)
             .map((line) => runView(line, groupIndexes, context)),
@@ -94,19 +96,6 @@ function runView(
     failures: listRunFailures(line).map((each) => groupIndexes.get(groupId(scenario, each))!),
     ...(page === undefined ? {} : { page }),
   };
-}
-
-/** Returns the text before and after the seed in a replay command. */
-function splitReplayCommand(
-  point: Omit<SweepUnit, "seed">,
-  plan: SweepPlan,
-): readonly [string, string] {
-  const [one, other] = [1, 2].map((seed) => formatReproCommand({ seed, ...point }, plan)) as [
-    string,
-    string,
-  ];
-  const seedOffset = [...one].findIndex((_, index) => one[index] !== other[index]);
-  return [one.slice(0, seedOffset), one.slice(seedOffset + 1)];
 }
 
 function failureView(group: FailureGroup, { place, shrunk }: SweepPageContext): FailureKind {

@@ -1,0 +1,30 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test from "ava";
+import type { StudyData } from "../../../reports/browser/study-protocol.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+
+const file = `systems: [dynamodb]
+table: { regions: [us-east-1, eu-west-1] }
+workload: { rate: 20/s, requests: add-one, keys: 2 }
+faults: [{ at: 1s, isolate: eu-west-1, for: 1s }]
+duration: 3s`;
+
+test("the page leads with overwritten updates, and its commands replay its dots [long]", async (t) => {
+  const { directory, type } = createTestCli(t);
+  writeFileSync(join(directory, "a.yaml"), file);
+  await type(..."sweep a.yaml --seeds 1..2 --baseline --jobs 1 --out out".split(" "));
+  const page = readFileSync(join(directory, "out/sweep.html"), "utf8");
+  const [header] = /<h1>.*?<\/header>/s.exec(page)!;
+  t.regex(header, /a\.yaml on seeds.*✖.*Updates overwritten on 2 of 2 seeds.*of 2 variants/s);
+  t.false(header.includes("confidence") || page.includes("read back"));
+  const { points, metrics }: StudyData = JSON.parse(/id="study-data">([^<]*)/.exec(page)![1]!);
+  const { name, label, spreads } = metrics[0]!;
+  t.deepEqual([label, points.length], ["updates overwritten", 2]);
+  for (const [index, { replay }] of points.entries()) {
+    const [seed, value] = spreads[index]!.runs[1]!;
+    const words = replay.join(String(seed)).split(" ").slice(2);
+    const { cases } = JSON.parse((await type(...words, "--json", "--no-report")).out);
+    t.is(cases[0].measures[name].value, value);
+  }
+});

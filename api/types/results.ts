@@ -75,5 +75,11 @@ export type {
   StalenessCurve,
   TurningPoint,
 } from "../../properties/result.ts";
-export type { CaseSample } from "../../properties/study/study-types.ts";
+export type {
+  CaseSample,
+  FindingCount,
+  SampleFinding,
+  SampleMeasure,
+  Statistic,
+} from "../../properties/study/study-types.ts";
 export type { Chargeable } from "../../sim/parts/prices.ts";

@@ -1,14 +1,15 @@
 /** Keeps the lab's state in the URL. */
 
-import { type LabState, labLimits } from "./lab-protocol.ts";
+import { type LabEdit, type LabState, labLimits } from "./lab-protocol.ts";
 
 const stateKeys = ["scenario", "seed", "lease", "cuts", "faults", "file"] as const;
-const knownKeys = [...stateKeys, "time", "tab", "options"];
+const knownKeys = [...stateKeys, "time", "tab", "options", "v"];
 const maxLength = labLimits.linkCharacters;
 export const linkLimitText = `at most ${maxLength / 1_000},000 characters`;
 
 export interface LabLink {
   readonly state: Partial<LabState>;
+  readonly edits: readonly LabEdit[];
   /** The selected time in seconds. */
   readonly time: number | undefined;
 }
@@ -29,7 +30,7 @@ export function readLabLink(): LabLink | string {
     if (query.getAll(key).length > 1) return `it has ${key} twice`;
   }
   // The options belong to the plan tab.
-  const { tab = "lab", time, options: _, ...state } = Object.fromEntries(query);
+  const { tab = "lab", time, options: _, v: version, ...state } = Object.fromEntries(query);
   if (tab !== "lab" && tab !== "plan") return `unknown tab "${tab}": expected lab or plan`;
   if (time !== undefined && !/^\d{1,9}(\.\d+)?$/.test(time))
     return `invalid time "${time}": expected a number of seconds`;
@@ -37,7 +38,12 @@ export function readLabLink(): LabLink | string {
   if (query.has("cuts") && query.has("faults")) return "it has both cuts and faults";
   const orphan = ["lease", "cuts", "faults"].find((key) => query.has(key));
   if (orphan !== undefined && !query.has("scenario")) return `${orphan} needs a scenario`;
-  return { state, time: time === undefined ? undefined : Number(time) };
+  if (version !== undefined && version !== "2") return `unknown version "${version}": expected 2`;
+  // Up to version 0.3.0, a link had no `v`, and its seed did not decide these.
+  const changes = ["placement", "timerPhases"].map((key) => [["topology", key], "fixed"] as const);
+  const isEarlier = version === undefined && query.has("file") && query.has("seed");
+  const edits = isEarlier ? [{ kind: "keys", changes } as const] : [];
+  return { state, edits, time: time === undefined ? undefined : Number(time) };
 }
 
 /** Returns false if the state is too long for a link. The URL then has no state. */
@@ -45,6 +51,7 @@ export function writeLabLink(state: LabState, time: string): boolean {
   const tab = new URLSearchParams(location.hash.slice(1)).get("tab") === "plan" ? "tab=plan" : "";
   const query = new URLSearchParams(tab);
   for (const key of stateKeys) if (state[key] !== undefined) query.set(key, state[key]);
+  if (state.file !== undefined) query.set("v", "2");
   query.set("time", time);
   const fits = String(query).length + "&tab=plan".length <= maxLength;
   history.replaceState(null, "", `#${fits ? query : tab}`);

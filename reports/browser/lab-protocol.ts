@@ -14,8 +14,12 @@ export interface LabState {
   readonly cuts?: string;
 }
 
+/** A new value for the key at this path. Without a value, the key is removed. */
+export type KeyChange = readonly [path: readonly string[], value?: unknown];
+
 /** An edit names a fault by its JSON text, because an earlier edit may have changed its index. */
 export type LabEdit =
+  | { readonly kind: "keys"; readonly changes: readonly KeyChange[] }
   | { readonly kind: "set"; readonly control: string; readonly value: string }
   | { readonly kind: "levels"; readonly reads: string; readonly writes: string }
   | { readonly kind: "add"; readonly action: string; readonly target: string; readonly at: number }

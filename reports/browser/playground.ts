@@ -138,7 +138,7 @@ function followLink(): void {
   const hasScenario = link.state.scenario !== undefined;
   if (!hasScenario) editor.value = link.state.file ?? starter.file;
   const state = { seed: starter.seed, ...link.state, ...(!hasScenario && { file: editor.value }) };
-  void run({ state, edits: [] }, { time: link.time, errorPrefix });
+  void run({ state, edits: link.edits }, { time: link.time, errorPrefix });
 }
 
 async function openFile(files: FileList): Promise<void> {

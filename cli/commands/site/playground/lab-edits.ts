@@ -9,20 +9,15 @@ import {
   stringify,
   type YAMLMap,
 } from "yaml";
-import type { LabEdit } from "../../../../reports/browser/lab-protocol.ts";
+import type { KeyChange, LabEdit } from "../../../../reports/browser/lab-protocol.ts";
 import { InputError, tryParseJson } from "../../../../scenarios/inputs/parsing.ts";
 import { findListedSystem } from "../../../../scenarios/systems/databases.ts";
 import { readFaults } from "../../../../sim/faults/read-schedule.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../../sim/parts/duration-text.ts";
 
-/** A new value for the key at this path. Without a value, the key is removed. */
-export type KeyChange = readonly [path: readonly string[], value?: unknown];
-
-export type FileEdit = LabEdit | { readonly kind: "keys"; readonly changes: readonly KeyChange[] };
-
 /** @param text a valid scenario file */
-export function editScenarioText(text: string, edits: readonly FileEdit[]): string {
+export function editScenarioText(text: string, edits: readonly LabEdit[]): string {
   const json = tryParseJson(text);
   const yaml = json === undefined ? text.replaceAll("\u00a0", " ") : stringify(json);
   const document = parseDocument(yaml, { merge: true });
@@ -33,7 +28,7 @@ export function editScenarioText(text: string, edits: readonly FileEdit[]): stri
 export const editFaultList = (list: string, edits: readonly LabEdit[]): string =>
   JSON.stringify(parseDocument(editScenarioText(`{"faults":${list}}`, edits)).toJS().faults ?? []);
 
-function applyEdit(document: Document, edit: FileEdit): void {
+function applyEdit(document: Document, edit: LabEdit): void {
   if (edit.kind === "keys") applyChanges(document, edit.changes);
   else if (edit.kind === "levels") setLevels(document, edit.reads, edit.writes);
   else if (edit.kind !== "set") editFaults(document, edit);
@@ -112,7 +107,10 @@ function setDatabase(document: Document, name: string): void {
 
 const formatTime = (at: number): string => formatDuration(at as Duration);
 
-function editFaults(document: Document, edit: Exclude<LabEdit, { kind: "set" | "levels" }>): void {
+function editFaults(
+  document: Document,
+  edit: Exclude<LabEdit, { kind: "set" | "levels" | "keys" }>,
+): void {
   if (!document.has("faults")) document.set("faults", document.createNode([]));
   const list = document.get("faults");
   if (!isSeq(list)) return void rejectAlias("faults");

@@ -121,7 +121,14 @@ async function loadFile({ state, edits }: LabRequest): Promise<LoadedScenario> {
   let file = await parseLabFile(text);
   for (const edit of edits) {
     try {
+      const { placement } = file.scenario.topology;
       text = editScenarioText(text, [expandEdit(edit, file)]);
+      file = await parseLabFile(text);
+      const isFaultEdit = edit.kind === "add" || "entry" in edit;
+      if (!isFaultEdit || file.scenario.topology.placement === placement) continue;
+      // Faults can change the default, but the leader that the user sees must stay where it is.
+      const changes = [[["topology", "placement"], placement]] as const;
+      text = editScenarioText(text, [{ kind: "keys", changes }]);
       file = await parseLabFile(text);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;

@@ -153,6 +153,19 @@ test.serial(
   },
 );
 
+test.serial(
+  "a released link to a file keeps its placement and timers [needs chromium]",
+  async (t) => {
+    const link = `${linkTo(smallFile)}&seed=7`;
+    const { page, follow, getFingerprint } = await openLab(t, link);
+    const fingerprint = await getFingerprint();
+    t.regex(await page.inputValue("#lab-text"), /placement: fixed.*timerPhases: fixed/s);
+    t.is(await replayDownload(t, page), fingerprint);
+    await follow(`${link}&v=2`);
+    t.not(await getFingerprint(), fingerprint);
+  },
+);
+
 const hostile = "</textarea></script><img id=injected src=x onerror=alert(1)>";
 
 test.serial("text from a link stays text [needs chromium]", async (t) => {

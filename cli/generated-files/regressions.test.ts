@@ -12,6 +12,8 @@ const folder = new URL("regressions/", import.meta.url);
 for (const name of readdirSync(folder)) {
   test(`${name} passes the oracles [long]`, async (t) => {
     const file = parse(readFileSync(new URL(name, folder), "utf8"));
+    // The defects were found with these values. A newer file can set them to `random`.
+    file.topology = { timerPhases: "fixed", placement: "fixed", ...file.topology };
     const seed = Number(name.split(".")[1]);
     t.deepEqual(await checkFile(createTestCli(t), file, seed), { failures: [] });
   });

@@ -13,12 +13,14 @@ async function run(system: string, text: string, seed = 1) {
   return { ...result, metric, outcome: describeCaseOutcome(result) };
 }
 
+const fixedTopology = "topology: { timerPhases: fixed, placement: fixed }";
 const twoRegions = "table: { wcu: 200, regions: [us-east-1, us-west-2] }";
 
 test("a read that misses another Region's write counts as stale [long]", async (t) => {
   const { verdict, metric, outcome, properties } = await run(
     "dynamodb",
     `${twoRegions}
+${fixedTopology}
 workload: { rate: 20/s, keys: 3, writes: 50% }
 expect: { violated: [no-stale-reads], metrics: { staleShare: { max: 2% } } }`,
   );
@@ -61,7 +63,7 @@ duration: 5s`,
 test("GSI queries that miss a new item are counted [long]", async (t) => {
   const { verdict, metric, outcome } = await run(
     "dynamodb",
-    `
+    `${fixedTopology}
 table: { partitionKey: usage, indexes: [{ name: by-media, partitionKey: media }] }
 workload: { rate: 100/s, requests: { put: 1, query: 1 }, index: by-media, keys: 1G, items: 0, attributes: { media: 50 } }
 duration: 10s

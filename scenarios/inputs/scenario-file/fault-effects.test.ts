@@ -3,10 +3,11 @@ import { seconds } from "../../../sim/kernel/time.ts";
 import { assembleFirst, runFirst } from "../../engine/runner/fault-timeline.test-helper.ts";
 import { parseScenario } from "./scenario-file.ts";
 
-/** The first fault is on line 5. */
+/** The first fault is on line 5, and the first leader is storage-a-1. */
 async function parse(faults: readonly string[], systems = "dynamodb", rest = "duration: 40s") {
   const lines = faults.map((fault) => `  - { ${fault} }`);
   const text = [`systems: [${systems}]`, "workload: { rate: 10/s }", rest, "faults:", ...lines];
+  text.push("topology: { placement: fixed }");
   const notes: string[] = [];
   const onNote = (note: string) => notes.push(note);
   return { scenario: await parseScenario(text.join("\n"), { name: "f.yaml", onNote }), notes };
@@ -83,6 +84,7 @@ test("a restart finds a machine that crashed as the leader", async (t) => {
 
 test("a restart of the next leader says that the crashed one stays down", async (t) => {
   const { notes } = await parse(["at: 1s, crash: leader", "at: 6s, restart: leader"]);
+  t.regex(notes.join(), /with seed 1, this restarts storage-[bc]-1/);
   t.regex(notes.join(), /storage-a-1 stays down\. To bring it back, write heal: leader/);
 });
 

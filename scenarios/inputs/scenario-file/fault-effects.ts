@@ -60,7 +60,7 @@ export function checkFaultEffects(
     if (isNeverEffective) entry.fail(`${heading}: ${message}`);
     return createNote(entry, heading, message);
   });
-  return [...notes, ...systems.flatMap((system) => describeOtherRestarts(faults, system))];
+  return [...notes, ...systems.flatMap((system) => describeOtherRestarts(faults, system, seed))];
 }
 
 const createNote = (entry: FileFault["entry"], system: string, message: string): FileNote => ({
@@ -73,6 +73,7 @@ const createNote = (entry: FileFault["entry"], system: string, message: string):
 function describeOtherRestarts(
   faults: readonly FileFault[],
   { heading, assembled }: AssembledSystem,
+  seed: number,
 ): readonly FileNote[] {
   return faults.flatMap(({ spec, entry }, index) => {
     if (spec.kind !== "restart") return [];
@@ -85,7 +86,7 @@ function describeOtherRestarts(
       .filter((it) => "until" in it && it.until > spec.from)
       .flatMap(listFaultTargets);
     if (restarted === undefined || down === undefined || down === restarted) return [];
-    const message = `this restarts ${restarted}, and ${down} stays down. To bring it back, write heal: ${spec.machine}`;
+    const message = `with seed ${seed}, this restarts ${restarted}, and ${down} stays down. To bring it back, write heal: ${spec.machine}`;
     return createNote(entry, heading, message);
   });
 }

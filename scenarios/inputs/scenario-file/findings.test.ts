@@ -243,6 +243,7 @@ test("each replacement of a failed replica is reported", async (t) => {
   const { rows, facts, measures } = await run(
     dynamodb,
     "workload: {rate: 5/s}",
+    "topology: {placement: fixed}",
     "faults: [{at: 2s, crash: leader}, {at: 15s, crash: leader}]",
     "duration: 25s",
   );

@@ -116,7 +116,9 @@ export default scenario({
   claims: ["K3"],
   figures: { K3: ["acknowledged", "failovers"] },
 
-  topology: threeZones({ machines: 2, clients: 2 }),
+  // The injected bug shows only if a pause catches a leader with pending updates, which depends on
+  // the timing of the previous failover. Fixed phases keep that race in the default run.
+  topology: { ...threeZones({ machines: 2, clients: 2 }), timerPhases: "fixed" },
   workload: openLoop({
     arrivals: poisson({ perSecond: 60 }),
     mix: { put: 0.7, delete: 0.1, query: 0.2 },

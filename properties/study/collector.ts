@@ -63,7 +63,7 @@ class PointColumns {
     for (const [name, { unit }] of this.metrics) units.set(name, unit);
     const metrics: Record<string, number[]> = {};
     const lowerBounds: Record<string, number[]> = {};
-    for (const name of [...units.keys()].sort()) {
+    for (const name of [...units.keys()].sort((one, other) => (one < other ? -1 : 1))) {
       const { values = [], open = [] } = this.metrics.get(name) ?? {};
       const isZero = isZeroIfAbsent(name);
       metrics[name] = rows.map(

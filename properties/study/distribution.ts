@@ -35,7 +35,7 @@ export function summarizeMetric(runs: PointRuns, name: string, unit: string): Me
 }
 
 function computeStatistics(values: number[], name: string): Pick<MetricDistribution, Statistic> {
-  const sorted = Float64Array.from(values).sort();
+  const sorted = values.toSorted((one, other) => one - other);
   const [min, p50, max] = [sorted[0]!, quantile(sorted, 0.5), sorted.at(-1)!];
   const tails = values.length >= minRunsForTail && {
     p95: quantile(sorted, 0.95),

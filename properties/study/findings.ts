@@ -98,7 +98,7 @@ function listMeasuredFindings({ measures }: CaseResult, facts: CaseFacts): Sampl
     ["writes unavailable", facts.outage, "longestOutage"],
     ["writes unavailable on the minority side", facts.minorityOutage, "minorityOutage"],
     ["writes from a zone or Region unavailable", facts.localOutage],
-    ["reads unavailable", facts.readOutage],
+    ["a read outage beyond any write outage", facts.readOutage],
   ] as const) {
     const { from = 0, until = 0, isUnfinished, isLowerBound } = outage ?? {};
     const isOpen = isUnfinished ?? isLowerBound ?? listLowerBounds(facts).includes(metric ?? "");

@@ -44,7 +44,7 @@ export function sampleCase(result: CaseResult): CaseSample {
   const keyMetrics = expected
     .flatMap(({ metric }) => metric ?? [])
     .map((each) => (each in measures ? each : each.replaceAll("-", "_")))
-    .sort();
+    .sort((one, other) => (one < other ? -1 : 1));
   // A stopped run counts its pending requests as timeouts, and has no final reads.
   const metrics: Record<string, SampleMeasure> = findEarlyStop(result)
     ? {}

@@ -16,8 +16,8 @@ export function rankFindings(keyMetrics: readonly string[] = []) {
     100 * toneOrder.indexOf(tone) +
     (topic === "loss" || topic === "consistency" || keyMetrics.includes(metric) ? 0 : 10) +
     topicOrder.indexOf(topic) +
-    // This outage usually just lasts as long as the network partition.
-    (metric === "minorityOutage" ? 0.5 : 0);
+    // The other outages are defined relative to the main write outage, so they follow it.
+    (topic === "outage" && metric !== "longestOutage" ? 0.5 : 0);
   const getUnit = ({ amount }: FindingCount) =>
     ["count", "ms", "share"].indexOf(amount?.unit ?? "");
   return (one: FindingCount, other: FindingCount): number =>

@@ -9,7 +9,9 @@ export function* formatRunsCsv({ vary, points, columns }: Study): Iterable<strin
     ({ metrics }) =>
       new Map(Object.entries(metrics).map(([name, { unit }]) => [`${name} (${unit})`, name])),
   );
-  const headings = [...new Set(headed.flatMap((each) => [...each.keys()]))].sort();
+  const headings = [...new Set(headed.flatMap((each) => [...each.keys()]))].sort((one, other) =>
+    one < other ? -1 : 1,
+  );
   const fixed = ["baseline", "case", "seed", "verdict", "outcome", "lowerBounds"];
   yield formatRow(["scenario", ...varied, ...fixed, ...headings]);
   for (const [index, point] of points.entries()) {

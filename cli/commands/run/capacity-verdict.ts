@@ -25,10 +25,8 @@ import { addFileOptions, listFileTables, toEndlessLoad } from "../../options/wor
 import { UsageError } from "../../usage-error.ts";
 import type { RunRequest } from "./run-request.ts";
 
-type CapacityRequest = Pick<
-  RunRequest,
-  "scenario" | "input" | "prices" | "targets" | "isAboutTable"
-> & {
+type CapacityRequest = Pick<RunRequest, "scenario" | "prices" | "targets" | "isAboutTable"> & {
+  readonly input: Pick<NonNullable<RunRequest["input"]>, "workload"> | undefined;
   readonly parameters: Pick<RunRequest["parameters"], "seed" | "changes" | "load" | "table">;
 };
 

@@ -12,6 +12,7 @@ import { applyVariant } from "../../options/vary.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
 import { UsageError } from "../../usage-error.ts";
+import { withCapacityAnswer } from "../run/capacity-verdict.ts";
 import { formatUnitReplay } from "./failure-groups.ts";
 import type { SweepPlan, SweepUnit } from "./plan.ts";
 import { createCrashLine, createSeedLine, type SeedLine } from "./seed-line.ts";
@@ -69,7 +70,14 @@ export async function runUnit(task: WorkerTask): Promise<SeedLine> {
       ...(maxEvents === undefined ? {} : { maxEvents }),
       ...(coverage ? { coverage } : {}),
     });
-    const { result } = run.recording;
+    // Burst capacity can hide an overload for a whole run, so the outcome needs the plan too.
+    const request = {
+      scenario,
+      parameters: { ...options, seed },
+      input: workload && { workload },
+      isAboutTable: scenario.about !== undefined,
+    };
+    const { result } = withCapacityAnswer(request, run.recording);
     return {
       ...createSeedLine(result, coverage ? run.reached : undefined),
       ...(faults && { faults }),

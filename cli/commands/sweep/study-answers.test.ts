@@ -1,0 +1,79 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { measureText } from "../../../properties/number-text.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+
+const flatten = (text: string): string => text.replaceAll(/\s+/g, " ");
+
+/** Sweeps three seeds, and checks a metric's row and the worst seed against the single runs. */
+async function sweep(t: ExecutionContext, file: string, metric: string, ...flags: string[]) {
+  const { type, directory } = createTestCli(t);
+  writeFileSync(join(directory, "a.yaml"), file);
+  const singles = [];
+  for (const seed of ["1", "2", "3"]) {
+    const { out } = await type("run", "a.yaml", "--seed", seed, "--no-report", "--json");
+    singles.push({ seed, value: 0, unit: "count", ...JSON.parse(out).cases[0].measures[metric] });
+  }
+  singles.sort((one, other) => other.value - one.value);
+  const [worst, median] = singles.map((each) => flatten(measureText(each)));
+  const { out } = await type("sweep", "a.yaml", "--seeds", "1..3", "--jobs", "1", ...flags);
+  const text = flatten(out);
+  t.true(text.includes(` ${median} ${worst} ${singles[0].seed} `), out);
+  t.true(text.includes(`run a.yaml --seed ${singles[0].seed} `), out);
+  t.notRegex(text, /read back|fewer than 100/);
+  const affected = singles.filter(({ value }) => value > 0).length;
+  return { text, count: `on ${affected} of 3 seeds (${affected > 1 ? "at most " : ""}${worst})` };
+}
+
+test("a sweep counts the seeds whose final reads miss writes [long]", async (t) => {
+  const file = `systems: [cassandra:QUORUM]
+topology: { zones: { one: 2, two: 2 }, replicationFactor: 3 }
+workload: { rate: 20/s, writes: 100%, keys: 1000 }
+faults: [{ at: 10s, outage: two, for: 1min }]
+duration: 80s`;
+  const { text, count } = await sweep(t, file, "missedByFinalReads");
+  t.true(text.includes(`outcome: ▲ Writes missed by the final reads ${count}`), text);
+});
+
+test("a sweep gives the spread of Patroni's outage [long]", async (t) => {
+  const file = `systems: [postgres]
+settings: { ttl: 60, loop_wait: 40, retry_timeout: 10 }
+workload: { rate: 5/s, writes: 100% }
+faults: [{ at: 30s, isolate: primary, for: 2min }]`;
+  const { text, count } = await sweep(t, file, "longestOutage");
+  t.true(text.includes(`outcome: ▲ Writes unavailable ${count}`), text);
+});
+
+test("a sweep states overwritten updates, with and without the fault [long]", async (t) => {
+  const file = `systems: [dynamodb]
+table: { regions: [us-east-1, eu-west-1] }
+workload: { rate: 20/s, requests: add-one, keys: 5 }
+faults: [{ at: 1s, isolate: eu-west-1, for: 6s }]
+duration: 8s`;
+  const { text, count } = await sweep(t, file, "overwrittenUpdates", "--baseline");
+  t.true(text.includes(`outcome: ✖ Updates overwritten ${count}, and on 3 of 3 seeds`), text);
+  t.regex(text, /added by faults updates overwritten [\d ]+ \+\d/);
+});
+
+test("a sweep of a GSI leads with its lag [long]", async (t) => {
+  const file = `systems: [dynamodb]
+table: { indexes: [{ name: by-state, partitionKey: state }] }
+workload: { rate: 50/s, requests: put, keys: 1000, attributes: { state: 3 }, items: 0 }
+faults: [{ at: 1s, isolate: index-leader, for: 4s }]
+duration: 6s
+expect: { metrics: { indexLagMax: { max: 5s } } }`;
+  const { text } = await sweep(t, file, "indexLagMax");
+  t.regex(text, /worst seed index lag max .* expect: met on 3 of 3 seeds/);
+});
+
+test("a study reports an overload that burst capacity hides [long]", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const file = `systems: [dynamodb]
+table: { wcu: 10, rcu: 10 }
+workload: { rate: 30/s, writes: 100% }
+duration: 2s`;
+  writeFileSync(join(directory, "a.yaml"), file);
+  const { out } = await type("run", "a.yaml", "--seeds", "1..2", "--jobs", "1", "--no-report");
+  t.regex(out, /outcome: ✖ The table cannot sustain the load on 2 of 2 seeds/);
+});

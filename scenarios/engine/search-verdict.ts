@@ -11,7 +11,7 @@ import type { Verdict } from "../../properties/property.ts";
 import type { PropertyResult, RunResult } from "../../properties/result.ts";
 import { worstVerdict } from "./runner/case-verdict.ts";
 
-interface CaseCheck {
+export interface CaseCheck {
   readonly case: string;
   readonly property: string;
   readonly label?: string;

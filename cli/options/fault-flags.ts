@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { lengthText } from "../../properties/number-text.ts";
@@ -52,7 +53,7 @@ export function readFaultFlags(
 }
 
 function readFaultFile(io: Io, from: string): UserFaultSchedule {
-  if (from === noFaults.from) return noFaults;
+  if (from === noFaults.from && !existsSync(resolve(io.directory, from))) return noFaults;
   let text: string;
   try {
     text = readText(resolve(io.directory, from));

@@ -94,7 +94,9 @@ export default scenario({
   claims: ["S1"],
   figures: { S1: ["streamApplied", "streamMisordered", "streamReplayed", "streamLagP50"] },
 
-  topology: threeZones({ machines: 2, clients: 3 }),
+  // Changes are reordered only if the periodic shard sync finds a child shard while its parent
+  // still has unread records, so the splits are timed against that timer.
+  topology: { ...threeZones({ machines: 2, clients: 3 }), timerPhases: "fixed" },
   workload: openLoop({
     arrivals: poisson({ perSecond: 150 }),
     mix: { put: 0.4, update: 0.3, delete: 0.15, get: 0.15 },

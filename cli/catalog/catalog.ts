@@ -3,7 +3,6 @@ import { basename, extname } from "node:path";
 import { resolveScenarioAlias, scenarioAliases } from "../../scenarios/catalog/aliases.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
-import type { ReleaseAdapter } from "../../scenarios/releases/adapters.ts";
 import { databaseNames } from "../../scenarios/systems/databases.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { findNearestName } from "../../sim/parts/nearest.ts";
@@ -11,6 +10,7 @@ import type { Io } from "../io.ts";
 import { splitSystemSuffix } from "../options/system-flag.ts";
 import { toUsageError, UsageError } from "../usage-error.ts";
 import { loadUserScenario } from "./user-scenario/load.ts";
+import type { LoadOptions } from "./user-scenario/load-data-file.ts";
 import { isDataFile, isFile } from "./user-scenario/path.ts";
 
 /**
@@ -25,17 +25,6 @@ export async function loadAllScenarios(io: Pick<Io, "scenarios">): Promise<reado
     if (scenario !== undefined) found.push(scenario);
   }
   return found;
-}
-
-export interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" | "renameSystem">> {
-  /** The systems that will run, if the user chose them. */
-  readonly systems?: readonly string[] | undefined;
-  /** The values of `--set`. Those with a path replace values of a YAML or JSON file. */
-  readonly changes?: Readonly<Record<string, string>>;
-  /** The command runs a file's `vary`. Otherwise, a note says that it does not. */
-  readonly usesVary?: boolean;
-  /** The content of a YAML or JSON file on another machine. No local file is read. */
-  readonly text?: string | undefined;
 }
 
 /**

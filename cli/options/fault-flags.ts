@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { lengthText } from "../../properties/number-text.ts";
@@ -53,11 +52,11 @@ export function readFaultFlags(
 }
 
 function readFaultFile(io: Io, from: string): UserFaultSchedule {
-  if (from === noFaults.from && !existsSync(resolve(io.directory, from))) return noFaults;
   let text: string;
   try {
     text = readText(resolve(io.directory, from));
   } catch (error) {
+    if (from === noFaults.from) return noFaults;
     throw new UsageError(
       `cannot read the fault schedule ${from || '""'}: ${describeSystemError(error)}; expected random, random:3 or a file`,
     );

@@ -12,7 +12,9 @@ const seeds = Array.from({ length: 200 }, (_, index) => index + 1);
 /** True if three of five shards share one of four partitions, as in 424 of 1,024 placements. */
 function isCrowded(seed: number): boolean {
   const { keySalt } = drawPlacement({ placement: "random" }, seed);
-  const partitions = [0, 1, 2, 3, 4].map((shard) => Number.parseInt(itemKey(`key-0.${shard}`, undefined, keySalt)[0]!, 16) >> 2);
+  const partitions = [0, 1, 2, 3, 4].map(
+    (shard) => Number.parseInt(itemKey(`key-0.${shard}`, undefined, keySalt)[0]!, 16) >> 2,
+  );
   return partitions.some((one) => partitions.filter((other) => other === one).length >= 3);
 }
 
@@ -51,11 +53,15 @@ for (const [text, fault, zones] of [
   ["systems: [mongodb, postgres]\ntopology: { regions: [x, y, z] }", "", /^x$/],
 ] as const) {
   test(`initial leaders of ${JSON.stringify(text + fault)}`, async (t) => {
-    const file = await parseScenario(`${text}\nduration: 2s\nfaults: [{ at: 10ms, crash: "leader:key-0" }, ${fault}]`);
+    const file = await parseScenario(
+      `${text}\nduration: 2s\nfaults: [{ at: 10ms, crash: "leader:key-0" }, ${fault}]`,
+    );
     const runs = seeds.slice(0, 12).map((seed) => prepare(file, { seed, changes: {} }));
     for (const position of file.cases.keys()) {
       const crashes = runs.map((run) => run[position]!.assembled.schedule[0]!);
-      const found = crashes.map((crash) => ("machine" in crash ? crash.machine.split("-")[1]! : ""));
+      const found = crashes.map((crash) =>
+        "machine" in crash ? crash.machine.split("-")[1]! : "",
+      );
       t.regex([...new Set(found)].sort().join(""), zones);
     }
   });

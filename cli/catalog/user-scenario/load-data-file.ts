@@ -11,12 +11,23 @@ import {
   type ParseScenarioOptions,
   parseScenarioFile,
 } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
+import type { ReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import type { Io } from "../../io.ts";
 import { readText } from "../../reading/text-file.ts";
 import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
-import type { LoadOptions } from "../catalog.ts";
 import { readScenarioText } from "./scenario-text.ts";
+
+export interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" | "renameSystem">> {
+  /** The systems that will run, if the user chose them. */
+  readonly systems?: readonly string[] | undefined;
+  /** The values of `--set`. Those with a path replace values of a YAML or JSON file. */
+  readonly changes?: Readonly<Record<string, string>>;
+  /** The command runs a file's `vary`. Otherwise, a note says that it does not. */
+  readonly usesVary?: boolean;
+  /** The content of a YAML or JSON file on another machine. No local file is read. */
+  readonly text?: string | undefined;
+}
 
 interface LoadedFile {
   readonly scenario: Scenario;

@@ -6,8 +6,8 @@ import type { Verdict } from "../../../properties/property.ts";
 import type { SeedRange } from "../../options/seed.ts";
 import { applyVariant } from "../../options/vary.ts";
 import { formatReproCommand } from "../sweep/failure-groups.ts";
-import type { SweepReport } from "../sweep/run-sweep.ts";
 import type { Summary } from "../sweep/summary.ts";
+import type { SweepReport } from "../sweep/sweep-output.ts";
 import { formatConditionsPrefix } from "./run-seed.ts";
 import { Tally, type TallyRow } from "./tally.ts";
 

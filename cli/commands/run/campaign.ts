@@ -16,7 +16,8 @@ import {
   verdictSymbols,
 } from "../../terminal/terminal.ts";
 import { renderLogSummary } from "../../terminal/workload-lines.ts";
-import { runSweep, type SweepFormatter, type SweepReport } from "../sweep/run-sweep.ts";
+import { runSweep } from "../sweep/run-sweep.ts";
+import type { SweepFormatter, SweepReport } from "../sweep/sweep-output.ts";
 import { addVariants, type SweepRequest } from "../sweep/sweep-request.ts";
 import { renderCheckSummary, renderFailureRate } from "../sweep/terminal-output.ts";
 import { summarizeCampaign } from "./campaign-summary.ts";

@@ -1,5 +1,4 @@
 import { countText } from "../../../properties/number-text.ts";
-import type { Study } from "../../../properties/study/study-types.ts";
 import { watchInterruption } from "../../interruption.ts";
 import type { Io } from "../../io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
@@ -11,8 +10,7 @@ import { countPlannedRuns, type SweepPlan } from "./plan.ts";
 import { openRedisWorkers } from "./redis/redis-workers.ts";
 import { createResultsHeader } from "./results-file.ts";
 import { type SweepListener, scheduleRuns } from "./scheduler.ts";
-import type { SeedLine } from "./seed-line.ts";
-import { type ShrunkGroup, shrinkGroups } from "./shrink-groups.ts";
+import { shrinkGroups } from "./shrink-groups.ts";
 import { type Summary, summarizeSweep } from "./summary.ts";
 import {
   openSweepFolder,
@@ -26,28 +24,12 @@ import {
   hasBriefOutput,
   renderShrunkFailures,
   renderTiming,
+  type SweepFormatter,
 } from "./sweep-output.ts";
 import type { SweepRequest } from "./sweep-request.ts";
 import { collectStudy, renderSweepStudy, warnAboutMissingMetrics } from "./sweep-study.ts";
 import { openLocalWorkers, type SweepWorkers } from "./sweep-workers.ts";
 import { createNewFailureRenderer } from "./terminal-output.ts";
-
-export interface SweepReport {
-  readonly plan: SweepPlan;
-  /** In plan order. */
-  readonly lines: readonly SeedLine[];
-  readonly summary: Summary;
-  readonly study: Study | undefined;
-  readonly folder: SweepFolder | undefined;
-}
-
-/** The parts of the output in which `sweep` and `run --seeds` differ. */
-export interface SweepFormatter {
-  renderHeader(): string;
-  renderFindings(report: SweepReport): string;
-  renderEnding(report: SweepReport): string;
-  toJson(report: SweepReport, shrunk: readonly ShrunkGroup[]): object;
-}
 
 /**
  * Performs the remaining runs of the plan, stores the results and prints the summary. An open-ended

@@ -2,6 +2,7 @@
 
 import { join } from "node:path";
 import { countOf, countText, plainText } from "../../../properties/number-text.ts";
+import type { Study } from "../../../properties/study/study-types.ts";
 import type { Io } from "../../io.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
 import { displayPath } from "../../run-store/store.ts";
@@ -16,11 +17,12 @@ import {
 import { formatVersion, readVersion } from "../../version.ts";
 import { formatShrunkScenario } from "../shrink/shrink-failure.ts";
 import type { Coverage } from "./coverage.ts";
-import { countPlannedRuns } from "./plan.ts";
+import { countPlannedRuns, type SweepPlan } from "./plan.ts";
 import { formatRedisAddress } from "./redis/address.ts";
-import type { SweepFormatter, SweepReport } from "./run-sweep.ts";
+import type { SeedLine } from "./seed-line.ts";
 import type { ShrunkGroup } from "./shrink-groups.ts";
-import type { Timing } from "./sweep-folder.ts";
+import type { Summary } from "./summary.ts";
+import type { SweepFolder, Timing } from "./sweep-folder.ts";
 import type { SweepRequest } from "./sweep-request.ts";
 import {
   renderCheckSummary,
@@ -28,6 +30,23 @@ import {
   renderScenarioTable,
   renderSweepVerdict,
 } from "./terminal-output.ts";
+
+export interface SweepReport {
+  readonly plan: SweepPlan;
+  /** In plan order. */
+  readonly lines: readonly SeedLine[];
+  readonly summary: Summary;
+  readonly study: Study | undefined;
+  readonly folder: SweepFolder | undefined;
+}
+
+/** The parts of the output in which `sweep` and `run --seeds` differ. */
+export interface SweepFormatter {
+  renderHeader(): string;
+  renderFindings(report: SweepReport): string;
+  renderEnding(report: SweepReport): string;
+  toJson(report: SweepReport, shrunk: readonly ShrunkGroup[]): object;
+}
 
 export function createSweepFormatter(io: Io, request: SweepRequest): SweepFormatter {
   const { flags } = request;

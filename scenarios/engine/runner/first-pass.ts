@@ -53,6 +53,8 @@ interface Scene {
 
 /** One scene begins with the run, and one before the first fault. These limits bound their cost. */
 const sceneLimits = { events: 50_000, reads: 300_000 };
+/** The scene of a fault must last through the longest wait for a lease, while clients retry. */
+const maxFaultSceneEvents = 90_000;
 /** A tracker reads every role for each request, so a larger deployment gets no scene. */
 const maxTrackedRoles = 500;
 const timeBeforeFault = 500_000;
@@ -120,7 +122,8 @@ function recordScenes({ system, placements }: Assembled, log: EventLog, firstFau
       scene = { span, tracker, maxEvents: 0, maxReads: 0 };
       scenes.push(scene);
     }
-    scene.maxEvents = log.countEvents() + sceneLimits.events;
+    const showsFault = now >= firstFaultAt - timeBeforeFault;
+    scene.maxEvents = log.countEvents() + (showsFault ? maxFaultSceneEvents : sceneLimits.events);
     scene.maxReads = scene.tracker.countReads() + sceneLimits.reads;
   }
   function endScene(until: number): void {

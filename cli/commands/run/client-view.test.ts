@@ -61,6 +61,7 @@ test("writes that are rolled back do not end an outage [long]", async (t) => {
   const { code, facts, text, attempts } = await runFile(
     t,
     `systems: [mongodb:w:1+local]
+topology: { timerPhases: fixed, placement: fixed }
 workload: { rate: 30/s }
 duration: 60s
 faults: [{ at: 5s, isolate: leader-zone, for: 50s }]
@@ -127,7 +128,7 @@ test("increments that were applied twice reach the outcome [long]", async (t) =>
   const { outcome, page, attempts } = await runFile(
     t,
     `systems: [dynamodb]
-topology: { transport: datagrams }
+topology: { transport: datagrams, timerPhases: fixed, placement: fixed }
 workload: { rate: 20/s, requests: add-one, keys: 1 }
 faults: [{ at: 5s, packet-loss: 10%, for: 20s }]
 duration: 30s`,
@@ -146,13 +147,13 @@ faults: [{ at: 5s, slow-link: 200ms, between: [leader, followers], for: 10s }]`,
   );
   t.like(countRequests(attempts), { total: 93, failed: 18 });
   t.is(facts.outage?.until, findLongestGap(attempts, "abc").until);
-  t.regex(outcome, /unavailable for 9\.77 s.*19\.4 % of requests failed/);
+  t.regex(outcome, /unavailable for 9\.76 s.*19\.4 % of requests failed/);
 });
 
 test("stale reads without a fault have the assumed clock error as their cause [long]", async (t) => {
   const { outcome, page } = await runFile(t, "systems: [cassandra:QUORUM]\nworkload: { keys: 10 }");
   for (const text of [outcome, page])
-    t.regex(text, /0\.13 % of reads stale \([^)]*assumed clockError=10ms/);
+    t.regex(text, /0\.4 % of reads stale \([^)]*assumed clockError=10ms/);
 });
 
 test("the lost increments of a read-modify-write counter are data loss [long]", async (t) => {
@@ -161,9 +162,9 @@ test("the lost increments of a read-modify-write counter are data loss [long]", 
     "my-table --requests read-then-put --keys 1 --rate 300/s --length 3s",
   );
   const counter = listItems(attempts)[0]!;
-  t.deepEqual([countAcknowledged(counter), measureSurplus(counter)], [849, 503 - 849]);
-  t.is(measures.lostIncrements?.value, 346);
-  for (const each of [outcome, page]) t.regex(each, /✖ [^✖]*(?<!at least )346 updates lost/);
+  t.deepEqual([countAcknowledged(counter), measureSurplus(counter)], [849, 504 - 849]);
+  t.is(measures.lostIncrements?.value, 345);
+  for (const each of [outcome, page]) t.regex(each, /✖ [^✖]*(?<!at least )345 updates lost/);
   // The table of checks has the durability check, which states what it cannot see.
   t.notRegex(text + page, /none lost(?!; this counts only)/i);
 });

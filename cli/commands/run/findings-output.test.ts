@@ -29,6 +29,7 @@ duration: 1s`);
 test("one case keeps only the first entry of each finding if all would not fit [long]", async (t) => {
   const { result } = await record(`systems: dynamodb
 table: {indexes: [${["a", "b", "c", "d"].map(index).join(", ")}]}
+topology: {timerPhases: fixed, placement: fixed}
 workload: {rate: 10/s}
 duration: 1s`);
   const full = renderShortResult(result, layout);

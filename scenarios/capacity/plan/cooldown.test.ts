@@ -57,7 +57,10 @@ test("an increase ends the scale-in cooldown in a plan", (t) => {
 test("the event simulation applies the same cooldown [long]", (t) => {
   const findFinalCapacity = (cooldown: number, rate: string): number => {
     const { load } = parseWorkloadFlags({ rate, writes: "1" });
-    const scenario = applyWorkloadOverrides(myTable.about!(readTable(cooldown)), load);
+    const base = myTable.about!(readTable(cooldown));
+    // A period that spans the first drop can leave so much capacity that no increase follows.
+    const topology = { ...base.topology, timerPhases: "fixed", placement: "fixed" } as const;
+    const scenario = applyWorkloadOverrides({ ...base, topology }, load);
     const { result } = runScenario(scenario, {
       seed: 1,
       changes,

@@ -47,6 +47,7 @@ interface FileOptions {
   readonly seconds?: number;
   readonly rate?: number;
   readonly keys?: number;
+  readonly topology?: object;
   readonly faults?: fc.Arbitrary<readonly object[]>;
 }
 
@@ -55,7 +56,7 @@ function drawFile(
   requestMixes: readonly string[],
   options: FileOptions = {},
 ): fc.Arbitrary<Draw> {
-  const { seconds = 4, rate = 20 } = options;
+  const { seconds = 4, rate = 20, topology } = options;
   return fc
     .record({
       seed: seeds,
@@ -66,7 +67,7 @@ function drawFile(
     .map(({ seed, requests, keys, faults }) => {
       const sortKeys = requests.includes("query") ? 3 : undefined;
       const workload = { rate: `${rate}/s`, requests, keys, sortKeys };
-      const file = { systems: [system], workload, faults, duration: `${seconds}s` };
+      const file = { systems: [system], topology, workload, faults, duration: `${seconds}s` };
       return {
         command: `drawn.json --seed ${seed}`,
         files: { "drawn.json": JSON.stringify(file) },
@@ -251,7 +252,12 @@ test("all outputs agree with the history for every database, request type and fa
   const all = [...basic, "add-one", "transact-put", "transact-add-one"];
   const queries = "query=1,put=1";
   // A failover takes over 10 s. The history has final reads of at most 400 keys.
-  const rollback = { seconds: 16, keys: 400, faults: faults({ isolate: "leader-zone" }) };
+  const rollback = {
+    seconds: 16,
+    keys: 400,
+    topology: { leader: "a" },
+    faults: faults({ isolate: "leader-zone" }),
+  };
   const sums = await checkDraws(
     t,
     [

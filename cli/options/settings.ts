@@ -1,3 +1,4 @@
+import { topologyPaths } from "../../scenarios/engine/overrides/topology-changes.ts";
 import { estimateRunSize, type RunSize } from "../../scenarios/engine/run-size.ts";
 import { describeClientSettings } from "../../scenarios/engine/runner/client-settings.ts";
 import { prepare } from "../../scenarios/engine/runner/prepare.ts";
@@ -72,7 +73,7 @@ function rejectUnknownSettings(scenario: Scenario, changes: Changes): void {
   // The `bug` setting is listed only while a bug is enabled, so it must be added here.
   known.add("bug");
   for (const name of Object.keys(changes)) {
-    if (known.has(name)) continue;
+    if (known.has(name) || topologyPaths.includes(name)) continue;
     if (name === "client.sdk")
       throw new UsageError(
         `--sdk (client.sdk) selects an AWS SDK, but ${scenario.name} has no DynamoDB clients`,
@@ -92,6 +93,7 @@ function describeUnknownName(
   const nearestRoot = file && !isPath(name) && findNearestName(root, pathRoots);
   const paths = [
     ...optionsByPath.keys(),
+    ...topologyPaths,
     ...(nearestRoot ? [[nearestRoot, ...rest].join(".")] : []),
   ];
   const path = findNearestName(name, [...settings, ...paths]);

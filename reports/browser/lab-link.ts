@@ -1,6 +1,6 @@
 /** Keeps the lab's state in the URL. */
 
-import { type LabEdit, type LabState, labLimits } from "./lab-protocol.ts";
+import { earlierTopology, type LabEdit, type LabState, labLimits } from "./lab-protocol.ts";
 
 const stateKeys = ["scenario", "seed", "lease", "cuts", "faults", "file"] as const;
 const knownKeys = [...stateKeys, "time", "tab", "options", "v"];
@@ -39,11 +39,15 @@ export function readLabLink(): LabLink | string {
   const orphan = ["lease", "cuts", "faults"].find((key) => query.has(key));
   if (orphan !== undefined && !query.has("scenario")) return `${orphan} needs a scenario`;
   if (version !== undefined && version !== "2") return `unknown version "${version}": expected 2`;
-  // Up to version 0.3.0, a link had no `v`, and its seed did not decide these.
-  const changes = ["placement", "timerPhases"].map((key) => [["topology", key], "fixed"] as const);
-  const isEarlier = version === undefined && query.has("file") && query.has("seed");
-  const edits = isEarlier ? [{ kind: "keys", changes } as const] : [];
-  return { state, edits, time: time === undefined ? undefined : Number(time) };
+  const isEarlier = version === undefined && query.has("seed");
+  const changes = Object.entries(earlierTopology).map(
+    ([key, value]) => [["topology", key], value] as const,
+  );
+  return {
+    state: { ...state, ...(query.has("scenario") && { isEarlier }) },
+    edits: isEarlier && query.has("file") ? [{ kind: "keys", changes }] : [],
+    time: time === undefined ? undefined : Number(time),
+  };
 }
 
 /** Returns false if the state is too long for a link. The URL then has no state. */
@@ -51,7 +55,7 @@ export function writeLabLink(state: LabState, time: string): boolean {
   const tab = new URLSearchParams(location.hash.slice(1)).get("tab") === "plan" ? "tab=plan" : "";
   const query = new URLSearchParams(tab);
   for (const key of stateKeys) if (state[key] !== undefined) query.set(key, state[key]);
-  if (state.file !== undefined) query.set("v", "2");
+  if (!state.isEarlier) query.set("v", "2");
   query.set("time", time);
   const fits = String(query).length + "&tab=plan".length <= maxLength;
   history.replaceState(null, "", `#${fits ? query : tab}`);

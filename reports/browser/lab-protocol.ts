@@ -12,7 +12,12 @@ export interface LabState {
   readonly faults?: string;
   /** Links of version 0.2 isolate zones of a catalog scenario for 4 s each: "a@4.8,b@10". */
   readonly cuts?: string;
+  /** A catalog scenario runs with `earlierTopology`. A file has those keys in its text instead. */
+  readonly isEarlier?: boolean;
 }
+
+/** How every run started up to version 0.3.0, whose links have no `v`. */
+export const earlierTopology = { placement: "fixed", timerPhases: "fixed", warmStart: false };
 
 /** A new value for the key at this path. Without a value, the key is removed. */
 export type KeyChange = readonly [path: readonly string[], value?: unknown];

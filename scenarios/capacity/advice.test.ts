@@ -215,6 +215,15 @@ test("each outcome has the latency of its worst moment", (t) => {
   t.true(cures.find(({ flags }) => "onDemand" in flags)!.waited! < 20);
 });
 
+test("the worst moment runs with the placement of the plan [long]", (t) => {
+  const load = { rate: "8/s", writes: "1", keys: "10", length: "5s" };
+  const getLatency = (options: object) => adviseWithLatency({ load, ...options }).asItIs.waited;
+  const fixed = getLatency({ placement: "fixed" });
+  t.is(fixed, getLatency({ settings: { "topology.placement": "fixed" } }));
+  t.not(fixed, getLatency({}));
+  t.throws(() => getLatency({ settings: { "topology.placement": "fixd" } }), { message: /fixed/ });
+});
+
 test("static admission, which a plan does not model, is simulated [long]", (t) => {
   const load = { wcu: "40", rate: "30/s", writes: "1", keys: "1", stored: "40GB" };
   t.is(adviseOnCapacity({ load }).asItIs.throttledShare, 0);

@@ -18,7 +18,7 @@ export interface MomentOutcome {
 
 /** @param maxRequests ends the workload early, after about this many requests */
 export function runWorstMoment(
-  { table = {}, changes, seed = 1 }: PlanOptions,
+  { table = {}, changes, seed = 1, placement = "random" }: PlanOptions,
   moment: WorstMoment,
   maxRequests: number,
 ): MomentOutcome {
@@ -32,7 +32,7 @@ export function runWorstMoment(
   const scenario = length > 0 && length < whole.duration ? shortenScenario(whole, length) : whole;
   const { measures } = runScenario(scenario, {
     seed,
-    changes: { ...changes, ...moment.changes },
+    changes: { "topology.placement": placement, ...changes, ...moment.changes },
     mode: "fast",
     record: false,
   }).recording.result.cases[0]!;

@@ -14,7 +14,7 @@ export interface Topology {
   readonly transport?: Transport;
   /** Servers exchange heartbeats even if they share no data, as they did up to version 0.2.0. */
   readonly fullMesh?: boolean;
-  /** The cluster is already serving at time 0, as in every scenario file. By default, it boots then. */
+  /** The cluster is already serving at time 0, as in a scenario file. By default, it boots then. */
   readonly warmStart?: boolean;
   /** "random": the seed sets the phase of periodic timers, as in scenario files. Default "fixed". */
   readonly timerPhases?: "random" | "fixed";

@@ -22,7 +22,7 @@ const modeledSettings: ReadonlySet<string> = new Set([
     indexBacklogLeast indexBacklogTime streamRetention streamCalls streamPage streamPoll
     consumerWork client.sdk client.retries client.attempts client.throttlingBase
     client.throttlingJitter client.retryCap client.retryQuota client.throttlingCost
-    client.batchAttempts client.adaptive`.split(/\s+/),
+    client.batchAttempts client.adaptive topology.placement`.split(/\s+/),
 ]);
 
 const rejectionReasons: Readonly<Record<string, string>> = {

@@ -18,6 +18,7 @@ import myTable from "../../catalog/general/my-table.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import { averageItemBytes, describedTableKeys } from "../../engine/described-table.ts";
 import { hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
+import { topologyPaths } from "../../engine/overrides/topology-changes.ts";
 import {
   applyWorkloadOverrides,
   type WorkloadOverrides,
@@ -213,6 +214,7 @@ function splitChanges(changes: Readonly<Record<string, string>>) {
   const system: Record<string, string> = {};
   const client: Record<string, string> = {};
   for (const [name, text] of Object.entries(changes)) {
+    if (topologyPaths.includes(name)) continue;
     if (name.startsWith("client.")) client[name.slice("client.".length)] = text;
     else system[name] = text;
   }

@@ -6,6 +6,7 @@
 import type { CapacityPlan, HotKey, StreamBacklog } from "../../../properties/capacity-plan.ts";
 import { defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import { validateOptions } from "../../../sim/parts/options.ts";
+import { readTopologyChanges } from "../../engine/overrides/topology-changes.ts";
 import { drawPlacement } from "../../engine/placement.ts";
 import { applyTableOverrides } from "../../inputs/workload/table-overrides.ts";
 import { parseWorkloadFlags } from "../../inputs/workload/workload-flag-parser.ts";
@@ -50,7 +51,8 @@ export function planVariation(
   const given = buildTraffic(input);
   const traffic = { ...given, timeline: vary(given.timeline) };
   const table = scaleToFirstRate(input, traffic);
-  const { keySalt } = drawPlacement({ placement: options.placement ?? "random" }, seed);
+  const { placement = options.placement ?? "random" } = readTopologyChanges(input.changes);
+  const { keySalt } = drawPlacement({ placement }, seed);
   const state = createPlanState({ ...input, table }, traffic, seed, keySalt);
   simulate(state);
 

@@ -5,6 +5,7 @@
 
 import type { Workload } from "../../../sim/client/workload/workload.ts";
 import type { System } from "../../../sim/kernel/system.ts";
+import { readTopologyChanges, topologyPaths } from "../overrides/topology-changes.ts";
 import { type Case, resolveScenario, type Scenario } from "../scenario.ts";
 import { omitEdits } from "../study/variants.ts";
 import { type Assembled, assemble } from "./assemble.ts";
@@ -34,12 +35,15 @@ export function prepare(
   source: Scenario,
   { seed, changes, workload }: PrepareOptions,
 ): readonly PreparedCase[] {
-  const scenario = resolveScenario(source, { seed, changes });
+  const resolved = resolveScenario(source, { seed, changes });
+  const remaining = omitEdits(changes, resolved.file);
+  const topology = { ...resolved.topology, ...readTopologyChanges(remaining) };
+  const scenario = { ...resolved, topology };
   const clientChanges: Record<string, string> = {};
   const systemChanges: Record<string, string> = {};
-  for (const [name, text] of Object.entries(omitEdits(changes, scenario.file))) {
+  for (const [name, text] of Object.entries(remaining)) {
     if (name.startsWith("client.")) clientChanges[name.slice("client.".length)] = text;
-    else systemChanges[name] = text;
+    else if (!topologyPaths.includes(name)) systemChanges[name] = text;
   }
   return scenario.cases.map((chosen) => {
     const system = applySettings(chosen.system, {

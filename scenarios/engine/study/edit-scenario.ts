@@ -1,4 +1,5 @@
 import type { Variant } from "../../../properties/study/study-types.ts";
+import { topologyPaths } from "../overrides/topology-changes.ts";
 import type { Scenario } from "../scenario.ts";
 import { selectPaths } from "./variants.ts";
 
@@ -10,5 +11,6 @@ export async function editScenario(scenario: Scenario, changes: Variant["values"
   if (Object.keys(edits).length === 0) return scenario;
   const edit = fileEditors.get(scenario);
   if (edit !== undefined) return edit(edits);
+  if (Object.keys(edits).every((path) => topologyPaths.includes(path))) return scenario;
   throw new RangeError("a path works only in a scenario as parseScenario returned it");
 }

@@ -75,6 +75,10 @@ export const topologySchema = {
       limits.nodes,
     ),
     leader: text("The zone of the first leader or primary."),
+    warmStart: {
+      type: "boolean",
+      description: "Whether the cluster is already serving at time 0 (the default), or boots then.",
+    },
     timerPhases: {
       description: "Whether the seed sets the phase of periodic timers (random, the default).",
       enum: ["random", "fixed"],

@@ -96,7 +96,7 @@ export function readTopology(
   const topology = {
     zones: zones.map(({ name, machines, clients = 0 }) => ({ name, machines, clients })),
     ...region,
-    warmStart: true,
+    warmStart: fields.warmStart?.boolean() ?? true,
     timerPhases:
       fields.timerPhases?.oneOf(["random", "fixed"] as const, "random or fixed") ?? "random",
     ...(placement && { placement: placement.oneOf(placementModes, "a placement mode") }),

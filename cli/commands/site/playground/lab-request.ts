@@ -4,7 +4,12 @@ import { applyDisplayNames } from "../../../../properties/display-names.ts";
 import { selectLeadCases } from "../../../../properties/lead.ts";
 import { describeOutcome, formatHeadline } from "../../../../properties/outcome/outcome.ts";
 import type { RunRecording } from "../../../../properties/result.ts";
-import type { LabRequest, LabState, LabView } from "../../../../reports/browser/lab-protocol.ts";
+import {
+  earlierTopology,
+  type LabRequest,
+  type LabState,
+  type LabView,
+} from "../../../../reports/browser/lab-protocol.ts";
 import { createCaseView } from "../../../../reports/case-view.ts";
 import { type Markup, markup } from "../../../../reports/escape.ts";
 import { renderLeadSection } from "../../../../reports/lead/lead-section.ts";
@@ -41,7 +46,7 @@ interface LoadedScenario {
 export async function runLabRequest(request: LabRequest, catalog: Catalog): Promise<LabView> {
   const seed = parseSeed(request.state.seed, "the seed");
   const { scenario, state, entries: faultEntries, file } = await loadScenario(request, catalog);
-  const changes = listChanges(state);
+  const changes = listChanges(state, scenario);
   const options = { seed, changes, mode: "fast", record: true, hashStates: false } as const;
   const observed: { assembled: Assembled; fleet: ReturnType<typeof recordFleet> }[] = [];
   const output = runWithObservers(scenario, options, (assembled) => {
@@ -101,7 +106,7 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
 /** Runs 20 seeds, and returns their outcome and spread as HTML. */
 export async function runLabSeeds(state: LabState, catalog: Catalog): Promise<string> {
   const { scenario, file, entries } = await loadScenario({ state, edits: [] }, catalog);
-  const changes = listChanges(state);
+  const changes = listChanges(state, scenario);
   const result = await study(scenario, { seeds: 20, settings: changes });
   const formatReplay = (_: unknown, seed: number) =>
     `${formatReplayCommand(scenario.name, seed, changes)}${!file && entries ? " --faults faults.json" : ""}`;
@@ -109,7 +114,12 @@ export async function runLabSeeds(state: LabState, catalog: Catalog): Promise<st
     .markup;
 }
 
-const listChanges = ({ lease }: LabState) => (lease === undefined ? {} : { [leaseSetting]: lease });
+function listChanges({ lease, isEarlier }: LabState, { topology }: Scenario) {
+  const changes: Record<string, string> = lease === undefined ? {} : { [leaseSetting]: lease };
+  for (const [key, value] of isEarlier ? Object.entries(earlierTopology) : [])
+    if (key in topology) changes[`topology.${key}`] = String(value);
+  return changes;
+}
 
 const loadScenario = (request: LabRequest, catalog: Catalog): Promise<LoadedScenario> =>
   request.state.scenario === undefined

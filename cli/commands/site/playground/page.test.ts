@@ -66,7 +66,8 @@ test.serial("a released link keeps its fingerprint [needs chromium]", async (t) 
   t.true(compress(html) < 3_200_000);
   const partition = cut({ groups: [["b"], ["a", "c"]], from: ms(4_800), until: ms(8_800) });
   const scenario = replaceFaults(leaderCrash, [...leaderCrash.faults, partition]);
-  const options = { seed: 7, changes: { leaderLease: "1s" }, mode: "fast", record: false } as const;
+  const changes = { leaderLease: "1s", "topology.timerPhases": "fixed" };
+  const options = { seed: 7, changes, mode: "fast", record: false } as const;
   const { fingerprint } = runScenario(scenario, options).recording.result;
   t.is(await getFingerprint(), fingerprint);
   await click(6, "Heal zone b");
@@ -154,15 +155,24 @@ test.serial(
 );
 
 test.serial(
-  "a released link to a file keeps its placement and timers [needs chromium]",
+  "links of version 0.3.0 give the fingerprints of that version [needs chromium]",
   async (t) => {
     const link = `${linkTo(smallFile)}&seed=7`;
     const { page, follow, getFingerprint } = await openLab(t, link);
     const fingerprint = await getFingerprint();
+    t.is(fingerprint, "868cf3efa2aeadba");
     t.regex(await page.inputValue("#lab-text"), /placement: fixed.*timerPhases: fixed/s);
     t.is(await replayDownload(t, page), fingerprint);
     await follow(`${link}&v=2`);
     t.not(await getFingerprint(), fingerprint);
+    await follow("#scenario=my-table&seed=7");
+    t.is(await getFingerprint(), "a521329c5dabe0fb");
+    await follow("#scenario=leader-crash&seed=7");
+    await page.reload();
+    t.is(await getFingerprint(), "01e6a42f823ee59a");
+    await follow("#scenario=leader-crash&seed=7&v=2");
+    await page.reload();
+    t.not(await getFingerprint(), "01e6a42f823ee59a");
   },
 );
 

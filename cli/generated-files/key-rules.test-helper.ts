@@ -124,6 +124,8 @@ const indexRules: Record<string, KeyRule> = {
 
 const topologyRules: Record<string, KeyRule> = {
   topology: { chance: 0.5 },
+  // The oracles expect a cluster that is healthy until its first fault.
+  "topology.warmStart": { value: () => true },
   "topology.zones": {
     when: hasNoSites,
     chance: 0.5,

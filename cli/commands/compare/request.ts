@@ -4,9 +4,9 @@ import type { CompareOptions, Contender } from "../../../scenarios/comparison/co
 import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
 import { findIneffectiveColumnFaults } from "../../../scenarios/comparison/fault-effects.ts";
 import { distributeChanges } from "../../../scenarios/comparison/setting-changes.ts";
+import { applyTopologyChanges } from "../../../scenarios/engine/overrides/topology-changes.ts";
 import type { WorkloadOverrides } from "../../../scenarios/engine/overrides/workload-overrides.ts";
 import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";
-import { omitEdits } from "../../../scenarios/engine/study/variants.ts";
 import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { databaseNames, listedSystems } from "../../../scenarios/systems/databases.ts";
 import { at } from "../../../sim/kernel/time.ts";
@@ -103,7 +103,10 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
   const parallelism = parseParallelism(flags.jobs);
   const changes = parseChanges(flags.set);
   const source = await findScenario(io, name, { systems: splitSystems(flags), changes });
-  const scenario = applyOptions(source, { ...load, ...faults, changes });
+  const adjusted = applyOptions(source, { ...load, ...faults, changes });
+  const { scenario, settings } = await rejectInvalidInput(async () =>
+    applyTopologyChanges(adjusted, changes),
+  );
   const reason = explainNotComparable(scenario);
   if (reason !== undefined) {
     const comparableScenarios = (await readScenarioIndex(io)).filter(
@@ -119,7 +122,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
   }
   const unconfiguredContenders = await readContenders(scenario, flags);
   const contenders = await rejectInvalidInput(async () =>
-    distributeChanges(unconfiguredContenders, omitEdits(changes, source.file)),
+    distributeChanges(unconfiguredContenders, settings),
   );
   const deadline = parseDuration(changes["client.timeout"] ?? "");
   const options = {

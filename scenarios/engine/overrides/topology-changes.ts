@@ -1,7 +1,8 @@
 /** The paths that `--set` accepts for every scenario. They decide how a run starts. */
 
 import { suggestNearest } from "../../../sim/parts/nearest.ts";
-import { placementModes, type Topology } from "../scenario.ts";
+import { placementModes, type Scenario, type Topology } from "../scenario.ts";
+import { omitEdits } from "../study/variants.ts";
 
 const choices = new Map<string, readonly (string | boolean)[]>([
   ["topology.placement", placementModes],
@@ -23,4 +24,15 @@ export function readTopologyChanges(changes: Readonly<Record<string, string>>): 
     topology[path.slice("topology.".length)] = value;
   }
   return topology;
+}
+
+/** Returns the changed scenario, and the changes that remain for its systems and clients. */
+export function applyTopologyChanges(
+  scenario: Scenario,
+  changes: Readonly<Record<string, string>>,
+) {
+  const remaining = omitEdits(changes, scenario.file);
+  const topology = { ...scenario.topology, ...readTopologyChanges(remaining) };
+  const settings = Object.entries(remaining).filter(([name]) => !choices.has(name));
+  return { scenario: { ...scenario, topology }, settings: Object.fromEntries(settings) };
 }

@@ -5,9 +5,8 @@
 
 import type { Workload } from "../../../sim/client/workload/workload.ts";
 import type { System } from "../../../sim/kernel/system.ts";
-import { readTopologyChanges, topologyPaths } from "../overrides/topology-changes.ts";
+import { applyTopologyChanges } from "../overrides/topology-changes.ts";
 import { type Case, resolveScenario, type Scenario } from "../scenario.ts";
-import { omitEdits } from "../study/variants.ts";
 import { type Assembled, assemble } from "./assemble.ts";
 import { resolveClientSettings } from "./client-settings.ts";
 import { derivePeakSettings } from "./previous-peak.ts";
@@ -36,14 +35,12 @@ export function prepare(
   { seed, changes, workload }: PrepareOptions,
 ): readonly PreparedCase[] {
   const resolved = resolveScenario(source, { seed, changes });
-  const remaining = omitEdits(changes, resolved.file);
-  const topology = { ...resolved.topology, ...readTopologyChanges(remaining) };
-  const scenario = { ...resolved, topology };
+  const { scenario, settings } = applyTopologyChanges(resolved, changes);
   const clientChanges: Record<string, string> = {};
   const systemChanges: Record<string, string> = {};
-  for (const [name, text] of Object.entries(remaining)) {
+  for (const [name, text] of Object.entries(settings)) {
     if (name.startsWith("client.")) clientChanges[name.slice("client.".length)] = text;
-    else if (!topologyPaths.includes(name)) systemChanges[name] = text;
+    else systemChanges[name] = text;
   }
   return scenario.cases.map((chosen) => {
     const system = applySettings(chosen.system, {

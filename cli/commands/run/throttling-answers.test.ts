@@ -13,6 +13,9 @@ async function print(t: ExecutionContext, file: string, command = "run", seed = 
   return out.replaceAll(/\s+/g, " ");
 }
 
+/** Keeps the exact run that found a defect. */
+const fixedTopology = "topology: { timerPhases: fixed, placement: fixed }\n";
+
 const createStrongFile = (rcu: number, more = "") => `systems: dynamodb
 table: { sortKey: day, regions: [us-east-1, us-west-2, us-east-2], consistency: strong, witness: us-east-2, wcu: 100, rcu: ${rcu}${more} }
 workload: { rate: 30/s, keys: 10, reads: strong }
@@ -131,7 +134,7 @@ faults:
   - { at: 2s, clock-jump: leader, by: -3s }
   - { at: 13s, priorities: [ us-west-2, us-east-1 ] }
 settings: { handOver: false }`;
-  const out = await print(t, file, "run", 93035);
+  const out = await print(t, fixedTopology + file, "run", 93035);
   t.regex(out, /outcome: [^:]*in total\), faults raised p99 write latency from 2\.98 ms to 353 ms/);
 });
 
@@ -157,7 +160,7 @@ faults:
   - { at: 1s, slow-disk: followers, for: 7s }
   - { at: 16s, crash: leader, until: 17s }
   - { at: 30s, crash: leader, for: 2s }`;
-  const out = await print(t, file, "run", 93046);
+  const out = await print(t, fixedTopology + file, "run", 93046);
   t.regex(out, /reads unavailable for 11\.2 s \(longest of 2 outages, /);
   t.notRegex(out, /faults raised/);
 });
@@ -169,6 +172,6 @@ workload: { rate: 10/s, requests: { transact-add-one: 2, put: 1, put-if-absent: 
 duration: 45s
 faults:
   - { at: 2s, crash: followers, for: 12s }`;
-  const out = await print(t, file, "run", 93030);
+  const out = await print(t, fixedTopology + file, "run", 93030);
   t.regex(out, /served 43\.4 % of requests: 36\.3 % rejected \(unsupported\)/);
 });

@@ -94,6 +94,7 @@ function countFinding(count: FindingCount | undefined, found: SampleFinding, see
   const isLowerBound = count.amount?.isLowerBound ?? found.amount?.isLowerBound;
   return {
     ...worst,
+    narrowName: count.narrowName && found.narrowName,
     ...(isLowerBound && { amount: { ...worst.amount!, isLowerBound } }),
     tone: count.tone === "bad" ? count.tone : found.tone,
     runs: count.runs + 1,
@@ -166,7 +167,9 @@ export class StudyCollector {
         ...links,
         runs: runs.seeds.length,
         ...(expectation && { expectation: { ...expectation } }),
-        findings: [...findings.values()].sort(rankFindings(name.keyMetrics)),
+        findings: [...findings.values()]
+          .map(({ narrowName, ...each }) => ({ ...each, name: narrowName ?? each.name }))
+          .sort(rankFindings(name.keyMetrics)),
         metrics: Object.fromEntries(metrics),
       };
     });

@@ -81,9 +81,16 @@ function listMeasuredFindings({ measures }: CaseResult, facts: CaseFacts): Sampl
   const findings: SampleFinding[] = [];
   const reportAs =
     (topic: Topic, tone: SampleFinding["tone"] = "degraded") =>
-    (name: string, amount: SampleMeasure | undefined, metric?: string) => {
+    (name: string, amount: SampleMeasure | undefined, metric?: string, narrowName?: string) => {
       if (amount && !findings.some((each) => each.name === name))
-        findings.push({ name, topic, tone, amount, ...(metric && { metric }) });
+        findings.push({
+          name,
+          topic,
+          tone,
+          amount,
+          ...(metric && { metric }),
+          ...(narrowName && { narrowName }),
+        });
     };
   const { writes, requests, staleness } = facts;
   for (const { kind, count, isLowerBound } of writes.losses) {
@@ -102,7 +109,11 @@ function listMeasuredFindings({ measures }: CaseResult, facts: CaseFacts): Sampl
   ] as const) {
     const { from = 0, until = 0, isUnfinished, isLowerBound } = outage ?? {};
     const isOpen = isUnfinished ?? isLowerBound ?? listLowerBounds(facts).includes(metric ?? "");
-    reportAs("outage")(name, measure((until - from) / 1_000, "ms", isOpen), metric);
+    const isPartial = metric && (outage?.partitions || outage?.isPartial);
+    const narrowName = isPartial
+      ? `writes to some keys unavailable${metric === "minorityOutage" ? " on the minority side" : ""}`
+      : undefined;
+    reportAs("outage")(name, measure((until - from) / 1_000, "ms", isOpen), metric, narrowName);
   }
   const reportRequests = reportAs("availability");
   const failures = groupFailures(requests?.failures ?? [], "cause");

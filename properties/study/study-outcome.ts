@@ -84,7 +84,9 @@ export function summarizeOutcome(
   const point = subjects.find((each) => each.findings?.includes(main))!;
   const second = point.findings!.find(({ name }) => name !== main.name);
   const baseline = points[point.withoutFaults ?? -1];
-  const usual = baseline?.findings?.find(({ name }) => name === main.name);
+  const usual = baseline?.findings?.find(({ name, topic, metric }) =>
+    topic === "outage" && metric ? metric === main.metric : name === main.name,
+  );
   const clauses = [
     `${main.name} ${describeCount(main, point)}${baseline ? `, and ${describeCount(usual, baseline)} without faults` : ""}`,
     ...(second ? [`${second.name} ${describeCount(second, point)}`] : []),

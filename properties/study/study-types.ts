@@ -19,6 +19,8 @@ export type SampleMeasure = Measure & { readonly isLowerBound?: true };
 export interface SampleFinding {
   /** Words without numbers, such as "writes lost". */
   readonly name: string;
+  /** Replaces `name` in a study if it applies to every run with the finding. */
+  readonly narrowName?: string | undefined;
   readonly topic: Topic;
   readonly tone: Exclude<OutcomeTone, "good">;
   readonly amount?: SampleMeasure;

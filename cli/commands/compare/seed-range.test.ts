@@ -1,12 +1,18 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
+import { cliArguments } from "../../../scripts/node-arguments.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
+import { until } from "../sweep/redis/server.test-helper.ts";
 
 function prepareFile(t: ExecutionContext, text: string) {
-  const { type, directory } = createTestCli(t);
+  const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+  const { type, directory } = createTestCli(t).with({ scenarios });
   writeFileSync(join(directory, "f.yaml"), text);
-  const compare = (flags: string) => type(...`compare f.yaml --jobs 1 ${flags}`.split(" "));
+  const compare = (flags: string, jobs = 1) =>
+    type(...`compare f.yaml --jobs ${jobs} ${flags}`.split(" "));
   return { compare, directory };
 }
 
@@ -73,4 +79,28 @@ test("a comparison does not overwrite another program's runs.csv", async (t) => 
   const { code, err } = await compare("--seeds 1..2 --out .");
   t.is(code, 254);
   t.regex(err, /contains a runs\.csv/);
+});
+
+test("a killed comparison resumes with the same results [long]", async (t) => {
+  t.timeout(120_000);
+  const { compare, directory } = prepareFile(
+    t,
+    "systems: [dynamodb]\ntable: { wcu: 10 }\nworkload: { rate: 30/s, writes: 100% }\nduration: 1s",
+  );
+  const flags = "--seeds 3..22 --json";
+  const words = [...cliArguments, ...`compare f.yaml --jobs 1 ${flags}`.split(" ")];
+  const child = spawn(process.execPath, words, { cwd: directory, stdio: "ignore" });
+  const exited = once(child, "exit");
+  const readJournals = () =>
+    readdirSync(directory, { recursive: true, encoding: "utf8" })
+      .filter((name) => name.endsWith(".jsonl"))
+      .map((name) => readFileSync(join(directory, name), "utf8"));
+  await until(() => readJournals().some((text) => text.split("\n").length > 2));
+  child.kill("SIGKILL");
+  await exited;
+  const { out, err } = await compare(flags, 2);
+  t.regex(err, /resumed after \d+ seed/);
+  t.is(out, (await compare(`${flags} --no-report`)).out);
+  t.deepEqual(readJournals(), []);
+  t.regex(JSON.parse(out).outcome.label, /sustain the load was not checked/);
 });

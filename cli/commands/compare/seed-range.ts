@@ -5,15 +5,22 @@ import { describeSeedResults, describeSetup } from "../../../reports/comparison/
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { renderStudyPage } from "../../../reports/study/study-page.ts";
 import { createComparisonStudy } from "../../../scenarios/comparison/seed-statistics.ts";
+import { noteUncheckedCapacity } from "../../../scenarios/engine/study/unchecked-capacity.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import type { SeedRange } from "../../options/seed.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
-import { chooseFolder, displayPath, rejectForeignCsv } from "../../run-store/store.ts";
+import {
+  chooseFolder,
+  displayPath,
+  rejectForeignCsv,
+  withFolderWriteError,
+} from "../../run-store/store.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { renderStudy, renderStudyOutcome } from "../../terminal/study-text.ts";
 import { createPaint, getOutputWidth, renderParagraph } from "../../terminal/terminal.ts";
+import { openComparisonJournal } from "./comparison-journal.ts";
 import { seedComparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { compareWithSeed } from "./run-comparison.ts";
@@ -32,15 +39,25 @@ export async function compareSeeds(
   const folder = flags.report ? chooseFolder(io, `compare-${scenario.name}`, flags.out) : undefined;
   if (folder !== undefined) rejectForeignCsv(io, folder);
   const collector = createComparisonStudy();
+  const journal =
+    folder === undefined ? undefined : await openComparisonJournal(io, request, folder);
+  for (const each of journal?.earlierRuns ?? []) collector.add(each);
+  const next = first + (journal?.earlierRuns.length ?? 0);
+  if (next > first) io.err.write(`quorate: resumed after ${countOf(next - first, "seed")}\n`);
   const progress = createProgress(io, true);
   const run = (index: number) =>
-    compareWithSeed(request, first + index, (text) =>
-      progress.show(() => `seed ${first + index} of ${first} to ${last}, ${text()}`),
+    compareWithSeed(request, next + index, (text) =>
+      progress.show(() => `seed ${next + index} of ${first} to ${last}, ${text()}`),
     );
-  const tasks = { kind: "seeds", input: request.input, count: last - first + 1, run } as const;
-  for await (const each of runTasks(io, request.parallelism, tasks)) collector.add(each);
+  const input = { ...request.input, chosen: { ...request.input.chosen, seed: next } };
+  const tasks = { kind: "seeds", input, count: last - next + 1, run } as const;
+  for await (const each of runTasks(io, request.parallelism, tasks)) {
+    if (journal) withFolderWriteError(io, folder!, () => journal.append(each));
+    collector.add(each);
+  }
   progress.done();
-  const { results, study, verdict, emptyReason } = collector.finish();
+  const { results, study: measured, verdict, emptyReason } = collector.finish();
+  const study = noteUncheckedCapacity(measured, [scenario]);
   const command = formatCompareReplay(request, "--seeds", `${first}..${last}`);
   const formatReplay: FormatReplay = (_, seed) => formatCompareReplay(request, "--seed", `${seed}`);
   const { outcome, points } = study;
@@ -53,6 +70,7 @@ export async function compareSeeds(
       { name: "report.html", contents: [page] },
       { name: "runs.csv", contents: formatRunsCsv(study) },
     ]);
+    withFolderWriteError(io, folder, () => journal?.discard());
   }
   const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
   const { verbose } = flags;

@@ -34,6 +34,7 @@ faults: [{ at: 10s, outage: two, for: 1min }]
 duration: 80s`;
   const { text, count } = await sweep(t, file, "missedByFinalReads");
   t.true(text.includes(`outcome: ▲ Writes missed by the final reads ${count}`), text);
+  t.regex(text, /; writes to some keys unavailable on 3 of 3 seeds/);
 });
 
 test("a sweep gives the spread of Patroni's outage [long]", async (t) => {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
 import type { RunResult } from "../../../properties/result.ts";
-import type { StudyPoint } from "../../../properties/study/study-types.ts";
+import type { MeanEstimate, StudyPoint } from "../../../properties/study/study-types.ts";
 import { cliArguments } from "../../../scripts/node-arguments.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { startServer, until } from "./redis/server.test-helper.ts";
@@ -42,7 +42,32 @@ const studies = fc.record({
   jobs: fc.integer({ min: 1, max: 3 }),
 });
 
-/** Compares the points that `perform` returns with statistics of separate single runs. */
+/** The 97.5% quantiles of Student's t, by the number of values. */
+const studentT: Record<number, number> = { 2: 12.7062, 3: 4.3027, 4: 3.1824, 5: 2.7764 };
+
+function checkMean(
+  t: ExecutionContext,
+  name: string,
+  actual: MeanEstimate | undefined,
+  values: number[],
+  min = -Infinity,
+  max = Infinity,
+) {
+  const count = values.length;
+  t.is(actual !== undefined, count > 1, name);
+  if (actual === undefined) return;
+  const sum = (all: number[]) => all.reduce((a, b) => a + b);
+  const mean = sum(values) / count;
+  // The variance is half the mean squared difference between two values.
+  const variance =
+    sum(values.flatMap((a) => values.map((b) => (a - b) * (a - b)))) / (2 * count * (count - 1));
+  const margin = studentT[count]! * Math.sqrt(variance / count);
+  const expected = { mean, low: Math.max(min, mean - margin), high: Math.min(max, mean + margin) };
+  for (const key of ["mean", "low", "high"] as const)
+    t.true(Math.abs(actual[key] - expected[key]) <= margin * 2e-4 + 1e-8, `${key} of ${name}`);
+}
+
+/** Compares `out/runs.csv` and the points that `perform` returns with statistics of separate single runs. */
 function checkAgainstSingleRuns(
   t: ExecutionContext,
   numRuns: number,
@@ -53,13 +78,28 @@ function checkAgainstSingleRuns(
     const study = `a.yaml --seeds ${first}..${first + count - 1} --vary ${vary}`;
     const { points } = await perform(project, baseline ? `${study} --baseline` : study, jobs);
     t.is(points.length, baseline ? 4 : 2);
-    for (const point of points) {
+    const [headings = [], ...rows] = project
+      .read("out/runs.csv")
+      .trimEnd()
+      .split("\n")
+      .map((row) => row.replaceAll(/"[^"]*"/g, "").split(","));
+    t.is(rows.length, points.length * count);
+    const columns = points.map(() => new Map<string, (number | undefined)[]>());
+    for (const [index, point] of points.entries()) {
+      const ownRows = rows.filter(
+        (row) => row[1] === Object.values(point.values)[0] && row[2] === `${!!point.baseline}`,
+      );
+      const readColumn = (heading: string) => ownRows.map((row) => row[headings.indexOf(heading)]);
       const flags = `--set ${Object.entries(point.values)[0]!.join("=")}${point.baseline ? " --faults none" : ""}`;
       const singles: RunResult[] = [];
       for (let seed = first; seed < first + count; seed += 1)
         singles.push(await project.json(`run a.yaml --seed ${seed} ${flags} --no-report`));
       const measures = singles.map(({ cases }) => cases[0]!.measures);
       t.is(point.runs, count);
+      t.deepEqual(
+        readColumn("seed"),
+        singles.map(({ seed }) => `${seed}`),
+      );
       for (const name of new Set(measures.flatMap(Object.keys))) {
         // A run omits the count of an error that did not occur.
         const isErrorCount = /^(requests|refused|unanswered)[A-Z]/.test(name);
@@ -74,8 +114,38 @@ function checkAgainstSingleRuns(
           worst: bySeed[metric.worstSeed - first],
         };
         t.like(metric, expected, `${name} of ${study} with ${flags}`);
+        checkMean(
+          t,
+          name,
+          metric.interval,
+          values,
+          0,
+          metric.unit.startsWith("share") ? 1 : Infinity,
+        );
+        t.deepEqual(
+          readColumn(`${name} (${metric.unit})`),
+          bySeed.map((each) => `${each ?? ""}`),
+          name,
+        );
+        columns[index]!.set(name, bySeed);
       }
     }
+    const checkPairs = (field: "difference" | "addedByFaults", one: number, other: number) => {
+      for (const [name, values] of columns[one]!) {
+        const differences = columns[other]!.get(name)?.map(
+          (value, row) => Number(values[row]) - Number(value),
+        );
+        if (differences)
+          checkMean(
+            t,
+            `${field} of ${name}`,
+            points[one]!.metrics[name]![field],
+            differences.filter(Number.isFinite),
+          );
+      }
+    };
+    checkPairs("difference", points.length / 2, 0);
+    if (baseline) for (const index of [0, 2]) checkPairs("addedByFaults", index, index + 1);
   });
   const seed = Number(process.env.PROPERTY_SEED ?? 1);
   return fc.assert(property, { numRuns, seed, endOnFailure: true });
@@ -83,7 +153,7 @@ function checkAgainstSingleRuns(
 
 test("a study equals its single runs with any number of jobs [long]", (t) =>
   checkAgainstSingleRuns(t, 2, async ({ json }, study, jobs) => {
-    const result = await json(`run ${study} --jobs ${jobs}`);
+    const result = await json(`run ${study} --jobs ${jobs} --out out`);
     t.deepEqual((await json(`sweep ${study} --jobs ${(jobs % 2) + 1}`)).points, result.points);
     return result;
   }));
@@ -97,9 +167,9 @@ test("merged shards of a study equal its single runs [long]", (t) =>
     const files = shards.map((shard) => `${shard}/results.jsonl`).join(" ");
     const merged = await json(`merge ${files} --out merged/results.jsonl`);
     await run("stored merged");
-    await run(`sweep ${study} --jobs 1 --out whole`);
+    await run(`sweep ${study} --jobs 1 --out out`);
     for (const file of ["results.jsonl", "runs.csv"])
-      t.is(read(`merged/${file}`), read(`whole/${file}`));
+      t.is(read(`merged/${file}`), read(`out/${file}`));
     return merged;
   }));
 
@@ -124,7 +194,9 @@ test("a study on a worker without the file equals its single runs [needs redis-s
   const remote = createProject(t, "not the same file").cli.with({ askedToEnd });
   const worker = remote.type("work", "--jobs", "1", "--redis", url);
   try {
-    await checkAgainstSingleRuns(t, 2, ({ json }, study) => json(`sweep ${study} --redis ${url}`));
+    await checkAgainstSingleRuns(t, 2, ({ json }, study) =>
+      json(`sweep ${study} --redis ${url} --out out`),
+    );
     const { run, path } = createProject(t, "systems: [dynamodb]\ntable: t.json\nduration: 1s");
     const table = {
       TableName: "orders",

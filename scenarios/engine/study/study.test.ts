@@ -41,3 +41,12 @@ test("invalid options are rejected before the first run", async (t) => {
   await reject({ seeds: [1, 1] }, /distinct seeds/);
   await reject({ baseline: true }, /has none/);
 });
+
+test("the outcome says that the capacity of a user's table was not checked", async (t) => {
+  const getLabel = async (file: string) =>
+    (await study(await parseScenario(file), { seeds: 1 })).outcome.label;
+  const burst =
+    "systems: [dynamodb]\ntable: { wcu: 10 }\nworkload: { rate: 30/s, writes: 100% }\nduration: 1s";
+  t.regex(await getLabel(burst), /sustain the load was not checked/);
+  t.notRegex(await getLabel(head), /not checked/);
+});

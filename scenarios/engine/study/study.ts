@@ -15,6 +15,7 @@ import {
   simulationKeys,
 } from "../testing/simulate.ts";
 import { editScenario } from "./edit-scenario.ts";
+import { noteUncheckedCapacity } from "./unchecked-capacity.ts";
 import { validatePoint } from "./validate-point.ts";
 import { formatValues, getFileVariation, listVariants, validateValues } from "./variants.ts";
 
@@ -81,7 +82,11 @@ export async function study(
       await options.onProgress?.(done, points.length * search.seeds.length);
     }
   }
-  return { ...collector.finish(), verdict: search.totals.decide().verdict };
+  const scenarios = points.map(({ changed }) => changed);
+  return {
+    ...noteUncheckedCapacity(collector.finish(), scenarios),
+    verdict: search.totals.decide().verdict,
+  };
 }
 
 function toVariation(vary: NonNullable<StudyOptions["vary"]>): Variation {

@@ -9,5 +9,6 @@ export function noteUncheckedCapacity(study: Study, scenarios: readonly Scenario
   );
   if (!hasUserTable) return study;
   const label = `${study.outcome.label}. Whether the table can sustain the load was not checked: use quorate run`;
-  return { ...study, outcome: { ...study.outcome, label } };
+  const tone = study.outcome.tone === "good" ? "unknown" : study.outcome.tone;
+  return { ...study, outcome: { ...study.outcome, tone, label } };
 }

@@ -36,10 +36,13 @@ function collect(runs: readonly RunSample[], vary?: Variation): Study {
   return collector.finish();
 }
 
-function render(study: Study): string {
+function render(study: Study, maxLines?: number): string {
   const paint = createPaint({ isTerminal: false }, { environment: {} });
   const formatReplay = (_: unknown, seed: number) => `run --seed ${seed}`;
-  return renderStudy(study, { paint, width: 100, formatReplay }) + renderStudyOutcome(study, paint);
+  return (
+    renderStudy(study, { paint, width: 100, formatReplay, maxLines }) +
+    renderStudyOutcome(study, paint)
+  );
 }
 
 const latency = (value: number): Fields => ({
@@ -140,7 +143,90 @@ test("differences are paired by seed, and expectations are counted for each valu
   const text = render(collect(runs.slice(1), { v: Object.keys(shifts) }));
   // The margin is 4.303 / √3, because the first value lacks seed 1.
   t.regex(text, /y .* \+2 ms ± 2.48 ms, within noise\n +z .* \+12 ms ± 2.48 ms\n/);
-  t.regex(text, /met on every seed in 2 of 3 cases: v=x; v=y\s+v=z: met on 2 of 4 seeds/);
+  t.regex(text, /met on every seed with v = x, y, but not z \(met on 2 of 4 seeds\)/);
+});
+
+const collectValues = (
+  values: string[],
+  create: (value: string, seed: number) => Fields | Fields[],
+) =>
+  collect(
+    values.flatMap((v) => createRuns(3, (seed) => create(v, seed), { values: { v } })),
+    { v: values },
+  );
+
+test("little space keeps all rows of the first metric and each case's answer", (t) => {
+  const study = collectValues(["2", "20", "60"], (v, seed) => [
+    { ...latency(seed), expectation: "holds" },
+    { case: "b", ...latency(Number(v) + seed), expectation: v === "60" ? "broken" : "holds" },
+  ]);
+  const text = render(study, 12);
+  t.is(text.match(/^ {2}[ab], /gm)?.length, 6);
+  t.regex(text, /a: met on every seed with v = 2, 20, 60\s+b: .* 2, 20, but not 60/);
+  t.regex(render(study, 11), /b, 2 .*\n +b, 60 /);
+});
+
+test("the worst seed of a missed minimum has the lowest value", (t) => {
+  const runs = createRuns(3, (seed) => {
+    const amount = { value: seed === 2 ? 0.5 : 0.9, unit: "share" };
+    return {
+      findings: [
+        {
+          name: "missed",
+          metric: "availability",
+          topic: "other",
+          tone: "degraded",
+          amount,
+          isShortfall: true,
+        },
+      ],
+    };
+  });
+  t.regex(render(collect(runs)), /--seed 2\n.*\(as low as 50\s%\)/);
+});
+
+test("without an expectation, the values that avoid the main finding are named", (t) => {
+  const unknown: Fields = { findings: [{ name: "unknown", topic: "other", tone: "unknown" }] };
+  const study = collectValues(
+    ["1", "2", "3", "4"],
+    (v, seed) => [loss(seed - 1), outage(2), unknown, loss(0)][Number(v) - 1]!,
+  );
+  t.regex(
+    render(study),
+    /"writes lost" is avoided on every seed with v = 2 \(but writes unavailable\), 4\n/,
+  );
+});
+
+test("varied systems are named once and compared with the first", (t) => {
+  const runs = ["x", "y"].flatMap((v, index) =>
+    ["1", "2"].flatMap((w) =>
+      createRuns(3, () => ({ case: v, ...latency(1 + index) }), { values: { v, w } }),
+    ),
+  );
+  t.regex(render(collect(runs, { v: ["x", "y"], w: ["1", "2"] })), /^ {2}y, 1 .*\+1 ms/m);
+});
+
+test("the outcome of a shard names its only value", (t) => {
+  for (const lost of [0, 1]) {
+    const runs = createRuns(2, () => loss(lost), { values: { v: "y" } });
+    t.regex(collect(runs, { v: ["x", "y"] }).outcome.label, /Case: v=y$/);
+  }
+});
+
+test("a cost that depends on the values is shown, and a repeated metric is not", (t) => {
+  const share = { value: 1, unit: "share" };
+  const text = render(
+    collectValues(["20", "60"], (v) => ({
+      keyMetrics: ["requestsServed", "availability"],
+      metrics: {
+        requestsServed: share,
+        availability: share,
+        monthlyCost: { value: Number(v), unit: "$" },
+      },
+    })),
+  );
+  t.regex(text, /monthly cost, by v/);
+  t.notRegex(text, /served overall/);
 });
 
 test("95% intervals cover a known mean in 90% to 99% of 200 trials", (t) => {

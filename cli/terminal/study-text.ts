@@ -6,11 +6,12 @@ import { toneColors, toneSymbols } from "../../properties/outcome/outcome.ts";
 import { sortByWorst, summarizeOutcome, toneOrder } from "../../properties/study/study-outcome.ts";
 import type { FormatReplay, Study, StudyPoint } from "../../properties/study/study-types.ts";
 import {
-  describeExpectations,
+  describeAnswer,
+  formatCaseName,
   formatDifference,
-  formatPointName,
   formatStatistic,
   isOnlyLatency,
+  omitRepeatedMetrics,
 } from "../../properties/study/study-wording.ts";
 import { printable } from "./printable.ts";
 import { labelFirst, type Paint, renderFields, renderParagraph } from "./terminal.ts";
@@ -23,6 +24,7 @@ interface StudyTextOptions {
   readonly metrics?: readonly string[] | undefined;
   /** Shows all lead metrics of all points. */
   readonly verbose?: boolean | undefined;
+  /** The available lines, without those of the outcome. */
   readonly maxLines?: number | undefined;
 }
 
@@ -39,26 +41,32 @@ export function renderStudyOutcome(
 
 /** Renders the distributions, the result of `expect` and the command that replays the worst run. */
 export function renderStudy(study: Study, options: StudyTextOptions): string {
-  const { paint, width, formatReplay, verbose, maxLines = 26 } = options;
+  const { paint, width, formatReplay, verbose, maxLines } = options;
   const { points, worst } = study;
-  const expectations = describeExpectations(points).map((text) =>
-    verbose || text.length <= 160
-      ? text
-      : `${text.slice(0, text.lastIndexOf("; ", 160) + 2 || 160)}…`,
-  );
   const footer =
-    (expectations.length > 0 ? renderFields(labelFirst("expect:", expectations), width) : "") +
+    renderAnswer(study, width, verbose ? Infinity : 12) +
     (worst ? `worst seed: ${printable(formatReplay(points[worst.point]!, worst.seed))}\n` : "");
   const scenarios = [...new Set(points.map(({ scenario }) => scenario))];
-  const room = maxLines - countLines(footer + renderStudyOutcome(study, paint, width), width);
+  const total = maxLines ?? 26 - countLines(renderStudyOutcome(study, paint, width), width);
+  const room = total - countLines(footer, width);
   for (let rows = verbose ? Infinity : room; ; rows -= 1) {
-    const text =
+    const layouts =
       scenarios.length > 1
-        ? renderScenarios(study, scenarios, rows, width)
+        ? [renderScenarios(study, scenarios, rows, width)]
         : renderMetrics(study, rows, options);
-    if (verbose || rows <= 3 || text.split("\n").length <= room)
-      return `${text && `${text}\n`}${footer}`;
+    const text = layouts.find((each) => verbose || rows <= 3 || each.split("\n").length <= room);
+    if (text !== undefined) return `${text && `${text}\n`}${footer}`;
   }
+}
+
+/** Shortens the lists of values until the answer fits into six lines. */
+function renderAnswer(study: Study, width: number, limit: number): string {
+  const answer = describeAnswer(study, limit);
+  const text = answer?.lines.length
+    ? renderFields(labelFirst(answer.title, answer.lines), width)
+    : "";
+  const fits = limit === Infinity || limit === 1 || countLines(text, width) <= 6;
+  return fits ? text : renderAnswer(study, width, limit - 1);
 }
 
 const countLines = (text: string, width: number): number =>
@@ -76,24 +84,31 @@ function renderScenarios({ points }: Study, names: string[], rows: number, width
   return renderFields(fields.slice(0, rows), width) + note;
 }
 
-/** One point has a row for each metric. Several points have a group of rows for each metric. */
-function renderMetrics(study: Study, maxRows: number, options: StudyTextOptions): string {
+/**
+ * One point has a row for each metric. Several points have a group of rows for each metric.
+ * Returns the possible layouts, starting with the fullest.
+ */
+function renderMetrics(study: Study, maxRows: number, options: StudyTextOptions): string[] {
   const { paint, width } = options;
   const all = study.points.filter(({ baseline }) => !baseline);
-  const measured = (options.metrics ?? study.leadMetrics).filter((name) =>
+  const measured = (options.metrics ?? omitRepeatedMetrics(study.leadMetrics, all)).filter((name) =>
     all.some(({ metrics }) => metrics[name]),
   );
-  if (measured.length === 0) return "";
+  if (measured.length === 0) return [""];
   const isGrouped = all.length > 1;
   const maxRuns = Math.max(...all.map(({ runs }) => runs));
   const names = measured.slice(0, Math.max(1, maxRows / (isGrouped ? all.length + 1 : 1)));
   const ranked = sortByWorst(all, names[0]!);
   const first = [all[0], study.points[study.worst?.point ?? 0], ranked[0], ranked.at(-1)];
-  const kept = [...new Set([...first, ...ranked, ...all])].slice(0, maxRows - 1);
+  // A difference cannot be read without the row that it refers to.
+  const wanted = [...first, ...ranked, ...all].flatMap((each) =>
+    each ? [study.points[each.reference ?? -1] ?? each, each] : [],
+  );
+  const kept = [...new Set(wanted)].slice(0, maxRows - 1);
   const points = all.filter((each) => kept.includes(each));
   const varied = Object.keys(study.vary);
   const getName = (point: StudyPoint): string =>
-    [formatPointName({ ...point, values: {} }, all), ...varied.map((name) => point.values[name])]
+    [formatCaseName(point, all), ...varied.map((name) => point.values[name])]
       .filter(Boolean)
       .join(", ") + (point.isControl ? " (control)" : "");
   const rows = names.flatMap((name) => [
@@ -120,8 +135,7 @@ function renderMetrics(study: Study, maxRows: number, options: StudyTextOptions)
     "added by faults",
   ];
   const omitted = [
-    points.length < all.length &&
-      `${countOf(all.length - points.length, "case")} between the best and the worst`,
+    points.length < all.length && countOf(all.length - points.length, "case"),
     names.length < measured.length && countOf(measured.length - names.length, "metric"),
   ].filter(Boolean);
   const has = (column: number) => rows.some((row) => row[column]);
@@ -132,7 +146,10 @@ function renderMetrics(study: Study, maxRows: number, options: StudyTextOptions)
   ].filter(Boolean);
   const lines = [notes.join(" "), omitted.length > 0 ? describeOmitted(omitted.join(" and ")) : ""];
   const footnotes = lines.map((line) => line && renderParagraph(line, width, paint.dim));
-  return alignRows(head, rows, options) + footnotes.join("");
+  const table = alignRows(head, rows, options);
+  // The rows of the first two metrics matter more than the footnotes.
+  const isEssential = names.length <= 2 && points.length === all.length;
+  return [table + footnotes.join(""), ...(isEssential ? [table + footnotes[1], table] : [])];
 }
 
 function listCells({ points }: Study, point: StudyPoint, name: string): string[] {

@@ -4,7 +4,7 @@ import { findMetricRecord } from "../metrics/metric-labels.ts";
 import type { OutcomeTone } from "../outcome/outcome-types.ts";
 import type { Verdict } from "../property.ts";
 import { estimateDifference, summarizeMetric } from "./distribution.ts";
-import { rankFindings, summarizeOutcome } from "./study-outcome.ts";
+import { getSeverity, rankFindings, summarizeOutcome } from "./study-outcome.ts";
 import type {
   CaseSample,
   FindingCount,
@@ -90,7 +90,8 @@ function countFinding(count: FindingCount | undefined, found: SampleFinding, see
   const value = found.amount?.value ?? 0;
   const next = { ...found, runs: 1, min: value, worstSeed: seed };
   if (count === undefined) return next;
-  const worst = (value - (count.amount?.value ?? 0) || count.worstSeed - seed) > 0 ? next : count;
+  const worst =
+    (getSeverity(found) - getSeverity(count) || count.worstSeed - seed) > 0 ? next : count;
   const isLowerBound = count.amount?.isLowerBound ?? found.amount?.isLowerBound;
   return {
     ...worst,
@@ -149,30 +150,38 @@ export class StudyCollector {
       .map((known, index) => all[index]!.sort(known));
     const columns = sorted.map(({ runs }) => runs);
     const names = all.map(({ first }) => first.name);
-    const points = all.map(({ first: { name }, expectation, findings }, index): StudyPoint => {
-      const { runs, units } = sorted[index]!;
-      const links = name.baseline ? {} : this.link(name, names);
-      const metrics = Object.keys(runs.metrics).map((metric) => {
-        const [difference, addedByFaults] = [links.reference, links.withoutFaults].map((other) =>
-          other === undefined ? undefined : estimateDifference(runs, columns[other]!, metric),
+    const points = all.map(
+      ({ first: { name, position }, expectation, findings }, index): StudyPoint => {
+        const { runs, units } = sorted[index]!;
+        const start = all.find(
+          ({ first }) =>
+            first.name.scenario === name.scenario &&
+            first.position === position &&
+            !first.name.baseline,
         );
-        const differences = {
-          ...(difference && { difference }),
-          ...(addedByFaults && { addedByFaults }),
+        const links = name.baseline ? {} : this.link(name, start!.first.name, names);
+        const metrics = Object.keys(runs.metrics).map((metric) => {
+          const [difference, addedByFaults] = [links.reference, links.withoutFaults].map((other) =>
+            other === undefined ? undefined : estimateDifference(runs, columns[other]!, metric),
+          );
+          const differences = {
+            ...(difference && { difference }),
+            ...(addedByFaults && { addedByFaults }),
+          };
+          return [metric, { ...summarizeMetric(runs, metric, units.get(metric)!), ...differences }];
+        });
+        return {
+          ...name,
+          ...links,
+          runs: runs.seeds.length,
+          ...(expectation && { expectation: { ...expectation } }),
+          findings: [...findings.values()]
+            .map(({ narrowName, ...each }) => ({ ...each, name: narrowName ?? each.name }))
+            .sort(rankFindings(name.keyMetrics)),
+          metrics: Object.fromEntries(metrics),
         };
-        return [metric, { ...summarizeMetric(runs, metric, units.get(metric)!), ...differences }];
-      });
-      return {
-        ...name,
-        ...links,
-        runs: runs.seeds.length,
-        ...(expectation && { expectation: { ...expectation } }),
-        findings: [...findings.values()]
-          .map(({ narrowName, ...each }) => ({ ...each, name: narrowName ?? each.name }))
-          .sort(rankFindings(name.keyMetrics)),
-        metrics: Object.fromEntries(metrics),
-      };
-    });
+      },
+    );
     return { vary: this.vary, ...summarizeOutcome(points), points, columns };
   }
 
@@ -184,14 +193,18 @@ export class StudyCollector {
     );
   }
 
+  /** @param start the case in the same position with the first values */
   private link(
     point: PointName,
+    start: PointName,
     all: PointName[],
   ): Pick<StudyPoint, "reference" | "withoutFaults"> {
     const peers = all.filter(({ scenario }) => scenario === point.scenario);
     const sameCase = peers.filter((each) => each.case === point.case);
     const varied = sameCase.filter(({ baseline }) => !baseline);
-    const reference = varied.length > 1 ? varied[0]! : peers.find(({ baseline }) => !baseline)!;
+    const usual = varied.length > 1 ? varied[0]! : peers.find(({ baseline }) => !baseline)!;
+    // A varied system changes the name of its case.
+    const reference = this.locate(start) < this.locate(varied[0]!) ? start : usual;
     const baseline = sameCase.find(
       (each) => each.baseline && this.locate(each) === this.locate(point),
     );

@@ -1,6 +1,8 @@
 /** Lists what went wrong in one case under names without numbers, so that seeds can be counted. */
 
 import type { CaseFacts, LossKind } from "../facts/case-facts.ts";
+import { getCheckLabel } from "../lead.ts";
+import { isHigherBetter } from "../metrics/metric-labels.ts";
 import { describeSlowdown } from "../outcome/availability.ts";
 import { type CaseFindings, findEarlyStop } from "../outcome/case-outcome.ts";
 import { groupFailures, lossWordings } from "../outcome/fact-text.ts";
@@ -65,6 +67,26 @@ export function listFindings(
       if (index < 0) add({ name: topicNames[topic], topic, tone });
       else if (topic === "staleness") findings[index] = { ...findings[index]!, tone };
     }
+  }
+  for (const check of result.properties) {
+    if (check.kind !== "figure" || check.verdict !== "broken" || check.expected !== "holds")
+      continue;
+    const metric = [check.metric, check.metric?.replaceAll("-", "_")].find(
+      (name) => name && result.measures[name],
+    );
+    add({
+      name: `target "${getCheckLabel(check)}" missed`,
+      topic: "other",
+      tone: "degraded",
+      ...(metric && {
+        metric,
+        amount: {
+          ...result.measures[metric]!,
+          ...(listLowerBounds(facts).includes(metric) && { isLowerBound: true as const }),
+        },
+      }),
+      ...(metric && isHigherBetter(metric) && { isShortfall: true }),
+    });
   }
   if (facts.failsCapacity)
     add({ name: "the table cannot sustain the load", topic: "availability", tone: "bad" });

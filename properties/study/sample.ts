@@ -18,12 +18,15 @@ export function sampleCases(result: RunResult): CaseSample[] {
     const isFile = each.properties.some(({ expectation }) => expectation);
     const isControl = !isFile && index !== result.lead?.cases?.[0] && isControlRun(result, each);
     const facts = getCaseFacts(each);
+    const sample = sampleCase(
+      failsCapacity && index === 0 ? { ...each, facts: { failsCapacity: "now", ...facts } } : each,
+    );
+    const cost = result.cases.length === 1 ? result.capacity?.monthlyCost : undefined;
     return {
-      ...sampleCase(
-        failsCapacity && index === 0
-          ? { ...each, facts: { failsCapacity: "now", ...facts } }
-          : each,
-      ),
+      ...sample,
+      ...(cost !== undefined && {
+        metrics: { ...sample.metrics, monthlyCost: { value: cost, unit: "$" } },
+      }),
       ...(label !== each.name && { label }),
       ...(isControl && { isControl }),
       ...(!isFile && { keyMetrics: listScenarioMetrics(result) }),

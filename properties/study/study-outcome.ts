@@ -4,11 +4,14 @@ import { isHigherBetter } from "../metrics/metric-labels.ts";
 import { countOf, countText, measureText } from "../number-text.ts";
 import { capitalize } from "../outcome/findings.ts";
 import { topicNames } from "./findings.ts";
-import type { FindingCount, Study, StudyPoint } from "./study-types.ts";
-import { formatPointName, isOnlyLatency } from "./study-wording.ts";
+import type { FindingCount, SampleFinding, Study, StudyPoint } from "./study-types.ts";
+import { formatPointName, isOnlyLatency, isSameFinding } from "./study-wording.ts";
 
 export const toneOrder = ["bad", "unknown", "degraded", "good"];
 const topicOrder = Object.keys(topicNames);
+
+export const getSeverity = ({ amount, isShortfall }: SampleFinding): number =>
+  (amount?.value ?? 0) * (isShortfall ? -1 : 1);
 
 /** Among findings that are equally serious, those that the scenario asks about come first. */
 export function rankFindings(keyMetrics: readonly string[] = []) {
@@ -23,7 +26,7 @@ export function rankFindings(keyMetrics: readonly string[] = []) {
   return (one: FindingCount, other: FindingCount): number =>
     rank(one) - rank(other) ||
     getUnit(other) - getUnit(one) ||
-    (other.amount?.value ?? 0) - (one.amount?.value ?? 0) ||
+    getSeverity(other) - getSeverity(one) ||
     other.runs - one.runs ||
     Number(one.name > other.name) - Number(one.name < other.name);
 }
@@ -56,6 +59,16 @@ export function summarizeOutcome(
   const found = [...new Set(findings.flatMap(({ metric }) => metric ?? []))];
   const asked = found.filter((name) => keyMetrics.includes(name));
   const first = [asked, keyMetrics, found].flatMap((names) => names.slice(0, 1));
+  const [main] = findings;
+  const point = subjects.find((each) => each.findings?.includes(main!)) ?? subjects[0]!;
+  // A missed target adds nothing to a finding about the same metric.
+  const second = point.findings?.find(
+    ({ name, topic, metric }) =>
+      name !== main!.name && !(topic === "other" && metric && metric === main!.metric),
+  );
+  if (second?.metric) first.push(second.metric);
+  const costs = new Set(subjects.flatMap(({ metrics }) => metrics.monthlyCost?.p50 ?? []));
+  if (costs.size > 1) first.splice(1, 0, "monthlyCost");
   // Without an outage, the longest pause between writes is only their latency.
   const isRelevant = (name: string) =>
     all.some(
@@ -67,32 +80,33 @@ export function summarizeOutcome(
   const leadMetrics = [...new Set([...first, ...others, ...usualMetrics])].filter(
     (name) => name !== "ninesPerMonth" && isRelevant(name),
   );
-  const [main] = findings;
   if (main === undefined) {
     const [name = ""] = leadMetrics;
-    const [point] = sortByWorst(subjects, name);
+    const [worst] = sortByWorst(subjects, name);
+    const only =
+      all.every(({ values }) => JSON.stringify(values) === JSON.stringify(point.values)) &&
+      formatPointName(point, [point]);
     const seeds = countOf(Math.min(...subjects.map(({ runs }) => runs)), "seed");
     const scope = subjects.length < all.length ? ", apart from the control cases" : "";
     return {
-      outcome: { tone: "good", label: `No problem found on ${seeds}${scope}` },
+      outcome: {
+        tone: "good",
+        label: `No problem found on ${seeds}${scope}${only ? `. Case: ${only}` : ""}`,
+      },
       leadMetrics,
-      ...(point && {
-        worst: { point: points.indexOf(point), seed: point.metrics[name]!.worstSeed },
+      ...(worst && {
+        worst: { point: points.indexOf(worst), seed: worst.metrics[name]!.worstSeed },
       }),
     };
   }
-  const point = subjects.find((each) => each.findings?.includes(main))!;
-  const second = point.findings!.find(({ name }) => name !== main.name);
   const baseline = points[point.withoutFaults ?? -1];
-  const usual = baseline?.findings?.find(({ name, topic, metric }) =>
-    topic === "outage" && metric ? metric === main.metric : name === main.name,
-  );
+  const usual = baseline?.findings?.find((each) => isSameFinding(each, main));
   const clauses = [
     `${main.name} ${describeCount(main, point)}${baseline ? `, and ${describeCount(usual, baseline)} without faults` : ""}`,
     ...(second ? [`${second.name} ${describeCount(second, point)}`] : []),
   ];
   const name = formatPointName(point, all);
-  const scope = all.length > 1 ? `. ${subjects.length > 1 ? "Worst case" : "Case"}: ${name}` : "";
+  const scope = name ? `. ${subjects.length > 1 ? "Worst case" : "Case"}: ${name}` : "";
   return {
     outcome: { tone: main.tone, label: capitalize(clauses.join("; ")) + scope },
     leadMetrics,
@@ -113,6 +127,11 @@ function describeCount(finding: FindingCount | undefined, point: StudyPoint): st
   const { runs = 0, amount } = finding ?? {};
   const seeds = `on ${countText(runs)} of ${countOf(point.runs, "seed")}`;
   if (amount === undefined) return seeds;
-  const [exact, open] = runs > 1 ? ["at most ", "worst: at least "] : ["", "at least "];
+  const extreme = finding?.isShortfall
+    ? "as low as "
+    : finding?.topic === "other"
+      ? "up to "
+      : "at most ";
+  const [exact, open] = runs > 1 ? [extreme, "worst: at least "] : ["", "at least "];
   return `${seeds} (${amount.isLowerBound ? open : exact}${measureText(amount)})`;
 }

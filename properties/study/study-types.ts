@@ -24,11 +24,13 @@ export interface SampleFinding {
   readonly topic: Topic;
   readonly tone: Exclude<OutcomeTone, "good">;
   readonly amount?: SampleMeasure;
+  /** The lowest amount is the worst. */
+  readonly isShortfall?: true;
   /** The metric that shows the finding. */
   readonly metric?: string;
 }
 
-/** A finding over all seeds. `amount` is the largest amount, and `min` the smallest. */
+/** A finding over all seeds. `amount` is the worst amount, and `min` the smallest. */
 export interface FindingCount extends SampleFinding {
   readonly runs: number;
   readonly min: number;

@@ -1,19 +1,47 @@
 /** The wording of a study's figures, which the terminal and the page share. */
 
-import { findMetricRecord, formatMetric } from "../metrics/metric-labels.ts";
+import { findMetricRecord, formatMetric, getMetricLabel } from "../metrics/metric-labels.ts";
 import { countOf, countText, plainText, trimZeros } from "../number-text.ts";
-import type { MeanEstimate, Statistic, StudyPoint } from "./study-types.ts";
+import type { MeanEstimate, SampleFinding, Statistic, Study, StudyPoint } from "./study-types.ts";
 
-/** Names a point by its values, and by its scenario and case if the points differ in them. */
-export const formatPointName = (point: StudyPoint, points: readonly StudyPoint[]): string =>
+/** Names the scenario and case of a point, unless its values identify it among the points. */
+export const formatCaseName = (point: StudyPoint, points: readonly StudyPoint[]): string =>
   [
     points.some(({ scenario }) => scenario !== point.scenario) && point.scenario,
-    points.some((each) => each.scenario === point.scenario && each.case !== point.case) &&
+    points.some(
+      ({ scenario, case: name, values }) =>
+        scenario === point.scenario &&
+        name !== point.case &&
+        Object.keys(values).every((key) => values[key] === point.values[key]),
+    ) &&
       (point.label ?? point.case),
-    ...Object.entries(point.values).map(([name, value]) => `${name}=${value}`),
   ]
     .filter(Boolean)
     .join(", ");
+
+export const formatPointName = (point: StudyPoint, points: readonly StudyPoint[]): string =>
+  [formatCaseName(point, points), ...Object.entries(point.values).map((each) => each.join("="))]
+    .filter(Boolean)
+    .join(", ");
+
+/** Omits each metric that has the meaning and the values of an earlier one. */
+export function omitRepeatedMetrics(names: readonly string[], points: readonly StudyPoint[]) {
+  // These two differ only if a request is served after the deadline.
+  const labels = names.map((name) =>
+    getMetricLabel(name === "availability" ? "requestsServed" : name),
+  );
+  return names.filter((name, index) => {
+    const first = labels.indexOf(labels[index]!);
+    const differs = ({ metrics: { [name]: own, [names[first]!]: other } }: StudyPoint) =>
+      own && (["min", "p50", "max"] as const).some((key) => own[key] !== other?.[key]);
+    return first === index || points.some(differs);
+  });
+}
+
+/** An outage has a narrower name where it affected only some keys. */
+export const isSameFinding = ({ name, topic, metric }: SampleFinding, other: SampleFinding) =>
+  name === other.name ||
+  (topic === "outage" && other.topic === topic && !!metric && metric === other.metric);
 
 /** True if the value of an outage metric is only the latency of a write. */
 export function isOnlyLatency(point: StudyPoint, name: string, statistic: Statistic): boolean {
@@ -51,18 +79,68 @@ export function formatDifference(
   return low <= 0 && high >= 0 ? `${isBrief ? "" : `${text}, `}within noise` : text;
 }
 
-/** Says which points meet a file's `expect` on every seed, and which do not. */
-export function describeExpectations(points: readonly StudyPoint[]): readonly string[] {
-  const all = points.filter(({ expectation, baseline }) => expectation && !baseline);
-  const describe = ({ expectation, runs }: StudyPoint): string =>
-    `met on ${countText(expectation!.holds)} of ${countOf(runs, "seed")}${expectation!.unknown > 0 ? `, unknown on ${countText(expectation!.unknown)}` : ""}`;
-  if (points.filter(({ baseline }) => !baseline).length === 1) return all.map(describe);
-  const met = all.filter(({ expectation, runs }) => expectation!.holds === runs);
-  const others = all
-    .filter((each) => !met.includes(each))
-    .sort((one, other) => other.expectation!.holds - one.expectation!.holds)
-    .map((each) => `${formatPointName(each, points)}: ${describe(each)}`);
-  const names = met.map((each) => formatPointName(each, points)).join("; ");
-  const summary = `met on every seed in ${met.length} of ${countOf(all.length, "case")}${names && `: ${names}`}`;
-  return all.length === 0 ? [] : [summary, others.join("; ")].filter(Boolean);
+/**
+ * Says for each case which values meet a file's `expect` or, without one, avoid the main finding.
+ *
+ * @param limit the maximum length of each list
+ */
+export function describeAnswer({ points, vary, worst }: Study, limit: number) {
+  const all = points.filter(({ baseline }) => !baseline);
+  const varied = Object.keys(vary);
+  const combine = (parts: string[]) =>
+    parts.length > 1 ? `[${parts.join(", ")}]` : parts.join("");
+  const getValues = ({ values }: StudyPoint) => combine(varied.map((name) => values[name]!));
+  const abbreviate = (items: string[]) =>
+    items.length > limit
+      ? [...items.slice(0, limit), `and ${items.length - limit} more in runs.csv`]
+      : items;
+  const list = (some: StudyPoint[], getNote: (point: StudyPoint) => string = () => "") =>
+    abbreviate(some.map((each) => getValues(each) + getNote(each))).join(", ");
+  const byCase = (some: StudyPoint[], describe: (group: StudyPoint[]) => string): string[] => {
+    const names = some.map((each) => formatCaseName(each, all));
+    const cases = new Map<string, string[]>();
+    for (const name of new Set(names)) {
+      const text = describe(some.filter((_, index) => names[index] === name));
+      cases.set(text, [...(cases.get(text) ?? []), name]);
+    }
+    return abbreviate(
+      [...cases].map(([text, same]) =>
+        [abbreviate(same).join("; "), text].filter(Boolean).join(": "),
+      ),
+    );
+  };
+  const withValues = `with ${combine(varied)} =`;
+  const expected = all.filter(({ expectation }) => expectation);
+  if (expected.length > 0) {
+    const lines = byCase(expected, (group) => {
+      if (varied.length === 0) return countMet(group[0]!);
+      const met = group.filter(({ expectation, runs }) => expectation!.holds === runs);
+      const others = list(
+        group.filter((each) => !met.includes(each)),
+        (each) => ` (${countMet(each)})`,
+      );
+      if (met.length === 0) return `no value meets it on every seed: ${others}`;
+      return `met on every seed ${withValues} ${list(met)}${others && `, but not ${others}`}`;
+    });
+    return { title: "expect:", lines };
+  }
+  const main = points[worst?.point ?? -1]?.findings?.[0];
+  if (!main || main.tone === "unknown" || varied.length === 0) return undefined;
+  const lines = byCase(
+    all.filter(({ isControl }) => !isControl),
+    (group) => {
+      const free = group.filter(({ findings = [] }) =>
+        findings.every((each) => !isSameFinding(each, main) && each.tone !== "unknown"),
+      );
+      if (free.length === 0) return `no value was shown to avoid "${main.name}" on every seed`;
+      const values = list(free, ({ findings: [other] = [] }) =>
+        other ? ` (but ${other.name})` : "",
+      );
+      return `"${main.name}" is avoided on every seed ${withValues} ${values}`;
+    },
+  );
+  return { title: "values:", lines };
 }
+
+const countMet = ({ expectation, runs }: StudyPoint): string =>
+  `met on ${countText(expectation!.holds)} of ${countOf(runs, "seed")}${expectation!.unknown > 0 ? `, unknown on ${countText(expectation!.unknown)}` : ""}`;

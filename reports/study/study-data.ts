@@ -8,7 +8,11 @@ import type {
   Study,
   StudyPoint,
 } from "../../properties/study/study-types.ts";
-import { formatStatistic } from "../../properties/study/study-wording.ts";
+import {
+  formatCaseName,
+  formatStatistic,
+  omitRepeatedMetrics,
+} from "../../properties/study/study-wording.ts";
 import type { ChartRun, Spread, StudyData } from "../browser/study-protocol.ts";
 
 const limits = { points: 400, runs: 2_000, values: 40_000 };
@@ -33,12 +37,16 @@ export function selectStudyData(study: Study, formatReplay: FormatReplay) {
   const stale = staleMetrics.find((name) => points.some(({ metrics }) => metrics[name]?.max));
   const tradeOff = stale === undefined ? [] : [stale, ...costMetrics.filter(isMeasured)];
   const others = points.flatMap(({ metrics }) => Object.keys(metrics));
+  const names = [...new Set([...study.leadMetrics, ...tradeOff, ...others])];
+  const distinct = [...omitRepeatedMetrics(names, points), ...tradeOff];
   // Scenarios can report one name in different units, which must not share an axis.
-  const measured = [...new Set([...study.leadMetrics, ...tradeOff, ...others])].flatMap((name) =>
-    [...new Set(points.flatMap(({ metrics }) => metrics[name]?.unit ?? []))].map(
-      (unit) => [name, unit] as const,
-    ),
-  );
+  const measured = names
+    .filter((name) => distinct.includes(name))
+    .flatMap((name) =>
+      [...new Set(points.flatMap(({ metrics }) => metrics[name]?.unit ?? []))].map(
+        (unit) => [name, unit] as const,
+      ),
+    );
   const size = points.reduce((sum, { runs }) => sum + Math.min(runs, runsPerPoint) + spreadSize, 0);
   const metrics = measured
     .filter(([name], index) => index < limits.values / size || tradeOff.includes(name))
@@ -59,7 +67,8 @@ export function selectStudyData(study: Study, formatReplay: FormatReplay) {
   const formatLabel = (point: StudyPoint, omittedValues: number): string =>
     [
       hasScenarios && point.scenario,
-      (hasCases || vary.length === 0) && (point.label ?? point.case),
+      ((hasCases && formatCaseName(point, points) !== "") || vary.length === 0) &&
+        (point.label ?? point.case),
       ...vary.slice(omittedValues).map(([name]) => `${name}=${point.values[name]}`),
       point.isControl && "control run",
       point.baseline ? "no faults" : hasBaseline && "with faults",

@@ -166,7 +166,7 @@ function renderFailure(failure: FailureKind, index: number, rows: SweepView["sce
   };
   const id = `replay-${index + 1}`;
   return markup`<article class="failure ${tone}"><h3>${renderVerdictBadge(tone, resultLabels[result])} ${!isSingleScenario && `${scenario}: `}${formatCheckName(failure)}</h3>
-<p>Occurred in ${countOf(runs, "run")} (lowest seed: ${link(smallestSeed)}). The earliest failure was on seed ${link(soonest.seed)}${result !== "crash" && `, at ${instantText(soonest.at)}`}: ${soonest.reason}</p>
+<p>Occurred in ${countOf(runs, "run")} (lowest seed: ${link(smallestSeed)}). The earliest failure was on seed ${link(soonest.seed)}${result !== "crash" && !soonest.isMetric && `, at ${instantText(soonest.at)}`}: ${soonest.reason}</p>
 <p class="replay"><code id="${id}">${soonest.replay}</code><button type="button" data-copy="${id}" hidden>Copy</button></p>${shrunk && renderShrunkRun(shrunk)}</article>
 `;
 }

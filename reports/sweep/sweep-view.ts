@@ -71,6 +71,8 @@ export interface FailureKind extends FailedCheck {
     readonly seed: number;
     /** Simulated time in µs. */
     readonly at: number;
+    /** A metric describes the whole run, so `at` is not shown. */
+    readonly isMetric?: true;
     readonly reason: string;
     readonly replay: string;
   };

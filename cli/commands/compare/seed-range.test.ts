@@ -53,6 +53,7 @@ test("many systems and unmet expectations fit into 40 lines [long]", async (t) =
   const { compare } = prepareFile(t, `systems: [${systems}]\n${crash}\n${expect}`);
   const { out, code } = await compare("--seeds 1..2");
   t.is(code, 1);
+  t.regex(out, /^verdict: broken — dynamodb did not meet ".+" on seed 1$/m);
   t.true(out.trimEnd().split("\n").length <= 40, out);
   t.regex(out, /--verbose shows \d+ more notes/);
 });

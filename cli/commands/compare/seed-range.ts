@@ -1,6 +1,7 @@
 import { comparedMetrics } from "../../../properties/metrics/metric-labels.ts";
 import { countOf } from "../../../properties/number-text.ts";
 import type { FormatReplay } from "../../../properties/study/study-types.ts";
+import { omitRepeatedMetrics } from "../../../properties/study/study-wording.ts";
 import { describeSeedResults, describeSetup } from "../../../reports/comparison/column-text.ts";
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { renderStudyPage } from "../../../reports/study/study-page.ts";
@@ -75,7 +76,17 @@ export async function compareSeeds(
   const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
   const { verbose } = flags;
   const notes = describeSeedResults(results, verbose);
-  const metrics = verbose && [...new Set([...study.leadMetrics, ...comparedMetrics])];
+  const metrics =
+    verbose &&
+    omitRepeatedMetrics([...new Set([...study.leadMetrics, ...comparedMetrics])], points);
+  const [reason = emptyReason] = results.systems.flatMap(
+    ({ name, violation, expectations = [] }) => [
+      ...(violation ? [`${name} violated a guarantee on seed ${violation.seed}`] : []),
+      ...expectations
+        .filter((each) => each.verdict === "broken" && verdict === "broken")
+        .map(({ label, seed }) => `${name} did not meet "${label}" on seed ${seed}`),
+    ],
+  );
   const wrap = (text: string): string => renderParagraph(text, width);
   const renderText = (shown: number): string => {
     const omitted = shown < notes.length ? `${countOf(notes.length - shown, "more note")}, ` : "";
@@ -91,7 +102,7 @@ export async function compareSeeds(
           ),
       folder === undefined ? "" : `report: ${displayPath(io, `${folder}/report.html`)}\n`,
       renderStudyOutcome(study, paint, width),
-      `verdict: ${paint.verdict[verdict](verdict)}${emptyReason ? ` — ${emptyReason}` : ""}\n`,
+      `verdict: ${paint.verdict[verdict](verdict)}${reason ? ` — ${printable(reason)}` : ""}\n`,
       `replay: ${printable(command)}\n`,
     ].join("");
     const fits = verbose || shown <= 1 || text.split("\n").length <= maxLines + 1;

@@ -65,7 +65,7 @@ function createCampaignFormatter(io: Io, request: RunRequest): SweepFormatter {
     renderHeader: () => renderRunHeader(request, paint, width),
     renderFindings(report) {
       const { study, summary } = report;
-      if (study !== undefined && !verbose) return renderCheckSummary(summary, width);
+      if (study !== undefined && !verbose) return renderCheckSummary(summary, report.lines, width);
       const { rows, evidence } = summarizeCampaign(report);
       return `${renderCheckTable(rows, paint, width)}\n${renderFields(describeSearchEvidence(evidence, false), width)}`;
     },

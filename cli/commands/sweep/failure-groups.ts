@@ -32,6 +32,7 @@ interface FailureExample {
   readonly variant?: Variant;
   /** Simulated time in microseconds. */
   readonly at: number;
+  readonly isMetric?: true;
   readonly reason: string;
   readonly replay: string;
   /** The faults that guided search chose for this run. */
@@ -83,13 +84,14 @@ export function listRunFailures({ broken, unknown, crash }: SeedLine): readonly 
 function withFailure(
   group: FailureGroup | undefined,
   { scenario, seed, variant, faults, broken }: SeedLine,
-  { kind, case: caseName, property, label, reason, at }: KindedFailure,
+  { kind, case: caseName, property, label, reason, at, isMetric }: KindedFailure,
   plan: SweepPlan,
 ): FailureGroup {
   const previousShortest = group?.shortest;
   const example = {
     seed,
     at,
+    ...(isMetric && { isMetric }),
     reason,
     replay: formatReproCommand({ scenario, seed, variant }, plan),
     ...(variant && { variant }),

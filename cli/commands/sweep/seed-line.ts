@@ -79,6 +79,8 @@ export interface Failure extends CaseProperty {
   readonly reason: string;
   /** The simulated time of the failure in microseconds, or else the end of the run. */
   readonly at: number;
+  /** The check limits a metric of the whole run, so `at` has no meaning for the reader. */
+  readonly isMetric?: true;
 }
 
 /** @param reached the run's coverage features, if coverage was requested */
@@ -140,7 +142,14 @@ const selectProperties =
         .map((check) => {
           const { name: property, reason, at = virtualTime } = check;
           const label = getCheckLabel(check, lead);
-          return { case: name, property, ...(label !== property && { label }), reason, at };
+          return {
+            case: name,
+            property,
+            ...(label !== property && { label }),
+            reason,
+            at,
+            ...(check.kind === "figure" && { isMetric: true as const }),
+          };
         }),
     );
 

@@ -55,9 +55,11 @@ export function createSweepFormatter(io: Io, request: SweepRequest): SweepFormat
   const isBrief = hasBriefOutput(request);
   return {
     renderHeader: () => renderHeader(io, request, paint),
-    renderFindings({ summary }) {
+    renderFindings({ summary, lines }) {
       return [
-        isBrief ? renderCheckSummary(summary, width) : renderScenarioTable(summary, paint, width),
+        isBrief
+          ? renderCheckSummary(summary, lines, width)
+          : renderScenarioTable(summary, paint, width),
         renderFailureGroups(summary, paint, isBrief),
         summary.coverage ? formatCoverage(summary.coverage, summary.runs, width) : "",
       ].join("");
@@ -77,7 +79,7 @@ export const hasBriefOutput = ({ plan, requested, flags }: SweepRequest): boolea
 
 function renderHeader(
   io: Io,
-  { plan, jobs, redis, isOpenEnded, flags }: SweepRequest,
+  { plan, jobs, redis, isOpenEnded, flags, requested }: SweepRequest,
   paint: Paint,
 ): string {
   const { scenarios, seeds, manner: sharedOptions, shard } = plan;
@@ -89,8 +91,10 @@ function renderHeader(
     for: length,
     mainOnly,
   } = sharedOptions;
+  const question = requested.length === 1 && !requested[0]!.generate && requested[0]!.question;
   const lines: readonly Field[] = [
     ["scenarios", scenarios.join(", ")],
+    ...(question ? [["question", question] as const] : []),
     [
       "seeds",
       isOpenEnded

@@ -45,7 +45,11 @@ export function createNewFailureRenderer(paint: Paint): (line: SeedLine, replay:
 }
 
 /** Counts the passed checks in one line, and names the checks that never ran. */
-export function renderCheckSummary(summary: Summary, width: number): string {
+export function renderCheckSummary(
+  summary: Summary,
+  seeds: readonly SeedLine[],
+  width: number,
+): string {
   const { evidence, groups, idle, runs } = summary;
   if (evidence === undefined) return "";
   const ran = new Set(evidence.checks.map(({ name }) => name));
@@ -54,9 +58,17 @@ export function renderCheckSummary(summary: Summary, width: number): string {
   const unchecked = new Set(
     evidence.skipped.map(({ name }) => name).filter((name) => !ran.has(name)),
   );
+  // Naming the original scenario's predictions here would suggest that a guarantee went unchecked.
+  let dropped = 0;
+  for (const { name, cause } of seeds[0]?.evidence?.skipped ?? [])
+    if (cause === "modified-scenario" && unchecked.delete(name)) dropped += 1;
+  const note = dropped > 0 ? `; ${dropped} skipped because the scenario was modified` : "";
   const faults = `${countOf(evidence.faults, "fault")} in ${countOf(runs, "run")}`;
   const lines: Field[] = [
-    ["checks", `${countText(passed.length)} as expected, with ${faults}; --verbose lists them`],
+    [
+      "checks",
+      `${countText(passed.length)} as expected, with ${faults}${note}; --verbose lists them`,
+    ],
   ];
   if (unchecked.size > 0) lines.push(["never checked", [...unchecked].join(", ")]);
   return renderFields(lines, width);
@@ -120,7 +132,8 @@ function renderGroup(
   const verdict = kind === "unknown" ? "unknown" : "broken";
   const caseSuffix = group.case === "" ? "" : ` (${group.case})`;
   const more = runs > seeds.length ? ", …" : "";
-  const failureTime = kind === "crash" ? "" : `, at ${instantText(shortest.at)}`;
+  const failureTime =
+    kind === "crash" || shortest.isMetric ? "" : `, at ${instantText(shortest.at)}`;
   return [
     `\n${paint.verdict[verdict](`${verdictSymbols[verdict]} ${kind}`)} ${paint.bold(printable(`${scenario}: ${label ?? property}`))}${printable(caseSuffix)}\n`,
     // `shrink --property` takes the name.
@@ -129,7 +142,7 @@ function renderGroup(
     group.follows === undefined
       ? ""
       : `  probably a consequence: ${printable(group.follows)} failed first\n`,
-    `  shortest: seed ${shortest.seed}${failureTime}: ${printable(shortest.reason)}\n`,
+    `  ${shortest.isMetric ? "example" : "shortest"}: seed ${shortest.seed}${failureTime}: ${printable(shortest.reason)}\n`,
     `  replay: ${printable(shortest.replay)}\n`,
   ].join("");
 }

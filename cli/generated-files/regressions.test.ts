@@ -4,9 +4,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
 import { parse } from "yaml";
 import { createTestCli } from "../commands.test-helper.ts";
-import { checkFile } from "./check-file.test-helper.ts";
+import { checkFile, oracleNames } from "./check-file.test-helper.ts";
 import { type FileRun, runFile } from "./file-run.test-helper.ts";
+import { rerunOracles } from "./rerun-oracles.test-helper.ts";
 
+const singleRunOracles = oracleNames.filter((name) => !(name in rerunOracles));
 const folder = new URL("regressions/", import.meta.url);
 
 for (const name of readdirSync(folder)) {
@@ -15,7 +17,8 @@ for (const name of readdirSync(folder)) {
     // The defects were found with these values. A newer file can set them to `random`.
     file.topology = { timerPhases: "fixed", placement: "fixed", ...file.topology };
     const seed = Number(name.split(".")[1]);
-    t.deepEqual(await checkFile(createTestCli(t), file, seed), { failures: [] });
+    const oracles = name.startsWith("attributes") ? ["key-effect"] : singleRunOracles;
+    t.deepEqual(await checkFile(createTestCli(t), file, seed, oracles), { failures: [] });
   });
 }
 

@@ -67,16 +67,18 @@ test("each message of a write is caused by an earlier message", (t) => {
 });
 
 test("the copies of the item match the writes that are shown", (t) => {
-  const [before, again] = [crash.steps[0]!, crash.steps.at(-1)!].map(
+  const topology = { ...leaderCrash.topology, timerPhases: "fixed" } as const;
+  const film = filmOf({ ...leaderCrash, topology });
+  const [before, again] = [film.steps[0]!, film.steps.at(-1)!].map(
     ({ text }) => / writes (\d+) to key-5,/.exec(text)?.[1],
   );
   const last = (role: string, at: number) =>
-    crash.copies.findLast((copy) => copy.role === role && copy.at <= at)?.text;
+    film.copies.findLast((copy) => copy.role === role && copy.at <= at)?.text;
   for (const role of ["storage-a", "storage-b", "storage-c"]) {
-    t.is(last(role, crash.steps[0]!.until), before, role);
+    t.is(last(role, film.steps[0]!.until), before, role);
   }
-  t.is(last("storage-c", crash.steps.at(-1)!.until), again);
-  t.is(last("storage-a", crash.steps.at(-1)!.until), before, "it is down");
+  t.is(last("storage-c", film.steps.at(-1)!.until), again);
+  t.is(last("storage-a", film.steps.at(-1)!.until), before, "it is down");
 });
 
 test("a zone outage produces a deterministic animation [long]", (t) => {

@@ -30,7 +30,8 @@ test("a small table has three replicas among spare nodes, and a description", as
 });
 
 test("the cluster follows a failover and the replacement of a replica [long]", async (t) => {
-  const view = await run(createFile("faults: [{at: 1s, crash: leader}]", "12s"));
+  const lines = "topology: {placement: fixed}\nfaults: [{at: 1s, crash: leader}]";
+  const view = await run(createFile(lines, "12s"));
   t.deepEqual(findHolders(view, 1.5, "P1 leader"), []);
   t.regex(findHolders(view, 4, "P1 leader").join(), /^[bc]-1$/);
   const [, added] = /storage-(a-\d) replaced storage-a-1 as a replica of P1/.exec(view.html.notes)!;

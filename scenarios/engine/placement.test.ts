@@ -91,3 +91,21 @@ workload: { rate: 20/s, keys: 20, items: 20, requests: { put: 1, scan: 1 } }`,
     }
   });
 }
+
+test("a file is accepted if its faults take effect with the fixed placement [long]", async (t) => {
+  const text = `systems: [dynamodb]
+table: { partitions: 4 }
+workload: { rate: 10/s }
+duration: 4s
+faults: [{ at: 1s, torn-write: "leader:key-0" }, { at: 2s, crash: "leader:KEY", for: 1s }]`;
+  const isAccepted = (file: string) => parseScenario(file).then(Boolean, () => false);
+  let rescued = 0;
+  for (let key = 1; key <= 12; key += 1) {
+    const file = text.replace("KEY", `key-${key}`);
+    const withFixed = await isAccepted(`${file}\ntopology: { placement: fixed }`);
+    const withRandom = await isAccepted(`${file}\ntopology: { placement: random }`);
+    t.is(await isAccepted(file), withFixed || withRandom);
+    if (withFixed && !withRandom) rescued += 1;
+  }
+  t.true(rescued > 0);
+});

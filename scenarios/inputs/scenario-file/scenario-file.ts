@@ -159,8 +159,18 @@ export async function parseScenarioFile(
   const assembled = cases.map((each, index) =>
     assembleCase(built, each, faults, fields.workload ?? systems[index]!.file.entry),
   );
-  const faultNotes = checkFaultEffects(faults, assembled, built.seeds.first);
-  return { scenario: built, notes: [...notes, ...faultNotes] };
+  try {
+    const faultNotes = checkFaultEffects(faults, assembled, built.seeds.first);
+    return { scenario: built, notes: [...notes, ...faultNotes] };
+  } catch (error) {
+    // A role such as `leader` can be another machine with the seed's placement.
+    if (Object(fields.topology?.value).placement !== undefined) throw error;
+    const pins = { "topology.placement": "fixed", "topology.timerPhases": "fixed", ...edits };
+    const fixed = await parseScenarioFile(text, options, pins).catch(() => Promise.reject(error));
+    const describe = () => "placement and timerPhases are fixed, or a fault would have no effect";
+    const note = { position: fields.faults!.describe("", "key"), describe };
+    return { scenario: { ...fixed.scenario, file: built.file! }, notes: [...fixed.notes, note] };
+  }
 }
 
 async function configureRunnable(

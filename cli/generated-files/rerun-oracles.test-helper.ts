@@ -138,13 +138,13 @@ async function* checkStudy({ file, seed, cases, rerun }: FileRun): Complaints {
     ([name, [value]]) => `--vary=${name}=${JSON.stringify(value)}`,
   );
   const runStudy = (base: FileData) => {
-    const changed = { ...base, workload: { ...base.workload, rate: "7/s" } };
+    const changed = base === file ? file : { ...base, workload: { ...base.workload, rate: "7/s" } };
     return pickBySeed([true, false], seed + 1)
       ? rerun("run", { ...changed, vary }, "--json")
       : rerun("run", changed, "--json", ...flags);
   };
   const first = await runStudy(removePath(file, last));
-  // Another key may need the removed one.
+  // Another key may need the removed one, and a fault may need the original rate.
   const { code, out, err } = first.code === 254 ? await runStudy(file) : first;
   if (code > 2) return yield `exit code ${code}: ${flags.join(" ")} ${err}`;
   const points: readonly StudyPoint[] = JSON.parse(out).points;

@@ -221,11 +221,11 @@ test("a cost that depends on the values is shown, and a repeated metric is not",
       metrics: {
         requestsServed: share,
         availability: share,
-        monthlyCost: { value: Number(v), unit: "$" },
+        firstMonthCost: { value: Number(v), unit: "$" },
       },
     })),
   );
-  t.regex(text, /monthly cost, by v/);
+  t.regex(text, /first month cost, by v/);
   t.notRegex(text, /served overall/);
 });
 

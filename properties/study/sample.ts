@@ -25,7 +25,7 @@ export function sampleCases(result: RunResult): CaseSample[] {
     return {
       ...sample,
       ...(cost !== undefined && {
-        metrics: { ...sample.metrics, monthlyCost: { value: cost, unit: "$" } },
+        metrics: { ...sample.metrics, firstMonthCost: { value: cost, unit: "$" } },
       }),
       ...(label !== each.name && { label }),
       ...(isControl && { isControl }),

@@ -67,8 +67,8 @@ export function summarizeOutcome(
       name !== main!.name && !(topic === "other" && metric && metric === main!.metric),
   );
   if (second?.metric) first.push(second.metric);
-  const costs = new Set(subjects.flatMap(({ metrics }) => metrics.monthlyCost?.p50 ?? []));
-  if (costs.size > 1) first.splice(1, 0, "monthlyCost");
+  const costs = new Set(subjects.flatMap(({ metrics }) => metrics.firstMonthCost?.p50 ?? []));
+  if (costs.size > 1) first.splice(1, 0, "firstMonthCost");
   // Without an outage, the longest pause between writes is only their latency.
   const isRelevant = (name: string) =>
     all.some(

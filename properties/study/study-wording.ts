@@ -120,7 +120,11 @@ export function describeAnswer({ points, vary, worst }: Study, limit: number) {
         (each) => ` (${countMet(each)})`,
       );
       if (met.length === 0) return `no value meets it on every seed: ${others}`;
-      return `met on every seed ${withValues} ${list(met)}${others && `, but not ${others}`}`;
+      const values = list(met, ({ findings = [] }) => {
+        const serious = findings.find(({ tone }) => tone === "bad");
+        return serious ? ` (but ${serious.name})` : "";
+      });
+      return `met on every seed ${withValues} ${values}${others && `, but not ${others}`}`;
     });
     return { title: "expect:", lines };
   }

@@ -1,4 +1,5 @@
-import { resolve } from "node:path";
+import { mkdirSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { countText } from "../../../properties/number-text.ts";
 import {
   type CommandFactory,
@@ -59,7 +60,9 @@ export const mergeCommand: CommandFactory = (io, done) =>
       const merged = mergeResults(shards);
       if (flags.out !== undefined) {
         try {
-          writeResults(resolve(io.directory, flags.out), merged);
+          const path = resolve(io.directory, flags.out);
+          mkdirSync(dirname(path), { recursive: true });
+          writeResults(path, merged);
         } catch (error) {
           throw new UsageError(`cannot write ${flags.out}: ${describeSystemError(error)}`);
         }

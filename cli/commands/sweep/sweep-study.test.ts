@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
@@ -163,7 +163,6 @@ test("merged shards of a study equal its single runs [long]", (t) =>
     const shards = Array.from({ length: jobs + 1 }, (_, index) => jobs + 1 - index);
     for (const shard of shards)
       await run(`sweep ${study} --jobs 1 --shard ${shard}/${shards.length} --out ${shard}`);
-    mkdirSync(path("merged"));
     const files = shards.map((shard) => `${shard}/results.jsonl`).join(" ");
     const merged = await json(`merge ${files} --out merged/results.jsonl`);
     await run("stored merged");

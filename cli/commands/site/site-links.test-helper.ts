@@ -25,6 +25,8 @@ export function findLinkProblems(pages: ReadonlyMap<string, string>): readonly s
     ];
     const broken = [...new Set(targets)].filter((target) => {
       if (target.startsWith("https:")) return false;
+      const [, chart] = /^data:image\/svg\+xml;base64,(.*)$/.exec(target) ?? [];
+      if (chart !== undefined) return !/^<svg .*<\/svg>\s*$/s.test(atob(chart));
       const [path = "", fragment = ""] = target.split("#").map(decodeURIComponent);
       const linked = ids.get(path === "" ? file : posix.join(posix.dirname(file), path));
       // Scripts read these fragments as parameters.

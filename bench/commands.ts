@@ -139,7 +139,7 @@ export const study: Benchmark = {
   run(effort) {
     const { repetitions } = effort;
     const seeds = scaled(20, effort);
-    const leases = ["1s", "1.5s", "2s", "3s", "4s"].slice(0, Math.max(2, scaled(5, effort)));
+    const leases = ["1s", "1.5s", "2s", "2.5s", "3s"].slice(0, Math.max(2, scaled(5, effort)));
     const format = (count: number) =>
       `run leader-crash --vary leaderLease=${leases.join(",")} --seeds 1..${count}`;
     const measure = (line: string) => measureInEmptyFolder(toArguments(line));

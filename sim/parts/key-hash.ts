@@ -26,13 +26,15 @@ export const computeSaltedHash = (key: string, salt: string): string =>
   salt === "" ? keyHash(key) : keyHash(salt + key).slice(0, 13) + saltMarker + salt;
 
 const saltMarker = "000000000000";
+/** No salt has this value, because the unsalted hash of the empty key is all zeros. */
+const zeroSalt = "0000000";
 
 /** Turns a random 32-bit word into a salt of seven hex digits. */
-export const toKeySalt = (word: number): string => hex(word).slice(1);
+export const toKeySalt = (word: number): string => hex(word & 0x0fff_ffff || 1).slice(1);
 
 /** Returns the salt of a hash or stored key, or "" if it has none. */
 export const readKeySalt = (hash: string): string =>
-  hash.startsWith(saltMarker, 13) ? hash.slice(25, 32) : "";
+  hash.startsWith(saltMarker, 13) && !hash.startsWith(zeroSalt, 25) ? hash.slice(25, 32) : "";
 
 /** Caches the results for recent keys. Only the latest salts are kept, to bound memory. */
 export function memoizeBySalt(capacity: number, compute: (key: string, salt: string) => string) {

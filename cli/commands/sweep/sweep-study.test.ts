@@ -159,7 +159,7 @@ test("a study equals its single runs with any number of jobs [long]", (t) =>
   }));
 
 test("merged shards of a study equal its single runs [long]", (t) =>
-  checkAgainstSingleRuns(t, 3, async ({ run, json, read, path }, study, jobs) => {
+  checkAgainstSingleRuns(t, 3, async ({ run, json, read }, study, jobs) => {
     const shards = Array.from({ length: jobs + 1 }, (_, index) => jobs + 1 - index);
     for (const shard of shards)
       await run(`sweep ${study} --jobs 1 --shard ${shard}/${shards.length} --out ${shard}`);

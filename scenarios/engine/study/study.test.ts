@@ -48,6 +48,7 @@ test("the outcome says that the capacity of a user's table was not checked", asy
   const burst =
     "systems: [dynamodb]\ntable: { wcu: 10 }\nworkload: { rate: 30/s, writes: 100% }\nduration: 1s";
   t.regex(await getLabel(burst), /sustain the load was not checked/);
-  t.is((await study(await parseScenario(burst), { seeds: 1 })).outcome.tone, "unknown");
+  const ample = burst.replace("wcu: 10", "wcu: 500");
+  t.is((await study(await parseScenario(ample), { seeds: 1 })).outcome.tone, "unknown");
   t.notRegex(await getLabel(head), /not checked/);
 });

@@ -10,6 +10,7 @@ interface Run {
   readonly faults: readonly object[];
   readonly duration: string;
   readonly workload?: object;
+  readonly topology?: object;
 }
 
 const writes = { rate: "5/s", writes: 1, keys: 100_000 };
@@ -79,7 +80,8 @@ test("a fault on the standby hits the one that is synchronous at the time", asyn
     { at: "1s", kill: "standby", for: "1s" },
     { at: "25s", pause: "standby", for: "5s" },
   ];
-  const result = await run({ settings: synchronous, faults, duration: "35s" });
+  const topology = { leader: "a" };
+  const result = await run({ settings: synchronous, topology, faults, duration: "35s" });
   t.deepEqual(
     result.faults.map(({ about }) => about),
     ["storage-b-1", "storage-c-1"],

@@ -4,6 +4,7 @@
  */
 
 import type { Failure } from "../../sim/client/request-classes.ts";
+import type { Incident } from "./incident.ts";
 import type {
   LagFacts,
   RepairFacts,
@@ -22,6 +23,8 @@ export interface SystemFacts {
 }
 
 export interface CaseFacts extends SystemFacts {
+  /** In order of time. Absent if there was none. */
+  readonly incidents?: readonly Incident[];
   /** Absent if the workload sent no request. */
   readonly requests?: RequestFacts;
   /** The longest write outage, apart from isolated clients. Absent if there was none. */

@@ -8,6 +8,7 @@ import { type CallerRequest, groupAttemptsByRequest } from "../sim/client/reques
 import { type Bin, chooseBinWidth, getEndTime, groupIntoBins, type Span } from "./bins.ts";
 import { listBallots } from "./drawing/status-strip.ts";
 import { chooseHighlight, type Highlight, listViolations, type Violation } from "./highlight.ts";
+import { buildRequestTable } from "./inspector/request-rows.ts";
 import { type OperationsWindow, selectOperationsWindow } from "./operations-window.ts";
 import {
   filterWorkloadOperations,
@@ -15,6 +16,7 @@ import {
   type Summary,
   summarizeOperations,
 } from "./summary.ts";
+import type { RequestTable } from "./viewer/request-table.ts";
 
 /** A view of either the whole case or a close-up. Time-series charts are drawn once per view. */
 export interface TimeView {
@@ -42,6 +44,9 @@ export interface CaseView {
   /** The names of the headline metrics, which are shown first. */
   readonly metricNames: readonly string[];
   readonly summary: Summary;
+  readonly allRequests: RequestTable;
+  /** The rows of `allRequests` that the page contains. */
+  readonly requests: RequestTable;
   readonly violations: readonly Violation[];
   readonly ballots: readonly number[];
   /** The interval shown as a close-up, if any. */
@@ -80,7 +85,10 @@ export function createCaseView(
     workload,
     classes,
   );
+  const allRequests = buildRequestTable(recording);
   return {
+    allRequests,
+    requests: allRequests,
     number,
     recording,
     metricNames,

@@ -11,6 +11,7 @@ import type { ClientImpact } from "./client-impact.ts";
 import type { StatusInterval, Window } from "./diagram-data.ts";
 import type { Examples } from "./examples/example-data.ts";
 import type { CaseFacts } from "./facts/case-facts.ts";
+import type { IncidentRequests, RelatedWrites } from "./facts/incident.ts";
 import type { Film } from "./film.ts";
 import type { SkippedCheck } from "./guarantee.ts";
 import type { LagDistribution } from "./lag-distribution.ts";
@@ -223,6 +224,8 @@ export interface CaseRecording {
   /** Absent if no table has a GSI. */
   readonly indexes?: IndexTimeline;
   readonly impact?: ClientImpact;
+  readonly incidentRequests?: IncidentRequests;
+  readonly relatedWrites?: RelatedWrites;
   readonly lags?: readonly LagDistribution[];
   /** The progress of each stream consumer. Absent if there are none. */
   readonly consumers?: readonly ConsumerProgress[];

@@ -1,6 +1,7 @@
 /** One thing that went wrong for the application. Times are in µs. */
 
-import type { LossKind } from "./case-facts.ts";
+import type { FailureCause } from "../../sim/client/request-classes.ts";
+import type { LossKind, OutageFacts, QueryFacts } from "./case-facts.ts";
 import type { LagFacts, ResourceName } from "./table-facts.ts";
 
 /** "failures" are unserved requests outside any outage or throttling. A "violation" is any other failed check. */
@@ -25,6 +26,14 @@ export interface Incident {
   readonly cause: IncidentCause;
   /** The number of affected requests. */
   readonly count: number;
+  /** The data does not identify all of them, as in a counter, so `count` differs from the listed requests. */
+  readonly isUnidentified?: true;
+  /** Those that were never served. Set for outages, throttling and failures. */
+  readonly unserved?: number;
+  /** Those that were in flight during a fault. Absent without faults, and if they are unidentified. */
+  readonly duringFaults?: number;
+  /** The extent and failover phases of an outage. It has a `series` if it stands for many short ones. */
+  readonly outage?: OutageFacts;
   /** The IDs of a few affected requests. The first is the one that pictures follow. */
   readonly examples: readonly number[];
 }
@@ -34,6 +43,10 @@ export interface IncidentScope {
   readonly access?: "read" | "write";
   /** The zones or Regions of the affected clients. */
   readonly places?: readonly string[];
+  readonly side?: "minority";
+  readonly failure?: FailureCause;
+  /** Set for stale queries, scans and read transactions, but not for gets. */
+  readonly source?: QueryFacts["source"];
   readonly resource?: ResourceName;
   readonly lag?: Pick<LagFacts, "kind" | "name" | "max">;
   readonly loss?: LossKind;
@@ -44,9 +57,21 @@ export interface IncidentScope {
 export interface IncidentCause {
   /** The index in the case's `faults` of the fault that was active or had just ended. */
   readonly fault?: number;
-  /** The limit, level or setting that permits the incident. */
+  /** The same also happened outside the faults, so `fault` is not its only cause. */
+  readonly isAlsoOutsideFaults?: true;
+  /** The index of the limit in the facts' `throttling`. */
+  readonly limit?: number;
+  /** The level or setting that permits the incident. */
   readonly mechanism?: string;
 }
 
-/** The IDs of all affected requests, by incident ID. */
+/** By incident ID, the attempt of each affected request that shows the incident. It may be a retry. */
 export type IncidentRequests = Readonly<Record<string, readonly number[]>>;
+
+/** The writes behind stale reads and losses, by the IDs in `IncidentRequests`. An unknown one is absent. */
+export interface RelatedWrites {
+  /** An acknowledged write that the stale read missed. For a get, it is the first one. */
+  readonly missed: Readonly<Record<number, number>>;
+  /** The write whose value was kept instead of the lost one. A rollback has none. */
+  readonly replacedBy: Readonly<Record<number, number>>;
+}

@@ -6,6 +6,8 @@
 /** The status of one replica during an interval. It is drawn as a strip in the main timeline. */
 export interface StatusInterval {
   readonly role: string;
+  /** The replica's partition or shard. Absent if the system has only one replication group. */
+  readonly group?: string;
   readonly from: number;
   readonly until: number;
   /** The status in the system's own terms. "down" and "paused" apply to every system. */

@@ -214,6 +214,8 @@ export interface CaseRecording {
   readonly windows: readonly Window[];
   /** An animation of the run's key steps. Absent if there is nothing to animate. */
   readonly film?: Film;
+  /** The animations of the most important incidents, by incident ID. */
+  readonly films?: Readonly<Record<string, Film>>;
   /**
    * The time at which the workload ends, in microseconds. Faults then heal, the system settles, and
    * the final reads run.

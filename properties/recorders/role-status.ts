@@ -8,18 +8,12 @@ import { getSystemChecks, type RoleStatus } from "../system-checks.ts";
 export type Status = Omit<StatusInterval, "role" | "from" | "until">;
 
 /**
- * If replication groups have more members than this in total, the timeline omits them, because they
- * would crowd out everything else.
- */
-const maxMembers = 18;
-
-/**
  * The reader returns `previous` itself if the status is still the same, so that most steps allocate
  * nothing.
  */
 export function createStatusReader(
   system: System,
-  { placements }: Deployment,
+  _deployment?: Deployment,
 ): (role: AnyRole, state: unknown, clock: number, previous?: Status) => Status | undefined {
   const { status, member } = getSystemChecks(system);
   const { posture } = system;
@@ -35,14 +29,12 @@ export function createStatusReader(
       );
     };
   }
-  const members = placements.filter(({ role }) => role === member?.role).length;
   return (role, state, _clock, previous) => {
-    if (role === member?.role && members > maxMembers) return undefined;
     const reported = status?.(role, state);
     if (reported === undefined) return undefined;
-    return previous !== undefined && isSame(previous, reported)
-      ? previous
-      : toTimelineStatus(reported);
+    if (previous !== undefined && isSame(previous, reported)) return previous;
+    const group = role === member?.role ? member.group(state) : reported.group;
+    return group ? { group, ...toTimelineStatus(reported) } : toTimelineStatus(reported);
   };
 }
 

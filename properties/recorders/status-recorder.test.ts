@@ -1,6 +1,7 @@
 import test from "ava";
 import minorityCut from "../../scenarios/catalog/partitions/network-partition.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
+import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import type { StatusInterval } from "../result.ts";
 
 const record = (changes: Record<string, string>) => {
@@ -34,4 +35,21 @@ test("a leader that serves reads without a lease is shown alongside the new lead
   const { postures: statuses, result } = record({ bug: "read-without-lease" });
   t.true(measureLeaderOverlap(statuses) > 8_000_000);
   t.true(Math.abs(result.measures.servingOverlap!.value - measureLeaderOverlap(statuses)) < 1_000);
+});
+
+test("a table with 24 replicas keeps the statuses of the groups that a crash affects [long]", async (t) => {
+  const scenario = await parseScenario(`systems: [dynamodb]
+table: { indexes: [{ name: by-state, partitionKey: state }] }
+workload: { rate: 30/s, writes: 100% }
+faults: [{ at: 2s, crash: leader, for: 4s }]
+duration: 7s`);
+  const options = { seed: 1, mode: "fast", record: true } as const;
+  const { postures, film } = runScenario(scenario, options).recording.cases[0]!;
+  const crashed = postures.find(({ as, until }) => as === "leader" && until === 2_000_000)!;
+  const members = postures.filter(({ group }) => group === crashed.group);
+  t.is(new Set(members.map(({ role }) => role)).size, 3);
+  t.true(members.some(({ as, role }) => as === "leader" && role !== crashed.role));
+  for (const { group } of postures)
+    t.true(postures.some((other) => other.group === group && other.as === "down"));
+  t.is(film!.about, "fail-over");
 });

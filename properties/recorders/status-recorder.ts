@@ -17,7 +17,8 @@ import { createStatusReader, type Status } from "./role-status.ts";
 
 export interface StatusRecorder {
   readonly observer: Observer;
-  statuses(until: number): readonly StatusInterval[];
+  /** By default, a system with many replication groups reports only the affected ones. */
+  statuses(until: number, groups?: "affected" | "all"): readonly StatusInterval[];
   readonly marks: readonly { readonly name: string; readonly at: number; readonly role: string }[];
 }
 
@@ -34,7 +35,7 @@ export function recordStatuses(
   deployment: Deployment,
   onChange?: (status: Omit<StatusInterval, "until">) => void,
 ): StatusRecorder {
-  const readStatus = createStatusReader(system, deployment);
+  const readStatus = createStatusReader(system);
   const selection =
     system.posture === undefined ? getStepSelection(getSystemChecks(system).status) : {};
   const roles = [...new Set(deployment.placements.map(({ role }) => role))].filter(
@@ -97,11 +98,27 @@ export function recordStatuses(
         else if (change === "pause") setMachineStatus(name, "paused", now);
       },
     },
-    statuses: (until) => [
-      ...finished,
-      ...[...current.values()].map((open) => ({ ...open, until })),
-    ],
+    statuses(until, groups) {
+      const all = [...finished, ...[...current.values()].map((open) => ({ until, ...open }))];
+      if (groups === "all" || new Set(all.map(({ group }) => group)).size <= maxGroups.any)
+        return all;
+      const affected = selectAffectedGroups(finished);
+      return all.filter(({ group }) => group === undefined || affected.has(group));
+    },
   };
+}
+
+/** More replication groups would crowd everything else out of a timeline. */
+const maxGroups = { any: 6, interrupted: 24 };
+
+/** Prefers the groups whose leader stopped serving to those in which only a follower changed. */
+function selectAffectedGroups(ended: readonly StatusInterval[]): ReadonlySet<string | undefined> {
+  const groups = new Set<string | undefined>();
+  for (const { group, look } of ended)
+    if (look === "serving" && groups.size < maxGroups.interrupted) groups.add(group);
+  for (const { group, ballot } of ended)
+    if (ballot > 0 && groups.size < maxGroups.any) groups.add(group);
+  return groups;
 }
 
 /** Drops the legend entry, which described the previous status. */
@@ -112,7 +129,7 @@ const withoutLegend = ({ meaning: _, ...rest }: CurrentStatus): Omit<CurrentStat
 const leaseOver = {
   as: "lease over",
   look: "underlined",
-  meaning: "leader whose lease has expired: cannot serve requests",
+  meaning: "leader whose lease has expired: must not serve requests",
 } as const;
 
 interface Leader {
@@ -133,7 +150,8 @@ function watchLeases(
   setStatus: (next: CurrentStatus) => void,
 ) {
   const { servesUntil } = getSystemChecks(system);
-  const leaders = new Map<string, Leader>();
+  // Leases are examined one machine at a time, because a table can have thousands of leaders.
+  const machines = new Map<string, { readonly leaders: Map<string, Leader>; due: number }>();
   const machinesWithoutLease = new Set<string>();
   let nextExpiry = Number.POSITIVE_INFINITY;
   let lastStepTime = 0;
@@ -146,8 +164,11 @@ function watchLeases(
   const scheduleExpiryCheck = ({ actor, until }: Leader, now: number): void => {
     if (until <= actor.clock) machinesWithoutLease.add(actor.machine);
     // A lease that no run can outlast needs no check.
-    else if (until < Number.MAX_SAFE_INTEGER)
-      nextExpiry = Math.min(nextExpiry, actor.whenClockReads?.(until as LocalTime) ?? now);
+    else if (until < Number.MAX_SAFE_INTEGER) {
+      const machine = machines.get(actor.machine)!;
+      machine.due = Math.min(machine.due, actor.whenClockReads?.(until as LocalTime) ?? now);
+      nextExpiry = Math.min(nextExpiry, machine.due);
+    }
   };
   const refreshLease = (role: string, leader: Leader, world: World): void => {
     const before = current.get(role);
@@ -166,7 +187,7 @@ function watchLeases(
     /** Records a role's status after one of its steps. */
     record(status: Status, actor: Leader["actor"], world: World): void {
       if (status.look !== "serving" || servesUntil === undefined) {
-        leaders.delete(actor.address);
+        machines.get(actor.machine)?.leaders.delete(actor.address);
         return showStatus(actor.address, status, world.now);
       }
       const leader = {
@@ -174,7 +195,8 @@ function watchLeases(
         actor,
         until: servesUntil(actor, world) ?? Number.NEGATIVE_INFINITY,
       };
-      leaders.set(actor.address, leader);
+      if (!machines.has(actor.machine)) machines.set(actor.machine, { leaders: new Map(), due: 0 });
+      machines.get(actor.machine)!.leaders.set(actor.address, leader);
       showStatus(actor.address, status, world.now, leader.until <= actor.clock);
       scheduleExpiryCheck(leader, world.now);
     },
@@ -185,13 +207,19 @@ function watchLeases(
         machinesWithoutLease.size > 0 && machinesWithoutLease.has(step.who.machine);
       if (now >= nextExpiry || mayBeRenewed) {
         nextExpiry = Number.POSITIVE_INFINITY;
-        machinesWithoutLease.clear();
-        for (const [role, leader] of leaders) refreshLease(role, leader, world);
+        for (const [name, machine] of machines) {
+          if (machinesWithoutLease.delete(name) || now >= machine.due) {
+            machine.due = Number.POSITIVE_INFINITY;
+            for (const [role, leader] of machine.leaders) refreshLease(role, leader, world);
+          }
+          nextExpiry = Math.min(nextExpiry, machine.due);
+        }
       }
       lastStepTime = now;
     },
     onFault(): void {
       nextExpiry = Number.NEGATIVE_INFINITY;
+      for (const machine of machines.values()) machine.due = nextExpiry;
     },
   };
 }

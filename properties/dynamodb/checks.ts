@@ -19,7 +19,7 @@ import { listReplicationGroups } from "./groups/replication-groups.ts";
 import { dynamodbGuarantees } from "./guarantees.ts";
 import { headline } from "./headline.ts";
 import { listIndexes } from "./indexes/index-definitions.ts";
-import { servesUntil } from "./leader-lease-end.ts";
+import { getLeaseEnd } from "./leader-lease-end.ts";
 import { computeDynamodbMetrics } from "./measures.ts";
 import { computePathMetrics } from "./path-metrics.ts";
 import { recordBulkBytes } from "./recorders/bulk-bytes.ts";
@@ -64,7 +64,7 @@ export const dynamodbChecks: SystemChecks = {
   headline,
   faultTargets,
   ...pictures,
-  servesUntil,
+  servesUntil: getLeaseEnd,
   member: {
     role: replica,
     group: (state) => (state as ReplicaState).setup.partition ?? "",

@@ -9,14 +9,14 @@ import { storageNode } from "../../sim/systems/dynamodb/storage-node/storage-nod
  * Returns when a leader's lease ends. Its storage node may hold a newer lease for it than the
  * replica knows about.
  */
-export function servesUntil(
+export function getLeaseEnd(
   { state }: RoleView<unknown, unknown>,
   world: World,
 ): LocalTime | undefined {
   // The replica stopped with its machine, or its partition has moved.
   if (state === undefined) return undefined;
   const leader = state as ReplicaState;
-  const replicaLeaseEnd = servesByItself(leader);
+  const replicaLeaseEnd = servesByItself(leader) === undefined ? undefined : leader.leaseEnd;
   const { node, partition } = leader.setup;
   if (replicaLeaseEnd === undefined || node === undefined || partition === undefined)
     return replicaLeaseEnd;
@@ -25,4 +25,11 @@ export function servesUntil(
   return nodeLease?.ballot === leader.promised && nodeLease.end > replicaLeaseEnd
     ? nodeLease.end
     : replicaLeaseEnd;
+}
+
+/** Returns when a leader stops serving. With an injected bug, that is after its lease ends. */
+export function servesUntil(view: RoleView<unknown, unknown>, world: World): LocalTime | undefined {
+  const end = getLeaseEnd(view, world);
+  if (end === undefined) return undefined;
+  return Math.max(end, servesByItself(view.state as ReplicaState)!) as LocalTime;
 }

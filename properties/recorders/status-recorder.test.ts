@@ -31,10 +31,13 @@ test("a partitioned leader is no longer shown as leader after its lease expires 
   t.true(statuses.some(({ as, from }) => as === "leader" && from >= over!.from));
 });
 
-test("a leader that serves reads without a lease is shown alongside the new leader [long]", (t) => {
+test("a leader that serves reads without a lease is shown with its expired lease [long]", (t) => {
   const { postures: statuses, result } = record({ bug: "read-without-lease" });
-  t.true(measureLeaderOverlap(statuses) > 8_000_000);
-  t.true(Math.abs(result.measures.servingOverlap!.value - measureLeaderOverlap(statuses)) < 1_000);
+  const over = statuses.find(({ as }) => as === "lease over")!;
+  const successor = statuses.find(({ as, role }) => as === "leader" && role !== over.role)!;
+  const overlap = over.until - successor.from;
+  t.true(over.from <= successor.from && overlap > 8_000_000);
+  t.true(Math.abs(result.measures.servingOverlap!.value - overlap) < 1_000);
 });
 
 test("a table with 24 replicas keeps the statuses of the groups that a crash affects [long]", async (t) => {

@@ -45,6 +45,8 @@ export interface CaseFindings {
   readonly outcome: CaseOutcome;
   /** Everything that went wrong, the most serious first. */
   readonly harms: readonly Harm[];
+  /** The harms that the label states, in its order. */
+  readonly stated: readonly Harm[];
 }
 
 interface Aspects {
@@ -92,7 +94,7 @@ export function examineCase(result: MeasuredCase): CaseFindings {
     ...(loss && { loss }),
     ...(otherViolations && { otherViolations }),
   };
-  return { outcome, harms: listHarms(aspects) };
+  return { outcome, harms: listHarms(aspects), stated: label.statedHarms ?? [] };
 }
 
 /** Returns the first label that applies, from the most serious to the least. */

@@ -6,6 +6,7 @@ import type { Operation } from "../sim/client/history.ts";
 import type { RequestClass } from "../sim/client/request-classes.ts";
 import { type CallerRequest, groupAttemptsByRequest } from "../sim/client/request-latency.ts";
 import { type Bin, chooseBinWidth, getEndTime, groupIntoBins, type Span } from "./bins.ts";
+import { findMax } from "./collections.ts";
 import { listBallots } from "./drawing/status-strip.ts";
 import { chooseHighlight, type Highlight, listViolations, type Violation } from "./highlight.ts";
 import { buildRequestTable } from "./inspector/request-rows.ts";
@@ -43,6 +44,8 @@ export interface CaseView {
   readonly recording: CaseRecording;
   /** The names of the headline metrics, which are shown first. */
   readonly metricNames: readonly string[];
+  /** The default time axis. It ends with the workload, unless an incident lasts longer. */
+  readonly span: Span;
   readonly summary: Summary;
   readonly allRequests: RequestTable;
   /** The rows of `allRequests` that the page contains. */
@@ -92,6 +95,7 @@ export function createCaseView(
     number,
     recording,
     metricNames,
+    span: chooseSpan(recording),
     summary,
     violations: listViolations(result.properties),
     ballots: listBallots(statuses),
@@ -103,6 +107,12 @@ export function createCaseView(
         : [whole, createTimeView("close", highlight, workload, classes)],
     detail,
   };
+}
+
+function chooseSpan({ result, loadEnds }: CaseRecording): Span {
+  const ends = (getCaseFacts(result).incidents ?? []).map(({ until }) => until);
+  const until = Math.min(result.virtualTime, findMax([loadEnds, ...ends]) || result.virtualTime);
+  return { from: 0, until: Math.max(until, 1) };
 }
 
 const binCountLimits = { min: 20, max: 150 };

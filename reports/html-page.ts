@@ -3,10 +3,9 @@
  * network requests.
  */
 
-import { chartWidth, plotLeft, plotRight } from "./drawing/frame.ts";
 import { patternSheet } from "./drawing/patterns.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "./escape.ts";
-import { playerScript, reportScript, zoomScript } from "./page-scripts.generated.ts";
+import { playerScript, reportScript } from "./page-scripts.generated.ts";
 import { capacityStyle } from "./style/capacity-style.ts";
 import { chartStyle } from "./style/chart-style.ts";
 import { conflictStyle } from "./style/conflict-style.ts";
@@ -15,6 +14,7 @@ import { pageStyle } from "./style/page-style.ts";
 import { panelStyle } from "./style/panel-style.ts";
 import { plotStyle } from "./style/plot-style.ts";
 import { theme } from "./style/theme.ts";
+import { viewerPageStyle, viewerStyle } from "./style/viewer-style.ts";
 
 /**
  * The content security policy. Even if a value is left unescaped, the browser runs only our scripts
@@ -33,7 +33,7 @@ const renderDocument = (
   content: Markup,
 ): Markup => markup`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy} ${scripts}"><title>${title}</title>
-<style>${trusted(theme + pageStyle + panelStyle + outcomeStyle + chartStyle + conflictStyle + capacityStyle + plotStyle)}</style></head><body>
+<style>${trusted(theme + pageStyle + panelStyle + outcomeStyle + chartStyle + conflictStyle + capacityStyle + plotStyle + viewerStyle + viewerPageStyle)}</style></head><body>
 ${content}</body></html>
 `;
 
@@ -45,10 +45,10 @@ export const renderChartPage = (
 ): Markup =>
   renderDocument(
     title,
-    `'${reportScript.digest}' '${playerScript.digest}' '${zoomScript.digest}'`,
-    markup`${navigation}${patternSheet}<main data-plot="${String(plotLeft)} ${String(plotRight)} ${String(chartWidth)}">
+    `'${reportScript.digest}' '${playerScript.digest}'`,
+    markup`${navigation}${patternSheet}<main>
 ${content}</main><div id="tip" role="status" hidden></div>
-<script>${trusted(reportScript.text)}</script><script>${trusted(zoomScript.text)}</script>`,
+<script>${trusted(reportScript.text)}</script>`,
   );
 
 /**

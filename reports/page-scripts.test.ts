@@ -4,8 +4,7 @@ import * as scripts from "./page-scripts.generated.ts";
 
 /** The type check fails if a script is missing here. */
 const maxLengths: Readonly<Record<keyof typeof scripts, number>> = {
-  reportScript: 10_000,
-  zoomScript: 10_000,
+  reportScript: 90_000,
   playerScript: 6_000,
   listScript: 6_000,
   searchScript: 30_000,
@@ -25,7 +24,7 @@ for (const [key, { text, digest }] of Object.entries(scripts)) {
 
   test(`the ${name} script is small and cannot close its own element`, (t) => {
     t.true(text.length < maxLength, `it has ${text.length} characters`);
-    t.notRegex(text, /<\/|<!--/);
+    t.notRegex(text, /<\/?script|<!--/i);
   });
 
   // Observable Plot has time scales and XML namespaces, so it gets the test below.

@@ -1,6 +1,7 @@
 /** Switches between the cases of a report, and draws collapsed panels when they are opened. */
 
 import { selectAll } from "./dom.ts";
+import { setView } from "./view-state.ts";
 
 const cases = selectAll(".case");
 const switcher = document.querySelector<HTMLSelectElement>("#case-switcher");
@@ -11,22 +12,6 @@ const listVisiblePanels = () => listPanels().filter((panel) => !panel.closest("[
 /** The panels that "Expand all" controls: those of the selected case and those of the whole run. */
 const listExpandablePanels = () => listVisiblePanels().filter((panel) => panel.closest("#details"));
 
-/**
- * Replaces each SVG title with an ARIA label, because browsers are slow to show titles. Screen
- * readers read the label, and the report script shows it as a tooltip.
- */
-function prepareCharts(root: ParentNode): void {
-  for (const title of selectAll("svg title", root)) {
-    const shape = title.parentElement!;
-    shape.setAttribute("aria-label", title.textContent);
-    shape.removeAttribute("aria-labelledby");
-    // ARIA allows a label only on an element that has a role.
-    if (!shape.hasAttribute("role")) shape.setAttribute("role", "img");
-    title.remove();
-  }
-  for (const chart of selectAll(".timeline svg.over-time", root)) chart.tabIndex = 0;
-}
-
 /** Opens a panel. The first time, this draws its content and dispatches `panelopen`. */
 function openPanel(panel: HTMLDetailsElement): void {
   panel.open = true;
@@ -34,7 +19,6 @@ function openPanel(panel: HTMLDetailsElement): void {
   if (!source) return;
   // The text is this page's own escaped markup. Scripts in a contextual fragment run on insertion.
   source.replaceWith(document.createRange().createContextualFragment(source.textContent));
-  prepareCharts(panel);
   panel.dispatchEvent(new Event("panelopen", { bubbles: true }));
 }
 
@@ -84,11 +68,16 @@ function switchCase(id: string): void {
   const section = document.getElementById(id)!;
   selectCase(section);
   for (const panel of listPanels(section)) setOpen(panel, openKinds.includes(getKind(panel)));
-  history.replaceState(null, "", `#${id}`);
+  setView({
+    case: Number(id.replace("case-", "")),
+    op: undefined,
+    ev: undefined,
+    incident: undefined,
+    film: undefined,
+  });
 }
 
 export function enablePanels(): void {
-  prepareCharts(document);
   if (switcher) selectCase(document.getElementById(switcher.value)!);
   switcher?.addEventListener("change", () => switchCase(switcher.value));
   for (const controls of selectAll(".switcher [hidden]")) controls.hidden = false;

@@ -38,6 +38,17 @@ export function fitText(text: string, width: number, font?: Font): string {
   return length < 3 ? "" : `${letters.slice(0, length).join("")}…`;
 }
 
+/** Wraps text at spaces. */
+export function wrapText(text: string, width: number, font: Font): readonly string[] {
+  const lines: string[] = [];
+  for (const word of text === "" ? [] : text.split(" ")) {
+    const joined = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && measureText(joined, font) <= width) lines[lines.length - 1] = joined;
+    else lines.push(word);
+  }
+  return lines;
+}
+
 /** Returns the first wording of a label that fits in `width`, or else the last one. */
 export const chooseWording = (wordings: readonly string[], width: number): string =>
   wordings.find((text) => measureText(text, labelFont) <= width) ?? wordings.at(-1) ?? "";

@@ -1,6 +1,6 @@
 /** The frame of the README's still pictures: standalone SVG files that follow the color scheme. */
 
-import { type Font, measureText } from "../drawing/text-fit.ts";
+import { type Font, wrapText } from "../drawing/text-fit.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { theme } from "../style/theme.ts";
 
@@ -42,21 +42,11 @@ export function drawParagraph(
   { x = 0, y, width = pictureWidth, style = "" }: ParagraphBox,
 ): { readonly body: Markup; readonly bottom: number } {
   const font: Font = { size: 13, ...(style.includes("strong") && { style: "bold" }) };
-  const lines = text.split("\n").flatMap((line) => wrapLine(line, width, font));
+  const lines = text.split("\n").flatMap((line) => wrapText(line, width, font));
   return {
     body: markup`${lines.map((line, row) => markup`<text class="${style}" x="${x}" y="${y + 13 + row * lineHeight}">${line}</text>`)}`,
     bottom: y + lines.length * lineHeight,
   };
-}
-
-function wrapLine(text: string, width: number, font: Font): readonly string[] {
-  const lines: string[] = [];
-  for (const word of text.split(" ")) {
-    const joined = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && measureText(joined, font) <= width) lines[lines.length - 1] = joined;
-    else lines.push(word);
-  }
-  return lines;
 }
 
 interface ParagraphBox {

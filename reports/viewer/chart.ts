@@ -1,5 +1,7 @@
 /** A chart over simulated time, as plain data. The same code draws it in Node and in a browser. Times are in µs. */
 
+import type { MarkupPart } from "../escape.ts";
+
 export interface Span {
   readonly from: number;
   readonly until: number;
@@ -21,14 +23,22 @@ export interface Chart {
   readonly markers?: readonly Marker[];
 }
 
-export interface Interval extends Span {
+interface Shape {
   readonly label: string;
-  readonly tone: Tone;
+  /** The tooltip, if it says more than the label. */
+  readonly detail?: string;
+  /** The ID of the request that a click selects. */
+  readonly op?: number;
 }
 
-export interface Marker {
+export interface Interval extends Span, Shape {
+  readonly tone: Tone;
+  /** The meaning of the tone in a lane, such as "leader". */
+  readonly legend?: string;
+}
+
+export interface Marker extends Shape {
   readonly at: number;
-  readonly label: string;
   readonly tone?: Tone;
 }
 
@@ -38,6 +48,8 @@ interface RowBase {
   readonly label: string;
   /** A short finding next to the label, such as "56 % served". */
   readonly note?: string;
+  /** In pixels, without labels. */
+  readonly height?: number;
   /** Labeled brackets above the row, such as outages. */
   readonly brackets?: readonly Interval[];
   readonly markers?: readonly Marker[];
@@ -48,7 +60,7 @@ export interface SeriesRow extends RowBase {
   /** "µs" is formatted as a duration. Any other unit is shown as it is. */
   readonly unit: string;
   readonly isLogarithmic?: boolean;
-  /** The top of the scale, so that cases can share one. By default, the scale fits the view. */
+  /** The scale reaches at least this value, so that cases can share one. */
   readonly max?: number;
   readonly series: readonly Series[];
 }
@@ -61,18 +73,23 @@ export interface Series {
   readonly times: readonly number[];
   /** Null leaves a gap, or ends the last step. */
   readonly values: readonly (number | null)[];
+  /** The request of each point, which a click selects. */
+  readonly ops?: readonly number[];
 }
 
 /** The states of one thing, such as a replica. */
 export interface LaneRow extends RowBase {
   readonly kind: "lane";
   readonly intervals: readonly Interval[];
+  /** Stacks overlapping intervals, which must be in order of their start. */
+  readonly isPacked?: boolean;
 }
 
 /** Computed from the case's requests for each view: as bins, or one by one if few are visible. */
 export interface RequestRow extends RowBase {
   readonly kind: "outcomes" | "latency";
   readonly access?: "read" | "write";
+  readonly max?: number;
   /** By default, all clients. */
   readonly clients?: readonly string[];
 }
@@ -80,4 +97,22 @@ export interface RequestRow extends RowBase {
 /** One lane for each role, with the messages of the selected request or of a short view. */
 export interface MessageRow extends RowBase {
   readonly kind: "messages";
+}
+
+/** The place of a row in its chart, in pixels. */
+export interface RowFrame {
+  readonly span: Span;
+  readonly width: number;
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  /** Returns the position of a time, between `left` and `right`. */
+  readonly x: (time: number) => number;
+  /** The ID of the selected request. */
+  readonly op: number | undefined;
+}
+
+export interface Drawing {
+  readonly body: MarkupPart;
+  readonly height: number;
 }

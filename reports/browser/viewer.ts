@@ -1,0 +1,114 @@
+/** Draws the figures of `viewer/figure.ts`, and redraws the visible ones when the view changes. */
+
+import type { Chart, Drawing, RowFrame } from "../viewer/chart.ts";
+import { listChartData } from "../viewer/chart-csv.ts";
+import { layOutChart } from "../viewer/draw-chart.ts";
+import { type RequestTable, unpackRequests } from "../viewer/request-table.ts";
+import {
+  createZoomButtons,
+  drawOverlay,
+  enablePointer,
+  type Figure,
+  getSpan,
+  handleKey,
+} from "./chart-controls.ts";
+import { createToolbar } from "./chart-export.ts";
+import { selectAll } from "./dom.ts";
+import { readData } from "./page-data.ts";
+import { showTooltip } from "./tooltip.ts";
+import { getView, onViewChange } from "./view-state.ts";
+
+const figures = new Set<Figure>();
+const tables = new WeakMap<RequestTable, RequestTable>();
+
+export function readRequests(caseNumber: number): RequestTable | undefined {
+  const packed = readData<RequestTable>(`requests-${caseNumber}`);
+  if (packed && !tables.has(packed)) tables.set(packed, unpackRequests(packed));
+  return packed && tables.get(packed);
+}
+
+type MessageDrawer = (frame: RowFrame, caseNumber: number) => Drawing | undefined;
+let messageDrawer: MessageDrawer | undefined;
+
+export function setMessageDrawer(drawer: MessageDrawer): void {
+  messageDrawer = drawer;
+}
+
+/** Does nothing if the figure is hidden or up to date. */
+function draw(figure: Figure, width = figure.canvas.clientWidth): void {
+  const { canvas, chart, caseNumber } = figure;
+  const [span, view, drawn] = [getSpan(figure), getView(), figure.layout?.frame];
+  const op = (view.case ?? 1) === caseNumber ? view.op : undefined;
+  const isSameSpan = drawn?.span.from === span.from && drawn.span.until === span.until;
+  if (width < 100 || (isSameSpan && drawn.width === width && drawn.op === op)) return;
+  const hasRequests = chart.rows.some(({ kind }) => kind === "outcomes" || kind === "latency");
+  const requests = hasRequests ? readRequests(caseNumber) : undefined;
+  const drawMessages = (frame: RowFrame) => messageDrawer?.(frame, caseNumber);
+  figure.layout = layOutChart(chart, { span, width, op, requests, drawMessages });
+  // The `markup` template has escaped all text.
+  canvas.replaceChildren(document.createRange().createContextualFragment(figure.layout.svg.markup));
+}
+
+function showCursor(time = getView().t): void {
+  const span = time === undefined ? undefined : { from: time, until: time };
+  for (const figure of figures) drawOverlay(figure, "time-cursor", span);
+}
+
+/** Charts this close to the window are drawn too, so that scrolling never shows an outdated one. */
+const nearby = 200;
+const printWidth = 720;
+let isPrinting = false;
+
+function drawVisible(): void {
+  if (isPrinting) return;
+  for (const figure of figures) {
+    const { canvas } = figure;
+    if (!canvas.isConnected) figures.delete(figure);
+    if (canvas.closest("details:not([open])")) continue;
+    const { top, bottom } = canvas.getBoundingClientRect();
+    // The first drawing sets the height, which must not change while a link scrolls past it.
+    if (!figure.layout || (bottom > -nearby && top < innerHeight + nearby)) draw(figure);
+  }
+  showCursor();
+}
+
+const observer = new IntersectionObserver(drawVisible, { rootMargin: `${nearby - 1}px` });
+onViewChange(drawVisible);
+addEventListener("resize", drawVisible);
+addEventListener("touchmove", () => showTooltip(""));
+
+/** Call this again after opening panels for printing. */
+export function drawForPrinting(): void {
+  isPrinting = true;
+  for (const figure of figures) if (figure.canvas.clientWidth > 0) draw(figure, printWidth);
+}
+addEventListener("beforeprint", () => drawForPrinting());
+addEventListener("afterprint", () => {
+  isPrinting = false;
+  drawVisible();
+});
+
+/** Makes the figures in `root` interactive. It skips those that already are. */
+export function mountViewer(root: ParentNode): void {
+  for (const canvas of selectAll(".viewer > .canvas:not([tabindex])", root)) {
+    const element = canvas.parentElement!;
+    const chart = readData<Chart>("chart", element)!;
+    const caseNumber = Number(element.dataset.case);
+    const end = Math.max(Number(element.dataset.end), chart.span.until);
+    const figure: Figure = { canvas, chart, caseNumber, end };
+    const ariaLabel = `${chart.title}. The arrow keys move the cursor, plus and minus zoom, and Enter selects a request.`;
+    Object.assign(canvas, { tabIndex: 0, role: "application", ariaLabel });
+    canvas.onkeydown = (event) => handleKey(figure, event);
+    enablePointer(figure, showCursor);
+    const toolbar = createToolbar(() => {
+      draw(figure);
+      const [svg, data] = [canvas.querySelector("svg")!, listChartData(chart, figure.layout!)];
+      return { name: `case-${caseNumber}-${chart.id}`, title: svg.ariaLabel ?? "", svg, data };
+    }, "Drag to zoom");
+    toolbar.prepend(...createZoomButtons(figure));
+    canvas.after(toolbar);
+    figures.add(figure);
+    observer.observe(canvas);
+  }
+  drawVisible();
+}

@@ -1,0 +1,218 @@
+/** Draws a chart as SVG text. It needs no DOM, so Node and the browser draw the same picture. */
+
+import { lengthText, linkText } from "../../properties/number-text.ts";
+import { fitText, measureText } from "../drawing/text-fit.ts";
+import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import type {
+  Chart,
+  Drawing,
+  Interval,
+  LaneRow,
+  Marker,
+  MessageRow,
+  Row,
+  RowFrame,
+  SeriesRow,
+  Span,
+} from "./chart.ts";
+import {
+  drawAnnotations,
+  drawHeading,
+  drawLegend,
+  isStrong,
+  type LegendEntry,
+  paint,
+} from "./labels.ts";
+import { resolveRequestRow } from "./request-rows.ts";
+import type { RequestTable } from "./request-table.ts";
+import { clipSeries, drawSeriesRow } from "./series-row.ts";
+import { listTimeTicks } from "./ticks.ts";
+
+interface DrawOptions {
+  readonly width: number;
+  readonly span?: Span;
+  readonly requests?: RequestTable | undefined;
+  /** The ID of the selected request. */
+  readonly op?: number | undefined;
+  readonly drawMessages?: (frame: RowFrame) => Drawing | undefined;
+}
+
+type VisibleRow = SeriesRow | LaneRow | MessageRow;
+
+export interface ChartLayout {
+  readonly svg: Markup;
+  readonly height: number;
+  readonly frame: RowFrame;
+  /** The data in the view, for tooltips and CSV files. */
+  readonly rows: readonly { row: VisibleRow; top: number; bottom: number }[];
+}
+
+/** More bands than this would hide the data. */
+const maxBands = 40;
+
+export const toInterval = (marker: Marker): Interval => ({
+  tone: "ink",
+  ...marker,
+  from: marker.at,
+  until: marker.at,
+});
+
+export const selectVisible = (intervals: readonly Interval[] | undefined, span: Span): Interval[] =>
+  (intervals ?? []).filter(({ from, until }) =>
+    from === until
+      ? from >= span.from && from <= span.until
+      : from < span.until && until > span.from,
+  );
+
+function describeShape({ label, detail, legend, from, until, op, tone }: Interval): Markup {
+  const end = until > from && ` to ${linkText(until)} s (${lengthText(until - from)})`;
+  return markup` data-tip="${detail ?? (label || legend)}&#10;${linkText(from)} s${end}"${op !== undefined && markup` data-op="${op}"`}${paint(tone)}`;
+}
+
+function drawLane(
+  { intervals, height = 18, isPacked }: LaneRow,
+  { x, top, op }: RowFrame,
+): Drawing {
+  const trackEnds: number[] = [];
+  const boxes = intervals.map((interval) => {
+    const left = x(interval.from);
+    const width = Math.max(x(interval.until) - left, isPacked ? 4 : 1);
+    const free = isPacked ? trackEnds.findIndex((end) => end < left) : 0;
+    const track = free === -1 ? trackEnds.length : free;
+    trackEnds[track] = left + width + 1;
+    return { interval, left, width, track };
+  });
+  const pitch = isPacked ? Math.min(20, height / trackEnds.length) : height;
+  const body = boxes.map(({ interval, left, width, track }, index) => {
+    const y = top + height - (track + 1) * pitch;
+    // A later interval is painted over this one, so the label ends where that interval starts.
+    const cover =
+      width > 24 &&
+      boxes.find(
+        (box, other) =>
+          other > index &&
+          box.track === track &&
+          box.left + box.width > left + 4 &&
+          box.left < left + width,
+      );
+    const text = pitch < 14 ? "" : fitText(interval.label, (cover ? cover.left - left : width) - 8);
+    return markup`<rect class="interval" x="${left}" y="${y}" width="${width}" height="${isPacked ? pitch * 0.9 : pitch}"${describeShape(interval)}${op !== undefined && interval.op === op && markup` data-selected=""`}/>${text && markup`<text class="inside" x="${left + 4}" y="${y + pitch / 2 + 3.5}"${paint(isStrong(interval.tone) ? "paper" : interval.tone === "unknown" ? "black" : "ink")}>${text}</text>`}`;
+  });
+  return { body, height };
+}
+
+function listLegendEntries(row: VisibleRow): readonly LegendEntry[] {
+  if (row.kind === "messages") return [];
+  if (row.kind === "series")
+    return row.series.filter(({ values, style }) =>
+      values.some((value) => (style === "area" ? value : value !== null)),
+    );
+  return row.intervals.flatMap(({ legend, tone }) =>
+    legend === undefined ? [] : { name: legend, tone, style: "area" },
+  );
+}
+
+function clipRow(source: Row, chart: Chart, frame: RowFrame, requests?: RequestTable): VisibleRow {
+  if (source.kind === "messages") return source;
+  const { span, left, right } = frame;
+  const row =
+    source.kind === "series" || source.kind === "lane"
+      ? source
+      : resolveRequestRow(source, requests, { ...chart, span }, right - left);
+  if (row.kind === "lane") return { ...row, intervals: selectVisible(row.intervals, span) };
+  const isUnitShown = row.unit === "µs" || `${row.label} ${row.note}`.includes(row.unit);
+  const note = [!isUnitShown && row.unit, row.note].filter(Boolean).join(" · ");
+  return { ...row, note, series: row.series.map((series) => clipSeries(series, span)) };
+}
+
+/** Charts of the same width have the same edges, so that one cursor lines up across them. */
+function createFrame(span: Span, { width, op }: DrawOptions): RowFrame {
+  const [left, right] = [width > 900 ? 132 : 54, width - 14];
+  const scale = (right - left) / Math.max(1, span.until - span.from);
+  const x = (time: number) => Math.max(left, Math.min(right, left + (time - span.from) * scale));
+  return { span, width, left, right, top: 0, x, op };
+}
+
+export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
+  const frame = createFrame(options.span ?? chart.span, options);
+  const { span, width, left, right, x } = frame;
+  const parts: MarkupPart[] = [];
+  let top = 0;
+  const append = (draw: (below: RowFrame) => Drawing | undefined): void => {
+    const drawing = draw({ ...frame, top });
+    parts.push(drawing?.body, "\n");
+    top += drawing?.height ?? 0;
+  };
+  const ticks = listTimeTicks(span, right - left);
+  const bands = selectVisible(chart.bands, span);
+  const markers = selectVisible(chart.markers?.map(toInterval), span);
+  const bandLabels =
+    bands.length > maxBands
+      ? [{ ...span, tone: "soft", label: "Zoom in to see the faults" }]
+      : bands;
+  append((below) => drawAnnotations([...markers, ...bandLabels], below));
+  const plotTop = top;
+  const hasSideLabels = chart.rows.every(
+    ({ kind, label }) => kind !== "lane" || measureText(label) <= left - 6,
+  );
+  const rows = chart.rows.map((source, index) => {
+    const row = clipRow(source, chart, frame, options.requests);
+    const isBeside =
+      source.kind === "lane" &&
+      (hasSideLabels || left > 100) &&
+      !row.note &&
+      measureText(row.label) <= left - 6;
+    if (index > 0) top += chart.rows[index - 1]!.kind === "lane" ? 4 : 12;
+    if (!isBeside) append((below) => drawHeading(row, below));
+    const brackets = selectVisible(row.brackets, span);
+    const ownMarkers = selectVisible(row.markers?.map(toInterval), span);
+    append((below) => drawAnnotations([...brackets, ...ownMarkers], below));
+    for (const each of brackets)
+      parts.push(
+        markup`<path class="span" d="M${x(each.from)} ${top + 6}v-5H${x(each.until)}v5"${describeShape(each)}/>`,
+      );
+    if (brackets.length > 0) top += 7;
+    const rowTop = top;
+    append((below) => {
+      if (row.kind === "messages") return options.drawMessages?.(below);
+      return row.kind === "lane" ? drawLane(row, below) : drawSeriesRow(row, below);
+    });
+    if (isBeside)
+      parts.push(
+        markup`<text class="side" x="0" y="${(rowTop + top) / 2 + 4}">${row.label}</text>`,
+      );
+    for (const each of [...markers, ...ownMarkers])
+      parts.push(
+        markup`<path class="moment" d="M${x(each.from)} ${rowTop}V${top}"${describeShape(each)}/>`,
+      );
+    return { row, top: rowTop, bottom: top };
+  });
+  // A tint over the whole view would add nothing to its label.
+  const shaded = bands.filter(
+    ({ from, until }) => bands.length <= maxBands && (from > span.from || until < span.until),
+  );
+  const background = shaded.map(
+    (band) =>
+      markup`<rect class="shade" x="${x(band.from)}" y="${plotTop}" width="${Math.max(1, x(band.until) - x(band.from))}" height="${top - plotTop}"${describeShape(band)}/>`,
+  );
+  if (rows.at(-1)?.row.kind !== "series") top += 3;
+  parts.push(
+    markup`<path class="rule" d="M${left} ${top}H${right}${ticks.map(({ at }) => markup`M${x(at)} ${top}v4`)}"/>`,
+    ticks.map(
+      ({ at, label }) =>
+        markup`<text class="time" x="${Math.min(x(at), width - measureText(label) / 2)}" y="${top + 18}" text-anchor="middle">${label}</text>`,
+    ),
+  );
+  top += 25;
+  append((below) =>
+    drawLegend(
+      rows.flatMap(({ row }) => listLegendEntries(row)),
+      below,
+    ),
+  );
+  const svg = markup`<svg class="chart" width="${width}" height="${top}" viewBox="0 0 ${width} ${top}" role="group" aria-label="${chart.title}" data-from="${span.from}" data-until="${span.until}">${background}${parts}</svg>`;
+  return { svg, height: top, frame, rows };
+}
+
+export const drawChart = (chart: Chart, options: DrawOptions): Markup =>
+  layOutChart(chart, options).svg;

@@ -1,0 +1,61 @@
+/** Embeds a chart's data in a page. `browser/viewer.ts` draws it and adds its buttons. */
+
+import type { CaseView } from "../case-view.ts";
+import { chartWidth } from "../drawing/frame.ts";
+import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { describeFaultBand, getFaultFamily } from "../fault-descriptions.ts";
+import type { Chart, Interval } from "./chart.ts";
+import { drawChart } from "./draw-chart.ts";
+import { renderData } from "./page-data.ts";
+import { binRequests, listBinEdges } from "./request-rows.ts";
+
+export const buildFaultBands = ({ recording }: Pick<CaseView, "recording">): Interval[] =>
+  recording.result.faults.map((fault) => ({
+    from: fault.from,
+    until: fault.until,
+    label: describeFaultBand(fault),
+    tone: getFaultFamily(fault),
+  }));
+
+/** Bins the request rows once, for a page that does not contain every request. */
+function binRequestRows(chart: Chart, { allRequests, recording }: CaseView): Chart {
+  const { from, until } = chart.span;
+  const parts = [
+    { from: 0, until: from },
+    chart.span,
+    { from: until, until: recording.result.virtualTime },
+  ];
+  const count = Math.max(20, Math.min(300, allRequests.total / 50));
+  const edges = new Set(
+    parts.flatMap((part) => (part.from < part.until ? listBinEdges(part, count, chart.bands) : [])),
+  );
+  const rows = chart.rows.map((row) =>
+    row.kind === "outcomes" || row.kind === "latency"
+      ? binRequests(row, allRequests, [...edges])
+      : row,
+  );
+  return { ...chart, rows };
+}
+
+interface FigureOptions {
+  /** Also draws the chart in Node, at `width` and for a phone, so that it needs no script. */
+  readonly isStatic?: boolean;
+  readonly width?: number;
+  readonly caption?: MarkupPart;
+  /** Set this on a page that does not embed the case's requests. */
+  readonly isBinned?: boolean;
+}
+
+const phoneWidth = 358;
+
+export function renderChart(source: Chart, view: CaseView, options: FigureOptions = {}): Markup {
+  const { requests, recording, number } = view;
+  const { isStatic = false, width = chartWidth, caption } = options;
+  const isBinned = options.isBinned || requests.id.length < requests.total;
+  const chart = isBinned ? binRequestRows(source, view) : source;
+  const picture = isStatic
+    ? markup`${drawChart(chart, { width, requests })}<div class="narrow">${drawChart(chart, { width: phoneWidth, requests })}</div>`
+    : markup`<p class="small soft">${chart.title}: this chart needs JavaScript.</p>`;
+  return markup`<figure class="viewer" data-case="${number}" data-chart="${chart.id}" data-end="${recording.result.virtualTime}">${caption && markup`<figcaption>${caption}</figcaption>`}<div class="canvas">${picture}</div>${renderData("chart", chart, recording)}</figure>
+`;
+}

@@ -1,0 +1,110 @@
+/** Lays out a chart's text so that it neither overlaps nor leaves the chart. */
+
+import { createLabelSpace } from "../drawing/label-space.ts";
+import { type Font, fitText, labelFont, measureText, wrapText } from "../drawing/text-fit.ts";
+import { type Markup, markup } from "../escape.ts";
+import type { Drawing, Row, RowFrame, Series, Tone } from "./chart.ts";
+
+const lineHeight = 15;
+const noteFont: Font = { size: 12 };
+const annotationFont: Font = { size: 11, style: "bold" };
+const maxAnnotationLines = 4;
+
+const fitLines = (text: string, width: number, font: Font): string[] =>
+  wrapText(text, width, font).map((line) => fitText(line, width, font));
+
+/** Sets `currentColor`, which the style sheet uses for fills and strokes. */
+export const paint = (tone: Tone): Markup => markup` style="color:var(--${tone})"`;
+
+/** True if the tone has enough contrast with the background for text. */
+export const isStrong = (tone: Tone): boolean => /^(ok|failed|b\d|soft|.*ink)$/.test(tone);
+
+export function drawHeading({ label, note = "" }: Row, { top, width }: RowFrame): Drawing {
+  const lines =
+    label !== "" && measureText(label, labelFont) + 10 + measureText(note, noteFont) <= width
+      ? [markup`<tspan class="name">${label}</tspan> <tspan dx="6">${note}</tspan>`]
+      : [
+          ...fitLines(label, width, labelFont).map(
+            (line) => markup`<tspan class="name">${line}</tspan>`,
+          ),
+          ...fitLines(note, width, noteFont),
+        ];
+  return {
+    body: lines.map(
+      (line, index) =>
+        markup`<text class="heading" x="0" y="${top + 12 + index * lineHeight}">${line}</text>`,
+    ),
+    height: lines.length * lineHeight + 2,
+  };
+}
+
+interface Annotation {
+  readonly label: string;
+  readonly tone?: Tone;
+  /** The label is centered between these times. */
+  readonly from: number;
+  readonly until: number;
+}
+
+/** Puts each label on the lowest free line. A label without room is left to its shape's tooltip. */
+export function drawAnnotations(
+  annotations: readonly Annotation[],
+  { x, top, width }: RowFrame,
+): Drawing {
+  const space = createLabelSpace();
+  const seen = new Set<string>();
+  let lineCount = 0;
+  const placed = annotations.flatMap(({ label, tone = "ink", from, until }) => {
+    const lines = fitLines(label, width, annotationFont);
+    if (lines.length === 0) return [];
+    const half = Math.max(...lines.map((line) => measureText(line, annotationFont))) / 2;
+    const center = Math.max(half, Math.min((x(from) + x(until)) / 2, width - half));
+    const level = space.claim(
+      Array.from({ length: seen.has(label) ? 1 : maxAnnotationLines }, (_, index) => ({
+        left: center - half - 3,
+        right: center + half + 3,
+        top: index,
+        bottom: index + lines.length,
+      })),
+    );
+    if (level === undefined) return [];
+    seen.add(label);
+    lineCount = Math.max(lineCount, level + lines.length);
+    const color = isStrong(tone) ? tone : tone === "unknown" ? "unknown-ink" : "soft";
+    return lines.map((text, index) => ({ text, center, color, up: level + lines.length - index }));
+  });
+  return {
+    body: placed.map(
+      ({ text, center, color, up }) =>
+        markup`<text class="annotation" x="${center}" y="${top + 11 + (lineCount - up) * lineHeight}" text-anchor="middle"${paint(color)}>${text}</text>`,
+    ),
+    height: lineCount * lineHeight,
+  };
+}
+
+export type LegendEntry = Pick<Series, "name" | "tone" | "style">;
+
+/** Failures also differ in shape or pattern, so that they do not depend on color alone. */
+export const tracePoint = (x: number, y: number, tone: Tone): Markup =>
+  tone === "failed" ? markup`M${x - 2.5} ${y - 2.5}l5 5m0-5l-5 5` : markup`M${x} ${y}h0`;
+
+export const drawPath = ({ style, tone }: LegendEntry, path: Markup, extra?: Markup): Markup =>
+  markup`<path class="as-${style}${tone === "failed" && " is-failure"}" d="${path}"${paint(tone)}${extra}/>${style === "area" && tone === "failed" && markup`<path class="hatch" d="${path}"/>`}`;
+
+export function drawLegend(entries: readonly LegendEntry[], frame: RowFrame): Drawing {
+  const distinct = new Map(entries.map((entry) => [`${entry.name} ${entry.tone}`, entry]));
+  const start = frame.width < 500 ? 0 : frame.left;
+  let [x, y] = [start, frame.top + 9];
+  const body = [...distinct.values()].map((entry) => {
+    const text = fitText(entry.name, frame.width - start - 20);
+    const width = 20 + measureText(text);
+    if (x > start && x + width > frame.width) [x, y] = [start, y + 17];
+    const left = x;
+    x += width + 12;
+    const line = entry.style === "area" ? markup`m0-5h14v10h-14z` : "h14";
+    const path =
+      entry.style === "points" ? tracePoint(left + 9, y, entry.tone) : markup`M${left} ${y}${line}`;
+    return markup`${drawPath(entry, path)}<text x="${left + 19}" y="${y + 4}">${text}</text>`;
+  });
+  return { body, height: body.length === 0 ? 0 : y + 9 - frame.top };
+}

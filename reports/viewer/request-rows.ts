@@ -1,0 +1,162 @@
+/** Turns the requests in a view into bins, or into one shape each if there are few. */
+
+import { quantile } from "../../properties/metrics/quantile.ts";
+import { lengthText } from "../../properties/number-text.ts";
+import type { Chart, LaneRow, RequestRow, Series, SeriesRow, Span } from "./chart.ts";
+import { type RequestTable, requestFlags } from "./request-table.ts";
+import { defaultRowHeight, findIndexAt } from "./series-row.ts";
+import { listMultiples, roundDuration } from "./ticks.ts";
+
+/** In stacking order. A request belongs to the last outcome whose flag it has. */
+const outcomes = [
+  { name: "served", tone: "ok-fill", flag: 0 },
+  { name: "slow", tone: "ok", flag: requestFlags.slow },
+  { name: "stale", tone: "b1", flag: requestFlags.stale },
+  { name: "lost", tone: "ink", flag: requestFlags.lost },
+  { name: "throttled", tone: "unknown", flag: requestFlags.throttled },
+  { name: "failed", tone: "failed", flag: requestFlags.failed },
+] as const;
+
+function classify(flags: number): number {
+  let index = outcomes.length - 1;
+  while (index > 0 && (flags & outcomes[index]!.flag) === 0) index -= 1;
+  return index;
+}
+
+const describeOutcome = (index: number, { slowLatency }: RequestTable): string =>
+  outcomes[index]!.flag === requestFlags.slow
+    ? `slow (over ${lengthText(slowLatency)})`
+    : outcomes[index]!.name;
+
+/** Returns the indexes of the row's requests that start in the span. */
+function selectRequests(
+  { access, clients }: RequestRow,
+  table: RequestTable,
+  span: Span,
+): number[] {
+  const isIncluded = table.clients.map((name) => clients?.includes(name) ?? true);
+  const selected: number[] = [];
+  const last = findIndexAt(table.start, span.until - 0.5);
+  for (let index = findIndexAt(table.start, span.from - 0.5) + 1; index <= last; index++) {
+    const kind = table.flags[index]! & requestFlags.write ? "write" : "read";
+    if (isIncluded[table.client[index]!] && (access ?? kind) === kind) selected.push(index);
+  }
+  return selected;
+}
+
+/**
+ * Bins also end where a band does, so that a fault's effect never appears before the fault. No bin
+ * is much narrower than the others, because its rate would be noise.
+ */
+export function listBinEdges(span: Span, count: number, bands: readonly Span[] = []): number[] {
+  const width = roundDuration((span.until - span.from) / count);
+  const edges = [span.from, span.until];
+  const bandEdges = [...bands.map(({ from }) => from), ...bands.map(({ until }) => until)];
+  for (const time of [...bandEdges, ...listMultiples(span, width)])
+    if (
+      time > span.from &&
+      time < span.until &&
+      edges.every((edge) => Math.abs(edge - time) >= width / 2)
+    )
+      edges.push(time);
+  return edges.sort((a, b) => a - b);
+}
+
+const getLatency = ({ start, end }: RequestTable, index: number): number =>
+  end[index]! - start[index]!;
+
+/** Above this number, only the slowest request of each outcome in each bin is a point. */
+const maxPoints = 500;
+
+function buildLatencySeries(
+  table: RequestTable,
+  bins: readonly number[][],
+  times: readonly number[],
+): Series[] {
+  const isSampled = bins.reduce((count, bin) => count + bin.length, 0) > maxPoints;
+  const points = outcomes.map((): number[] => []);
+  const served = bins.map((bin) => {
+    const slowest: number[] = [];
+    const latencies: number[] = [];
+    for (const index of bin) {
+      const [flags, latency] = [table.flags[index]!, getLatency(table, index)];
+      const outcome = classify(flags);
+      if (!(flags & (requestFlags.failed | requestFlags.throttled))) latencies.push(latency);
+      if (!isSampled) points[outcome]!.push(index);
+      else if (latency >= getLatency(table, slowest[outcome] ?? index)) slowest[outcome] = index;
+    }
+    for (const index of Object.values(slowest)) points[classify(table.flags[index]!)]!.push(index);
+    return new Float64Array(latencies).sort();
+  });
+  const buildQuantile = (name: string, tone: string, share: number): Series => {
+    const values = served.map((bin) => (bin.length === 0 ? null : quantile(bin, share)));
+    return { name, tone, style: "step", times, values: [...values, null] };
+  };
+  const dots = points.map(
+    (indexes, outcome): Series => ({
+      name: describeOutcome(outcome, table),
+      tone: outcomes[outcome]!.tone,
+      style: "points",
+      times: indexes.map((index) => table.start[index]!),
+      values: indexes.map((index) => getLatency(table, index)),
+      ops: indexes.map((index) => table.id[index]!),
+    }),
+  );
+  if (served.every((bin) => bin.length < 5)) return dots;
+  return [...dots, buildQuantile("p99", "faint", 0.99), buildQuantile("median", "ink", 0.5)];
+}
+
+/** Bins requests by the start of their first attempt. */
+export function binRequests(
+  row: RequestRow,
+  table: RequestTable,
+  edges: readonly number[],
+): SeriesRow {
+  const bins = edges
+    .slice(1)
+    .map((until, index) => selectRequests(row, table, { from: edges[index]!, until }));
+  if (row.kind === "latency") {
+    const series = buildLatencySeries(table, bins, edges);
+    return { ...row, kind: "series", unit: "µs", isLogarithmic: true, series };
+  }
+  const counts = outcomes.map(() => bins.map(() => 0));
+  for (const [column, bin] of bins.entries())
+    for (const index of bin) counts[classify(table.flags[index]!)]![column]! += 1;
+  const series = counts.flatMap((each, outcome): Series[] => {
+    if (!each.some(Boolean)) return [];
+    const rates = each.map((count, bin) => (count * 1e6) / (edges[bin + 1]! - edges[bin]!));
+    const [name, { tone }] = [describeOutcome(outcome, table), outcomes[outcome]!];
+    return [{ name, tone, style: "area", times: edges, values: [...rates, null] }];
+  });
+  return { ...row, kind: "series", unit: "per second", series };
+}
+
+/** Nearly empty bins show only noise. */
+const requestsPerBin = 12;
+const maxBars = 60;
+
+export function resolveRequestRow(
+  row: RequestRow,
+  table: RequestTable | undefined,
+  { span, bands }: Chart,
+  width: number,
+): SeriesRow | LaneRow {
+  if (table === undefined)
+    return { ...row, kind: "lane", intervals: [], note: "The page has no request data." };
+  const count = selectRequests(row, table, span).length;
+  if (row.kind === "latency" || count > maxBars) {
+    const binCount = Math.min(width / 5, Math.max(20, count / requestsPerBin));
+    return binRequests(row, table, listBinEdges(span, binCount, bands));
+  }
+  const intervals = selectRequests(row, table, { from: 0, until: span.until })
+    .filter((index) => table.end[index]! >= span.from)
+    .map((index) => {
+      const [op, outcome] = [table.id[index]!, classify(table.flags[index]!)];
+      const [from, until] = [table.start[index]!, table.end[index]!];
+      const [legend, { tone }] = [describeOutcome(outcome, table), outcomes[outcome]!];
+      const detail = `Request ${op} of ${table.clients[table.client[index]!]}: ${legend}`;
+      return { from, until, op, tone, legend, detail, label: `#${op}` };
+    });
+  const note = ["one bar for each request", row.note].filter(Boolean).join(" · ");
+  return { height: defaultRowHeight, ...row, kind: "lane", isPacked: true, note, intervals };
+}

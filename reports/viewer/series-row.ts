@@ -1,0 +1,155 @@
+/** Draws steps, stacked areas, lines and points on one value scale. */
+
+import { scaleLinear, scaleLog } from "d3-scale";
+import { lengthText, plainText } from "../../properties/number-text.ts";
+import { findMax, sum } from "../collections.ts";
+import { join, type Markup, markup } from "../escape.ts";
+import type { Drawing, RowFrame, Series, SeriesRow, Span } from "./chart.ts";
+import { drawPath, tracePoint } from "./labels.ts";
+import { listMultiples, roundDuration } from "./ticks.ts";
+
+/** Returns the index of the last time that is at most `time`, or -1. */
+export function findIndexAt(times: readonly number[], time: number): number {
+  let [low, high] = [0, times.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (times[middle]! <= time) low = middle + 1;
+    else high = middle;
+  }
+  return low - 1;
+}
+
+export function getValueAt({ times, values, style }: Series, time: number): number | null {
+  const index = findIndexAt(times, time);
+  const [value = null, next = null] = [values[index], values[index + 1]];
+  if (style !== "line" || times[index] === time) return value;
+  if (value === null || next === null) return null;
+  return value + ((next - value) * (time - times[index]!)) / (times[index + 1]! - times[index]!);
+}
+
+export const formatValue = (value: number, unit: string): string =>
+  unit === "µs" ? lengthText(value) : `${plainText(value)} ${unit}`;
+
+/** Returns the visible part of a series. Steps and lines get a value at both edges. */
+export function clipSeries(series: Series, { from, until }: Span): Series {
+  const { times, values, ops, style } = series;
+  if (style === "points") {
+    const isVisible = (_: unknown, index: number) =>
+      times[index]! >= from && times[index]! <= until && values[index] !== null;
+    const visible = { times: times.filter(isVisible), values: values.filter(isVisible) };
+    return { ...series, ...visible, ...(ops && { ops: ops.filter(isVisible) }) };
+  }
+  const [start, end] = [findIndexAt(times, from) + 1, findIndexAt(times, until - 0.5) + 1];
+  const last = style === "line" ? getValueAt(series, until) : null;
+  return {
+    ...series,
+    times: [from, ...times.slice(start, end), until],
+    values: [getValueAt(series, from), ...values.slice(start, end), last],
+  };
+}
+
+/** Returns the running totals of the areas, tallest first, so that each is painted over the last. */
+function stackAreas(areas: readonly Series[]): Series[] {
+  const times = [...new Set(areas.flatMap((area) => area.times))].sort((a, b) => a - b);
+  const stacked = areas.map((area, index) => {
+    const layers = areas.slice(0, index + 1);
+    const values = times.map((time) =>
+      getValueAt(area, time) ? sum(layers.map((layer) => getValueAt(layer, time) ?? 0)) : 0,
+    );
+    return { ...area, times, values };
+  });
+  return stacked.reverse();
+}
+
+function createValueScale(row: SeriesRow, values: readonly number[], range: readonly number[]) {
+  const max = Math.max(row.max ?? 0, findMax(values)) || 1;
+  if (row.isLogarithmic) {
+    const min = values.reduce((low, value) => (value > 0 ? Math.min(low, value) : low), max);
+    const decades = [Number(min.toExponential().replace(/.*e/, "1e"))];
+    while (decades.length < 2 || decades.at(-1)! < max) decades.push(decades.at(-1)! * 10);
+    const stride = Math.ceil((decades.length - 1) / Math.floor((range[0]! - range[1]!) / 15));
+    const y = scaleLog([decades[0]!, decades.at(-1)!], range).clamp(true);
+    return { y, ticks: decades.filter((_, index) => index % stride === 0) };
+  }
+  const y = scaleLinear([0, max], range).clamp(true);
+  if (row.unit === "µs")
+    return { y, ticks: listMultiples({ from: 0, until: max }, roundDuration(max / 3.9)) };
+  const ticks = y.ticks(range[0]! - range[1]! < 70 ? 2 : 3);
+  return { y, ticks: values.every(Number.isInteger) ? ticks.filter(Number.isInteger) : ticks };
+}
+
+function formatTick(value: number, unit: string): string {
+  if (value === 0) return "0";
+  if (unit === "µs") return lengthText(value).replace(/\.0+(?=\s)/, "");
+  if (value >= 1e6) return value >= 1e9 ? `${value / 1e9}B` : `${value / 1e6}M`;
+  return value < 1_000 ? String(Number(value.toPrecision(3))) : plainText(value);
+}
+
+type Scale = (value: number) => number;
+
+/** Values less than a pixel apart become one vertical stroke, which keeps their extremes. */
+function tracePath({ times, values, style }: Series, x: Scale, y: Scale): Markup {
+  const parts: Markup[] = [];
+  let previous: number | undefined;
+  for (let index = 0; index < times.length; index++) {
+    const [left, value] = [x(times[index]!), values[index] ?? null];
+    if (value === null) {
+      if (previous !== undefined && style !== "line") parts.push(markup`H${left}`);
+      previous = undefined;
+      continue;
+    }
+    if (previous === undefined) parts.push(markup`M${left} ${y(value)}`);
+    else if (style === "line") parts.push(markup`L${left} ${y(value)}`);
+    else if (value !== previous) parts.push(markup`H${left}V${y(value)}`);
+    else continue;
+    let [min, max] = [value, value];
+    while (typeof values[index + 1] === "number" && x(times[index + 1]!) < left + 1) {
+      index += 1;
+      [min, max] = [Math.min(min, values[index]!), Math.max(max, values[index]!)];
+    }
+    previous = values[index]!;
+    if (min < max) parts.push(markup`V${y(min)}V${y(max)}h1V${y(previous)}`);
+  }
+  return join(parts);
+}
+
+function drawPoints(series: Series, unit: string, { x, op }: RowFrame, y: Scale) {
+  const { times, values, ops, name, tone } = series;
+  const points = times.map((time, index) => tracePoint(x(time), y(values[index]!), tone));
+  if (ops === undefined) return drawPath(series, join(points));
+  return ops.map((id, index) =>
+    drawPath(
+      series,
+      points[index]!,
+      markup` data-op="${id}" data-tip="Request ${id}: ${name}, ${formatValue(values[index]!, unit)}"${id === op && markup` data-selected=""`}`,
+    ),
+  );
+}
+
+export const defaultRowHeight = 84;
+
+/** The row's series must be clipped to the frame. */
+export function drawSeriesRow(row: SeriesRow, frame: RowFrame): Drawing {
+  const { x, left, right, top } = frame;
+  const { height = defaultRowHeight, unit } = row;
+  const bottom = top + height;
+  const layers = [
+    ...stackAreas(row.series.filter(({ style }) => style === "area")),
+    ...row.series.filter(({ style }) => style !== "area"),
+  ];
+  const values = layers.flatMap((layer) => layer.values.filter((value) => value !== null));
+  const { y, ticks } = createValueScale(row, values, [bottom, top + 8]);
+  const grid = (values.length === 0 ? [] : ticks).map(
+    (tick) =>
+      markup`<path class="grid" d="M${left} ${y(tick)}H${right}"/><text x="${left - 6}" y="${y(tick) + 4}" text-anchor="end">${formatTick(tick, unit)}</text>`,
+  );
+  const shapes = layers.map((layer) => {
+    if (layer.style === "points") return drawPoints(layer, unit, frame, y);
+    const closing = layer.style === "area" && markup`V${bottom}H${left}Z`;
+    return drawPath(layer, markup`${tracePath(layer, x, y)}${closing}`);
+  });
+  return {
+    body: [grid, shapes, markup`<path class="rule" d="M${left} ${bottom}H${right}"/>`],
+    height,
+  };
+}

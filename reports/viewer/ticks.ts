@@ -1,0 +1,36 @@
+import { countText } from "../../properties/number-text.ts";
+import { measureText } from "../drawing/text-fit.ts";
+import type { Span } from "./chart.ts";
+
+const [second, minute, hour] = [1e6, 6e7, 3.6e9];
+const clockSteps = [second, minute].flatMap((unit) => [1, 2, 5, 10, 15, 30].map((n) => n * unit));
+
+/** Returns the shortest round duration of at least `min` µs. */
+export function roundDuration(min: number): number {
+  if (min > second && min <= 30 * minute) return clockSteps.find((step) => step >= min)!;
+  for (let unit = min > second ? hour : 1; ; unit *= 10)
+    for (const factor of [1, 2, 5]) if (!(factor * unit < min)) return factor * unit;
+}
+
+export function listMultiples({ from, until }: Span, step: number): number[] {
+  const first = Math.ceil(from / step);
+  const length = Math.floor(until / step) - first + 1;
+  return Array.from({ length }, (_, index) => (first + index) * step);
+}
+
+/** Formats a time with as many digits as distinguish multiples of `step`. */
+function formatTick(time: number, step: number, { until }: Span): string {
+  if (step >= hour) return `${countText(time / hour)} h`;
+  if (step >= minute) return `${countText(time / minute)} min`;
+  const [unit, name] = until < 1e5 ? [1e3, "ms"] : [second, "s"];
+  return `${(time / unit).toFixed(Math.max(0, String(unit).length - String(step).length))} ${name}`;
+}
+
+/** Lists round times whose labels fit side by side in `width` pixels. */
+export function listTimeTicks(span: Span, width: number): { at: number; label: string }[] {
+  const perPixel = (span.until - span.from) / width;
+  let step = roundDuration(45 * perPixel);
+  while (step < (measureText(formatTick(span.until, step, span)) + 28) * perPixel)
+    step = roundDuration(step + 1);
+  return listMultiples(span, step).map((at) => ({ at, label: formatTick(at, step, span) }));
+}

@@ -282,6 +282,10 @@ export interface RunResult {
   readonly sentence: string;
   /** A second sentence that explains the result, if the scenario provides one. */
   readonly cause?: string;
+  /** The scenario's own prose, which adds to the outcome. Absent if `sentence` is only a summary. */
+  readonly explanation?: string;
+  /** Which checks and expectations were met. Set only if the cases' verdict is "holds". */
+  readonly checkSummary?: string;
   /** The measured answer that opens the outcome. Absent if the main case's own outcome does. */
   readonly subject?: RunSubject;
   readonly events: number;

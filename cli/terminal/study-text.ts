@@ -28,15 +28,10 @@ interface StudyTextOptions {
   readonly maxLines?: number | undefined;
 }
 
-export function renderStudyOutcome(
-  { outcome }: Pick<Study, "outcome">,
-  paint: Paint,
-  width = 100,
-): string {
-  const text = renderParagraph(`outcome: ${toneSymbols[outcome.tone]} ${outcome.label}`, width);
-  return text.replace(/(?<=^outcome: |\n).+/g, (line) =>
-    paint.verdict[toneColors[outcome.tone]](paint.bold(line)),
-  );
+/** The line is not wrapped, so that a script can select it by its prefix. */
+export function renderStudyOutcome({ outcome }: Pick<Study, "outcome">, paint: Paint): string {
+  const text = `${toneSymbols[outcome.tone]} ${printable(outcome.label)}`;
+  return `outcome: ${paint.verdict[toneColors[outcome.tone]](paint.bold(text))}\n`;
 }
 
 /** Renders the distributions, the result of `expect` and the command that replays the worst run. */
@@ -47,7 +42,7 @@ export function renderStudy(study: Study, options: StudyTextOptions): string {
     renderAnswer(study, width, verbose ? Infinity : 12) +
     (worst ? `worst seed: ${printable(formatReplay(points[worst.point]!, worst.seed))}\n` : "");
   const scenarios = [...new Set(points.map(({ scenario }) => scenario))];
-  const total = maxLines ?? 26 - countLines(renderStudyOutcome(study, paint, width), width);
+  const total = maxLines ?? 26 - countLines(renderStudyOutcome(study, paint), width);
   const room = total - countLines(footer, width);
   for (let rows = verbose ? Infinity : room; ; rows -= 1) {
     const layouts =

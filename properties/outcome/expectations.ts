@@ -1,8 +1,10 @@
 /** Wording for how results compare with the scenario's expectations, which is not the outcome. */
 
-import { expectsFailure } from "../lead.ts";
+import { expectsFailure, getCaseLabel } from "../lead.ts";
 import type { Verdict } from "../property.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../result.ts";
+import { examineCase } from "./case-outcome.ts";
+import { describeOutcome } from "./outcome.ts";
 import { hasInjectedBug, isPrediction } from "./violations.ts";
 
 /** Every scenario file has the check "serves-requests", so it is not its author's prediction. */
@@ -17,6 +19,26 @@ export function describeVerdict({ verdict, cases }: Pick<RunResult, "verdict" | 
     (each) => expectsFailure(each) || each.properties.some(isMetricPrediction),
   );
   return hasPredictions ? "As the scenario predicts" : "No check failed";
+}
+
+/** The text of the `verdict:` line. After a bad outcome, it says why the verdict still holds. */
+export function explainVerdict(result: RunResult): string {
+  const { verdict, sentence, cases, checkSummary = `${describeVerdict(result)}.` } = result;
+  if (verdict !== "holds") return sentence;
+  const { tone, caseName } = describeOutcome(result);
+  if (tone !== "bad") return checkSummary;
+  const main = cases.find(({ name }) => name === caseName) ?? cases[0]!;
+  return `${checkSummary} ${explainBadOutcome(result, main)}`;
+}
+
+function explainBadOutcome(result: RunResult, main: CaseResult): string {
+  const subject = result.cases.length > 1 ? `The case "${getCaseLabel(result, main)}"` : "The run";
+  if (hasInjectedBug(main)) return `${subject} has a deliberate bug.`;
+  if (isControlRun(result, main))
+    return `${subject} is a control, whose conditions allow this outcome.`;
+  return examineCase(main).harms.some(({ tone }) => tone === "bad")
+    ? "The database allows this outcome under these conditions."
+    : "The database allows this: its guarantees do not cover capacity or cost.";
 }
 
 /**

@@ -177,7 +177,7 @@ export function describePhases({ phases }: OutageFacts): string | undefined {
     [election, "election"],
     [takeover, takeoverActivity],
     [phases.replication ?? 0, "waiting for replication to resume"],
-    [retries, phases.areClientsIsolated ? "retries by isolated clients" : "client retries"],
+    [retries, phases.areClientsIsolated ? "client isolation" : "reaching the new leader"],
   ] as const;
   return joinWithAnd(
     parts.flatMap(([length, name]) => (length > 0 ? `${lengthText(length)} of ${name}` : [])),

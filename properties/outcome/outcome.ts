@@ -74,7 +74,7 @@ function findHarmedCase(findings: readonly CaseFindings[]): number {
   return unavailable >= 0 ? unavailable : findings.findIndex(({ harms }) => harms.length > 0);
 }
 
-/** Uses the scenario's answer as the label, and the main case's other harms as the detail. */
+/** Uses the scenario's answer as the label, and a serious harm that it omits as the detail. */
 function labelSubject(
   { clauses, covers }: RunSubject,
   { outcome, harms }: CaseFindings,
@@ -86,16 +86,15 @@ function labelSubject(
   if (verdict === "unknown")
     return { label, tone: "unknown", detail: `${subject} did not fail as predicted` };
   const others = harms
-    .filter(({ aspect }) => !covers.includes(aspect))
-    .slice(0, 2)
-    .map((harm) => (harm.aspect === "loss" ? formatHarm(harm) : harm.text));
+    .filter(({ aspect, tone }) => (tone === "bad" || aspect === "loss") && !covers.includes(aspect))
+    .slice(0, 1)
+    .map(({ text }) => text);
   if (verdict === "broken") others.push("a metric is outside the range that the scenario predicts");
-  const scope =
-    caseLabel === undefined || others.length === 0 ? "" : `in the case "${caseLabel}", `;
+  const scope = caseLabel === undefined || others.length === 0 ? "" : ` (case: ${caseLabel})`;
   return {
     label,
     tone: verdict === "broken" && outcome.tone === "good" ? "degraded" : outcome.tone,
-    detail: scope + others.join(", "),
+    detail: others.join(", ") + scope,
   };
 }
 

@@ -124,7 +124,7 @@ export function describeAnswer({ points, vary, worst }: Study, limit: number) {
         const serious = findings.find(({ tone }) => tone === "bad");
         return serious ? ` (but ${serious.name})` : "";
       });
-      return `met on every seed ${withValues} ${values}${others && `, but not ${others}`}`;
+      return `met on ${countSeeds(met)} ${withValues} ${values}${others && `, but not ${others}`}`;
     });
     return { title: "expect:", lines };
   }
@@ -140,10 +140,16 @@ export function describeAnswer({ points, vary, worst }: Study, limit: number) {
       const values = list(free, ({ findings: [other] = [] }) =>
         other ? ` (but ${other.name})` : "",
       );
-      return `"${main.name}" is avoided on every seed ${withValues} ${values}`;
+      return `"${main.name}" is avoided on ${countSeeds(free)} ${withValues} ${values}`;
     },
   );
   return { title: "values:", lines };
+}
+
+/** A shard or an interrupted study covers only some of the planned seeds, so this gives their number. */
+function countSeeds(points: readonly StudyPoint[]): string {
+  const [min, max] = [Math.min, Math.max].map((pick) => pick(...points.map(({ runs }) => runs)));
+  return `the ${min === max ? "" : `${countText(min!)} to `}${countOf(max!, "seed")} that ran`;
 }
 
 const countMet = ({ expectation, runs }: StudyPoint): string =>

@@ -101,7 +101,7 @@ export async function compareSeeds(
             `--verbose shows ${omitted}the passed checks, every metric and each system's setup.`,
           ),
       folder === undefined ? "" : `report: ${displayPath(io, `${folder}/report.html`)}\n`,
-      renderStudyOutcome(study, paint, width),
+      renderStudyOutcome(study, paint),
       `verdict: ${paint.verdict[verdict](verdict)}${reason ? ` — ${printable(reason)}` : ""}\n`,
       `replay: ${printable(command)}\n`,
     ].join("");

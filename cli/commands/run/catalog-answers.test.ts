@@ -51,7 +51,7 @@ test("a short lease is not blamed for the outage [long]", async (t) => {
   const { detection, election, takeover, retries } = phases!;
   t.is(detection + election + takeover + retries, until - from);
   t.true(takeover <= 100_000 && detection > 1e6);
-  t.regex(text, /verdict: .* 1\.61 s.* 1\.\d+ s of failure detection/);
+  t.regex(text, / outage .* 1\.61 s.* 1\.\d+ s of failure detection/);
   t.notRegex(text, /(?<![µm]s of waiting for the old) lease\b/);
 });
 

@@ -41,7 +41,7 @@ test("throttled transactions count against --max-throttled [long]", async (t) =>
 
 test("throttled transactions are not also called aborted, rejected or uncanceled [long]", async (t) => {
   const { text } = await runCommand(t, throttledTransactions);
-  t.regex(text, /verdict: .*391 throttled/);
+  t.regex(text, / served, 391 throttled/);
   t.notRegex(text, /aborted|rejected|none canceled(?! by a conflict)/);
 });
 

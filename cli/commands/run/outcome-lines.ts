@@ -1,6 +1,7 @@
 /** The headline of a run in the terminal, which is the same as that of its report. */
 
 import { examineCase } from "../../../properties/outcome/case-outcome.ts";
+import { explainVerdict } from "../../../properties/outcome/expectations.ts";
 import {
   describeOutcome,
   findHeadlineAnswer,
@@ -28,6 +29,6 @@ export function renderOutcomeLine(result: RunResult, paint: Paint): string {
   return `outcome: ${paint.bold(paintOutcome(outcome.tone, formatHeadline(outcome), paint))}\n`;
 }
 
-/** Renders a line such as "verdict: holds — no acknowledged write was lost". */
-export const verdictLine = ({ verdict, sentence, cause }: RunResult, paint: Paint): string =>
-  renderVerdict(verdict, printable(cause === undefined ? sentence : `${sentence} ${cause}`), paint);
+/** Renders a line such as "verdict: holds — No check failed.". */
+export const verdictLine = (result: RunResult, paint: Paint): string =>
+  renderVerdict(result.verdict, printable(explainVerdict(result)), paint);

@@ -25,6 +25,7 @@ import {
   getOutputWidth,
   type Paint,
   renderFields,
+  renderParagraph,
 } from "../../terminal/terminal.ts";
 import { describeSkippedLines, renderLogSummary } from "../../terminal/workload-lines.ts";
 import { limitGrowthOfLargeHeap } from "../../v8-flags.ts";
@@ -196,7 +197,11 @@ function renderSummary(
   if (flags.quiet) {
     const metricLines = metrics.length === 0 ? "" : renderFields(metrics, getOutputWidth(io.out));
     const replayLine = result.verdict === "holds" ? "" : `replay: ${printable(replay)}\n`;
-    return `${outcome}${metricLines}${replayLine}${verdict}`;
+    // A user's answer without outcome clauses would otherwise not be printed at all.
+    const { answer: ownAnswer, topic } = request.scenario;
+    const text = ownAnswer && !topic && !result.subject && result.explanation;
+    const explanation = text ? renderParagraph(text, getOutputWidth(io.out)) : "";
+    return `${explanation}${outcome}${metricLines}${replayLine}${verdict}`;
   }
   const { events, virtualTime, fingerprint, configHash } = result;
   const wallSeconds = milliseconds / 1_000;

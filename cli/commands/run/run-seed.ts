@@ -71,10 +71,12 @@ function planSeed(request: RunRequest, { seed, record, scratch, onProgress }: Se
       ...(output.recording.result.changes ?? []),
       ...describeRunChanges(request.parameters, hadFaults, findLoadEnd(request)),
     ];
-    const { sentence } = output.recording.result;
+    const { sentence, checkSummary } = output.recording.result;
+    const prefix = formatConditionsPrefix(request.parameters);
     const annotations = {
       replay,
-      sentence: `${formatConditionsPrefix(request.parameters)}${sentence}`,
+      sentence: prefix + sentence,
+      ...(checkSummary && { checkSummary: prefix + checkSummary }),
       ...(changes.length === 0 ? {} : { changes }),
     };
     return {

@@ -180,7 +180,7 @@ const examples = formatExamples(
     command: "npx quorate run leader-crash --seed 7 --set leaderLease=4s --quiet",
     output: [
       "outcome: ▲ Writes unavailable for 3.74 s…",
-      "verdict: holds — With leaderLease=4s: … 2.65 s of waiting for the old lease …",
+      "verdict: holds — With leaderLease=4s: No check failed.",
     ],
   },
   {

@@ -1,4 +1,4 @@
-/** The default output of a run: its faults, one table and one line about the checks. */
+/** The default output of a run: its faults, one table, the explanation and one line about the checks. */
 
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { getCaseLabel, selectLeadCases } from "../../../properties/lead.ts";
@@ -33,8 +33,9 @@ export function renderShortResult(result: RunResult, layout: ShortLayout): strin
   ].join("");
   const checks = renderParagraph(summarizeChecks(result), width);
   const failedChecks = renderFailedChecks(result, paint, width);
+  const explanation = result.explanation ? renderParagraph(result.explanation, width) : "";
   const joinBlocks = (table: string, notes: string): string =>
-    [opening, indented(table), indented(notes), failedChecks, checks]
+    [opening, indented(table), indented(notes), explanation, failedChecks, checks]
       .filter((block) => block !== "")
       .join("\n");
   const fits = (text: string): boolean => countLines(text) - countLines(failedChecks) <= height;

@@ -165,7 +165,7 @@ faults:
   t.notRegex(out, /faults raised/);
 });
 
-test("the verdict gives the share of a failure that affected under half of the requests [long]", async (t) => {
+test("the outcome gives the share of a failure that affected under half of the requests [long]", async (t) => {
   const file = `systems: [ cassandra ]
 table: { indexes: [ { name: by-state, partitionKey: state, sortKey: total } ], stream: keys-only }
 workload: { rate: 10/s, requests: { transact-add-one: 2, put: 1, put-if-absent: 2 }, keys: 3, items: 0, attributes: { state: zipf:0.99:10 } }
@@ -173,5 +173,5 @@ duration: 45s
 faults:
   - { at: 2s, crash: followers, for: 12s }`;
   const out = await print(t, fixedTopology + file, "run", 93030);
-  t.regex(out, /served 43\.4 % of requests: 36\.3 % rejected \(unsupported\)/);
+  t.regex(out, /outcome: .*36\.3 % of requests rejected \(.* does not support/);
 });

@@ -26,11 +26,8 @@ export default scenario({
   comparedQuestion:
     "How long do writes stop when a zone fails (the leader's, if there is one), and are any lost?",
   answer: {
-    result: [about(({ loss }) => `A replica in another zone took over, with ${loss()}.`)],
-    cause: [
-      about(({ failover }) => `The outage consisted of ${failover()}.`),
-      about("A write is acknowledged only after two zones have it."),
-    ],
+    result: [about("A replica in another zone took over.")],
+    cause: [about("A write is acknowledged only after two zones have it.")],
   },
   lead: { picture: "animation", metrics: [] },
   source:

@@ -20,6 +20,7 @@ import {
   describeRepeats,
   describeSurvivors,
 } from "../../../properties/outcome/fact-text.ts";
+import { capitalize } from "../../../properties/outcome/findings.ts";
 import type { Topic } from "../../../properties/outcome/outcome-types.ts";
 import { listViolations } from "../../../properties/outcome/violations.ts";
 import type { Measure } from "../../../properties/property.ts";
@@ -33,7 +34,10 @@ export interface Answer {
    * appear with changed settings. Without them, the line states what went wrong in the main case.
    */
   readonly outcome?: readonly AnswerPart[];
-  /** Sentences that answer the question. They appear only under the scenario's own settings. */
+  /**
+   * Sentences that answer the question. They appear only under the scenario's own settings. If the
+   * list is empty, the outcome is the answer.
+   */
   readonly result: readonly AnswerPart[];
   /** Sentences that explain the result, under the same condition. */
   readonly cause?: readonly AnswerPart[];
@@ -105,19 +109,25 @@ export const hasParts = (answer: AnswerSource | undefined): answer is Answer =>
 export function makeCallable(answer: AnswerSource): AnswerSource {
   if (typeof answer !== "object" || !Array.isArray(answer.result)) return answer;
   const call = (figures: Figures): ScenarioAnswer =>
-    runRenderers.get(figures.figure)?.(answer) ?? [
-      renderFromFigures(answer.result, figures),
-      renderFromFigures(answer.cause ?? [], figures),
-    ];
+    runRenderers.get(figures.figure)?.(answer) ??
+    joinParts(answer, (parts) => renderFromFigures(parts, figures));
   return Object.defineProperties(call, Object.getOwnPropertyDescriptors(answer));
+}
+
+function joinParts(
+  { outcome = [], result, cause = [] }: Answer,
+  render: (parts: readonly AnswerPart[]) => readonly string[],
+): ScenarioAnswer {
+  const clauses = result.length === 0 ? render(outcome).join("; ") : "";
+  return [clauses ? `${capitalize(clauses)}.` : render(result).join(" "), render(cause).join(" ")];
 }
 
 /** Finds the run behind a `Figures`. The key is its method, which survives destructuring. */
 const runRenderers = new WeakMap<Figures["figure"], (answer: Answer) => ScenarioAnswer>();
 
 /** A program's own `Figures` has only metrics, so a part that needs other facts is dropped. */
-function renderFromFigures(parts: readonly AnswerPart[], figures: Figures): string {
-  const texts = parts.flatMap(({ cases, text }) => {
+function renderFromFigures(parts: readonly AnswerPart[], figures: Figures): readonly string[] {
+  return parts.flatMap(({ cases, text }) => {
     if (typeof text === "string") return text;
     let isMissing = false;
     const omit = <Value>(placeholder: Value): Value => {
@@ -136,7 +146,6 @@ function renderFromFigures(parts: readonly AnswerPart[], figures: Figures): stri
     const rendered = cases.length === 0 ? text(bindCase()) : text(...cases.map(bindCase));
     return isMissing ? [] : rendered;
   });
-  return texts.join(" ");
 }
 
 type AnsweredCase = Pick<CaseResult, "name" | "system" | "measures"> & Partial<CaseResult>;
@@ -148,10 +157,8 @@ export function buildAnswer(
 ): ScenarioAnswer | undefined {
   if (answer === undefined) return undefined;
   if (!hasParts(answer)) return callAnswerFunction(answer, cases);
-  const [result, cause] = [answer.result, answer.cause ?? []].map((parts) =>
-    renderParts(parts, cases).texts.join(" "),
-  );
-  return result ? [result, cause!] : undefined;
+  const sentences = joinParts(answer, (parts) => renderParts(parts, cases).texts);
+  return sentences[0] ? sentences : undefined;
 }
 
 /** Returns the texts that apply, the topics that they state, and the names that a case lacks. */

@@ -5,7 +5,12 @@
  */
 
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import { getCaseLabel, getCheckLabel, selectLeadCases } from "../../../properties/lead.ts";
+import {
+  expectsFailure,
+  getCaseLabel,
+  getCheckLabel,
+  selectLeadCases,
+} from "../../../properties/lead.ts";
 import { countOf, shareText } from "../../../properties/number-text.ts";
 import {
   describeLoss,
@@ -19,8 +24,14 @@ import {
 } from "../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import type { CaseResult, RunResult } from "../../../properties/result.ts";
-import type { Case, Scenario } from "../scenario.ts";
-import { buildAnswer, hasParts, renderParts, withPlainSpaces } from "./answer.ts";
+import type { Scenario } from "../scenario.ts";
+import {
+  buildAnswer,
+  hasParts,
+  renderParts,
+  type ScenarioAnswer,
+  withPlainSpaces,
+} from "./answer.ts";
 
 type RunCases = Pick<RunResult, "verdict" | "lead" | "cases">;
 
@@ -34,7 +45,7 @@ export function answerRun(
   scenario: Scenario,
   run: RunCases,
   { changedSettings, hasOtherWorkload }: ScenarioChanges,
-): Pick<RunResult, "sentence" | "cause" | "subject"> {
+): Pick<RunResult, "sentence" | "cause" | "subject" | "explanation" | "checkSummary"> {
   const isAsWritten = run.verdict === "holds" && !hasOtherWorkload && changedSettings.length === 0;
   const answer = isAsWritten ? buildAnswer(scenario, run.cases) : undefined;
   const [sentence, cause] = answer ?? [summarizeCases(scenario, run), explainFailover(run)];
@@ -43,8 +54,27 @@ export function answerRun(
   const hasResults = run.cases.every(hasValidMetrics);
   const subject =
     hasResults && !hasOtherWorkload && keepsCaseSettings ? buildSubject(scenario, run) : undefined;
-  return { sentence, ...(cause && { cause }), ...(subject && { subject }) };
+  const explanation = answer ? joinAnswer(scenario, answer) : describeOwnCase(scenario, run);
+  return {
+    sentence,
+    ...(cause && { cause }),
+    ...(subject && { subject }),
+    ...(explanation && { explanation }),
+    ...(run.verdict === "holds" && { checkSummary: describeChecks(scenario, run) }),
+  };
 }
+
+/** Without `result` parts, the first sentence only repeats the outcome. */
+const joinAnswer = ({ answer }: Scenario, [sentence, cause]: ScenarioAnswer): string =>
+  hasParts(answer) && answer.result.length === 0 ? cause : `${sentence} ${cause}`.trim();
+
+/** The summary of a user's module can include text that its system defines. */
+const describeOwnCase = ({ topic, cases }: Scenario, run: RunCases): string | false =>
+  run.verdict === "holds" &&
+  !topic &&
+  cases.length === 1 &&
+  !cases[0]!.column &&
+  run.cases[0]!.sentence;
 
 const lacksExpectedFailure = ({ properties }: CaseResult): boolean =>
   properties.some(({ verdict, expected }) => expected === "broken" && verdict === "holds");
@@ -108,9 +138,6 @@ function summarizeCases(scenario: Scenario, run: RunCases): string {
   const [missed] = cases.flatMap((each) => describeMissedFaults(getCaseFacts(each)) ?? []);
   const opening = missed === undefined ? "" : `${capitalize(missed)}. `;
   if (scenario.cases.every(({ column }) => column !== undefined)) {
-    // The outcome already says what happened to the only system.
-    if (cases.length === 1)
-      return withPlainSpaces(opening + describeFileVerdict(scenario.cases[0]!, cases[0]!));
     const sentences = cases.map((each, index) =>
       describeSystem(scenario.cases[index]!.column!.name, each),
     );
@@ -129,20 +156,23 @@ function describeDroppedExpectations({ topic, generate, cases }: Scenario): stri
   return ` Left out of this modified run: ${[...new Set(names)].join("; ")}.`;
 }
 
-/** Describes a passing scenario file: the guarantees and the expectations that it met. */
-function describeFileVerdict({ column, expect }: Case, result: CaseResult): string {
-  const labels = result.properties
-    .filter(
+function describeChecks(scenario: Scenario, { cases }: RunCases): string {
+  const fileChecks = scenario.cases.flatMap(({ column, expect }, index) =>
+    (column ? cases[index]!.properties : []).filter(
       ({ name }) =>
         name !== "serves-requests" && expect.some(({ property }) => property.name === name),
-    )
-    .map((check) => `${check.expected === "broken" ? "violated: " : ""}${getCheckLabel(check)}`);
-  // A verdict that holds must not hide a loss, even though the outcome states it too.
-  const { writes } = getCaseFacts(result);
-  const losses = [...writes.losses.map(describeLoss), describeRepeats(writes)];
-  const opening = `${describeSystem(column!.name, result, losses)} It kept the guarantees that apply to this run`;
-  if (labels.length === 0) return `${opening}, and the file sets no expectations.`;
-  return `${opening} and met the file's ${countOf(labels.length, "expectation")}: ${labels.join("; ")}.`;
+    ),
+  );
+  const labels = new Set(
+    fileChecks.map(
+      (check) => `${check.expected === "broken" ? "violated: " : ""}${getCheckLabel(check)}`,
+    ),
+  );
+  const checks = cases.some(expectsFailure) ? "Checks failed only as predicted" : "No check failed";
+  const expectations = `, and the run met the file's ${countOf(labels.size, "expectation")}: ${[...labels].join("; ")}`;
+  return withPlainSpaces(
+    `${checks}${labels.size > 0 ? expectations : ""}.${describeDroppedExpectations(scenario)}`,
+  );
 }
 
 function listWriteFindings(result: CaseResult): readonly (string | false | undefined)[] {
@@ -159,20 +189,18 @@ function listWriteFindings(result: CaseResult): readonly (string | false | undef
 }
 
 /** For example, "mongodb:w:1 served 91 % of requests: 120 writes lost, writes unavailable for 11.5 s." */
-function describeSystem(
-  heading: string,
-  result: CaseResult,
-  writeFindings = listWriteFindings(result),
-): string {
+function describeSystem(heading: string, result: CaseResult): string {
   const { requests } = getCaseFacts(result);
   const share = requests === undefined ? 0 : requests.served / requests.total;
   const [failure] = share < 0.5 ? groupFailures(requests?.failures ?? [], "reason") : [];
   const failedShare = failure ? failure.count / requests!.total : 0;
   const amount = failedShare > 0.5 ? "most" : shareText(failedShare);
   const mainFailure = failure && `${amount} ${failure.members[0]!.cause} (${failure.name})`;
-  const findings = [mainFailure, requests && describeUnsent(requests), ...writeFindings].filter(
-    Boolean,
-  );
+  const findings = [
+    mainFailure,
+    requests && describeUnsent(requests),
+    ...listWriteFindings(result),
+  ].filter(Boolean);
   const served = `${heading} served ${share === 0 ? "no" : `${shareText(share)} of`} ${requests?.notSent ? "sent " : ""}requests`;
   return findings.length === 0 ? `${served}.` : `${served}: ${findings.join(", ")}.`;
 }

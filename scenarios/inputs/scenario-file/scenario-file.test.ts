@@ -168,10 +168,7 @@ test("without expect, the run checks guarantees and says that a cut-off outage i
   const { sentence, cases } = await run(
     "systems: dynamodb\nduration: 3s\nfaults: [{at: 2s, crash: leader}]",
   );
-  t.regex(
-    sentence,
-    /^dynamodb served [\d.]+ % of requests. It kept the guarantees .* no expectations/,
-  );
+  t.regex(sentence, /^dynamodb served [\d.]+ % of requests: no acknowledged writes lost/);
   t.regex(describeCaseOutcome(cases[0]!).label, /^Writes unavailable for at least \d/);
   t.true(cases[0]!.properties.some(({ name }) => name === "linearizable"));
 });
